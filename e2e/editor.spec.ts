@@ -353,3 +353,19 @@ test('parts of the editor fail to load', async ({ page }) => {
     )
   })
 })
+
+test('Apply works before Monaco has loaded, and the first hover loads the descriptions', async ({
+  page,
+}) => {
+  const editor = new Editor(page)
+  const applied = editor.messages.filter({ hasText: 'created' }).first()
+  await page.route(/assets\/monaco-.*\.js/, async (route) => {
+    await applied.waitFor()
+    await route.continue()
+  })
+  await editor.open('/', small)
+  await page.getByTestId('apply').click()
+  await expect(applied).toBeVisible()
+  await editor.text.getByText('replicas', { exact: true }).hover()
+  await expect(page.getByText('Number of desired pods')).toBeVisible()
+})

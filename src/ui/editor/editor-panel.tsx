@@ -3,6 +3,7 @@ import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { useCapability } from '../session/capabilities'
 import { editorLinkOf } from '../session/editor-link'
+import { useIsEngineLoaded } from '../session/engine-loaded'
 import { useValue } from '../session/hooks'
 import { useScriptTab } from '../session/panel-order'
 import { useSession } from '../session/session'
@@ -12,6 +13,7 @@ import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
 import { useCharts } from './chart/charts'
 import { EditorFooter } from './editor-footer'
 import { EditorView } from './editor-view'
+import { firstExample } from './examples/first'
 import { HintText } from './examples/hint-text'
 import { useYamlWorkerStatus } from './monaco/checks'
 import { DriftNote } from './notes/drift-note'
@@ -75,6 +77,12 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
     else if (action) runs.start(action)
   }
   useEffect(() => useEditorRequests.subscribe(handleRequest))
+  // The first example has no errors to mark, so its Apply doesn't wait for Monaco's download.
+  const isFirstExample = useTabs((state) => activeTab(state).text === firstExample.yaml)
+  const appliesEarly = useIsEngineLoaded() && isFirstExample && !isReady && !awaited
+  useEffect(() => {
+    if (appliesEarly && request === 'apply' && take()) runs.start('apply')
+  })
 
   const outcome = runs.outcomes[active]
   const hasDifferences = outcome?.previews.some(

@@ -133,7 +133,6 @@ export function useRuns(
 
   const start: Runs['start'] = (action, { follow = false } = {}) => {
     const current = editor.current
-    if (!current) return
     const currentTab = activeTab(useTabs.getState())
     if (!supports(session, KIND_NEEDS[textKind(currentTab)])) return
     const { chart } = currentTab
@@ -154,11 +153,11 @@ export function useRuns(
     void runExclusive(action, async (signal) => {
       const { id: tab, name } = currentTab
       setOutcome(tab, [])
-      const text = current.text()
+      const text = current?.text() ?? currentTab.text
       const parsed = await parseManifestObjects(
         client,
         text,
-        selectedSpan(text, current.selection()),
+        selectedSpan(text, current?.selection()),
       )
       if (!parsed.ok) return setOutcome(tab, parsed.messages)
       const { objects, lines } = parsed
