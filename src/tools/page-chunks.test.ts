@@ -8,13 +8,17 @@ test('assigns a module to the first chunk that imports it', () => {
     [file('main.ts')]: ['settings'],
     [file('app/page.tsx')]: ['settings', 'react'],
     [file('stage/machines-stage.tsx')]: ['react', 'graph'],
+    [file('app/overlays.tsx')]: ['menu', 'undo'],
+    [file('player/run-player.tsx')]: ['undo', 'table'],
     graph: ['geometry'],
     geometry: ['graph'],
   }
   const chunkOf = assignChunks('/home', (id) => imports[id] ?? [])
   expect(chunkOf.get('settings')).toBe('start')
   expect(chunkOf.get('react')).toBe('page')
-  expect(chunkOf.get('geometry')).toBe('parts')
+  expect(chunkOf.get('geometry')).toBe('stage')
+  expect(chunkOf.get('menu')).toBe('parts')
+  expect(chunkOf.get('undo')).toBe('stage')
   expect(chunkOf.has('table')).toBe(false)
 })
 

@@ -12,9 +12,10 @@ const chunks: { readonly [name: string]: readonly string[] } = {
   start: ['src/ui/main.ts'],
   /** The chunk with the code needed for the page's first paint. */
   page: ['src/ui/app/page.tsx'],
+  /** The picture of the cluster. */
+  stage: ['src/ui/stage/machines-stage.tsx'],
   /** The panels that load just after the first paint. */
   parts: [
-    'src/ui/stage/machines-stage.tsx',
     'src/ui/timeline/timeline.tsx',
     'src/ui/editor/editor-panel.tsx',
     'src/ui/app/overlays.tsx',
@@ -22,23 +23,35 @@ const chunks: { readonly [name: string]: readonly string[] } = {
 }
 
 const PLAYER_ENTRY = 'src/ui/player/main.ts'
+/** The modules that the player needs for its first picture, besides the stage. */
+const PLAYER_ROOTS = ['player', 'run-player', 'lesson-player'].map(
+  (name) => `src/ui/player/${name}.tsx`,
+)
 const NOT_IN_PLAYER = /\/src\/ui\/(editor|terminal|inspector)\/|\/node_modules\/(monaco-|@xterm\/)/
 
-/** Matches the `page` chunk's script and styles, but no lazy chunk such as `page-download`. */
-const PAGE_CHUNK_FILE = /^page-(shared-)?[\w-]{8}\.(js|css)$/
+/**
+ * The chunks that the HTML links to, in the order of their styles. The theme is in `page-shared`, and
+ * its rules must follow those of `page`.
+ */
+const PRELOADED_CHUNKS = ['page', 'page-shared', 'stage-shared']
+const HASH_AND_EXTENSION = /-[\w-]{8}\.(js|css)$/
 
 type StaticImports = (id: string) => readonly string[]
 
 /** Maps each module that the roots in `chunks` reach to the name of its chunk. */
 export function assignChunks(root: string, importsOf: StaticImports): ReadonlyMap<string, string> {
+  const reachedFrom = (roots: readonly string[]) => {
+    const modules = new Set(roots.map((file) => path.posix.join(root, file)))
+    for (const id of modules) for (const imported of importsOf(id)) modules.add(imported)
+    return modules
+  }
   const chunkOf = new Map<string, string>()
   for (const [name, roots] of Object.entries(chunks)) {
-    const pending = roots.map((file) => path.posix.join(root, file))
-    for (let id = pending.pop(); id !== undefined; id = pending.pop()) {
-      if (chunkOf.has(id)) continue
-      chunkOf.set(id, name)
-      pending.push(...importsOf(id))
-    }
+    for (const id of reachedFrom(roots)) if (!chunkOf.has(id)) chunkOf.set(id, name)
+  }
+  // The player starts with a few modules of `parts`, and shouldn't have to load the others.
+  for (const id of reachedFrom(PLAYER_ROOTS)) {
+    if (chunkOf.get(id) === 'parts') chunkOf.set(id, 'stage')
   }
   return chunkOf
 }
@@ -60,8 +73,8 @@ export function playerModules(root: string, graph: ModuleGraph): ReadonlySet<str
 }
 
 /**
- * Splits the page into `chunks`, and adds preload links so that the browser fetches the `page`
- * chunk in parallel with the `start` chunk. What the player uses of a chunk goes into `NAME-shared`.
+ * Splits the page into `chunks`, and adds preload links so that the browser fetches `page` and
+ * `stage` in parallel with `start`. What the player uses of a chunk goes into `NAME-shared`.
  */
 export function pageChunks(): Plugin {
   let root = ''
@@ -96,10 +109,8 @@ export function pageChunks(): Plugin {
     transformIndexHtml: {
       order: 'post',
       handler: (_html, { bundle = {}, path: page }) =>
-        Object.keys(page === '/index.html' ? bundle : {})
-          .filter((file) => PAGE_CHUNK_FILE.test(path.basename(file)))
-          // The theme is in `page-shared`, and its rules must come last.
-          .sort((a, b) => a.length - b.length)
+        (page === '/index.html' ? PRELOADED_CHUNKS : [])
+          .flatMap((chunk) => Object.keys(bundle).filter((file) => chunkNameOf(file) === chunk))
           .map((file) => ({ tag: 'link', attrs: linkTo(base + file), injectTo: 'head' })),
     },
   }
@@ -113,6 +124,8 @@ interface ModuleInfo {
   readonly dynamicallyImportedIds: readonly string[]
   readonly importedIds: readonly string[]
 }
+
+const chunkNameOf = (file: string): string => path.basename(file).replace(HASH_AND_EXTENSION, '')
 
 function linkTo(href: string): { readonly [attribute: string]: string | true } {
   return { rel: href.endsWith('.css') ? 'stylesheet' : 'modulepreload', crossorigin: true, href }

@@ -1,0 +1,41 @@
+import { type RefObject, useEffect } from 'react'
+import { TipLayer } from '../base/tip-layer'
+import { ActionMenu } from '../commands/action-menu'
+import { actionsFor } from '../commands/actions'
+import { closeUpActions } from '../commands/close-up-actions'
+import { ActionDialogs } from '../commands/dialogs/dialogs'
+import DownloadDialog from '../commands/dialogs/download-dialog'
+import { useDownloadPrompts } from '../session/downloads/prompts'
+import { useSession } from '../session/session'
+import { useUi } from '../session/ui-state'
+
+interface Props {
+  /** The position of the latest click on the stage. */
+  readonly click: RefObject<{ readonly x: number; readonly y: number }>
+}
+
+/** The player's tooltips, menus and dialogs. Opens the selected card's close-up, or else its menu. */
+export default function PlayerOverlays({ click }: Props) {
+  const session = useSession()
+  const menu = useUi((state) => state.menu)
+  const subject = useUi((state) => state.selection)
+  const prompt = useDownloadPrompts((state) => state.prompts[0])
+  useEffect(() => {
+    if (!subject || actionsFor(session, subject).length === 0) return
+    const [closeUp] = closeUpActions(session, subject)
+    const opener = document.activeElement as HTMLElement | null
+    useUi.setState({
+      selection: undefined,
+      menu: closeUp ? undefined : { ...click.current, subject, opener },
+    })
+    closeUp?.run()
+  }, [session, subject, click])
+  return (
+    <>
+      <TipLayer />
+      {menu && <ActionMenu key={menu.subject?.key} menu={menu} />}
+      <ActionDialogs onReset={() => location.reload()} />
+      {prompt && <DownloadDialog key={prompt.id} prompt={prompt} />}
+    </>
+  )
+}
