@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { packages } from './src/tools/descriptions.mjs'
 import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
+import { enginePrefetch } from './src/tools/engine-prefetch.ts'
 import { defineBuild } from './src/tools/engine-version.mjs'
 import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts'
 import { lessonFiles } from './src/tools/lesson-files-plugin.ts'
@@ -28,6 +29,7 @@ export default defineConfig({
     lessonFiles(),
     pageDescriptions(),
     pageChunks(),
+    enginePrefetch(),
     licensesPlugin,
     offline(),
     plainExports(),

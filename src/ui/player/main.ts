@@ -1,6 +1,14 @@
 // The player's entry. Everything else loads when the player first scrolls into view.
+import type { TakeEngine } from '../lessons/class/early-engine'
 import { parseAddress } from './address'
 import { isInView, subscribeToView } from './in-view'
+
+declare global {
+  interface Window {
+    /** Defined by src/tools/engine-prefetch.ts. Undefined in the dev server. */
+    prefetchEngine?(): void
+  }
+}
 
 const root = document.getElementById('root')!
 const address = parseAddress(location)
@@ -10,14 +18,26 @@ addEventListener('hashchange', () => location.reload())
 const unsubscribe = subscribeToView(() => {
   if (!isInView()) return
   unsubscribe()
+  window.prefetchEngine?.()
   const early = address.hash.startsWith('#lesson')
     ? import('../lessons/class/early-engine').then((code) => code.startEarlyEngine(address.hash))
     : undefined
-  Promise.all([import('./player'), early])
-    .then(([{ renderPlayer }, takeEngine]) => renderPlayer(root, address, takeEngine))
+  // The frame is requested first, so that the stage's styles follow the theme's.
+  Promise.all([import('./player'), early ? loadLesson(early) : loadRun()])
+    .then(([{ renderPlayer }, start]) => renderPlayer(root, address, start))
     .catch((error) => {
       reportError(error)
       root.role = 'alert'
       root.textContent = "Kubarium couldn't be loaded. Check the connection, and reload the page."
     })
 })
+
+async function loadLesson(early: Promise<TakeEngine>) {
+  const [{ startLessonPlayer }, takeEngine] = await Promise.all([import('./lesson-player'), early])
+  return () => startLessonPlayer(address.hash, takeEngine)
+}
+
+async function loadRun() {
+  const { startRunPlayer } = await import('./run-player')
+  return () => startRunPlayer(address.hash)
+}

@@ -7,7 +7,6 @@ import { ErrorBoundary } from '../base/error-boundary'
 import { usePresenter, usePresenterAttribute } from '../base/presenter-mode'
 import { useThemeAttribute } from '../base/theme/theme'
 import { useThemeChoice } from '../base/theme/theme-choice'
-import type { TakeEngine } from '../lessons/class/early-engine'
 import type { Address } from './address'
 import { leaveScrollingToHost } from './host-scrolling'
 
@@ -16,17 +15,15 @@ const LARGE_WINDOW = '(min-width: 1200px) and (min-height: 675px)'
 
 export async function renderPlayer(
   root: HTMLElement,
-  { hash, theme }: Address,
-  takeEngine?: TakeEngine,
+  { theme }: Address,
+  start: () => Promise<ReactNode>,
 ): Promise<void> {
   if (theme) useThemeChoice.setState({ theme })
   const large = matchMedia(LARGE_WINDOW)
   usePresenter.setState({ on: large.matches })
   large.addEventListener('change', () => usePresenter.setState({ on: large.matches }))
   leaveScrollingToHost()
-  const content = takeEngine
-    ? await (await import('./lesson-player')).startLessonPlayer(hash, takeEngine)
-    : await (await import('./run-player')).startRunPlayer(hash)
+  const content = await start()
   createRoot(root).render(<Player>{content}</Player>)
 }
 
