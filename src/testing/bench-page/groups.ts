@@ -6,6 +6,7 @@ import type { Browser, Page } from '@playwright/test'
 import type { Measurement } from '../bench/measurement'
 import { startChurn } from './churn'
 import { type CpuTime, longestTaskCpuTime } from './cpu-time'
+import { bytes, slowVisit } from './first-visit'
 import { type FrameTimes, moveView } from './frames'
 import { deploy, fillCluster, openPage, runCommands } from './open-page'
 import { typeAtTerminal } from './terminal'
@@ -21,6 +22,8 @@ export const groups: {
   readonly [name: string]: (context: BenchContext) => Promise<Measurement[]>
 } = {
   load,
+  bytes,
+  'slow-visit': slowVisit,
   reload,
   shop,
   'workloads-200': twoHundredWorkloads,
@@ -45,13 +48,13 @@ function frameMeasurements(name: string, { median, p95, longestTask }: FrameTime
 }
 
 /**
- * Measures the gzipped JavaScript needed for the first paint, and the time until the default
+ * Measures the gzipped JavaScript that the HTML links to, and the time until the default
  * cluster is interactive.
  */
 async function load({ browser, origin, dist }: BenchContext): Promise<Measurement[]> {
   const html = fs.readFileSync(path.join(dist, 'index.html'), 'utf8')
   const files = [...html.matchAll(/(?:src|href)="\.?\/?(assets\/[^"]+\.js)"/g)].map(([, f]) => f!)
-  const bytes = files.reduce(
+  const entryBytes = files.reduce(
     (sum, file) => sum + gzipSync(fs.readFileSync(path.join(dist, file))).length,
     0,
   )
@@ -64,7 +67,7 @@ async function load({ browser, origin, dist }: BenchContext): Promise<Measuremen
   }
   const median = times.sort((a, b) => a.total - b.total)[1]!
   return [
-    measurement('entry-js-gzip', bytes / 1000, 'kB'),
+    measurement('entry-js-gzip', entryBytes / 1000, 'kB'),
     measurement('default-cluster-interactive', median.total, 'ms'),
     measurement('default-cluster-interactive-after-load', median.afterLoad, 'ms'),
   ]

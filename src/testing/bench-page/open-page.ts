@@ -87,7 +87,7 @@ function installHooks({ spec, settings, disableSharedWorker = false }: PageSetup
     if (ready.length >= 6 && apply && !apply.disabled) {
       const total = performance.now()
       const files = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
-      const needed = files.filter(({ name }) => /\/(page|parts)-[^/]+\.js$/.test(name))
+      const needed = files.filter(({ name }) => /\/(page|stage|parts)-[^/]+\.js$/.test(name))
       const loaded = Math.max(...needed.map(({ responseEnd }) => responseEnd))
       window.benchInteractive = { total, afterLoad: total - loaded }
     } else if (performance.now() < INTERACTIVE_WITHIN_MS) requestAnimationFrame(pollInteractive)
@@ -196,6 +196,12 @@ export async function runCommands(page: Page, commands: readonly LabCommand[]): 
   const json = JSON.stringify(commands)
   const results = await page.evaluate((sent) => window.benchCommand(JSON.parse(sent)), json)
   for (const result of results) if (!result.ok) console.error(result.error)
+}
+
+/** Creates a ConfigMap, and returns the page's time afterwards, in milliseconds since navigation. */
+export async function writeConfigMap(page: Page): Promise<number> {
+  await post(page, '/api/v1/namespaces/default/configmaps', { metadata: { name: 'bench' } })
+  return page.evaluate(() => performance.now())
 }
 
 async function post(page: Page, path: string, body: object): Promise<void> {

@@ -1,0 +1,106 @@
+// The bytes of a first visit, and its waits on a slow laptop.
+import fs from 'node:fs'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Browser } from '@playwright/test'
+import type { Measurement } from '../bench/measurement'
+import { openBlankPage, writeConfigMap } from './open-page'
+import {
+  kilobytesOf,
+  phases,
+  readyMachine,
+  requestsByPhase,
+  type Visit,
+  visits,
+} from './phase-bytes'
+import { startStaticHost } from './static-host'
+
+interface Context {
+  readonly browser: Browser
+  readonly dist: string
+}
+
+const BITS_PER_SECOND = 10_000_000
+const ROUND_TRIP_MS = 40
+const CPU_SLOWDOWN = 4
+const CPU_SLICE_MS = 5
+
+/** In an older build, the player is the page with `?embed`, and has no stories. */
+function visitsOf(dist: string): Record<'page' | 'player', Visit> {
+  if (fs.existsSync(path.join(dist, 'player.html'))) return visits
+  return { page: visits.page, player: { ...visits.player, address: '?embed' } }
+}
+
+export async function bytes(context: Context): Promise<Measurement[]> {
+  const results: Measurement[] = []
+  for (const [name, visit] of Object.entries(visitsOf(context.dist))) {
+    const requests = await requestsByPhase(context, visit)
+    for (const phase of phases) {
+      const value = kilobytesOf(requests[phase])
+      results.push({ name: `${name}-gzip-until-${phase}`, value, unit: 'kB' })
+    }
+  }
+  return results
+}
+
+export async function slowVisit(context: Context): Promise<Measurement[]> {
+  const results: Measurement[] = []
+  for (const name of ['page', 'player'] as const) {
+    const visit = visitsOf(context.dist)[name]
+    // An untimed visit warms up the browser and the server's gzip cache.
+    await requestsByPhase(context, visit)
+    for (const [event, time] of Object.entries(await timeSlowVisit(context, visit))) {
+      results.push({ name: `slow-${name}-${event}`, value: Math.round(time), unit: 'ms' })
+    }
+  }
+  return results
+}
+
+async function timeSlowVisit({ browser, dist }: Context, { address }: Visit) {
+  const { origin, close } = await startStaticHost(dist, {
+    bitsPerSecond: BITS_PER_SECOND,
+    onRequest: () => sleep(ROUND_TRIP_MS),
+  })
+  const page = await openBlankPage({ browser, origin })
+  const timeOf = async (selector: string) => {
+    const poll = (query: string) => document.querySelector(query) && performance.now()
+    const time = await page.waitForFunction(poll, selector, { timeout: 120_000 })
+    return Number(await time.jsonValue())
+  }
+  const restoreCpu = await slowDown(browser)
+  try {
+    await page.goto(`${origin}/${address}`, { waitUntil: 'commit' })
+    const picture = await timeOf('[data-testid="machine"]')
+    const [ready, write] = await Promise.all([timeOf(readyMachine), writeConfigMap(page)])
+    return { 'first-picture': picture, 'node-ready': ready, 'first-write': write }
+  } finally {
+    await restoreCpu()
+    await page.close()
+    close()
+  }
+}
+
+/**
+ * Stops and continues the browser's process group, as `cpulimit` does, until the returned function
+ * is called. The CPU throttling of DevTools doesn't apply to workers.
+ */
+async function slowDown(browser: Browser): Promise<() => Promise<void>> {
+  const client = await browser.newBrowserCDPSession()
+  const { processInfo } = await client.send('SystemInfo.getProcessInfo')
+  const group = -processInfo.find(({ type }) => type === 'browser')!.id
+  let isSlow = true
+  const cycle = async () => {
+    while (isSlow) {
+      const start = performance.now()
+      await sleep(CPU_SLICE_MS)
+      process.kill(group, 'SIGSTOP')
+      await sleep((performance.now() - start) * (CPU_SLOWDOWN - 1))
+      process.kill(group, 'SIGCONT')
+    }
+  }
+  const ended = cycle()
+  return () => {
+    isSlow = false
+    return ended
+  }
+}

@@ -1,0 +1,87 @@
+// Counts the gzipped bytes that a first visit requests in each phase, without fonts.
+import { EventEmitter, once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Browser } from '@playwright/test'
+import { openBlankPage, writeConfigMap } from './open-page'
+import { type FileRequest, startStaticHost } from './static-host'
+
+/**
+ * `picture` is all that a visit requests while the extras are withheld. `write` adds the extras, and
+ * what the engine requests until it has accepted a write. `idle` adds what follows without a click.
+ */
+export const phases = ['picture', 'write', 'idle'] as const
+export type Phase = (typeof phases)[number]
+
+export interface Visit {
+  readonly address: string
+  /** Selectors of what the visit shows without the extras, and in the end. */
+  readonly first: string
+  readonly last: string
+}
+
+export const readyMachine = '[data-testid="machine"][data-ready="True"]'
+export const visits = {
+  page: { address: '', first: readyMachine, last: '[data-testid="editor"][data-state="ready"]' },
+  player: { address: 'player.html', first: readyMachine, last: readyMachine },
+  // A story draws its cluster only after the writes of its `Start`.
+  story: { address: 'player.html#lesson=story-leader', first: '.player', last: '[data-step]' },
+} satisfies Record<string, Visit>
+
+/** A phase ends after this time without a request. A busy computer may therefore count too little. */
+const QUIET_MS = 500
+
+const isExtras = (file: string): boolean => file.startsWith('assets/extras-')
+
+export const kilobytesOf = (requests: readonly FileRequest[]): number =>
+  Math.round(requests.reduce((sum, { gzipBytes }) => sum + gzipBytes, 0) / 1000)
+
+/** Returns the requests from the start of the visit to the end of each phase. */
+export async function requestsByPhase(
+  { browser, dist }: { readonly browser: Browser; readonly dist: string },
+  visit: Visit,
+): Promise<Record<Phase, readonly FileRequest[]>> {
+  const requests: FileRequest[] = []
+  const extras = new EventEmitter()
+  const released = once(extras, 'release')
+  const { origin, close } = await startStaticHost(dist, {
+    onRequest(request) {
+      if (!/\.(woff2|ttf)$/.test(request.file)) requests.push(request)
+      return isExtras(request.file) ? released : undefined
+    },
+  })
+  const page = await openBlankPage({ browser, origin })
+  const waitForQuiet = async (selector: string) => {
+    await page.waitForSelector(selector, { state: 'attached', timeout: 120_000 })
+    for (let count = 0; count < requests.length; await sleep(QUIET_MS)) count = requests.length
+  }
+  try {
+    await page.addInitScript(dropLongTimeouts)
+    await page.goto(`${origin}/${visit.address}`, { waitUntil: 'commit' })
+    await waitForQuiet(visit.first)
+    const picture = requests.filter(({ file }) => !isExtras(file))
+    extras.emit('release')
+    await writeConfigMap(page)
+    const write = [...new Set([...picture, ...engineRequests(requests)])]
+    await waitForQuiet(visit.last)
+    return { picture, write, idle: requests }
+  } finally {
+    await page.close()
+    close()
+  }
+}
+
+function engineRequests(requests: readonly FileRequest[]): readonly FileRequest[] {
+  const files = new Set<string>()
+  for (const { file, referrer } of requests) {
+    if (file.includes('engine.worker-') || isExtras(file) || files.has(referrer)) files.add(file)
+  }
+  return requests.filter(({ file }) => files.has(file))
+}
+
+/** Runs in the page, which would otherwise stop waiting for its engine on a busy computer. */
+function dropLongTimeouts(): void {
+  const native = window.setTimeout.bind(window)
+  const setTimeout = (handler: TimerHandler, ms = 0, ...rest: unknown[]) =>
+    ms < 10_000 ? native(handler, ms, ...rest) : 0
+  Object.assign(window, { setTimeout })
+}
