@@ -105,7 +105,7 @@ test('two players in an article on another origin run only in view, and touch no
     await expect(second.getByRole('log')).toContainText(/\$ kubectl get pods.*server/s)
     await expect(second.getByTestId('embedded')).toHaveAttribute('data-phase', 'done')
     await button(second, 'Next').tap()
-    await expect(second.getByTestId('player-text')).toContainText('Neither (your prediction)')
+    await expect(second.getByTestId('player-text')).toContainText('nor scaling (your prediction)')
   })
 
   const before = await scrolled()
