@@ -81,26 +81,36 @@ async function timeSlowVisit({ browser, dist }: Context, { address }: Visit) {
 }
 
 /**
- * Stops and continues the browser's process group, as `cpulimit` does, until the returned function
+ * Stops and continues the browser's renderers, as `cpulimit` does, until the returned function
  * is called. The CPU throttling of DevTools doesn't apply to workers.
  */
 async function slowDown(browser: Browser): Promise<() => Promise<void>> {
   const client = await browser.newBrowserCDPSession()
-  const { processInfo } = await client.send('SystemInfo.getProcessInfo')
-  const group = -processInfo.find(({ type }) => type === 'browser')!.id
   let isSlow = true
   const cycle = async () => {
     while (isSlow) {
       const start = performance.now()
-      await sleep(CPU_SLICE_MS)
-      process.kill(group, 'SIGSTOP')
+      const [{ processInfo }] = await Promise.all([
+        client.send('SystemInfo.getProcessInfo'),
+        sleep(CPU_SLICE_MS),
+      ])
+      const renderers = processInfo.filter(({ type, id }) => type === 'renderer' && id > 0)
+      for (const { id } of renderers) signalIfAlive(id, 'SIGSTOP')
       await sleep((performance.now() - start) * (CPU_SLOWDOWN - 1))
-      process.kill(group, 'SIGCONT')
+      for (const { id } of renderers) signalIfAlive(id, 'SIGCONT')
     }
   }
   const ended = cycle()
   return () => {
     isSlow = false
     return ended
+  }
+}
+
+function signalIfAlive(pid: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(pid, signal)
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
   }
 }
