@@ -45,3 +45,10 @@ export function restartsOf({ spec, status }: Pod): number {
   }
   return restarts
 }
+
+/** Whether a container has ended with an error, and isn't running again. */
+export function hasCrashed({ status }: Pod): boolean {
+  return (status.containerStatuses ?? []).some(
+    ({ state, lastState }) => (state?.waiting ? lastState : state)?.terminated?.exitCode,
+  )
+}

@@ -7,6 +7,7 @@ import type { CloseUp } from '../../../../lab/stage-direction'
 import { resolveResource } from '../../../../lab/stage-targets'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
 import type { Tone } from '../../../kinds/kind'
+import { hasCrashed } from '../../../kinds/pod/containers'
 import { podView } from '../../../kinds/pod/state'
 import { runsScript, scriptTargetOf } from '../../../kinds/scripts'
 import { derive } from '../../../session/derive'
@@ -51,10 +52,7 @@ function replicaOf(pod: Pod, reports: readonly ScriptReport[]): Replica {
   if (report && report.state !== 'ended') return { name, report, ...STATES[report.state] }
   const { word } = podView(pod, { nodeReady: 'True' })
   if (!report) return { name, tone: 'amber', word: 'Not running', note: word }
-  const hasCrashed = pod.status.containerStatuses?.some(
-    ({ state, lastState }) => (state?.waiting ? lastState : state)?.terminated?.exitCode,
-  )
-  return { name, report, ...STATES.ended, ...(hasCrashed && { word: 'Crashed', note: word }) }
+  return { name, report, ...STATES.ended, ...(hasCrashed(pod) && { word: 'Crashed', note: word }) }
 }
 
 /** Undefined if the close-up's object neither runs a script, nor is of a custom kind that one watches. */
