@@ -272,7 +272,7 @@ test('working with tabs', async ({ page }) => {
       await keyboard.press('Enter')
       await expect(page.getByRole('menuitem').first()).toBeFocused()
       await keyboard.type(name)
-      await expect(page.getByRole('menuitem', { name })).toBeFocused()
+      await expect(page.getByRole('menuitem', { name }).first()).toBeFocused()
       await keyboard.press('Enter')
     }
     await chooseByKeys('New')
