@@ -3,13 +3,6 @@ import { pageStore } from '../base/stores'
 import { useCapability } from './capabilities'
 import { useSession } from './session'
 
-declare global {
-  interface Window {
-    /** Defined by src/tools/engine-prefetch.ts. Undefined in the dev server. */
-    prefetchSoftware?(): void
-  }
-}
-
 /** The longest wait. A large cluster or a long replay takes longer, but not for downloads. */
 const TIMEOUT_MS = 10_000
 
@@ -26,11 +19,7 @@ export function useIsEngineLoaded(): boolean {
   useEffect(() => {
     if (isLoaded) return
     let isCurrent = true
-    const finish = () => {
-      if (!isCurrent || useLoaded.getState().isLoaded) return
-      window.prefetchSoftware?.()
-      useLoaded.setState({ isLoaded: true })
-    }
+    const finish = () => isCurrent && useLoaded.setState({ isLoaded: true })
     const timer = setTimeout(finish, TIMEOUT_MS)
     // The engine queues commands until it accepts writes.
     engine.lab.command([]).then(finish, finish)
