@@ -69,7 +69,7 @@ function describeStaticPod(pod: Partial<Pod> | undefined): Entry[] {
   const container = pod?.spec?.containers?.[0]
   if (!container) return []
   const words = [container.command ?? [], container.args ?? []].flat().map(String)
-  // Of two flags with one name, the later one applies.
+  // If a flag is repeated, its last value wins.
   const flags = words.map((arg) => [arg.split('=')[0], harmlessFlags.test(arg) ? undefined : arg])
   const privileged = container.securityContext?.privileged === true
   const aspects = { ...Object.fromEntries(flags), image: container.image, privileged }
