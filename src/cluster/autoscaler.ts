@@ -1,10 +1,14 @@
-import { clusterAutoscaler } from '../add-ons/cloud/autoscaler/cluster-autoscaler'
 import { type AutoscalerSettings, defaultAutoscaler } from '../add-ons/cloud/autoscaler/options'
 import { hypotheticalClusterFactory } from '../control-plane/scheduler/hypothetical-cluster'
 import { type ExpanderName, expanderNames } from '../lab/spec'
-import type { ComponentFactory } from './control-plane/command'
+import { LazyModule } from '../sim/lazy-module'
+import { type ComponentFactory, withModule } from './control-plane/command'
 import type { Flags } from './control-plane/flags'
 import { commandFailed } from './control-plane/startup-failure'
+
+const autoscalerModule = new LazyModule(
+  () => import('../add-ons/cloud/autoscaler/cluster-autoscaler'),
+)
 
 export const autoscalerImage = 'registry.k8s.io/autoscaling/cluster-autoscaler'
 
@@ -26,11 +30,13 @@ export function autoscaler(server: string): ComponentFactory {
     const expander = flags.text('expander') ?? defaultAutoscaler.expander
     if (!isExpander(expander)) return commandFailed(`Expander ${expander} not supported`)
     const settings = settingsOf(flags, Object.fromEntries(bounds))
-    return clusterAutoscaler({
-      server,
-      snapshots: hypotheticalClusterFactory,
-      settings: { ...settings, expander },
-    })
+    return withModule(autoscalerModule, ({ clusterAutoscaler }) =>
+      clusterAutoscaler({
+        server,
+        snapshots: hypotheticalClusterFactory,
+        settings: { ...settings, expander },
+      }),
+    )
   }
 }
 

@@ -20,7 +20,7 @@ import type { ReplayableState } from '../lab/lesson-checks/lab-value'
 import type { StepStatus } from '../lab/lesson-step'
 import type { FinalState, Outcome } from '../lab/outcome'
 import type { ClusterSpec } from '../lab/spec'
-import type { LabState } from '../lab/state'
+import type { LabState, TrafficState } from '../lab/state'
 import { isSystemNamespace } from '../lab/system-namespaces'
 import { PublicAddresses } from '../node/network/public-addresses'
 import { RouteTable } from '../node/network/route-table'
@@ -53,11 +53,10 @@ import type { Outside } from './outside'
 import { podProgramsOf, scriptPrograms, storagePrograms } from './pod-programs'
 import { software } from './software-module'
 import { Storage } from './storage'
-import { diagnose, storedObjects } from './traffic/diagnosis'
 import { IngressHostResolver } from './traffic/ingress-hosts'
 import { RequestObserver } from './traffic/request-observer'
-import { sendTraffic, type TrafficDeps } from './traffic/traffic'
-import { TrafficGenerator } from './traffic/traffic-generator'
+import type { TrafficDeps } from './traffic/traffic'
+import type { TrafficGenerator } from './traffic/traffic-generator'
 import { MachineHistory } from './user-actions/machine-history'
 import { errorOf, labelOf, UserActions } from './user-actions/user-actions'
 import type { Laptop } from './workstation/laptop'
@@ -71,6 +70,8 @@ type CompletionRequest = Extract<InspectRequest, { readonly shell: string }>
  * are registered, so the workers' kubelets don't send requests that would fail.
  */
 const workerStartDelay: Micros = millis(3_900)
+
+const noTraffic: readonly TrafficState[] = []
 
 export interface ClusterOptions
   extends Partial<Pick<MachineDeps, 'podsMax'>>,
@@ -103,9 +104,10 @@ export class Cluster {
   readonly #machineStateCache: MachineStateCache
   readonly #trafficDeps: TrafficDeps
   readonly #machineHistory: MachineHistory
-  readonly #traffic: TrafficGenerator
   readonly #split: NetworkSplit
   readonly #cloud: Cloud | undefined
+  /** Undefined until the first stream of test requests starts. */
+  #traffic: TrafficGenerator | undefined
   #commandLog: CommandLog | undefined
   #lessonSteps: LessonSteps | undefined
 
@@ -157,9 +159,9 @@ export class Cluster {
       sim: this.sim,
       requests: this.#machineDeps.requests,
       ingressHosts: new IngressHostResolver(this.sim, spec, publicAddresses),
-      diagnose: (response, url) => diagnose(response, url, storedObjects(this.sim, spec)),
+      diagnose: (response, url) =>
+        software().diagnose(response, url, software().storedObjects(this.sim, spec)),
     }
-    this.#traffic = new TrafficGenerator(this.#trafficDeps)
     this.#split = new NetworkSplit(this.sim)
     this.#readiness = new Readiness(this.sim, spec)
     this.sim.inject('cluster.start', () => {
@@ -409,8 +411,11 @@ export class Cluster {
   }
 
   #perform(command: LabCommand): string | undefined {
-    if (command.type === 'startTraffic') return this.#traffic.start(command)
-    if (command.type === 'stopTraffic') return this.#traffic.stop(command.name)
+    if (command.type === 'startTraffic') {
+      this.#traffic ??= new (software().TrafficGenerator)(this.#trafficDeps)
+      return this.#traffic.start(command)
+    }
+    if (command.type === 'stopTraffic') return this.#traffic?.stop(command.name)
     if (command.type === 'writeFile') return this.#laptop.write(command.path, command.text)
     if (command.type === 'writeDirectory') {
       return this.#laptop.writeDirectory(command.path, command.files)
@@ -434,7 +439,7 @@ export class Cluster {
    * Sends a test HTTP request. Returns an error message if `from` names no machine or running pod.
    */
   request(from: string, url: string): Future<TrafficResponse> | string {
-    return sendTraffic(this.#trafficDeps, from, url)
+    return software().sendTraffic(this.#trafficDeps, from, url)
   }
 
   /**
@@ -483,14 +488,14 @@ export class Cluster {
   /** Completes the lab's state around the two parts that depend on how and when a caller polls. */
   stateWith(machines: LabState['machines'], settled: boolean): ReplayableState {
     const provider = this.#cloud?.state(machines)
-    const traffic = this.#traffic.states()
+    const traffic = this.#traffic?.states() ?? noTraffic
     const observed = {
       machines,
       settled,
       provider,
       storage: this.storage?.state(),
       traffic,
-      failedRequests: this.#traffic.failedCount,
+      failedRequests: this.#traffic?.failedCount ?? 0,
       split: this.#split.groups,
     }
     return physicalState(this.sim, this.spec, observed)

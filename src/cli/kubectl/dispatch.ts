@@ -1,7 +1,7 @@
 // Finds a kubectl command, parses its flags and runs it, like cobra's `Execute`.
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
-import { Call } from './call'
+import { Call, type Kubectl } from './call'
 import type { Command } from './command'
 import { findSubcommand, unknownCommand } from './command-tree'
 import { complete } from './completion/complete'
@@ -22,10 +22,14 @@ export const rootCommand = (commands: readonly Command[]): Command => ({
 
 const helpFlag: Flag = { name: 'help', short: 'h', kind: 'bool', usage: 'help', isHidden: true }
 
-/** Runs a subcommand of `root`, and returns its exit code. `args` doesn't include the program name. */
-export function* dispatch(root: Command, env: Environment, args: readonly string[]): Task<number> {
+/** Runs a subcommand, and returns its exit code. `args` doesn't include the program name. */
+export function* dispatch(
+  kubectl: Kubectl,
+  env: Environment,
+  args: readonly string[],
+): Task<number> {
   try {
-    return yield* run(root, env, args)
+    return yield* run(kubectl, env, args)
   } catch (error) {
     if (!(error instanceof Failure)) throw error
     if (error.message !== '')
@@ -34,9 +38,11 @@ export function* dispatch(root: Command, env: Environment, args: readonly string
   }
 }
 
-function* run(root: Command, env: Environment, args: readonly string[]): Task<number> {
+function* run(kubectl: Kubectl, env: Environment, args: readonly string[]): Task<number> {
+  const { root } = kubectl
   if (args[0] === '__complete') {
-    return yield* complete(env, findCommand(root, args.slice(1, -1)), args.at(-1) as string)
+    const target = findCommand(root, args.slice(1, -1))
+    return yield* complete(kubectl, env, { ...target, prefix: args.at(-1) as string })
   }
   if (args[0] === 'help') return yield* help(root, env, args.slice(1))
   const preferences = preferencesFor(env, args)
@@ -62,12 +68,8 @@ function* run(root: Command, env: Environment, args: readonly string[]): Task<nu
   addDefaults(flags, definitions, alias?.options)
   addDefaults(flags, definitions, commandDefaults?.options)
   const level = flags.number('v')
-  const call = new Call(
-    level < verbosity.urls ? env : withRequestLog(env, level),
-    command,
-    path,
-    flags,
-  )
+  const loggingEnv = level < verbosity.urls ? env : withRequestLog(env, level)
+  const call = new Call(kubectl, loggingEnv, { command, path, flags })
   for (const { name, deprecated } of definitions) {
     if (deprecated && flags.has(name)) {
       yield* call.printError(`Flag --${name} has been deprecated, ${deprecated}`)

@@ -7,10 +7,9 @@ import { newDirectory, newProgram } from '../../userland/files/node'
 import type { User } from '../../userland/files/user'
 import { programsIn } from '../../userland/images/bases/base'
 import { debian } from '../../userland/images/bases/debian'
+import type { Program } from '../../userland/shell/process'
 import { HostComputer, type HostOptions } from '../login/host-computer'
 import { editorNames, pageEditor } from './editor-program'
-import type { MinikubeHost } from './minikube/host'
-import { minikubeProgram } from './minikube/minikube'
 
 export const home = '/home/user'
 /** The user account that the workstation's shells run as. Group 27 is `sudo`. */
@@ -19,7 +18,7 @@ export const owner: User = { uid: 1000, gid: 1000, groups: [27] }
 interface WorkstationOptions extends Omit<HostOptions, 'hostname'> {
   /** The user's copy of kubeadm's admin.conf. */
   readonly kubeconfig: FileContent
-  readonly minikube: MinikubeHost
+  readonly minikube: Program
 }
 
 /** Creates the user's own computer, with a home directory, a kubeconfig and the given programs. */
@@ -31,7 +30,7 @@ export function createWorkstation(env: ProcessEnv, options: WorkstationOptions):
     programs: {
       ...options.programs,
       ...Object.fromEntries(editorNames.map((name) => [name, pageEditor])),
-      minikube: minikubeProgram(options.minikube),
+      minikube: options.minikube,
     },
   })
 }

@@ -1,6 +1,5 @@
 // Creates the control plane's components from the command-line flags in their manifests.
 
-import { cloudControllerManager } from '../../add-ons/cloud/manager/cloud-controller-manager'
 import { celModule } from '../../api/cel/cel-module'
 import { isBuiltIn } from '../../api/kinds/admission/all-plugins'
 import { parseRange } from '../../api/machinery/address-range'
@@ -133,11 +132,17 @@ function controllerManager({ spec, extras }: ControlPlaneOptions): ClientFactory
   }
 }
 
+const cloudManagerModule = new LazyModule(
+  () => import('../../add-ons/cloud/manager/cloud-controller-manager'),
+)
+
 const cloudManager: ClientFactory = (flags, config) => {
   const error = validateCloudControllers(flags)
   if (error !== undefined) return commandFailed(error)
   const isDisabled = disabledCloudControllers(flags)
-  return withHealth(flags, cloudManagerPort, cloudControllerManager({ ...config, isDisabled }))
+  return withModule(cloudManagerModule, ({ cloudControllerManager }) =>
+    withHealth(flags, cloudManagerPort, cloudControllerManager({ ...config, isDisabled })),
+  )
 }
 
 function apiserver(

@@ -1,4 +1,5 @@
 import type { FileContent } from '../../api/pki/files'
+import type { Kubectl } from '../../cli/kubectl/call'
 import { apply } from '../../cli/kubectl/commands/apply/apply'
 import { dispatch, rootCommand } from '../../cli/kubectl/dispatch'
 import type { HostComputer } from '../../cli/login/host-computer'
@@ -26,7 +27,7 @@ import type { UserFiles } from '../../userland/files/file-system'
 import { makePath } from '../../userland/files/make-path'
 import type { Program } from '../../userland/shell/process'
 import { masterName } from '../addresses'
-import { type LabHost, labProgram } from '../lab-program/lab-program'
+import type { LabHost } from '../lab-program/lab-program'
 import { machineNetwork } from '../machine-network'
 import { software } from '../software-module'
 import { listFiles } from '../user-actions/home-files'
@@ -34,12 +35,16 @@ import { Downloads } from './downloads'
 import { hostAdvice } from './host-advice'
 import { kubectlDial } from './kubectl-dial'
 import { MachineConsole } from './machine-console'
-import { minikubeHost } from './minikube-host'
 import { type RootSession, rootSession } from './root-session'
 import { exitFrame, type OnFrame, Shells } from './shells'
 import { workstationPlugin } from './workstation-network'
 
-const applyOnly = rootCommand([apply])
+const applyOnly: Kubectl = {
+  root: rootCommand([apply]),
+  get interpreters() {
+    return software().interpreters
+  },
+}
 
 /** Runs kubectl. Only `apply` works before the software has loaded. */
 const runKubectl: KubectlHost['run'] = (env, args) =>
@@ -204,7 +209,7 @@ export class Laptop {
       run: runKubectl,
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
-      lab: labProgram(this.#lab),
+      lab: (process) => software().labProgram(this.#lab)(process),
       help,
       adviceForHost: (url, program) => hostAdvice(url, program, ingressHosts.find(url.host)),
       download: (url, exited) => this.downloads.request(url, exited),
@@ -221,7 +226,10 @@ export class Laptop {
       standardPrograms: () => software().programs,
       kubeconfig: this.#kubeconfig,
       network: machineNetwork(env, workstationPlugin(env)),
-      minikube: minikubeHost(sim, spec, kubectlDial(env, actions)),
+      minikube: (process) => {
+        const { minikubeHost, minikubeProgram } = software()
+        return minikubeProgram(minikubeHost(sim, spec, kubectlDial(env, actions)))(process)
+      },
     })
     const variables = { HOME: home, USER: 'user', ...(!this.#console && { PS1: '\\w $ ' }) }
     const shells = new Shells(env, { env, computer, user: owner, variables })

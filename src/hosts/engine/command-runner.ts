@@ -19,7 +19,6 @@ import type { Driver } from './driver'
 import { runToNextRow } from './next-row'
 import type { WaitCondition } from './pacer'
 import { playerOf } from './player'
-import { replayAttempt } from './restore/attempt'
 import { storedDownloader } from './restore/stored-downloads'
 import { stoppedResponse } from './stopped-response'
 import {
@@ -36,6 +35,7 @@ import {
   typedLineTimeout,
 } from './timeouts'
 
+const attemptModule = new LazyModule(() => import('./restore/attempt'))
 const objectWriteModule = new LazyModule(() => import('./object-write'))
 
 type LineWait = Pick<TypedLine, 'session' | 'within' | 'endsWithStep'>
@@ -91,7 +91,9 @@ export class CommandRunner {
   replayAttempt(attempt: Attempt): Promise<string | undefined> {
     const driver = this.#driver
     return this.#enqueue(async () => {
-      await driver.load(checksModule)
+      await Promise.all([driver.load(checksModule), driver.load(attemptModule)])
+      if (driver.isStopped) return stoppedResponse.body.message
+      const { replayAttempt } = attemptModule.require()
       const liveDownloader = driver.downloads.use(storedDownloader(attempt.inputs))
       const divergence = await this.#withClock('advancing', () =>
         replayAttempt(playerOf(driver), attempt, driver.journal.inputs),

@@ -5,13 +5,10 @@ import { JsonPathError, parseJsonPath } from '../../../api/json-path/syntax'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import { textOf } from '../../../std/bytes'
-import { TemplateError } from '../../../std/go-template/syntax'
-import { formatTemplateValue, fromUnstructured } from '../../../std/go-template/values'
 import { goQuote, sortKeys } from '../../../std/go-text'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 import { goSyntax } from './go-syntax'
-import { goTemplatePrinter } from './go-template'
 import { compactJson, jsonText } from './json'
 import { pathJson, pathText } from './json-path'
 import { kyamlText } from './kyaml'
@@ -46,6 +43,9 @@ const plainFormats: { readonly [name: string]: Format } = {
  */
 export const isWatchEvent = (object: object): object is { readonly object: KubeObject } =>
   Object.keys(object).join() === 'type,object'
+
+const goTemplateFormat = (template: string, call: Call): Format =>
+  call.kubectl.interpreters.goTemplateFormat(template, call)
 
 const templateFormats: { readonly [name: string]: (template: string, call: Call) => Format } = {
   'go-template': goTemplateFormat,
@@ -118,28 +118,6 @@ function jsonPathFormat(print: typeof pathText) {
         )
       }
     }
-  }
-}
-
-function goTemplateFormat(template: string, { flags }: Call): Format {
-  const allowsMissing = flags.is('allow-missing-template-keys')
-  const print = parseTemplateOrFail(template, allowsMissing)
-  return (object) => {
-    const { text, error } = print(object)
-    if (error === undefined) return { text }
-    const sorted = sortKeys(object)
-    const debugInfo = `Error executing template: ${error.message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${compactJson(sorted)}\n\tobject given to template engine was:\n\t\t${formatTemplateValue(fromUnstructured(object))}\n\n`
-    const failure = new Failure(`error executing template ${goQuote(template)}: ${error.message}`)
-    return { text: `${text}${debugInfo}`, failure }
-  }
-}
-
-function parseTemplateOrFail(template: string, allowsMissing: boolean) {
-  try {
-    return goTemplatePrinter(template, allowsMissing)
-  } catch (error) {
-    if (!(error instanceof TemplateError)) throw error
-    throw new Failure(`error parsing template ${template}, ${error.message}\n`)
   }
 }
 
