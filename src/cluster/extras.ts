@@ -12,7 +12,6 @@ import { systemProcesses } from '../cli/login/system-processes'
 import { CommandLog } from '../cli/workstation/command-log'
 import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
-import { volumeControllers } from '../control-plane/controllers/volume-controllers'
 import { VolumeManager } from '../node/kubelet/volume-manager/volume-manager'
 import type { VolumeHost } from '../node/kubelet/volume-manager/volume-plugin'
 import type { ImageCatalogue } from '../node/runtime/userland'
@@ -47,8 +46,6 @@ export const extras = {
   gatewayController,
   ingressNginx,
   metricsServer,
-  // The controllers that bind, attach and expand volumes.
-  volumeControllers,
   // The CSI driver, and the storage backend that owns its disks.
   csiDriver,
   DiskBackend,

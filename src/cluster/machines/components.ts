@@ -112,7 +112,7 @@ function withKubeconfig(file: string, master: number, factory: ClientFactory): C
   }
 }
 
-function controllerManager({ spec, extras }: ControlPlaneOptions): ClientFactory {
+function controllerManager({ spec }: ControlPlaneOptions): ClientFactory {
   return (flags, config, open) => {
     const keys = validateControllers(flags) ?? loadControllerKeys(flags, open)
     if (typeof keys === 'string') return commandFailed(keys)
@@ -126,7 +126,6 @@ function controllerManager({ spec, extras }: ControlPlaneOptions): ClientFactory
         ...config,
         settings,
         cel: () => celModule.require().cel,
-        volumeControllers: () => extras().volumeControllers,
       }),
     )
   }

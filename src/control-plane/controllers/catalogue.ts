@@ -4,7 +4,6 @@ import { certificateCleanerController } from './certificate-cleaner/controller'
 import { certificateSigningController } from './certificate-signing/controller'
 import { clusterRoleAggregationController } from './clusterrole-aggregation/controller'
 import type { Controller } from './context'
-import { cronJobController } from './cronjob/controller'
 import { daemonSetController } from './daemonset/controller'
 import { deploymentController } from './deployment/controller'
 import { disruptionController } from './disruption/controller'
@@ -12,12 +11,16 @@ import { endpointsController } from './endpoints/controller'
 import { endpointSliceController } from './endpointslice/controller'
 import { endpointSliceMirroringController } from './endpointslice-mirroring/controller'
 import { garbageCollector } from './garbage-collector/controller'
-import { jobController } from './job/controller'
-import { lazyVolumeControllers } from './lazy-volume-controllers'
+import {
+  cronJobController,
+  jobController,
+  podAutoscalerController,
+  statefulSetController,
+  volumeControllers,
+} from './lazy-controllers'
 import { namespaceController } from './namespace/controller'
 import { nodeIpamController } from './node-ipam/controller'
 import { nodeLifecycleController } from './node-lifecycle/controller'
-import { podAutoscalerController } from './pod-autoscaler/controller'
 import { podGcController } from './pod-gc/controller'
 import { policyStatusController } from './policy-status/controller'
 import { replicaSetController, replicationController } from './replicaset/controller'
@@ -27,7 +30,6 @@ import { rootCaPublisher } from './root-ca/controller'
 import { serviceCidrController } from './service-cidr/controller'
 import { serviceAccountController } from './serviceaccount/controller'
 import { serviceAccountTokenController } from './serviceaccount-token/controller'
-import { statefulSetController } from './statefulset/controller'
 import {
   attributesClassProtectionController,
   claimProtectionController,
@@ -67,7 +69,7 @@ export const controllers: readonly Controller[] = [
   jobController,
   cronJobController,
   ttlAfterFinishedController,
-  ...lazyVolumeControllers,
+  ...volumeControllers,
   resourceClaimController,
   claimProtectionController,
   volumeProtectionController,

@@ -43,8 +43,6 @@ export interface ControllerContext {
   readonly inspectors: Inspectors
   /** Returns the lazily loaded CEL code. */
   readonly cel: () => Cel
-  /** Returns the lazily loaded volume controllers. */
-  readonly volumeControllers: () => VolumeControllers
   /**
    * Returns the shared informer for a resource. The controller starts only after every informer
    * that it requested here has synced.
@@ -82,14 +80,3 @@ export interface Controller {
   readonly name: string
   setup(context: ControllerContext): () => void
 }
-
-/** The `setup` function of each volume controller, by the controller's name. */
-export type VolumeControllers = Readonly<
-  Record<
-    | 'persistentvolume-binder-controller'
-    | 'persistentvolume-attach-detach-controller'
-    | 'persistentvolume-expander-controller'
-    | 'ephemeral-volume-controller',
-    Controller['setup']
-  >
->

@@ -17,10 +17,10 @@ import {
   SERVICES,
 } from '../../api/resources'
 import { seconds } from '../../sim/time'
+import '../../testing/fixtures/all-modules'
 import { type ApiFixture, apiFixture } from '../../testing/fixtures/api-fixture'
 import { kubeControllerManager } from './controller-manager'
 import { FakeNodes } from './testing/fake-nodes'
-import { volumeControllers } from './volume-controllers'
 
 interface Lab extends ApiFixture {
   nodes: FakeNodes
@@ -45,7 +45,6 @@ function lab(nodeCount = 4): Lab {
       server,
       settings,
       cel: () => cel,
-      volumeControllers: () => volumeControllers,
     }),
   )
   const list = <T extends KubeObject>(ref: ResourceRef<T>, namespace?: string): readonly T[] => {

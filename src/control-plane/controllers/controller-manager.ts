@@ -11,7 +11,7 @@ import { systemAccount } from '../../client/service-account'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { controllers } from './catalogue'
-import type { Controller, ControllerContext, Inspectors, VolumeControllers } from './context'
+import type { Controller, ControllerContext, Inspectors } from './context'
 import { type ControllerSettings, defaultSettings } from './settings'
 
 export interface ControllerManagerOptions {
@@ -25,8 +25,6 @@ export interface ControllerManagerOptions {
   readonly settings?: Partial<ControllerSettings>
   /** Returns the lazily loaded CEL code. Called only if a ValidatingAdmissionPolicy exists. */
   readonly cel: () => Cel
-  /** Returns the lazily loaded volume controllers. Called only once a volume or claim is needed. */
-  readonly volumeControllers: () => VolumeControllers
 }
 
 const version = 'kube-controller-manager/v1.36.3 (linux/amd64) kubernetes'
@@ -129,7 +127,6 @@ export class ControllerManagerProcess implements Process {
       settings: this.#settings,
       inspectors: this.inspectors,
       cel: this.#options.cel,
-      volumeControllers: this.#options.volumeControllers,
       informer<T extends KubeObject>(ref: ResourceRef<T>): Informer<T> {
         const informer = informers.typed(ref)
         needed.push(informer as unknown as Informer<KubeObject>)

@@ -4,10 +4,10 @@ import { DEPLOYMENTS, LEASES, PODS, SERVICEACCOUNTS } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
 import type { Machine } from '../../sim/machine'
 import { seconds } from '../../sim/time'
+import '../../testing/fixtures/all-modules'
 import { type ApiFixture, apiFixture } from '../../testing/fixtures/api-fixture'
 import { kubeControllerManager } from './controller-manager'
 import { FakeNodes } from './testing/fake-nodes'
-import { volumeControllers } from './volume-controllers'
 
 const process = 'kube-controller-manager'
 
@@ -19,7 +19,6 @@ function start(api: ApiFixture, client: ApiClient): void {
       kubeControllerManager({
         server: 'localhost:6443',
         cel: () => cel,
-        volumeControllers: () => volumeControllers,
       }),
       machine,
     )

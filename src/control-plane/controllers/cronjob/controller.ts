@@ -17,7 +17,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Cause } from '../../../sim/causes'
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
-import type { Controller, ControllerContext } from '../context'
+import type { ControllerContext } from '../context'
 import { byController, controllerIndex, resolveOwner } from '../owners'
 import { isNamespaceTerminating } from '../pod-control'
 import {
@@ -34,12 +34,9 @@ import {
 const workers = 5
 
 /** Creates Jobs on each CronJob's schedule. Upstream's `syncCronJob` and `cleanupFinishedJobs`. */
-export const cronJobController: Controller = {
-  name: 'cronjob-controller',
-  setup: (context) => {
-    const crons = new CronJobController(context)
-    return () => crons.run()
-  },
+export function setUpCronJobs(context: ControllerContext): () => void {
+  const crons = new CronJobController(context)
+  return () => crons.run()
 }
 
 class CronJobController {

@@ -13,7 +13,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
 import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
-import type { Controller, ControllerContext } from '../context'
+import type { ControllerContext } from '../context'
 import { Expectations } from '../expectations'
 import {
   byController,
@@ -35,11 +35,11 @@ import {
   isTracked,
   type JobProgress,
   progressOf,
-  trackingFinalizer,
   untilDeadline,
 } from './plan'
 import { JobPodControl, noPodChanges, type PodChangeResult } from './pod-control'
 import { statusOf, withInterimCondition, withSuspension, withTerminalCondition } from './status'
+import { trackingFinalizer } from './tracking-finalizer'
 
 const workers = 5
 /** Changes to a Job's pods and status within this period are batched into one sync. */
@@ -54,12 +54,9 @@ const isManagedExternally = ({ spec }: Job): boolean =>
  * Runs Jobs to completion, using a tracking finalizer to count each finished pod exactly once.
  * Upstream's `syncJob`.
  */
-export const jobController: Controller = {
-  name: 'job-controller',
-  setup: (context) => {
-    const jobs = new JobController(context)
-    return () => jobs.run()
-  },
+export function setUpJobs(context: ControllerContext): () => void {
+  const jobs = new JobController(context)
+  return () => jobs.run()
 }
 
 class JobController {

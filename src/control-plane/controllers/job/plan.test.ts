@@ -6,8 +6,9 @@ import { backoffLeft, noFailures, withFinishedPods } from './backoff'
 import { matchFailurePolicy } from './failure-policy'
 import { countCommon, formatIndexes, freeIndexes, joinIndexes, parseIndexes } from './indexes'
 import { planPods } from './next-pods'
-import { earlyFinishOf, progressOf, trackingFinalizer } from './plan'
+import { earlyFinishOf, progressOf } from './plan'
 import { matchSuccessPolicy } from './success-policy'
+import { trackingFinalizer } from './tracking-finalizer'
 
 const at = (second: number) => `2026-01-01T00:00:${String(second).padStart(2, '0')}Z`
 const wall = Date.UTC(2026, 0, 1) * 1000

@@ -19,8 +19,7 @@ import {
   validIndexOf,
 } from './indexes'
 import { matchSuccessPolicy } from './success-policy'
-
-export const trackingFinalizer = 'batch.kubernetes.io/job-tracking'
+import { trackingFinalizer } from './tracking-finalizer'
 
 export const isTracked = (pod: Pod): boolean =>
   pod.metadata.finalizers?.includes(trackingFinalizer) === true

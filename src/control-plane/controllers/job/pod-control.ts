@@ -13,8 +13,9 @@ import type { Task } from '../../../sim/task'
 import type { Expectations } from '../expectations'
 import { isNamespaceTerminating, PodControl } from '../pod-control'
 import { runInParallel, slowStartBatch } from '../slow-start'
-import { isTracked, trackingFinalizer } from './plan'
+import { isTracked } from './plan'
 import type { PodChanges } from './status'
+import { trackingFinalizer } from './tracking-finalizer'
 
 export interface PodChangeResult extends PodChanges {
   readonly error?: ApiError

@@ -5,7 +5,7 @@ import { JOBS } from '../../../api/resources'
 import { controllerRef } from '../owners'
 import { failureAnnotations } from './index-failures'
 import { indexAnnotation } from './indexes'
-import { trackingFinalizer } from './plan'
+import { trackingFinalizer } from './tracking-finalizer'
 
 const indexVariable = 'JOB_COMPLETION_INDEX'
 /**

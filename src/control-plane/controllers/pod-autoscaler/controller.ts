@@ -17,7 +17,7 @@ import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
-import type { Controller, ControllerContext } from '../context'
+import type { ControllerContext } from '../context'
 import {
   ableToScale,
   type Condition,
@@ -53,14 +53,11 @@ type StatusUpdate = Pick<Plan, 'conditions' | 'status'>
  * Resizes each HorizontalPodAutoscaler's target to what its metrics call for, once per sync period.
  * Upstream's `reconcileAutoscaler`.
  */
-export const podAutoscalerController: Controller = {
-  name: 'horizontal-pod-autoscaler-controller',
-  setup: (context) => {
-    const autoscaler = new PodAutoscaler(context)
-    context.inspectors.autoscaler = (key) => autoscaler.report(key)
-    context.inspectors.autoscalerKeys = () => autoscaler.keys()
-    return () => autoscaler.run()
-  },
+export function setUpPodAutoscaler(context: ControllerContext): () => void {
+  const autoscaler = new PodAutoscaler(context)
+  context.inspectors.autoscaler = (key) => autoscaler.report(key)
+  context.inspectors.autoscalerKeys = () => autoscaler.keys()
+  return () => autoscaler.run()
 }
 
 class PodAutoscaler {

@@ -18,7 +18,7 @@ import { isAlreadyExists, isNotFound, localError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
-import type { Controller, ControllerContext } from '../context'
+import type { ControllerContext } from '../context'
 import {
   byController,
   claim,
@@ -51,12 +51,9 @@ const workers = 5
  * Creates and deletes each StatefulSet's pods in order, with stable names and PVCs. Upstream's
  * `UpdateStatefulSet` and `StatefulPodControl`.
  */
-export const statefulSetController: Controller = {
-  name: 'statefulset-controller',
-  setup: (context) => {
-    const sets = new StatefulSetController(context)
-    return () => sets.run()
-  },
+export function setUpStatefulSets(context: ControllerContext): () => void {
+  const sets = new StatefulSetController(context)
+  return () => sets.run()
 }
 
 class StatefulSetController {
