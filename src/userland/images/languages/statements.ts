@@ -108,18 +108,22 @@ function parseStatement(line: string, language: Language): Statement | 'nothing'
 
 /**
  * Parses the argument of a print statement: string literals, numbers, environment variables and the
- * hostname, joined by `+` or commas. Undefined for any other expression.
+ * hostname, joined by `+` or commas, or a sum of integers. Undefined for any other expression.
  */
 function parsePrintArgument(
   expression: string,
   language: Language,
 ): ((process: Process) => string) | undefined {
+  if (/^\s*\d{1,15}(\s*\+\s*\d{1,15})+\s*$/.test(expression)) {
+    const sum = expression.split('+').reduce((total, term) => total + Number(term), 0)
+    return () => String(sum)
+  }
   const parts =
     expression.match(
       /(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`$]*`|\([^()]*\)|\[[^\]]*\]|[^'"`+,()[\]])+|[+,]/g,
     ) ?? []
   const evaluators: ((process: Process) => string)[] = []
-  for (const part of parts) {
+  for (const [index, part] of parts.entries()) {
     const token = part.trim()
     if (token === ',') evaluators.push(() => (language === 'php' ? '' : ' '))
     if (token === '+' || token === ',' || token === '') continue
@@ -136,8 +140,12 @@ function parsePrintArgument(
         (_, char: string) => ({ n: '\n', t: '\t' })[char] ?? char,
       )
       evaluators.push(() => unescaped)
-    } else if (/^-?\d+(\.\d+)?$/.test(token)) evaluators.push(() => token)
-    else if (variable) evaluators.push(({ variables }) => variables.get(variable) ?? 'None')
+    } else if (/^-?\d+(\.\d+)?$/.test(token)) {
+      // Only JavaScript appends a number to a string.
+      const isAppended = parts[index - 1] === '+'
+      if (isAppended ? language !== 'node' : parts[index + 1] === '+') return undefined
+      evaluators.push(() => token)
+    } else if (variable) evaluators.push(({ variables }) => variables.get(variable) ?? 'None')
     else if (/gethostname\(\)|hostname\(\)/.test(token))
       evaluators.push(({ computer }) => computer.hostname)
     else return undefined
