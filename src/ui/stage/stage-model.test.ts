@@ -88,13 +88,13 @@ describe('the workload row', () => {
     expect(places()).toEqual(before)
   })
 
-  it('keeps its layout while only the number of ready pods changes', async () => {
+  it.each([3, 100])('keeps its layout while the last of %d pods becomes ready', async (count) => {
     const { cluster, views } = await open()
     put(cluster.deployments, web)
-    put(cluster.replicaSets, replicaSet(1, 3, 1))
+    put(cluster.replicaSets, replicaSet(1, count, count - 1))
     const before = views.needs.get()
-    put(cluster.replicaSets, replicaSet(1, 3, 2))
-    expect(views.chains.get()[0]?.owned[0]?.text).toBe('2 of 3 ready')
+    put(cluster.replicaSets, replicaSet(1, count, count))
+    expect(views.chains.get()[0]?.owned[0]?.text).toBe(`${count} of ${count} ready`)
     expect(views.needs.get()).toBe(before)
   })
 })

@@ -235,12 +235,17 @@ function estimateWidth(text: string): number {
   return Math.ceil((0.62 * text.length + extra) * DEFAULT_TEXT_SIZE)
 }
 
+/** Both counts get the room of the larger one, so that `99 of 100` is as wide as `100 of 100`. */
+function countsWidth({ done, desired }: Progress): number {
+  const count = Math.max(done, desired)
+  return count < 100 ? COUNT_WIDTH : estimateWidth(`${count} of ${count}`)
+}
+
 function chipOutline(chip: Chip): ChipOutline {
   const { kind, shortName, briefText, note, progress } = chip
   const id = subjectId(chip.subject)
   if (chip.autoscalerKey) return { id, ...AUTOSCALER }
-  const hasShortCounts = progress && Math.max(progress.done, progress.desired) < 100
-  const text = hasShortCounts ? COUNT_WIDTH + estimateWidth(note) : estimateWidth(briefText)
+  const text = progress ? countsWidth(progress) + estimateWidth(note) : estimateWidth(briefText)
   const name = Math.min(NAME_WIDTH_MAX, estimateWidth(shortName))
   const withoutKind = CHIP_SPACING + name + Math.min(TEXT_WIDTH_MAX, text)
   const width = withoutKind + estimateWidth(`${kind} `)
