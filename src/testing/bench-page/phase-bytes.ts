@@ -1,7 +1,10 @@
 // Counts the gzipped bytes that a first visit requests in each phase, without fonts.
 import { EventEmitter, once } from 'node:events'
+import fs from 'node:fs'
+import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from '@playwright/test'
+import { findEngineScripts } from '../../tools/engine-scripts'
 import { openBlankPage, writeConfigMap } from './open-page'
 import { type FileRequest, startStaticHost } from './static-host'
 
@@ -30,7 +33,11 @@ export const visits = {
 /** A phase ends after this time without a request. A busy computer may therefore count too little. */
 const QUIET_MS = 500
 
-const isExtras = (file: string): boolean => file.startsWith('assets/extras-')
+/** Returns the script of a build's extras, followed by the files that only load with it. */
+function extrasOf(dist: string): readonly string[] {
+  const files = fs.readdirSync(path.join(dist, 'assets')).map((name) => `assets/${name}`)
+  return findEngineScripts(files, (file) => fs.readFileSync(path.join(dist, file), 'utf8')).extras
+}
 
 export const kilobytesOf = (requests: readonly FileRequest[]): number =>
   Math.round(requests.reduce((sum, { gzipBytes }) => sum + gzipBytes, 0) / 1000)
@@ -41,12 +48,15 @@ export async function requestsByPhase(
   visit: Visit,
 ): Promise<Record<Phase, readonly FileRequest[]>> {
   const requests: FileRequest[] = []
+  const extrasFiles = extrasOf(dist)
+  const isExtras = (file: string) => extrasFiles.includes(file)
   const extras = new EventEmitter()
   const released = once(extras, 'release')
   const { origin, close } = await startStaticHost(dist, {
     onRequest(request) {
       if (!/\.(woff2|ttf)$/.test(request.file)) requests.push(request)
-      return isExtras(request.file) ? released : undefined
+      // Withholding their imports too would block all of the browser's connections to the host.
+      return request.file === extrasFiles[0] ? released : undefined
     },
   })
   const page = await openBlankPage({ browser, origin })
@@ -61,7 +71,7 @@ export async function requestsByPhase(
     const picture = requests.filter(({ file }) => !isExtras(file))
     extras.emit('release')
     await writeConfigMap(page)
-    const write = [...new Set([...picture, ...engineRequests(requests)])]
+    const write = [...new Set([...picture, ...engineRequests(requests, extrasFiles)])]
     await waitForQuiet(visit.last)
     return { picture, write, idle: requests }
   } finally {
@@ -70,10 +80,13 @@ export async function requestsByPhase(
   }
 }
 
-function engineRequests(requests: readonly FileRequest[]): readonly FileRequest[] {
-  const files = new Set<string>()
+function engineRequests(
+  requests: readonly FileRequest[],
+  extras: readonly string[],
+): readonly FileRequest[] {
+  const files = new Set(extras)
   for (const { file, referrer } of requests) {
-    if (file.includes('engine.worker-') || isExtras(file) || files.has(referrer)) files.add(file)
+    if (file.includes('engine.worker-') || files.has(referrer)) files.add(file)
   }
   return requests.filter(({ file }) => files.has(file))
 }
