@@ -20,6 +20,8 @@ const chunks: { readonly [name: string]: readonly string[] } = {
     'src/ui/editor/editor-panel.tsx',
     'src/ui/app/overlays.tsx',
   ],
+  /** The menus and dialogs, which load after the engine or on first use. */
+  dialogs: ['src/ui/app/dialog-layer.tsx'],
 }
 
 const PLAYER_ENTRY = 'src/ui/player/main.ts'
@@ -49,9 +51,9 @@ export function assignChunks(root: string, importsOf: StaticImports): ReadonlyMa
   for (const [name, roots] of Object.entries(chunks)) {
     for (const id of reachedFrom(roots)) if (!chunkOf.has(id)) chunkOf.set(id, name)
   }
-  // The player starts with a few modules of `parts`, and shouldn't have to load the others.
+  // The player starts with a few modules of the later chunks, and shouldn't have to load the others.
   for (const id of reachedFrom(PLAYER_ROOTS)) {
-    if (chunkOf.get(id) === 'parts') chunkOf.set(id, 'stage')
+    if (/^(parts|dialogs)$/.test(chunkOf.get(id) ?? '')) chunkOf.set(id, 'stage')
   }
   return chunkOf
 }

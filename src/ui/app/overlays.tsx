@@ -1,8 +1,6 @@
-import { Suspense, useCallback, useEffect } from 'react'
+import { Suspense, useCallback, useEffect, useState } from 'react'
 import { lazyWithRetry } from '../base/lazy-with-retry'
-import { TipLayer } from '../base/tip-layer'
-import { ActionMenu } from '../commands/action-menu'
-import { ActionDialogs } from '../commands/dialogs/dialogs'
+import { useActionDialog } from '../commands/dialog-state'
 import {
   registerEditHandler,
   registerEditorTexts,
@@ -26,8 +24,10 @@ import {
 } from '../editor/tabs/lesson-files'
 import { usePalette } from '../palette/palette-state'
 import { ActivityAnnouncer } from '../presenter/activity-announcer'
+import { isRunLink } from '../runs/link'
 import { supported, supports } from '../session/capabilities'
 import { useDownloadPrompts } from '../session/downloads/prompts'
+import { useIsEngineLoaded } from '../session/engine-loaded'
 import { useLessonTab } from '../session/lesson-tab'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
@@ -35,9 +35,7 @@ import { openDroppedDump } from '../transfer/copy/dropped-dump'
 import { TransferDialogs } from '../transfer/transfer-dialogs'
 import { postponeWelcome } from '../welcome/welcome-state'
 import { allActions } from './actions'
-import { KeysDialog } from './keys-dialog'
 import { type RunControls, RunOverlays } from './run-overlays'
-import { SettingsDialog } from './settings-dialog'
 import { openClassFiles } from './share/lesson-inputs'
 import { bindShortcuts } from './shortcuts'
 
@@ -47,6 +45,7 @@ registerAuthorTools(async () => (await import('../lessons/test/author-tools')).a
 registerEditHandler(showAwaited)
 registerLessonTabs({ provideFile, withdrawFile, showFile, closeStarter, restoreStarter })
 
+const DialogLayer = lazyWithRetry(() => import('./dialog-layer'))
 const Palette = lazyWithRetry(() => import('../palette/palette'))
 const OpenUrlDialog = lazyWithRetry(() => import('../editor/files/open-url-dialog'))
 const DownloadDialog = lazyWithRetry(() => import('../commands/dialogs/download-dialog'))
@@ -58,7 +57,7 @@ interface Props {
 
 /** The menus, dialogs and other layers above the page. Loaded after the first paint. */
 export default function Overlays({ runs }: Props) {
-  const menu = useUi((state) => state.menu)
+  const needsDialogs = useNeedsDialogs()
   const dialog = useUi((state) => state.dialog)
   const palette = usePalette((state) => state.open)
   const downloadPrompt = useDownloadPrompts((state) => state.prompts[0])
@@ -84,21 +83,26 @@ export default function Overlays({ runs }: Props) {
       {runs && <RunOverlays {...runs} />}
       {!isExam && <ActivityAnnouncer />}
       <DropZone openOthers={openOtherFiles} />
-      <TipLayer />
-      {menu && <ActionMenu key={`${menu.subject?.key} ${menu.x} ${menu.y}`} menu={menu} />}
-      <ActionDialogs onReset={() => runs?.restart(session.spec)} />
+      <Suspense>{needsDialogs && <DialogLayer runs={runs} />}</Suspense>
       {palette && (
         <Suspense>
           <Palette actions={actions} moreActions={moreActions} />
         </Suspense>
       )}
       <TransferDialogs onCopy={postponeWelcome} />
-      {dialog === 'keys' && <KeysDialog />}
-      {dialog === 'settings' && <SettingsDialog />}
       <Suspense>{dialog === 'open-url' && <OpenUrlDialog />}</Suspense>
       <Suspense>
         {downloadPrompt && <DownloadDialog key={downloadPrompt.id} prompt={downloadPrompt} />}
       </Suspense>
     </>
   )
+}
+
+/** Whether the engine has loaded, or a menu, a dialog or a shared link was opened before that. */
+function useNeedsDialogs(): boolean {
+  const isEngineLoaded = useIsEngineLoaded()
+  const isOpen = useUi(({ menu, dialog }) => Boolean(menu ?? dialog))
+  const hasActionDialog = useActionDialog(({ dialog }) => Boolean(dialog))
+  const [hadRunLink] = useState(() => isRunLink(location.hash))
+  return isEngineLoaded || isOpen || hasActionDialog || hadRunLink
 }

@@ -1,21 +1,16 @@
-import { Suspense, useCallback, useEffect } from 'react'
+import { Suspense, useEffect } from 'react'
 import type { ClusterSpec } from '../../lab/spec'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { registerRunOpener } from '../commands/editor-registry'
-import { readRun } from '../runs/run-files'
-import { RunsDialog } from '../runs/runs-dialog'
 import { useIsEngineLoaded } from '../session/engine-loaded'
 import { openKubectlBridge } from '../session/kubectl-bridge'
 import type { RunStart } from '../session/runs/tab-run'
 import { useSession } from '../session/session'
 import { CLASS_DIALOGS, useUi } from '../session/ui-state'
-import { SetUpDialog } from '../setup/set-up-dialog'
 import { applySharedPage } from './apply-shared-page'
 import { NewVersion } from './offline/new-version'
 import { registerServiceWorker } from './offline/versions'
 import { useLessonLinks } from './share/lesson-inputs'
-import { ShareDialog } from './share/share-dialog'
-import { SharedDialog } from './share/shared-dialog'
 import { whenUp } from './when-up'
 
 const ClassDialogs = lazyWithRetry(() => import('../lessons/class/class-dialogs'))
@@ -31,17 +26,17 @@ export interface RunControls {
 }
 
 /** The dialogs, links and files that start, save or share a run, and the offline support. */
-export function RunOverlays({ id, restart, switchRun }: RunControls) {
+export function RunOverlays({ switchRun }: RunControls) {
   const dialog = useUi((state) => state.dialog)
   const session = useSession()
-  const onSwitchRun = useCallback((next: RunStart) => switchRun(applySharedPage(next)), [switchRun])
   useEffect(() => {
     registerRunOpener(async (name, text) => {
+      const { readRun } = await import('../runs/run-files')
       const next = await readRun(name, text)
       if (typeof next === 'string') useUi.getState().notify(next, 'bad')
-      else onSwitchRun(next)
+      else switchRun(applySharedPage(next))
     })
-  }, [onSwitchRun])
+  }, [switchRun])
   useEffect(() => openKubectlBridge(session), [session])
   const isEngineLoaded = useIsEngineLoaded()
   useEffect(
@@ -52,13 +47,9 @@ export function RunOverlays({ id, restart, switchRun }: RunControls) {
   return (
     <>
       <NewVersion />
-      {dialog === 'set-up' && <SetUpDialog onNewCluster={restart} />}
-      {dialog === 'runs' && <RunsDialog current={id} onSwitchRun={onSwitchRun} />}
       <Suspense>{dialog === 'compare' && <CompareDialog />}</Suspense>
       <Suspense>{dialog === 'learn' && <LearnDialog />}</Suspense>
       <Suspense>{CLASS_DIALOGS.some((name) => name === dialog) && <ClassDialogs />}</Suspense>
-      {dialog === 'share' && <ShareDialog />}
-      <SharedDialog onSwitchRun={onSwitchRun} />
     </>
   )
 }

@@ -19,7 +19,6 @@ import { useYamlWorkerStatus } from './monaco/checks'
 import { DriftNote } from './notes/drift-note'
 import { useNotes } from './notes/use-notes'
 import { type EditorAction, useEditorRequests } from './requests'
-import { DeleteDialog } from './run/delete-dialog'
 import { MessageList } from './run/message-list'
 import type { Preview } from './run/submit'
 import type { Busy } from './run/use-exclusive-run'
@@ -30,6 +29,7 @@ import { documentsTouched, selectedSpan } from './text/documents'
 import type { TextEditor } from './text/text-editor'
 import { textKind } from './text/text-kind'
 
+const DeleteDialog = lazyWithRetry(() => import('./run/delete-dialog'))
 const Gallery = lazyWithRetry(() => import('./examples/gallery'))
 const Differences = lazyWithRetry(() => import('./diff/differences'))
 const ChartTree = lazyWithRetry(() => import('./chart/chart-tree'))
@@ -154,13 +154,15 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
           }}
         />
       )}
-      {runs.deletion && (
-        <DeleteDialog
-          targets={runs.deletion.targets}
-          onConfirm={runs.confirmDeletion}
-          onDone={runs.cancelDeletion}
-        />
-      )}
+      <Suspense>
+        {runs.deletion && (
+          <DeleteDialog
+            targets={runs.deletion.targets}
+            onConfirm={runs.confirmDeletion}
+            onDone={runs.cancelDeletion}
+          />
+        )}
+      </Suspense>
       <Suspense>{isReady && isInFront && isGraphShown && <GraphLink editor={editor} />}</Suspense>
       <Suspense>
         {galleryOpen && <Gallery onDone={() => setGallery(false)} onOpened={() => focusText()} />}

@@ -1,11 +1,11 @@
 import { SquareTerminal } from 'lucide-react'
-import { useEffect } from 'react'
+import { Suspense, useEffect } from 'react'
 import { tinykeys } from 'tinykeys'
+import { lazyWithRetry } from '../../base/lazy-with-retry'
 import { isInOverlay } from '../../base/shortcut-handler'
-import { Toggle } from '../../base/toggle'
-import { useView } from '../../session/view-settings'
-import { requestEditorAction } from '../editor-commands'
 import { type AwaitedTab, discardAwaited, saveAwaited } from './awaited'
+
+const VimKeysOffer = lazyWithRetry(() => import('./vim-keys-offer'))
 
 const SAVE_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘S' : 'Ctrl S'
 
@@ -36,29 +36,9 @@ export function AwaitedNote({ awaited }: { readonly awaited: AwaitedTab }) {
           <code className="font-mono text-xs font-semibold">{command}</code> waits in the terminal.
           Save this file to continue.
         </p>
-        {!/^(sudo )?(nano|code) /.test(command) && <VimKeysOffer />}
+        <Suspense>{!/^(sudo )?(nano|code) /.test(command) && <VimKeysOffer />}</Suspense>
         {problem && <p className="mt-1 text-red">The file couldn't be saved: {problem}.</p>}
       </div>
-    </div>
-  )
-}
-
-function VimKeysOffer() {
-  const isOn = useView((view) => view.vimKeys)
-  const onChange = (vimKeys: boolean) => {
-    useView.getState().set({ vimKeys })
-    requestEditorAction('focus')
-  }
-  return (
-    <div className="mt-1.5 flex flex-wrap items-center gap-x-3">
-      <Toggle isOn={isOn} onChange={onChange}>
-        Vim keys
-      </Toggle>
-      {isOn && (
-        <span className="text-xs">
-          Esc, then <kbd className="font-semibold">:wq</kbd> saves.
-        </span>
-      )}
     </div>
   )
 }

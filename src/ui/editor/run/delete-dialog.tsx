@@ -13,7 +13,7 @@ interface Props {
 const LISTED_MAX = 40
 
 /** A confirmation dialog that lists the objects that Delete would remove, with their dependents. */
-export function DeleteDialog({ targets, onConfirm, onDone }: Props) {
+export default function DeleteDialog({ targets, onConfirm, onDone }: Props) {
   const existing = targets.filter((target) => target.exists)
   const missingCount = targets.length - existing.length
   const dependentCount = existing

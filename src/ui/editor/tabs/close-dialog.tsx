@@ -10,7 +10,7 @@ interface Props {
 }
 
 /** A confirmation dialog for closing a tab that the user has edited. */
-export function CloseDialog({ tab, onClose, onDone }: Props) {
+export default function CloseDialog({ tab, onClose, onDone }: Props) {
   return (
     <ModalOverlay isOpen isDismissable onOpenChange={(open) => !open && onDone()} className="veil">
       <Modal className="w-[min(420px,94vw)] rounded-2xl border border-line bg-surface shadow-xl">

@@ -8,7 +8,7 @@ import { TextField } from 'react-aria-components/TextField'
 import { useTabs } from './tabs'
 
 /** A dialog for renaming a tab. Enter confirms and Esc cancels. */
-export function RenameDialog({ id, onDone }: { readonly id: string; onDone(): void }) {
+export default function RenameDialog({ id, onDone }: { readonly id: string; onDone(): void }) {
   const { tabs, rename } = useTabs.getState()
   const [name, setName] = useState(tabs.find((tab) => tab.id === id)?.name ?? '')
   return (

@@ -1,6 +1,7 @@
 import { BookOpen, Footprints, X } from 'lucide-react'
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
+import { lazyWithRetry } from '../../base/lazy-with-retry'
 import { Needs } from '../../session/capabilities'
 import { type Panel, raisePanel, showManifest } from '../../session/panel-order'
 import { useSession } from '../../session/session'
@@ -8,11 +9,12 @@ import { useStory } from '../../session/story-state'
 import { useUi } from '../../session/ui-state'
 import { saveChartTabs } from '../chart/charts'
 import { openGallery, requestEditorAction } from '../editor-commands'
-import { CloseDialog } from './close-dialog'
-import { RenameDialog } from './rename-dialog'
 import { TabMenu } from './tab-menu'
 import type { Tab } from './tab-storage'
 import { findTab, isEdited, tabElementId, useTabs } from './tabs'
+
+const CloseDialog = lazyWithRetry(() => import('./close-dialog'))
+const RenameDialog = lazyWithRetry(() => import('./rename-dialog'))
 
 /** The DOM id of the tab panel that shows the active tab's text. */
 export const TAB_PANEL_ID = 'manifest-text'
@@ -124,25 +126,27 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
         </Needs>
         <TabMenu onRename={() => requestRename(active)} onClose={() => requestClose(active)} />
       </div>
-      {renaming !== undefined && (
-        <RenameDialog
-          id={renaming}
-          onDone={() => {
-            setRenaming(undefined)
-            focusActive()
-          }}
-        />
-      )}
-      {closing && (
-        <CloseDialog
-          tab={closing}
-          onClose={() => close(closing.id)}
-          onDone={() => {
-            setClosing(undefined)
-            focusActive()
-          }}
-        />
-      )}
+      <Suspense>
+        {renaming !== undefined && (
+          <RenameDialog
+            id={renaming}
+            onDone={() => {
+              setRenaming(undefined)
+              focusActive()
+            }}
+          />
+        )}
+        {closing && (
+          <CloseDialog
+            tab={closing}
+            onClose={() => close(closing.id)}
+            onDone={() => {
+              setClosing(undefined)
+              focusActive()
+            }}
+          />
+        )}
+      </Suspense>
     </div>
   )
 }
