@@ -36,6 +36,8 @@ const NOT_IN_PLAYER = /\/src\/ui\/(editor|terminal|inspector)\/|\/node_modules\/
  * its rules must follow those of `page`.
  */
 const PRELOADED_CHUNKS = ['page', 'page-shared', 'stage-shared']
+/** Chrome compiles a script with this comment while it downloads, and not on the main thread. */
+const EAGER_COMPILE_HINT = '//# allFunctionsCalledOnLoad'
 const HASH_AND_EXTENSION = /-[\w-]{8}\.(js|css)$/
 
 type StaticImports = (id: string) => readonly string[]
@@ -107,6 +109,16 @@ export function pageChunks(): Plugin {
     configResolved(config) {
       root = config.root
       base = config.base
+    },
+    generateBundle: {
+      // Vite puts its list of dependencies before a banner, but the hint has to come first.
+      order: 'post',
+      handler(_options, bundle) {
+        for (const chunk of Object.values(bundle)) {
+          if (chunk.type !== 'chunk' || !PRELOADED_CHUNKS.includes(chunk.name)) continue
+          chunk.code = `${EAGER_COMPILE_HINT}\n${chunk.code}`
+        }
+      },
     },
     transformIndexHtml: {
       order: 'post',
