@@ -1,10 +1,12 @@
 import './machines-stage.css'
+import './overview/overview.css'
 import { type CSSProperties, Suspense, useEffect, useMemo, useRef } from 'react'
 import { tinykeys } from 'tinykeys'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { useTypeScale } from '../base/presenter-mode'
 import { shortcutHandler } from '../base/shortcut-handler'
 import { useCapability } from '../session/capabilities'
+import { useIsEngineLoaded } from '../session/engine-loaded'
 import { useSession } from '../session/session'
 import { useXray } from '../session/xray-state'
 import { Cards } from './cards/cards'
@@ -15,8 +17,6 @@ import type { StageLayout } from './layout/stage-layout'
 import { SMALL_WORKERS_MAX } from './layout/stage-plan'
 import { Messages } from './messages/messages'
 import { LEGEND_HEIGHT, useSlowMode } from './messages/slow-mode'
-import { Overview } from './overview/overview'
-import { OverviewMinimap } from './overview/overview-minimap'
 import { HeartbeatLines } from './planes/heartbeats'
 import { Planes } from './planes/planes'
 import { IconSpriteSheet } from './pods/icon-sprite-sheet'
@@ -51,12 +51,19 @@ export default function MachinesStage() {
   )
 }
 
+const Overview = lazyWithRetry(() => import('./overview/overview'))
+const OverviewMinimap = lazyWithRetry(() => import('./overview/overview-minimap'))
+
 /**
  * The card layer and minimap elements are constants, so that their parent never re-renders them.
  * They subscribe to their own state.
  */
 const CARDS = <CardLayer />
-const MINIMAP = <OverviewMinimap />
+const MINIMAP = (
+  <Suspense>
+    <OverviewMinimap />
+  </Suspense>
+)
 
 const EntryCards = lazyWithRetry(() => import('./cards/entry-cards'))
 
@@ -117,13 +124,14 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
 
 /**
  * The overview canvas. At the other zoom levels it is a placeholder under the cards, until all
- * visible cards are mounted.
+ * visible cards are mounted. A small cluster's first picture doesn't need it, so it loads after the engine.
  */
 function OverviewLayer({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
   const isOverview = useZoomLevel() === 'overview'
   const { hasBaseParts, complete } = useMountProgress()
   const role = isOverview || !hasBaseParts ? 'stage' : complete ? 'nothing' : 'ground'
-  return <Overview ref={painted} role={role} />
+  const isNeeded = useIsEngineLoaded() || role !== 'nothing'
+  return <Suspense>{isNeeded && <Overview ref={painted} role={role} />}</Suspense>
 }
 
 /**

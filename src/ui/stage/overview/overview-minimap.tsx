@@ -15,7 +15,7 @@ const IDLE_MS = 140
 const REPAINT_DELAY_MS = 300
 
 /** The minimap of the machines arrangement: the overview painted at a small size. */
-export function OverviewMinimap() {
+export default function OverviewMinimap() {
   const scene = useOverviewScene()
   const palette = usePalette()
   const canvas = useRef<HTMLCanvasElement>(null)

@@ -1,4 +1,3 @@
-import './overview.css'
 import { useStoreApi } from '@xyflow/react'
 import {
   type KeyboardEvent,
@@ -45,7 +44,7 @@ interface Props {
  * The overview: the whole stage painted on a canvas. Its items can be hovered, selected and focused
  * like those on the cards.
  */
-export function Overview({ ref, role }: Props) {
+export default function Overview({ ref, role }: Props) {
   const scene = useOverviewScene()
   const frame = useRef<HTMLDivElement>(null)
   const [hovered, setHovered] = useState<string>()
