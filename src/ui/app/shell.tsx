@@ -1,4 +1,4 @@
-import { Suspense } from 'react'
+import { Suspense, useEffect, useState } from 'react'
 import { Announcer } from '../base/announcer'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyWithRetry } from '../base/lazy-with-retry'
@@ -20,7 +20,7 @@ import { useWelcome } from '../welcome/welcome-state'
 import { isPanelShown, useOpenPanels } from './panels'
 import type { RunControls } from './run-overlays'
 import { TopBar } from './top-bar'
-import { Lazy, Workspace } from './workspace'
+import { EditorTabs, Lazy, Workspace } from './workspace'
 
 const Captions = lazyWithRetry(() => import('../presenter/captions'))
 const PresentedLesson = lazyWithRetry(() => import('../lessons/presenter/presented-lesson'))
@@ -41,6 +41,7 @@ interface Props {
 
 export function AppShell({ runs }: Props) {
   const isExam = useLessonTab((state) => state.examView === 'screen')
+  useRenderWhenPanelsLoad()
   return (
     <div className="flex h-full flex-col" data-testid="page">
       {isExam ? (
@@ -59,6 +60,15 @@ export function AppShell({ runs }: Props) {
       </ErrorBoundary>
     </div>
   )
+}
+
+/** React delays a suspended component until 300 ms after the last fallback, but not in an update. */
+function useRenderWhenPanelsLoad(): void {
+  const [, setIsLoaded] = useState(false)
+  useEffect(() => {
+    const loads = [EditorTabs, Timeline, Overlays].map((panel) => panel.preload())
+    void Promise.all(loads).then(() => setIsLoaded(true))
+  }, [])
 }
 
 /** The page layout: the top bar, the stage with its panels, and the timeline or the captions. */

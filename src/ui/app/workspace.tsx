@@ -26,7 +26,7 @@ declare global {
 }
 
 const TablesView = lazyWithRetry(() => import('../tables/tables-view'))
-const EditorTabs = lazyWithRetry(() => import('../editor/editor-tabs'))
+export const EditorTabs = lazyWithRetry(() => import('../editor/editor-tabs'))
 const FollowPanel = lazyWithRetry(() => import('../follow/follow-panel'))
 const LessonPanel = lazyWithRetry(() => import('../lessons/lesson-panel'))
 const Inspector = lazyWithRetry(() => import('../inspector/inspector'))
