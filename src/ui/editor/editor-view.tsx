@@ -141,9 +141,22 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
       )}
       <div className="relative min-h-0 flex-1">
         <div ref={container} className="editor-text absolute inset-0" />
+        {!loaded && <TextPreview />}
       </div>
       <div ref={statusBar} className="vim-status" aria-live="polite" data-testid="vim-status" />
     </div>
+  )
+}
+
+const PREVIEW_CHARACTERS_MAX = 4_000
+
+/** The start of the active tab's text, in the place where Monaco will draw it. */
+function TextPreview() {
+  const text = useTabs((state) => activeTab(state).text.slice(0, PREVIEW_CHARACTERS_MAX))
+  return (
+    <pre className="absolute inset-0 cursor-progress overflow-hidden pt-2.5 pl-13 font-mono text-[13px] leading-5 text-muted">
+      {text}
+    </pre>
   )
 }
 
