@@ -1,6 +1,8 @@
 import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
+import { defaultSpec, newClusterDefaults } from './src/lab/spec.ts'
+import { bootMoments } from './src/tools/boot-moment-plugin.ts'
 import { packages } from './src/tools/descriptions.mjs'
 import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
 import { enginePrefetch } from './src/tools/engine-prefetch.ts'
@@ -30,6 +32,10 @@ export default defineConfig({
     pageDescriptions(),
     pageChunks(),
     enginePrefetch(),
+    bootMoments({
+      '/index.html': { ...defaultSpec, ...newClusterDefaults },
+      '/player.html': defaultSpec,
+    }),
     licensesPlugin,
     offline(),
     plainExports(),

@@ -11,7 +11,7 @@ const path = require('node:path')
  */
 const table = {
   ui: [
-    'engine/(client|apply-copy|(attached|recorded)-client|protocol|request-handler|download/route)',
+    'engine/(client|apply-copy|(attached|booting|recorded)-client|protocol|request-handler|download/route)',
     'lessons',
     'shell/language/source',
     'transfer',

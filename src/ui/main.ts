@@ -2,10 +2,12 @@ import { type EngineClient, startEngine } from '../hosts/engine/client'
 import type { PackagedLesson } from '../lessons/packaged-lesson'
 import { isAttachUrl } from './base/attach-mode'
 import { isEmbedded } from './base/embedded'
+import { waitForModuleDownloads } from './base/module-downloads'
 import { randomUuid } from './base/random-uuid'
 import { packagedLesson } from './base/scorm-mode'
 import { readSetting } from './base/settings'
 import { startEarlyEngine } from './lessons/class/early-engine'
+import { type BootMoment, bootMomentFor } from './session/moments/boot-moment'
 import {
   engineNameFor,
   freshRunStart,
@@ -56,10 +58,15 @@ async function startPackage(root: HTMLElement, lesson: PackagedLesson): Promise<
 }
 
 function startSimulator(root: HTMLElement): void {
-  const startEngineFor = (start: RunStart) =>
-    startEngine(start.spec, { ...start, name: engineNameFor(start.id) })
-  // Start the engine first: the cluster boots or replays in its worker while the page's code loads.
   const fresh = freshRunStart()
+  // A link is about to replace or change the new cluster.
+  const bootMoment = fresh && !location.hash ? bootMomentFor(fresh.spec) : undefined
+  if (fresh && bootMoment) {
+    startAtBootMoment(root, fresh, bootMoment).catch(showLoadError)
+    return
+  }
+  if (!location.hash) window.prefetchEngine?.()
+  // Start the engine first: the cluster boots or replays in its worker while the page's code loads.
   const earlyEngine = fresh && startEngineFor(fresh)
   const pendingStart = resolveRunStart(fresh)
   const page = import('./app/page')
@@ -69,6 +76,22 @@ function startSimulator(root: HTMLElement): void {
       .then(({ renderPage }) => renderPage(root, start, engine))
       .catch((error) => showLoadError(error, engine))
   })
+}
+
+/** Draws the booted cluster first, so its engine's script waits for the picture's code. */
+async function startAtBootMoment(root: HTMLElement, fresh: RunStart, bootMoment: BootMoment) {
+  const page = import('./app/page')
+  const [start] = await Promise.all([resolveRunStart(fresh), waitForModuleDownloads(page)])
+  window.prefetchEngine?.()
+  // The browser creates a worker on this thread, so the first render would delay it.
+  const engine = startEngineFor(start)
+  const { preloadMachinesStage, renderPage } = await page
+  await preloadMachinesStage()
+  renderPage(root, { ...start, bootMoment }, engine)
+}
+
+function startEngineFor(start: RunStart): EngineClient {
+  return startEngine(start.spec, { ...start, name: engineNameFor(start.id) })
 }
 
 /** Shows an error and a reload button when the page's code fails to load. */

@@ -5,6 +5,8 @@ import { setExercise } from '../session/spoilers'
 import { App } from './app'
 import '../base/theme/theme.css'
 
+export { preloadMachinesStage } from '../stage/arranged-stage'
+
 /** Renders the page for an engine that is already running. */
 export function renderPage(root: HTMLElement, initialRun: RunStart, engine: EngineClient): void {
   setExercise(initialRun.exerciseFrom)

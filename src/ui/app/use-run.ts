@@ -3,6 +3,7 @@ import type { EngineClient, StartEngine } from '../../hosts/engine/client'
 import type { ClusterSpec } from '../../lab/spec'
 import { endRun } from '../base/stores'
 import { restoreDirection } from '../session/direction-state'
+import { openBootSession } from '../session/moments/boot-session'
 import { useCurrentRun } from '../session/runs/current-run'
 import { flushRun } from '../session/runs/persist-run'
 import {
@@ -24,10 +25,11 @@ export function openRun(run: RunStart, startEngine: StartEngine): Session {
 /** Manages the run that this tab shows, and returns the functions that switch to another. */
 export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: StartEngine) {
   const [active, setActive] = useState<ActiveRun>(() => {
-    return {
-      run: initialRun,
-      session: openSession(engine, initialRun.spec, initialRun.past !== undefined),
-    }
+    const { spec, past, bootMoment } = initialRun
+    const session = bootMoment
+      ? openBootSession(engine, bootMoment)
+      : openSession(engine, spec, past !== undefined)
+    return { run: initialRun, session }
   })
   const { run, session, present } = active
   const open = useCallback((run: RunStart) => openRun(run, startEngine), [startEngine])

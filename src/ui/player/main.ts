@@ -1,4 +1,7 @@
 // The player's entry. Everything else loads when the player first scrolls into view.
+import { startEngine } from '../../hosts/engine/client'
+import { defaultSpec } from '../../lab/spec'
+import { waitForModuleDownloads } from '../base/module-downloads'
 import type { TakeEngine } from '../lessons/class/early-engine'
 import { parseAddress } from './address'
 import { isInView, subscribeToView } from './in-view'
@@ -18,7 +21,8 @@ addEventListener('hashchange', () => location.reload())
 const unsubscribe = subscribeToView(() => {
   if (!isInView()) return
   unsubscribe()
-  window.prefetchEngine?.()
+  // A new cluster is drawn before its engine has booted, so the picture's code loads first.
+  if (address.hash) window.prefetchEngine?.()
   const early = address.hash.startsWith('#lesson')
     ? import('../lessons/class/early-engine').then((code) => code.startEarlyEngine(address.hash))
     : undefined
@@ -38,6 +42,14 @@ async function loadLesson(early: Promise<TakeEngine>) {
 }
 
 async function loadRun() {
-  const { startRunPlayer } = await import('./run-player')
-  return () => startRunPlayer(address.hash)
+  const code = import('./run-player')
+  const engine = address.hash ? undefined : await startEngineAfter(code)
+  const { startRunPlayer } = await code
+  return () => startRunPlayer(address.hash, engine)
+}
+
+async function startEngineAfter(code: Promise<unknown>) {
+  await waitForModuleDownloads(code)
+  window.prefetchEngine?.()
+  return startEngine(defaultSpec)
 }

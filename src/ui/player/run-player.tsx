@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { tinykeys } from 'tinykeys'
-import { startEngine } from '../../hosts/engine/client'
+import { type EngineClient, startEngine } from '../../hosts/engine/client'
 import { defaultSpec } from '../../lab/spec'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { usePresenter } from '../base/presenter-mode'
@@ -14,18 +14,18 @@ import { EngineFailure, type Failure } from '../runs/engine-failure'
 import { ExerciseBar } from '../runs/exercise-bar'
 import { isRunLink } from '../runs/link'
 import { RestoreProblems, showRestoreReport } from '../runs/restore-report'
-import { runStartFrom } from '../runs/run-files'
-import { parseRunLink } from '../runs/run-link'
 import { parseArrangement } from '../session/arrangement-state'
 import type { Speed } from '../session/clock-mode'
 import { chooseView, nextArrangement, toggleTables, useStageView } from '../session/direction-state'
 import { useValue } from '../session/hooks'
 import { isUp } from '../session/lab-store'
+import { bootMomentFor } from '../session/moments/boot-moment'
+import { openBootSession } from '../session/moments/boot-session'
 import { Rewinder } from '../session/moments/rewinder'
 import { type RunStart, withHistorySkipped } from '../session/runs/tab-run'
 import { openSession, type Session, SessionProvider } from '../session/session'
 import { setExercise } from '../session/spoilers'
-import { ArrangedStage } from '../stage/arranged-stage'
+import { ArrangedStage, preloadMachinesStage } from '../stage/arranged-stage'
 import { StatusLine } from '../stage/status-line'
 import { Controls } from './controls'
 import { isInView, subscribeToView } from './in-view'
@@ -34,21 +34,32 @@ import { LatestNews, TextBox } from './text-box'
 
 const TablesView = lazyWithRetry(() => import('../tables/tables-view'))
 
-/** Plays the run in a URL fragment, or else a new cluster. */
-export async function startRunPlayer(hash: string): Promise<ReactNode> {
-  const parsed = isRunLink(hash) ? await parseRunLink(hash) : undefined
+/** Plays the run in a URL fragment, or else a new cluster, which `engine` may be booting already. */
+export async function startRunPlayer(hash: string, engine?: EngineClient): Promise<ReactNode> {
   const note = hash && "This link doesn't work. This is a new cluster."
-  const run = parsed?.ok
-    ? await runStartFrom(parsed.run)
-    : { spec: defaultSpec, id: undefined, note }
-  return <RunPlayer first={openRun(run)} hash={hash} />
+  const shared = isRunLink(hash) ? await readRunLink(hash) : undefined
+  const first = openRun(
+    shared ?? { spec: defaultSpec, id: undefined, note, bootMoment: bootMomentFor(defaultSpec) },
+    engine,
+  )
+  await preloadMachinesStage()
+  return <RunPlayer first={first} hash={hash} />
 }
 
-function openRun(run: RunStart) {
+/** Undefined if the link is damaged. */
+async function readRunLink(hash: string): Promise<RunStart | undefined> {
+  const [{ parseRunLink }, { runStartFrom }] = await Promise.all([
+    import('../runs/run-link'),
+    import('../runs/run-files'),
+  ])
+  const parsed = await parseRunLink(hash)
+  return parsed.ok ? runStartFrom(parsed.run) : undefined
+}
+
+function openRun(run: RunStart, engine = startEngine(run.spec, run)) {
   endSession()
   setExercise(run.exerciseFrom)
   chooseView(parseArrangement(run.arrangement))
-  const engine = startEngine(run.spec, run)
   engine.lab.record({ captions: true })
   const skippedTo = run.isHistorySkipped ? run.past?.restore : undefined
   // A crash of the engine is reported by its `onFailure`.
@@ -56,10 +67,10 @@ function openRun(run: RunStart) {
     (report) => showRestoreReport({ report, skippedTo, unopenedTabs: [] }),
     () => {},
   )
-  return {
-    run,
-    rewinder: new Rewinder(openSession(engine, run.spec, run.past !== undefined), startEngine),
-  }
+  const session = run.bootMoment
+    ? openBootSession(engine, run.bootMoment)
+    : openSession(engine, run.spec, run.past !== undefined)
+  return { run, rewinder: new Rewinder(session, startEngine) }
 }
 
 function RunPlayer({ first, hash }: { first: ReturnType<typeof openRun>; hash: string }) {

@@ -268,6 +268,8 @@ export function createClusterStore(source: ReflectorFactory, ready?: Promise<voi
       void lazyReflectors.then((started) => started?.close())
     },
   }
+  // The tables of a recorded moment are full already, and the first render needs them.
+  if (cancelFlush) flush()
   access.set(factory.access.get())
   return store
 }

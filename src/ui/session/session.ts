@@ -23,6 +23,8 @@ export interface Session {
   readonly cluster: ClusterStore
   readonly lab: LabStore
   readonly api: Derived<ApiHealth>
+  /** The status while the page shows a cluster that its engine is still booting. Otherwise undefined. */
+  readonly loadingStatus?: Derived<string | undefined>
   /** Aborted when the session closes. Pending operations should then end without a notice. */
   readonly ended: AbortSignal
   close(): void

@@ -7,6 +7,8 @@ const MachinesStage = lazyWithRetry(() => import('./machines-stage'))
 const AppStage = lazyWithRetry(() => import('./app/app-stage'))
 const CloseUpFrame = lazyWithRetry(() => import('./close-ups/frame'))
 
+export const preloadMachinesStage = MachinesStage.preload
+
 /** Renders the stage in the selected arrangement, in the space that the open close-up leaves. */
 export function ArrangedStage() {
   const view = useStageView()

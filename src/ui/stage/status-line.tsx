@@ -56,7 +56,7 @@ const STATUS_DURING_QUESTION: ClusterStatus = {
  */
 export function StatusLine() {
   const session = useSession()
-  const { api, lab, cluster } = session
+  const { api, lab, cluster, loadingStatus } = session
   const views = viewsOf(session)
   const health = useValue(api)
   const source = useMemo(() => {
@@ -65,7 +65,9 @@ export function StatusLine() {
       cluster.nodes.all().flatMap((node) => (pressureOf(node) ? [node.metadata.name] : [])),
     )
     const sources = [api, lab, views.nodeReady, pressured, troubles, timersOf(session), spoilers]
-    return derive([...sources, cluster.access], () => {
+    return derive([...sources, cluster.access, loadingStatus ?? lab], (): ClusterStatus => {
+      const loading = loadingStatus?.get()
+      if (loading) return { tone: 'starting', sentence: loading }
       const explains = !hidesExplanations()
       const nodeReady = views.nodeReady.get()
       const eviction = nextEviction(session)
@@ -81,7 +83,7 @@ export function StatusLine() {
       const gaps = tone === 'silent' ? [] : [gapOf(session, NODES), gapOf(session, PODS)]
       return { tone, sentence: [sentence, ...gaps].filter(Boolean).join(' ') }
     })
-  }, [session, api, lab, views, cluster])
+  }, [session, api, lab, views, cluster, loadingStatus])
   const status = useValue(source)
   const isQuestionOpen = useSpoilers((state) => state.isQuestionOpen)
   const { tone, sentence } = isQuestionOpen ? STATUS_DURING_QUESTION : status

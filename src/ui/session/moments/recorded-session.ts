@@ -1,12 +1,12 @@
-import { type KubeObject, keyOf } from '../../../api/object'
 import type { StartEngine } from '../../../hosts/engine/client'
 import { RecordedEngine } from '../../../hosts/engine/recorded-client'
 import type { Moment } from '../../../lab/moment'
-import { createClusterStore, type ReflectorTarget, simulatorReflectors } from '../cluster-store'
+import { createClusterStore, simulatorReflectors } from '../cluster-store'
 import { openLabStore } from '../lab-store'
 import { reflectOtherKinds } from '../other-kinds'
 import { createSession, type Session } from '../session'
 import { useUi } from '../ui-state'
+import { fillTable } from './fill-table'
 
 export interface RecordedSession extends Session {
   /** Undefined unless the session opened at a recorded moment. */
@@ -27,7 +27,7 @@ export async function openMoment(moment: Moment, startEngine: StartEngine) {
   const cluster = createClusterStore({
     access: live.access,
     reflect(target) {
-      if (!engine.isLive) fill(target, moment)
+      if (!engine.isLive) fillTable(target, moment.objects)
       return engine.watchWhenLive(() => live.reflect(target))
     },
   })
@@ -43,18 +43,4 @@ function notifyWhileReplaying(replay: Promise<unknown>): void {
   const { notice } = useUi.getState()
   const clear = () => useUi.getState().notice === notice && useUi.setState({ notice: undefined })
   replay.then(clear, clear)
-}
-
-function fill<T extends KubeObject>(target: ReflectorTarget<T>, { objects }: Moment): void {
-  const { resource, only, sink, onHealth } = target
-  const selected = objects.filter(
-    ({ kind, apiVersion = '', metadata }) =>
-      kind === resource.kind &&
-      (apiVersion.split('/').at(-2) ?? '') === resource.group &&
-      (!only?.namespace || metadata.namespace === only.namespace) &&
-      (!only?.name || metadata.name === only.name),
-  )
-  for (const object of selected) sink.put(object as T)
-  sink.retain(new Set(selected.map(keyOf)))
-  onHealth?.({ state: 'live' })
 }

@@ -7,6 +7,7 @@ import { randomUuid } from '../../base/random-uuid'
 import { readSetting } from '../../base/settings'
 import type { Arrangement } from '../arrangement-state'
 import { hasStoredLesson } from '../lesson-tab'
+import type { BootMoment } from '../moments/boot-moment'
 import type { Subject } from '../ui-state'
 import type { CopyRecord } from './copy-record'
 import { lockManager } from './locks'
@@ -51,6 +52,8 @@ export interface RunStart {
   readonly arrangement?: Arrangement | undefined
   /** Undefined unless the run began as a copy of a real cluster. */
   readonly copy?: CopyRecord | undefined
+  /** What the page shows while a new cluster boots. Undefined if it shows the boot. */
+  readonly bootMoment?: BootMoment | undefined
 }
 
 /** The `sessionStorage` key for the id of this tab's run. Also the prefix of lock names. */

@@ -1,0 +1,75 @@
+import { EventEmitter, once } from 'node:events'
+import path from 'node:path'
+import { expect, test } from '@playwright/test'
+import type { Moment } from '../src/lab/moment'
+import { startStaticHost } from '../src/testing/bench-page/static-host'
+import type { BootMoment } from '../src/ui/session/moments/boot-moment'
+import { Playground } from './page'
+
+const dist = path.resolve(import.meta.dirname, '../dist')
+
+/** Runs in the page. Returns the embedded moment, and the engine's at the end of its boot. */
+async function readMoments(): Promise<{ embedded: BootMoment; reached: BootMoment }> {
+  const embedded: BootMoment = JSON.parse(document.getElementById('boot-moment')!.textContent)
+  const response = await window.callEngine({ type: 'moment' })
+  const { spec, state, objects } = (response as { result: Moment }).result
+  const kinds = new Set(embedded.objects.map(({ kind }) => kind))
+  const reached = { spec, state, objects: objects.filter(({ kind }) => kinds.has(kind)) }
+  return { embedded, reached: JSON.parse(JSON.stringify(reached)) }
+}
+
+/** Runs in the page. Marks the body if the clock ever shows a time before its present one. */
+function watchClock(clock: HTMLElement): void {
+  const start = Number(clock.dataset.time)
+  new MutationObserver(() => {
+    if (Number(clock.dataset.time) < start) document.body.dataset.hasGoneBack = 'true'
+  }).observe(clock, { attributes: true })
+}
+
+test('a new cluster is drawn before its engine has loaded, and early clicks take effect', async ({
+  page,
+}) => {
+  const engine = new EventEmitter()
+  const released = once(engine, 'release')
+  // `page.route` doesn't see the request for a shared worker's script.
+  const { origin, close } = await startStaticHost(dist, {
+    onRequest: ({ file }) => (file.includes('engine.worker-') ? released : undefined),
+  })
+  const playground = new Playground(page)
+  const status = page.getByTestId('api')
+  try {
+    await playground.goto(`${origin}/`)
+    await playground.expectNodesReady(6)
+    await expect(status).toHaveText('Loading the simulator…')
+    const time = await playground.time()
+    await playground.clock.evaluate(watchClock)
+    const moments = page.evaluate(readMoments)
+
+    await test.step('clicks wait, and the clock stands still', async () => {
+      await page.getByRole('button', { name: 'Power off worker-3' }).click()
+      await expect(status).toHaveText('Loading the simulator. Your action runs next.')
+      await page.getByTestId('apply').click()
+      await expect(page.getByTestId('progress')).toContainText('Waiting')
+      await expect(playground.machine('worker-3')).toHaveAttribute('data-power', 'on')
+      expect(await playground.time()).toBe(time)
+    })
+
+    await test.step('the engine reaches the drawn cluster, and runs the clicks', async () => {
+      engine.emit('release')
+      const { embedded, reached } = await moments
+      expect(reached).toEqual(embedded)
+      await expect(playground.machine('worker-3')).toHaveAttribute('data-power', 'off')
+      await expect(page.getByTestId('messages')).toContainText('service/web created')
+      await expect(page.locator('body')).not.toHaveAttribute('data-has-gone-back')
+    })
+
+    await test.step("the player's engine reaches its drawn cluster too", async () => {
+      await page.goto(`${origin}/player.html`)
+      await playground.expectNodesReady(6)
+      const { embedded, reached } = await page.evaluate(readMoments)
+      expect(reached).toEqual(embedded)
+    })
+  } finally {
+    close()
+  }
+})
