@@ -139,9 +139,11 @@ const cloudManager: ClientFactory = (flags, config) => {
   const error = validateCloudControllers(flags)
   if (error !== undefined) return commandFailed(error)
   const isDisabled = disabledCloudControllers(flags)
-  return withModule(cloudManagerModule, ({ cloudControllerManager }) =>
-    withHealth(flags, cloudManagerPort, cloudControllerManager({ ...config, isDisabled })),
+  // The flags have to be read now, or they count as not simulated.
+  const program = withHealth(flags, cloudManagerPort, (env) =>
+    cloudManagerModule.require().cloudControllerManager({ ...config, isDisabled })(env),
   )
+  return withModule(cloudManagerModule, () => program)
 }
 
 function apiserver(
