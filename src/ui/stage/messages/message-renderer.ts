@@ -1,19 +1,15 @@
 import type { ReactFlowState } from '@xyflow/react'
 import type { LinkMessage, MessageKind } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
-import { canvasRatio } from '../picture/picture-state'
 import type { StageContextValue } from '../stage-context'
 import { machineRect } from '../stage-context'
+import { resizeCanvas, STEP_MAX_MS } from './animation-canvas'
 import { InFlightMessages } from './in-flight-messages'
 import { isMessageDrawn, messagePath, pointAt } from './message-path'
 import { paintMessages, type RoutedMessage } from './paint-messages'
 
 /** The distance in pixels within which the pointer counts as hovering over a message. */
 const HIT_RADIUS = 14
-/**
- * The longest time step of one frame, in milliseconds, so that messages don't jump after a stall.
- */
-export const STEP_MAX_MS = 100
 
 interface Point {
   readonly x: number
@@ -120,18 +116,4 @@ export class MessageRenderer {
     if (this.#deps.isPaused() && this.#inFlight.isAtRest(now())) return
     if (this.#inFlight.messages.length > 0) this.#frame = requestAnimationFrame(this.#draw)
   }
-}
-
-/**
- * Resizes the canvas to match the stage, and returns the number of canvas pixels per screen pixel.
- */
-export function resizeCanvas(canvas: HTMLCanvasElement, width: number, height: number): number {
-  const ratio = canvasRatio()
-  const pixelWidth = Math.max(1, Math.round(width * ratio))
-  const pixelHeight = Math.max(1, Math.round(height * ratio))
-  if (canvas.width !== pixelWidth || canvas.height !== pixelHeight) {
-    canvas.width = pixelWidth
-    canvas.height = pixelHeight
-  }
-  return pixelWidth / width
 }
