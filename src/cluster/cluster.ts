@@ -34,7 +34,6 @@ import type { PortService } from '../userland/net/network'
 import { etcdHosts, outsideIp, outsideKeyword } from './addresses'
 import type { BuildCommand, BuildReport } from './build-image'
 import { Cloud } from './cloud'
-import { perform } from './commands'
 import { newestMember } from './etcd-members'
 import type { Extras } from './extras'
 import { commandStep } from './input-steps'
@@ -421,7 +420,7 @@ export class Cluster {
       return this.#laptop.writeDirectory(command.path, command.files)
     }
     const context = { machineDeps: this.#machineDeps, cloud: this.#cloud, split: this.#split }
-    return perform({ sim: this.sim, ...context }, command)
+    return software().perform({ sim: this.sim, ...context }, command)
   }
 
   /** Builds an image on the user's computer, and makes it available to every node. */

@@ -29,6 +29,8 @@ import { Laptop } from './workstation/laptop'
 const imageCatalogue: ImageCatalogue = {
   findImage: (name, tag) => findAddOnImage(name, tag) ?? software().userland.findImage(name, tag),
   standInImage: (...args) => software().userland.standInImage(...args),
+  guessedImage: (...args) => software().userland.guessedImage(...args),
+  describedProgram: (...args) => software().userland.describedProgram(...args),
 }
 
 export const extras = {

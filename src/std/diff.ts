@@ -1,4 +1,4 @@
-import { diffArrays } from 'diff'
+import { diffArrays } from 'diff/lib/diff/array.js'
 
 /** A range of lines in the first file, and the range that replaces it in the second: `[from, to)`. */
 export interface Change {

@@ -6,13 +6,13 @@ import type { Environment } from './environment'
 import { Failure } from './failure'
 import type { Flags } from './flags'
 import { globalFlags } from './interface/core'
-import type * as interpreters from './interpreters'
 import { type ResolvedContext, resolveKubeContext } from './kubeconfig'
+import type * as optionalParts from './optional-parts'
 
 /** A build of kubectl: all of it, or the part that loads before the first Apply. */
 export interface Kubectl {
   readonly root: Command
-  readonly interpreters: typeof interpreters
+  readonly optionalParts: typeof optionalParts
 }
 
 type Invocation = Pick<Call, 'command' | 'path' | 'flags'>

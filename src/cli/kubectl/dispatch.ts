@@ -4,7 +4,6 @@ import { bytesOf } from '../../std/bytes'
 import { Call, type Kubectl } from './call'
 import type { Command } from './command'
 import { findSubcommand, unknownCommand } from './command-tree'
-import { complete } from './completion/complete'
 import type { Environment } from './environment'
 import { Failure, formatFailure, throwAll } from './failure'
 import { type Flag, parseFlagSet } from './flags'
@@ -42,7 +41,10 @@ function* run(kubectl: Kubectl, env: Environment, args: readonly string[]): Task
   const { root } = kubectl
   if (args[0] === '__complete') {
     const target = findCommand(root, args.slice(1, -1))
-    return yield* complete(kubectl, env, { ...target, prefix: args.at(-1) as string })
+    return yield* kubectl.optionalParts.complete(kubectl, env, {
+      ...target,
+      prefix: args.at(-1) as string,
+    })
   }
   if (args[0] === 'help') return yield* help(root, env, args.slice(1))
   const preferences = preferencesFor(env, args)

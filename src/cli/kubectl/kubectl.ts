@@ -3,13 +3,13 @@ import type { Task } from '../../sim/task'
 import { commands } from './commands'
 import { dispatch, findCommand, rootCommand } from './dispatch'
 import type { Environment } from './environment'
-import * as interpreters from './interpreters'
+import * as optionalParts from './optional-parts'
 
 const root = rootCommand(commands)
 
 /** Runs `kubectl` and returns its exit code. `args` doesn't include the program name. */
 export function runKubectl(env: Environment, args: readonly string[]): Task<number> {
-  return dispatch({ root, interpreters }, env, args)
+  return dispatch({ root, optionalParts }, env, args)
 }
 
 /** Returns the full name of the command that `args` select, such as `kubectl rollout undo`. */

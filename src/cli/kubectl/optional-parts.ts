@@ -1,4 +1,5 @@
-// The languages that kubectl interprets. Commands reach them through their `Call`, so that the script
-// with a plain `kubectl apply -f` doesn't contain them.
+// The parts of kubectl that a plain `kubectl apply -f` doesn't run. The code that it shares with other
+// commands reaches them through `Call.kubectl`, so that they can load later.
+export { complete } from './completion/complete'
 export { buildKustomization } from './kustomize/build'
-export { goTemplateFormat } from './printers/go-template-format'
+export { formatNames, formatOf } from './printers/output-format'

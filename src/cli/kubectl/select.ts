@@ -182,7 +182,7 @@ export function* manifestTargets(call: Call, paths: readonly string[]): Task<rea
   const isRecursive = call.flags.defines('recursive') && call.flags.is('recursive')
   const directory = call.flags.defines('kustomize') ? call.flags.text('kustomize') : ''
   const manifestObjects = directory
-    ? (yield* call.kubectl.interpreters.buildKustomization(call, directory)).map((object) => ({
+    ? (yield* call.kubectl.optionalParts.buildKustomization(call, directory)).map((object) => ({
         object,
         source: directory,
       }))

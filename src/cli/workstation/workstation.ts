@@ -7,9 +7,7 @@ import { newDirectory, newProgram } from '../../userland/files/node'
 import type { User } from '../../userland/files/user'
 import { programsIn } from '../../userland/images/bases/base'
 import { debian } from '../../userland/images/bases/debian'
-import type { Program } from '../../userland/shell/process'
 import { HostComputer, type HostOptions } from '../login/host-computer'
-import { editorNames, pageEditor } from './editor-program'
 
 export const home = '/home/user'
 /** The user account that the workstation's shells run as. Group 27 is `sudo`. */
@@ -18,21 +16,12 @@ export const owner: User = { uid: 1000, gid: 1000, groups: [27] }
 interface WorkstationOptions extends Omit<HostOptions, 'hostname'> {
   /** The user's copy of kubeadm's admin.conf. */
   readonly kubeconfig: FileContent
-  readonly minikube: Program
 }
 
 /** Creates the user's own computer, with a home directory, a kubeconfig and the given programs. */
 export function createWorkstation(env: ProcessEnv, options: WorkstationOptions): HostComputer {
   installSystem(env.host, () => treeOf(installedFiles(options.kubeconfig), debian().files()))
-  return new HostComputer(env, {
-    ...options,
-    hostname: 'laptop',
-    programs: {
-      ...options.programs,
-      ...Object.fromEntries(editorNames.map((name) => [name, pageEditor])),
-      minikube: options.minikube,
-    },
-  })
+  return new HostComputer(env, { ...options, hostname: 'laptop' })
 }
 
 /** The programs installed on top of the Debian base system. */
@@ -44,7 +33,7 @@ function installedFiles(kubeconfig: FileContent): FileList {
   const { passwd = '', group = '' } = debian()
   return {
     ...programsIn('usr/bin', addedPrograms, 'gnu/'),
-    ...programsIn('usr/bin', editorNames.join(' ')),
+    ...programsIn('usr/bin', 'vi vim nano code'),
     'usr/local/bin/kubectl': newProgram('kubectl'),
     'usr/local/bin/lab': newProgram('lab'),
     ...programsIn('usr/local/bin', 'helm help k minikube', 'gnu/'),

@@ -2,13 +2,12 @@ import type { FileContent } from '../../api/pki/files'
 import type { Kubectl } from '../../cli/kubectl/call'
 import { apply } from '../../cli/kubectl/commands/apply/apply'
 import { dispatch, rootCommand } from '../../cli/kubectl/dispatch'
-import type { HostComputer } from '../../cli/login/host-computer'
+import type { HostComputer, UserTools } from '../../cli/login/host-computer'
 import { examBashrc } from '../../cli/login/installed-tools'
 import type { LoginOptions } from '../../cli/login/machine-computer'
-import { examHelp, workstationHelp } from '../../cli/workstation/help-program'
-import type { KubectlHost } from '../../cli/workstation/kubectl-program'
+import type { CommandLog } from '../../cli/workstation/command-log'
+import { type KubectlHost, kubectlProgram } from '../../cli/workstation/kubectl-program'
 import { editableSizeMax, isSyncedFile } from '../../cli/workstation/synced-files'
-import { userTools } from '../../cli/workstation/user-tools'
 import { createWorkstation, home, owner } from '../../cli/workstation/workstation'
 import type { Connection } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
@@ -25,30 +24,30 @@ import { bytesOf, textOf } from '../../std/bytes'
 import { errorText } from '../../userland/files/errno'
 import type { UserFiles } from '../../userland/files/file-system'
 import { makePath } from '../../userland/files/make-path'
-import type { Program } from '../../userland/shell/process'
 import { masterName } from '../addresses'
 import type { LabHost } from '../lab-program/lab-program'
 import { machineNetwork } from '../machine-network'
 import { software } from '../software-module'
 import { listFiles } from '../user-actions/home-files'
 import { Downloads } from './downloads'
-import { hostAdvice } from './host-advice'
 import { kubectlDial } from './kubectl-dial'
-import { MachineConsole } from './machine-console'
-import { type RootSession, rootSession } from './root-session'
+import type { MachineConsole } from './machine-console'
+import type { RootSession } from './root-session'
 import { exitFrame, type OnFrame, Shells } from './shells'
 import { workstationPlugin } from './workstation-network'
 
 const applyOnly: Kubectl = {
   root: rootCommand([apply]),
-  get interpreters() {
-    return software().interpreters
+  get optionalParts() {
+    return software().optionalParts
   },
 }
 
-/** Runs kubectl. Only `apply` works before the software has loaded. */
+/** Runs kubectl. Only `apply -f` works before the software has loaded. */
 const runKubectl: KubectlHost['run'] = (env, args) =>
-  args[0] === apply.name ? dispatch(applyOnly, env, args) : software().runKubectl(env, args)
+  args[0] === apply.name && args[1] === '-f'
+    ? dispatch(applyOnly, env, args)
+    : software().runKubectl(env, args)
 
 interface LaptopOptions {
   readonly kubeconfig: FileContent
@@ -79,7 +78,7 @@ export class Laptop {
     // Like an uploaded file, the installed one needs saving only after a change.
     this.#uploaded.set('.bashrc', examBashrc)
     const machine = lab.sim.machine(masterName(lab.spec, 1)) as Machine
-    this.#console = new MachineConsole(env, {
+    this.#console = new (software().MachineConsole)(env, {
       machine,
       logIn: () => this.logIn(machine.id, masterLogin),
       workstation: () => this.#startWorkstation().shells,
@@ -194,8 +193,12 @@ export class Laptop {
 
   /** Returns root's session on a running machine of an exam cluster, for the console or for sshd. */
   logIn(machine: string, options: () => LoginOptions): RootSession {
-    return rootSession(this.#lab.sim.machine(machine) as Machine, (env) =>
-      software().machineComputer(env, options(), this.#tools(env, examHelp)),
+    return software().rootSession(this.#lab.sim.machine(machine) as Machine, (env) =>
+      software().machineComputer(
+        env,
+        options(),
+        this.#tools(env, software().examPrograms(env, this.#lab)),
+      ),
     )
   }
 
@@ -203,33 +206,36 @@ export class Laptop {
     return this.#console ?? this.#startWorkstation().shells
   }
 
-  #tools(env: ProcessEnv, help: Program) {
+  /** Creates the tools that the workstation shares with the machines of an exam cluster. */
+  #tools(
+    env: ProcessEnv,
+    programs: UserTools['programs'] = {},
+  ): UserTools & { commands: CommandLog } {
     const { actions, ingressHosts, commandLog } = this.#lab
-    const tools = userTools(env, {
+    const kubectl = kubectlProgram({
       run: runKubectl,
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
-      lab: (process) => software().labProgram(this.#lab)(process),
-      help,
-      adviceForHost: (url, program) => hostAdvice(url, program, ingressHosts.find(url.host)),
-      download: (url, exited) => this.downloads.request(url, exited),
     })
-    return { ...tools, commands: commandLog }
+    return {
+      programs: { ...programs, kubectl },
+      commands: commandLog,
+      adviceForHost: (url, program) =>
+        software().hostAdvice(url, program, ingressHosts.find(url.host)),
+      adviceForMissing: (...args) => software().adviceForMissing(...args),
+      download: (url, exited) => this.downloads.request(url, exited),
+    }
   }
 
   #startWorkstation() {
     if (this.#workstation) return this.#workstation
     const env = this.#env
-    const { actions, sim, spec } = this.#lab
+    let programs: UserTools['programs'] | undefined
     const computer = createWorkstation(env, {
-      ...this.#tools(env, workstationHelp),
-      standardPrograms: () => software().programs,
+      ...this.#tools(env),
+      standardPrograms: () => (programs ??= software().workstationPrograms(env, this.#lab)),
       kubeconfig: this.#kubeconfig,
       network: machineNetwork(env, workstationPlugin(env)),
-      minikube: (process) => {
-        const { minikubeHost, minikubeProgram } = software()
-        return minikubeProgram(minikubeHost(sim, spec, kubectlDial(env, actions)))(process)
-      },
     })
     const variables = { HOME: home, USER: 'user', ...(!this.#console && { PS1: '\\w $ ' }) }
     const shells = new Shells(env, { env, computer, user: owner, variables })

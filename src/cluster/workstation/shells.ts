@@ -10,7 +10,6 @@ import type { Future } from '../../sim/task'
 import type { User } from '../../userland/files/user'
 import { defaultPath } from '../../userland/shell/execute'
 import type { Computer } from '../../userland/shell/process'
-import { completeLab } from '../lab-program/help'
 import { software } from '../software-module'
 import { kubectlDial } from './kubectl-dial'
 
@@ -116,7 +115,7 @@ export class Shells {
     const completed = this.#terminals.get(shell)?.complete(line, {
       dial: kubectlDial(mirror),
       sleep: (delay) => mirror.clock.sleep(delay),
-      completeLab: (args, prefix) => completeLab(args, prefix, machines),
+      completeLab: (args, prefix) => software().completeLab(args, prefix, machines),
     })
     return completed && mirror.spawn(asInspection(completed))
   }

@@ -5,7 +5,7 @@ import type { Call } from '../call'
 import { Failure } from '../failure'
 import { goTemplatePrinter } from './go-template'
 import { compactJson } from './json'
-import type { Format } from './output-format'
+import type { Format } from './output'
 
 /** Returns the formatter of `-o go-template`, with kubectl's messages for a template that fails. */
 export function goTemplateFormat(template: string, { flags }: Call): Format {

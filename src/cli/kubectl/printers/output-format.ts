@@ -3,31 +3,17 @@
 import { findByPath } from '../../../api/json-path/evaluate'
 import { JsonPathError, parseJsonPath } from '../../../api/json-path/syntax'
 import type { KubeObject } from '../../../api/object'
-import type { Task } from '../../../sim/task'
 import { textOf } from '../../../std/bytes'
 import { goQuote, sortKeys } from '../../../std/go-text'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 import { goSyntax } from './go-syntax'
+import { goTemplateFormat } from './go-template-format'
 import { compactJson, jsonText } from './json'
 import { pathJson, pathText } from './json-path'
 import { kyamlText } from './kyaml'
+import { type Format, outputOf } from './output'
 import { yamlText } from './yaml'
-
-/**
- * The output for one object. A Go template can fail partway, in which case there is both partial
- * output and a failure.
- */
-interface Formatted {
-  readonly text: string
-  readonly failure?: Failure
-}
-
-/**
- * Formats one object. `isFirst` matters only for YAML, which puts `---` before every later
- * document.
- */
-export type Format = (object: unknown, isFirst: boolean) => Formatted
 
 const plainFormats: { readonly [name: string]: Format } = {
   json: (object) => ({
@@ -43,9 +29,6 @@ const plainFormats: { readonly [name: string]: Format } = {
  */
 export const isWatchEvent = (object: object): object is { readonly object: KubeObject } =>
   Object.keys(object).join() === 'type,object'
-
-const goTemplateFormat = (template: string, call: Call): Format =>
-  call.kubectl.interpreters.goTemplateFormat(template, call)
 
 const templateFormats: { readonly [name: string]: (template: string, call: Call) => Format } = {
   'go-template': goTemplateFormat,
@@ -86,12 +69,6 @@ export function formatOf(call: Call): Format | undefined {
   return template(isFile ? readTemplateFile(call, argument) : argument, call)
 }
 
-/** Returns the value of `-o`, or `go-template` if only `--template` is set. */
-export function outputOf({ flags }: Call): string {
-  const flagValue = (name: string) => (flags.defines(name) ? flags.text(name) : '')
-  return flagValue('output') || (flagValue('template') ? 'go-template' : '')
-}
-
 function readTemplateFile({ env }: Call, path: string): string {
   const read = env.files.read(path)
   if (read.ok) return textOf(read.value)
@@ -119,16 +96,4 @@ function jsonPathFormat(print: typeof pathText) {
       }
     }
   }
-}
-
-/** Prints one object, then throws the failure of its template, if there was one. */
-export function* printFormatted(
-  call: Call,
-  format: Format,
-  object: unknown,
-  isFirst: boolean,
-): Task<void> {
-  const { text, failure } = format(object, isFirst)
-  yield* call.print(text)
-  if (failure) throw failure
 }

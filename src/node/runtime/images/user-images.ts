@@ -1,10 +1,6 @@
 import type { StandIns } from '../../../lab/stand-ins'
-import { guessedImage } from '../../../userland/images/guess'
 import { type Image, isPartial } from '../../../userland/images/image'
-import {
-  describedProgram,
-  type ProgramDescription,
-} from '../../../userland/images/servers/described'
+import type { ProgramDescription } from '../../../userland/images/servers/described'
 import { describedProgramName } from '../../../userland/images/servers/guessed-service'
 import type { ImageCatalogue } from '../userland'
 import { digestOf, fullImageName, type ImageName, parseImageName, repositoryOf } from './image-name'
@@ -72,7 +68,7 @@ export class UserImages {
       if (!this.resolve(name).ok) {
         this.#images.set(
           full,
-          manifestOf(name, guessedImage(repositoryOf(name), describedImageBytes)),
+          manifestOf(name, this.#catalogue().guessedImage(repositoryOf(name), describedImageBytes)),
         )
       }
       this.#descriptions.set(full, { program, images: new WeakMap() })
@@ -112,7 +108,7 @@ export class UserImages {
     // The tags of a private repository are unknown, so all are assumed to exist.
     const isPrivate = found.failure.kind !== 'absent' && this.standIns.hasRepository(name)
     if (!exists && !isPrivate) return found
-    const image = guessedImage(repositoryOf(name), describedImageBytes)
+    const image = this.#catalogue().guessedImage(repositoryOf(name), describedImageBytes)
     return { ok: true, manifest: manifestOf(name, image) }
   }
 
@@ -123,11 +119,17 @@ export class UserImages {
   find(fullName: string, pulled: ImageManifest | undefined): ImageManifest | undefined {
     const manifest = this.#images.get(fullName) ?? pulled
     const description = this.#descriptions.get(fullName)
-    return manifest && description ? withProgram(manifest, description) : manifest
+    return manifest && description
+      ? withProgram(manifest, description, this.#catalogue())
+      : manifest
   }
 }
 
-function withProgram(manifest: ImageManifest, { program, images }: Description): ImageManifest {
+function withProgram(
+  manifest: ImageManifest,
+  { program, images }: Description,
+  { guessedImage, describedProgram }: ImageCatalogue,
+): ImageManifest {
   const { image } = manifest
   let described = images.get(image)
   if (!described) {
