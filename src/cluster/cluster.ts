@@ -34,6 +34,7 @@ import type { PortService } from '../userland/net/network'
 import { etcdHosts, outsideIp, outsideKeyword } from './addresses'
 import type { BuildCommand, BuildReport } from './build-image'
 import { Cloud } from './cloud'
+import { perform } from './commands'
 import { newestMember } from './etcd-members'
 import type { Extras } from './extras'
 import { commandStep } from './input-steps'
@@ -52,7 +53,7 @@ import type { Outside } from './outside'
 import { podProgramsOf, scriptPrograms, storagePrograms } from './pod-programs'
 import { software } from './software-module'
 import { Storage } from './storage'
-import { IngressHostResolver } from './traffic/ingress-hosts'
+import type { IngressHostResolver } from './traffic/ingress-hosts'
 import { RequestObserver } from './traffic/request-observer'
 import type { TrafficDeps } from './traffic/traffic'
 import type { TrafficGenerator } from './traffic/traffic-generator'
@@ -101,12 +102,12 @@ export class Cluster {
   readonly #machineDeps: MachineDeps
   readonly #readiness: Readiness
   readonly #machineStateCache: MachineStateCache
-  readonly #trafficDeps: TrafficDeps
   readonly #machineHistory: MachineHistory
   readonly #split: NetworkSplit
   readonly #cloud: Cloud | undefined
   /** Undefined until the first stream of test requests starts. */
   #traffic: TrafficGenerator | undefined
+  #ingressHosts: IngressHostResolver | undefined
   #commandLog: CommandLog | undefined
   #lessonSteps: LessonSteps | undefined
 
@@ -140,7 +141,7 @@ export class Cluster {
       publicAddresses,
       routes: new RouteTable(),
       requests: new RequestObserver(this.sim, spec),
-      fileServer: () => (fileServer ??= extras().createFileServer()),
+      fileServer: () => (fileServer ??= software().createFileServer()),
       podPrograms: {
         ...podProgramsOf(spec, publicAddresses, extras),
         ...scriptPrograms(spec, this.scripts),
@@ -154,13 +155,6 @@ export class Cluster {
     else storage?.addArray()
     this.tap = new MessageTap(this.sim)
     this.#machineStateCache = new MachineStateCache(this.sim)
-    this.#trafficDeps = {
-      sim: this.sim,
-      requests: this.#machineDeps.requests,
-      ingressHosts: new IngressHostResolver(this.sim, spec, publicAddresses),
-      diagnose: (response, url) =>
-        software().diagnose(response, url, software().storedObjects(this.sim, spec)),
-    }
     this.#split = new NetworkSplit(this.sim)
     this.#readiness = new Readiness(this.sim, spec)
     this.sim.inject('cluster.start', () => {
@@ -183,7 +177,23 @@ export class Cluster {
   }
 
   get ingressHosts(): IngressHostResolver {
-    return this.#trafficDeps.ingressHosts
+    this.#ingressHosts ??= new (software().IngressHostResolver)(
+      this.sim,
+      this.spec,
+      this.publicAddresses,
+    )
+    return this.#ingressHosts
+  }
+
+  get #trafficDeps(): TrafficDeps {
+    const { sim, spec, ingressHosts } = this
+    const { diagnose, storedObjects } = software()
+    return {
+      sim,
+      requests: this.#machineDeps.requests,
+      ingressHosts,
+      diagnose: (response, url) => diagnose(response, url, storedObjects(sim, spec)),
+    }
   }
 
   /** The storage backend. Undefined unless the cluster has the CSI driver. */
@@ -420,7 +430,7 @@ export class Cluster {
       return this.#laptop.writeDirectory(command.path, command.files)
     }
     const context = { machineDeps: this.#machineDeps, cloud: this.#cloud, split: this.#split }
-    return software().perform({ sim: this.sim, ...context }, command)
+    return perform({ sim: this.sim, ...context }, command)
   }
 
   /** Builds an image on the user's computer, and makes it available to every node. */

@@ -18,7 +18,6 @@ import type { ImageCatalogue } from '../node/runtime/userland'
 import { findAddOnImage } from '../userland/images/families/add-ons'
 import { createNarration } from './create-narration'
 import { createStories } from './create-stories'
-import { createFileServer } from './file-server'
 import { machineNetwork } from './machine-network'
 import { inspectRaft } from './observe/raft-logs'
 import { inspectRequests } from './observe/request-tracks'
@@ -39,10 +38,9 @@ export const extras = {
   Aggregator,
   // The images of the default add-ons. Any other image needs the software.
   imageCatalogue,
-  // The part of the kubelet that mounts claims and network volumes, and the site's NFS server.
+  // The part of the kubelet that mounts claims and network volumes.
   createVolumeManager: (host: VolumeHost) =>
     new VolumeManager(host, () => machineNetwork(host.env)),
-  createFileServer,
   // The add-ons that run in a default cluster's pods.
   coreDns,
   gatewayController,

@@ -10,7 +10,6 @@ import { type Flag, parseFlagSet } from './flags'
 import { helpOf } from './help'
 import { globalFlags, interfaceOf } from './interface/core'
 import { addDefaults, expandAlias, preferencesFor } from './preferences'
-import { verbosity, withRequestLog } from './request-log'
 import { unsimulatedFlagsNotice } from './unsimulated-flags'
 
 /** Returns kubectl's root command, with these subcommands. */
@@ -70,7 +69,7 @@ function* run(kubectl: Kubectl, env: Environment, args: readonly string[]): Task
   addDefaults(flags, definitions, alias?.options)
   addDefaults(flags, definitions, commandDefaults?.options)
   const level = flags.number('v')
-  const loggingEnv = level < verbosity.urls ? env : withRequestLog(env, level)
+  const loggingEnv = level > 0 ? kubectl.optionalParts.withRequestLog(env, level) : env
   const call = new Call(kubectl, loggingEnv, { command, path, flags })
   for (const { name, deprecated } of definitions) {
     if (deprecated && flags.has(name)) {

@@ -3,3 +3,4 @@
 export { complete } from './completion/complete'
 export { buildKustomization } from './kustomize/build'
 export { formatNames, formatOf } from './printers/output-format'
+export { withRequestLog } from './request-log'

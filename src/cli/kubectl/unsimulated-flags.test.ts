@@ -19,6 +19,8 @@ const computedNames = /^(bound-object-|docker-|remove-extra-|kuberc$)/
 function codeFrom(roots: readonly string[]): string {
   const files = new Set(roots)
   for (const file of files) {
+    // The printer reaches its formats through `Call.kubectl`, not through an import.
+    if (file.endsWith('print-objects.ts')) files.add(file.replace('print-objects', 'output-format'))
     for (const [, name] of sources.get(file)?.matchAll(/^(?!import type ).* from '(\..*)'$/gm) ??
       [])
       files.add(`${path.resolve(path.dirname(file), name as string)}.ts`)

@@ -31,7 +31,7 @@ import { software } from '../software-module'
 import { listFiles } from '../user-actions/home-files'
 import { Downloads } from './downloads'
 import { kubectlDial } from './kubectl-dial'
-import type { MachineConsole } from './machine-console'
+import { MachineConsole } from './machine-console'
 import type { RootSession } from './root-session'
 import { exitFrame, type OnFrame, Shells } from './shells'
 import { workstationPlugin } from './workstation-network'
@@ -78,7 +78,7 @@ export class Laptop {
     // Like an uploaded file, the installed one needs saving only after a change.
     this.#uploaded.set('.bashrc', examBashrc)
     const machine = lab.sim.machine(masterName(lab.spec, 1)) as Machine
-    this.#console = new (software().MachineConsole)(env, {
+    this.#console = new MachineConsole(env, {
       machine,
       logIn: () => this.logIn(machine.id, masterLogin),
       workstation: () => this.#startWorkstation().shells,
@@ -211,17 +211,18 @@ export class Laptop {
     env: ProcessEnv,
     programs: UserTools['programs'] = {},
   ): UserTools & { commands: CommandLog } {
-    const { actions, ingressHosts, commandLog } = this.#lab
+    const { actions, commandLog } = this.#lab
     const kubectl = kubectlProgram({
       run: runKubectl,
       dial: kubectlDial(env, actions),
+      readUrl: (process, url) => software().readUrl(process, url),
       onExit: (args, error) => actions.recordKubectl(args, error),
     })
     return {
       programs: { ...programs, kubectl },
       commands: commandLog,
       adviceForHost: (url, program) =>
-        software().hostAdvice(url, program, ingressHosts.find(url.host)),
+        software().hostAdvice(url, program, this.#lab.ingressHosts.find(url.host)),
       adviceForMissing: (...args) => software().adviceForMissing(...args),
       download: (url, exited) => this.downloads.request(url, exited),
     }

@@ -55,6 +55,15 @@ it('holds any other program, and the commands after it, until the software has l
   expect(await runProgram(session, line)).toContain('etcdctl version')
 })
 
+it.each([
+  ['kubectl apply -f a.json -o yaml', 'kind: ConfigMap'],
+  ['kubectl apply -f a.json -v=6', 'status="201 Created"'],
+  ['kubectl apply -f http://localhost:1/a.json', 'connection refused'],
+])('loads the software for %s', async (line, output) => {
+  const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
+  expect(await runProgram(await bootWithoutSoftware(), line, object)).toContain(output)
+})
+
 it.each<Partial<ClusterSpec>>([
   { provider: 'metallb' },
   { exam: true },

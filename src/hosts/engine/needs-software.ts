@@ -23,9 +23,11 @@ export const needsSoftware = {
 
   command: (command: LabCommand): boolean => !clockCommands.includes(command.type),
 
-  /** The exception is the command of the editor's Apply button, without further flags. */
+  /** The exception is the command of the editor's Apply button: one file, and no other flag. */
   connection: ({ path, command = [] }: ApiRequest): boolean =>
-    path !== shellPath || command.slice(0, -1).join(' ') !== 'kubectl apply -f',
+    path !== shellPath ||
+    command.length !== 4 ||
+    !/^kubectl apply -f [^/]+$/.test(command.join(' ')),
 
   /** Any other request can reach a container only through a Pod, which `step` covers. */
   request: ({ method, path, query = {} }: ApiRequest): boolean =>
