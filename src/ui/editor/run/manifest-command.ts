@@ -7,6 +7,7 @@ import type { ManifestObject, Write } from '../../commands/review/write'
 import { useShellHistory } from '../../commands/shell/shell-history'
 import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import { impersonationFlags } from '../../session/acting-user'
+import { lastApplyOf } from '../../session/last-apply'
 import type { Session } from '../../session/session'
 import type { LineSpan } from '../text/text-editor'
 
@@ -111,6 +112,7 @@ export async function runManifest(
   if (signal.aborted) running.stop()
   const { code, stderr, isDeclined } = await running.ended
   signal.removeEventListener('abort', running.stop)
+  if (action === 'apply' && !isDeclined) lastApplyOf(session).set({ line, errors: stderr })
   const outcomes = [...byIndex.values()].sort((a, b) => a.index - b.index)
   const { warnings, error } = parseStderr(stderr)
   const isExplained =
