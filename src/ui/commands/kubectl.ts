@@ -1,11 +1,11 @@
 // Every program of the page's actions starts here. On a real cluster, it must pass the gate first.
 
 import type { ProgramBody } from '../../lab/lab'
+import { formatCommandLine } from '../../std/command-line'
 import { anySignal } from '../base/any-signal'
 import { impersonationFlags } from '../session/acting-user'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { formatCommandLine } from './command-line'
 import {
   connectProgram,
   type ProgramCallbacks,

@@ -2,8 +2,8 @@
 import { findResource } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
 import type { Attachment } from '../../../lab/attachment'
+import { formatCommandLine } from '../../../std/command-line'
 import { customKindFor, pluralOf } from '../../session/object-path'
-import { formatCommandLine } from '../command-line'
 import type { ManifestObject, Write } from './write'
 
 /** One kubectl command of a write. */

@@ -1,7 +1,7 @@
 import type { ChartPreview, ChartSource } from '../../../lab/charts'
 import { toByteArray } from '../../../std/bytes'
+import { formatCommandLine } from '../../../std/command-line'
 import { downloadBlob } from '../../base/download'
-import { formatCommandLine } from '../../commands/command-line'
 import { findIdleShell, waitForKeyboard } from '../../commands/shell/shell-keyboard'
 import { useShell } from '../../commands/shell/shell-state'
 import type { Session } from '../../session/session'

@@ -1,5 +1,5 @@
 import type { ObjectOutcome } from '../../../client/connection'
-import { formatCommandLine } from '../../commands/command-line'
+import { formatCommandLine } from '../../../std/command-line'
 import { type SimulatedProgram, startProgram } from '../../commands/kubectl'
 import { withSecondApply } from '../../commands/manifest/new-definitions'
 import { parseStderr } from '../../commands/program'
