@@ -187,6 +187,8 @@ export interface RequestsDetail {
   readonly error: string
   /** The number of requests that have failed since then, including the first. */
   readonly failedCount: number
+  /** The machine that is off, if the URL is one of its node ports and another worker serves that. */
+  readonly machineOff?: string
 }
 
 const writeVerbs: ReadonlySet<string> = new Set<WriteVerb>([

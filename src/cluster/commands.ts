@@ -248,6 +248,8 @@ export function perform(context: CommandContext, command: LabCommand): string | 
       return removeWorker(machine(command.machine))
     case 'addStandIns':
       return void machineDeps.images.addStandIns(command)
+    case 'loadImage':
+      return void machineDeps.images.load(command.image)
     case 'describeImage':
       return describeImage(machineDeps.images, command)
     default:

@@ -1,19 +1,17 @@
 // The site's NFS server, which every node reaches at `siteFileServer`. Like the site's name server,
 // it is not a simulated machine, and never fails.
+import { fileServer } from '../lab/storage-driver'
 import { newDirectory } from '../userland/files/node'
 import { FileTree } from '../userland/files/tree'
 import type { PortService } from '../userland/net/network'
 import { nfsService } from '../userland/net/nfs'
 
 const capacityBytes = 100 * 2 ** 30
-/** The number of directories `/exports/vol1` … that exist from the start. */
-const volumeCount = 9
 
 export function createFileServer(): PortService {
   const mode = 0o777
-  const volumes = Array.from(
-    { length: volumeCount },
-    (_, i) => [`vol${i + 1}`, newDirectory({ mode })] as const,
+  const volumes = fileServer.directories.map(
+    (path) => [path.slice('/exports/'.length), newDirectory({ mode })] as const,
   )
   const tree = new FileTree(newDirectory({ mode }, volumes), capacityBytes)
   const directory = { path: '', mount: { at: '', tree }, segments: [], node: tree.root }

@@ -100,6 +100,11 @@ export type LabCommand =
       readonly name?: string
       readonly from: string
       readonly url: string
+      /**
+       * More URLs to request together with `url`, as a browser calls `/api`. They count as one request,
+       * which fails if any of them fails.
+       */
+      readonly otherUrls?: readonly string[] | undefined
       /** The number of requests per second. Defaults to 10. */
       readonly perSecond?: number
     }
@@ -165,6 +170,8 @@ export type LabCommand =
    * it.
    */
   | ({ readonly type: 'describeImage' } & ImageNames & ImageDescription)
+  /** Loads an image onto every machine. If no registry has it, its behavior is guessed. */
+  | { readonly type: 'loadImage'; readonly image: string }
   /** Makes a generic server run in these containers instead of their images' programs. */
   | ({ readonly type: 'addStandIns' } & StandIns)
   /** Adds disks to the storage backend, for PersistentVolumes that already name them. */
@@ -244,3 +251,7 @@ export interface TypedLineResult {
 
 /** The rate of a `startTraffic` command without `perSecond`. */
 export const trafficPerSecondDefault = 10
+export const otherUrlsMax = 20
+
+/** The host name that leads a test request to a node port of any worker that responds. */
+export const anyWorker = 'any-worker'

@@ -1,3 +1,4 @@
+import { isImageReference } from '../api/machinery/image-reference'
 import type { Micros } from '../sim/time'
 import { isPlainObject } from '../std/plain-object'
 import {
@@ -17,13 +18,18 @@ import {
   time,
   validateFields,
 } from './checks'
-import type { LabCommand } from './commands'
+import { type LabCommand, otherUrlsMax } from './commands'
 import { downloadFailureReasons } from './download'
 import { parseDuration } from './duration'
 import { runtimeNames } from './spec'
 import { diskChecks, standInChecks } from './stand-ins'
 import { providerApiStates, quotaNames } from './state'
-import { buildChecks, descriptionChecks } from './user-image'
+import { buildChecks, descriptionChecks, imageName } from './user-image'
+
+const urlList: Check = (value) =>
+  Array.isArray(value) && value.length > otherUrlsMax
+    ? `must be a list of at most ${otherUrlsMax} URLs`
+    : listOf(nonEmptyString)(value)
 
 export type ParsedCommand =
   | { readonly ok: true; readonly command: LabCommand }
@@ -159,6 +165,7 @@ export const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
     name: optional(label),
     from: nonEmptyString,
     url: nonEmptyString,
+    otherUrls: optional(urlList),
     perSecond: optional(integerBetween(1, requestsPerSecondMax)),
   },
   stopTraffic: { name: optional(label) },
@@ -189,6 +196,9 @@ export const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
   setCloudQuota: { quota: oneOf(...quotaNames), max: integerBetween(0, quotaMax) },
   setCloudApi: { state: oneOf(...providerApiStates) },
   describeImage: descriptionChecks,
+  loadImage: {
+    image: (value) => (isImageReference(String(value)) ? nonEmptyString(value) : imageName(value)),
+  },
   addStandIns: standInChecks,
   addDisks: diskChecks,
   buildImage: buildChecks,

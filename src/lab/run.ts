@@ -104,6 +104,7 @@ const setupCommands: ReadonlySet<string> = new Set([
   'addWorker',
   'removeWorker',
   'describeImage',
+  'loadImage',
   'addStandIns',
   'addDisks',
   'buildImage',

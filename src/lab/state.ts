@@ -132,6 +132,8 @@ export interface TrafficState {
   /** The worker on which the shell of `outside` runs. Undefined for other sources. */
   readonly worker?: string
   readonly url: string
+  /** The URLs that are requested together with `url`. Undefined if there are none. */
+  readonly otherUrls?: readonly string[] | undefined
   readonly perSecond: number
   readonly sent: number
   /** The number of requests that got a response with a status below 500. */

@@ -41,3 +41,9 @@ export const driverWorkloads = {
   controller: 'csi-disk-controller',
   node: 'csi-disk-node',
 } as const
+
+/** The site's NFS server, and the directories that it has from the start. */
+export const fileServer = {
+  ip: '192.168.0.2',
+  directories: Array.from({ length: 9 }, (_, index) => `/exports/vol${index + 1}`),
+} as const

@@ -8,6 +8,7 @@ export const SYSTEM_NAMESPACES: readonly string[] = [
   'kube-node-lease',
   INGRESS_NAMESPACE,
   GATEWAY_NAMESPACE,
+  'metallb-system',
 ]
 
 /** Returns whether a namespace holds cluster infrastructure rather than the user's workloads. */

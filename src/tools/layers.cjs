@@ -205,7 +205,7 @@ const table = {
     'api',
     'sim',
   ],
-  'node/network': ['linux', 'net', 'dns', 'lab/hops', 'client', 'api', 'sim'],
+  'node/network': ['linux', 'net', 'dns', 'lab/(hops|storage-driver)', 'client', 'api', 'sim'],
 
   'userland/images': ['shell', 'net', 'codecs', 'files', 'api', 'sim'],
   'userland/shell': [
@@ -260,6 +260,7 @@ const uiLayers = [
     'setup',
     'welcome',
     'palette',
+    'remedies',
     'review',
     'runs',
     'transfer',

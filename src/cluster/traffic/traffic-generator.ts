@@ -5,9 +5,11 @@ import { parseUrl } from '../../node/network/url'
 import type { Process, ProcessEnv, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
+import { jsonEqual } from '../../std/json-equal'
 import { outsideIp, outsideKeyword } from '../addresses'
+import { findMachineOff } from './any-worker'
 import { type StreamPeriod, sendInterval } from './request-counts'
-import { senderMachine, sendTraffic, type TrafficDeps } from './traffic'
+import { type SendOptions, senderMachine, sendTraffic, type TrafficDeps } from './traffic'
 import { summarizeLatencies } from './traffic-latency'
 import { TrafficSteps } from './traffic-steps'
 
@@ -38,8 +40,9 @@ export class TrafficGenerator {
    * error message on failure.
    */
   start(command: StartCommand): string | undefined {
-    const { name = 'traffic', from, url } = command
-    if (!parseUrl(url)) return `"${url}" is no URL of a server, such as "http://web.default"`
+    const { name = 'traffic', from, url, otherUrls = [] } = command
+    const invalid = [url, ...otherUrls].find((one) => !parseUrl(one))
+    if (invalid) return `"${invalid}" is no URL of a server, such as "http://web.default"`
     const machine = senderMachine(this.#deps.sim, from)
     if (typeof machine === 'string') return machine
     if (!machine.alive) return `${machine.id} has no power`
@@ -59,8 +62,9 @@ export class TrafficGenerator {
         env,
         { ...command, name },
         {
-          send: (period) => sendTraffic(deps, from, url, { timeout: requestTimeout, period }),
-          diagnose: (response) => this.#deps.diagnose(response, url),
+          send: (target, options) => sendTraffic(deps, from, target, options),
+          diagnose: this.#deps.diagnose,
+          findMachineOff: (target) => findMachineOff(deps.sim, target),
         },
       )
     })
@@ -129,15 +133,18 @@ function addResponses(counts: Map<string, number>, key: string, count: number): 
 }
 
 interface StreamDeps {
-  send(period: StreamPeriod): Future<TrafficResponse> | string
-  diagnose(response: TrafficResponse): TrafficResponse
+  send(url: string, options: SendOptions): Future<TrafficResponse> | string
+  diagnose(response: TrafficResponse, url: string): TrafficResponse
+  findMachineOff(url: string): string | undefined
 }
+
+const succeeded = ({ status }: TrafficResponse): boolean => status > 0 && status < 500
 
 /** Sends requests at a fixed rate, without waiting for responses. */
 class RequestStream implements Process {
   readonly steps: TrafficSteps
   readonly #env: ProcessEnv
-  #settings: Required<Omit<StartCommand, 'type'>>
+  #settings: Pick<TrafficState, 'name' | 'from' | 'url' | 'otherUrls' | 'perSecond'>
   readonly #deps: StreamDeps
   readonly #seconds: SecondStats[] = []
   readonly #pods = new Map<string, number>()
@@ -154,13 +161,13 @@ class RequestStream implements Process {
 
   constructor(
     env: ProcessEnv,
-    { name = '', from, url, perSecond = trafficPerSecondDefault }: StartCommand,
+    { name = '', from, url, otherUrls, perSecond = trafficPerSecondDefault }: StartCommand,
     deps: StreamDeps,
   ) {
     this.#env = env
-    this.#settings = { name, from, url, perSecond }
+    this.#settings = { name, from, url, ...(otherUrls?.length && { otherUrls }), perSecond }
     this.#deps = deps
-    this.steps = new TrafficSteps(env, url)
+    this.steps = new TrafficSteps(env, deps.findMachineOff)
   }
 
   start(): void {
@@ -168,9 +175,11 @@ class RequestStream implements Process {
   }
 
   /** Applies a command that differs only in its rate. Returns false for any other command. */
-  changeRate({ from, url, perSecond = trafficPerSecondDefault }: StartCommand): boolean {
+  changeRate(command: StartCommand): boolean {
+    const { from, url, otherUrls = [], perSecond = trafficPerSecondDefault } = command
     const old = this.#settings
     if (from !== old.from || url !== old.url || perSecond === old.perSecond) return false
+    if (!jsonEqual(otherUrls, old.otherUrls ?? [])) return false
     this.#settings = { ...old, perSecond }
     this.#state = undefined
     this.steps.linkCommand()
@@ -189,20 +198,38 @@ class RequestStream implements Process {
       this.endPeriod()
       this.#period = { name, perSecond, since: startedAt }
     }
-    const result = this.#deps.send(this.#period)
-    // The sender no longer exists, for example because its pod was replaced. Count the request as
-    // failed.
-    if (typeof result === 'string') this.#count(startedAt, { ...emptyResponse, error: result })
-    else this.#env.whenDone(result, (response) => this.#count(startedAt, response))
+    this.#send(startedAt, { timeout: requestTimeout, period: this.#period, turn: this.#sent })
     this.#env.clock.after(sendInterval(perSecond), () => this.#next(), 'traffic.next')
   }
 
-  #count(startedAt: Micros, response: TrafficResponse): void {
+  /** Requests all URLs at once. Counts the first of them that failed, or else the main one. */
+  #send(startedAt: Micros, options: SendOptions): void {
+    const urls = [this.#settings.url, ...(this.#settings.otherUrls ?? [])]
+    const responses: TrafficResponse[] = []
+    let pendingCount = urls.length
+    for (const [index, url] of urls.entries()) {
+      const receive = (response: TrafficResponse) => {
+        responses[index] = response
+        if (--pendingCount > 0) return
+        const counted = Math.max(
+          0,
+          responses.findIndex((one) => !succeeded(one)),
+        )
+        this.#count(startedAt, urls[counted] as string, responses[counted] as TrafficResponse)
+      }
+      const result = this.#deps.send(url, options)
+      // A string means that the sender no longer exists, for example because its pod was replaced.
+      if (typeof result === 'string') receive({ ...emptyResponse, error: result })
+      else this.#env.whenDone(result, receive)
+    }
+  }
+
+  #count(startedAt: Micros, url: string, response: TrafficResponse): void {
     const { status, latencyMicros } = response
     const pod = respondingPod(response)
-    const isSuccess = status > 0 && status < 500
+    const isSuccess = succeeded(response)
     const second = this.#secondOf(startedAt)
-    this.steps.record(response, isSuccess)
+    this.steps.record(url, response, isSuccess)
     this.#state = undefined
     second.summary = undefined
     this.#lastBody = response.body
@@ -226,7 +253,7 @@ class RequestStream implements Process {
     second.failed++
     // Later failures of the same second would nearly always have the same explanation.
     if (second.failed > 1 || startedAt < (this.#lastFailure?.at ?? 0)) return
-    this.#lastFailure = { at: startedAt, response: this.#deps.diagnose(response) }
+    this.#lastFailure = { at: startedAt, response: this.#deps.diagnose(response, url) }
   }
 
   #secondOf(time: Micros): SecondStats {

@@ -13,7 +13,10 @@ const linkedPodsMax = 1000
 
 interface Outage {
   readonly cause: Cause
+  /** The URL that failed first. */
+  readonly url: string
   readonly error: string
+  readonly machineOff: string | undefined
   failedCount: number
   lastFailure: Micros
 }
@@ -24,16 +27,16 @@ interface Outage {
  */
 export class TrafficSteps {
   readonly #env: ProcessEnv
-  readonly #url: string
+  readonly #findMachineOff: (url: string) => string | undefined
   /** Undefined while requests succeed. */
   #outage: Outage | undefined
   /** The command that last set the stream's rate. */
   #command: Cause
   readonly #pods = new Set<string>()
 
-  constructor(env: ProcessEnv, url: string) {
+  constructor(env: ProcessEnv, findMachineOff: (url: string) => string | undefined) {
     this.#env = env
-    this.#url = url
+    this.#findMachineOff = findMachineOff
     this.#command = env.causes.current
   }
 
@@ -51,25 +54,28 @@ export class TrafficSteps {
     for (const pod of pods) this.linkPod(pod)
   }
 
-  record({ status, hops, error = `HTTP ${status}` }: TrafficResponse, isSuccess: boolean): void {
+  record(url: string, response: TrafficResponse, isSuccess: boolean): void {
+    const { status, hops, error = `HTTP ${status}` } = response
     const now = this.#env.clock.monotonic()
     const outage = this.#outage
-    const url = this.#url
+    const machineOff = isSuccess ? undefined : this.#findMachineOff(url)
     if (isSuccess) {
       if (!outage || now - outage.lastFailure < recoveryPeriod) return
-      const detail = { url, error: outage.error, failedCount: outage.failedCount }
-      this.#add('requestsRecover', `received responses from ${url} again`, detail, outage.cause)
+      const detail = { url: outage.url, error: outage.error, failedCount: outage.failedCount }
+      const text = `received responses from ${outage.url} again`
+      this.#add('requestsRecover', text, detail, outage.cause)
       this.#outage = undefined
-    } else if (outage) {
+    } else if (outage && (outage.machineOff || !machineOff)) {
       outage.failedCount++
       outage.lastFailure = now
     } else {
       // Other hops don't identify the change in the cluster that made the request fail.
       const hop = hops?.find((each) => each.type === 'kernel')
       const change = hop ? this.#env.causes.find(settingKey(hop.machine, hop.sysctl)) : unknownCause
-      const detail = { url, error, failedCount: 1 }
+      const detail = { url, error, failedCount: 1, ...(machineOff && { machineOff }) }
       const cause = this.#add('requestsFail', `saw a request to ${url} fail`, detail, change)
-      this.#outage = { cause, error, failedCount: 1, lastFailure: now }
+      const failedCount = (outage?.failedCount ?? 0) + 1
+      this.#outage = { cause, url, error, machineOff, failedCount, lastFailure: now }
     }
   }
 

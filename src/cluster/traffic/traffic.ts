@@ -1,5 +1,5 @@
 import { parseAddress } from '../../api/machinery/address-range'
-import type { TrafficResponse } from '../../lab/commands'
+import { anyWorker, type TrafficResponse } from '../../lab/commands'
 import { suggestFix } from '../../lab/hop-fix'
 import type { Hop } from '../../lab/hops'
 import type { RequestRoute } from '../../lab/requests'
@@ -14,6 +14,7 @@ import type { Simulation } from '../../sim/simulation'
 import { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { outsideIp, outsideKeyword } from '../addresses'
+import { chooseWorker } from './any-worker'
 import type { IngressHost, IngressHostResolver } from './ingress-hosts'
 import type { StreamPeriod } from './request-counts'
 import type { RequestObserver } from './request-observer'
@@ -111,6 +112,14 @@ export interface TrafficDeps {
   diagnose(response: TrafficResponse, url: string): TrafficResponse
 }
 
+export interface SendOptions {
+  readonly timeout?: Micros
+  /** Undefined unless a stream sends the request. */
+  readonly period?: StreamPeriod
+  /** The request's number in its stream, which decides where the host `any-worker` leads. */
+  readonly turn?: number
+}
+
 /**
  * Sends one HTTP GET and records its trace. `from` is `outside`, `internet`, a machine's name or
  * `pod/namespace/name`. Returns an error message if there is no such sender.
@@ -119,14 +128,17 @@ export function sendTraffic(
   deps: TrafficDeps,
   from: string,
   url: string,
-  { timeout = responseTimeout, period }: { timeout?: Micros; period?: StreamPeriod } = {},
+  { timeout = responseTimeout, period, turn = 0 }: SendOptions = {},
 ): Future<TrafficResponse> | string {
   const sender = senderOf(deps.sim, from)
   if (typeof sender === 'string') return sender
   const datapath = datapathOf(sender.machine)
   if (!datapath) return failedResponse(`${from} has no power`)
-  const to = parseUrl(url)
-  if (!to) return failedResponse(`URL rejected: ${url}`)
+  const parsed = parseUrl(url)
+  if (!parsed) return failedResponse(`URL rejected: ${url}`)
+  const isBalanced = parsed.host === anyWorker && from === internetName
+  const worker = isBalanced && chooseWorker(sender.machine, parsed.port, turn)
+  const to = worker ? { ...parsed, host: worker.ip } : parsed
   const routes: RequestRoute[] = []
   const trace = deps.requests.startTrace(from, { period, onLeg: (route) => routes.push(route) })
   trace.open(to.host, 'forward')

@@ -8,6 +8,7 @@ import type { ClusterSpec } from '../../lab/spec'
 import type { Simulation } from '../../sim/simulation'
 import { csiDriverAddOn } from '../add-ons/csi-driver'
 import { ingressController, ingressNginxAddOn } from '../add-ons/ingress-nginx'
+import { metallbAddOn } from '../add-ons/metallb'
 import { metricsApiService, metricsServerAddOn } from '../add-ons/metrics-server'
 import type { Manifests } from '../add-ons/shared-manifests'
 import { balancerName } from '../addresses'
@@ -29,6 +30,10 @@ export function minikubeHost(sim: Simulation, spec: ClusterSpec, dial: Dial): Mi
       return {
         'default-storageclass': storage(true),
         ingress: ingressAddOn(spec, nodeIp),
+        metallb:
+          spec.provider === 'cloud'
+            ? "The cloud provider already assigns this cluster's load balancers."
+            : { manifests: metallbAddOn(spec), note: 'It has a pool of addresses already.' },
         'metrics-server': {
           manifests: metricsServerAddOn(spec),
           whenReady: [[APISERVICES, metricsApiService]],

@@ -82,6 +82,8 @@ export function describeCommand(step: StepAction): string {
       return `added stand-ins for the containers in ${command.namespace}`
     case 'addDisks':
       return 'added the disks of the copied volumes'
+    case 'loadImage':
+      return `loaded the image ${command.image} onto every machine`
     case 'describeImage':
       return `described the image ${command.image}`
     default:

@@ -1,3 +1,4 @@
+import { fileServer } from '../../lab/storage-driver'
 import {
   type DnsMessage,
   type DnsRecord,
@@ -18,7 +19,7 @@ export const publicNameServers: ReadonlySet<string> = new Set(
 )
 
 /** The address of the site's NFS server, which is outside the cluster too. */
-export const siteFileServer = '192.168.0.2'
+export const siteFileServer = fileServer.ip
 
 const ttl = 300
 /** The root zone's SOA record, which goes in the authority section of NXDOMAIN responses. */

@@ -7,7 +7,7 @@ import { isSystemNamespace } from './system-namespaces'
  * gets `before-first-apply` when rules are first aggregated into it.
  */
 const INSTALLERS =
-  /^(kubeadm|kube-apiserver|kube-controller-manager|clusterrole-aggregation|before-first-apply)/
+  /^(kubeadm|minikube|kube-apiserver|kube-controller-manager|clusterrole-aggregation|before-first-apply)/
 
 /** Returns whether the cluster created an object for itself, such as `kube-root-ca.crt`. */
 export function isBuiltInObject(object: KubeObject): boolean {

@@ -109,7 +109,7 @@ function* start(host: MinikubeHost, process: Process, args: readonly string[]): 
 function* tunnel(host: MinikubeHost, process: Process): Task<number> {
   if (!host.hasLoadBalancers) {
     throw new Failure(
-      'Kubarium doesn\'t simulate "minikube tunnel". Run "minikube service NAME --url", or choose a cloud or MetalLB under "New cluster".',
+      'Kubarium doesn\'t simulate "minikube tunnel". Run "minikube service NAME --url", or "minikube addons enable metallb".',
     )
   }
   yield* process.print('No tunnel is needed. LoadBalancer Services get an external IP here.\n')

@@ -14,7 +14,14 @@ const catchUpTimeout = seconds(60)
  */
 const shortCatchUpTimeout = seconds(5)
 
-const passiveCommands = new Set(['speed', 'beginStep', 'describeImage', 'addStandIns', 'addDisks'])
+const passiveCommands = new Set([
+  'speed',
+  'beginStep',
+  'describeImage',
+  'loadImage',
+  'addStandIns',
+  'addDisks',
+])
 
 export const nothingPending: Pending = { objects: 0, commands: 0 }
 

@@ -53,6 +53,13 @@ export class UserImages {
     }
   }
 
+  /** Puts an image on every machine: the registry's, or else one whose behavior is guessed. */
+  load(image: string): void {
+    const name = parseImageName(image)
+    const found = this.resolve(name)
+    this.#images.set(fullImageName(name), found.ok ? found.manifest : guessedManifest(name))
+  }
+
   /**
    * Sets the program of the named images to the user's description. Returns an error message if an
    * image is already simulated, or undefined on success.
@@ -69,12 +76,7 @@ export class UserImages {
     }
     for (const name of parsed) {
       const full = fullImageName(name)
-      if (!this.resolve(name).ok) {
-        this.#images.set(
-          full,
-          manifestOf(name, guessedImage(repositoryOf(name), describedImageBytes)),
-        )
-      }
+      if (!this.resolve(name).ok) this.#images.set(full, guessedManifest(name))
       this.#descriptions.set(full, { program, images: new WeakMap() })
     }
     return undefined
@@ -112,8 +114,7 @@ export class UserImages {
     // The tags of a private repository are unknown, so all are assumed to exist.
     const isPrivate = found.failure.kind !== 'absent' && this.standIns.hasRepository(name)
     if (!exists && !isPrivate) return found
-    const image = guessedImage(repositoryOf(name), describedImageBytes)
-    return { ok: true, manifest: manifestOf(name, image) }
+    return { ok: true, manifest: guessedManifest(name) }
   }
 
   /**
@@ -126,6 +127,9 @@ export class UserImages {
     return manifest && description ? withProgram(manifest, description) : manifest
   }
 }
+
+const guessedManifest = (name: ImageName): ImageManifest =>
+  manifestOf(name, guessedImage(repositoryOf(name), describedImageBytes))
 
 function withProgram(manifest: ImageManifest, { program, images }: Description): ImageManifest {
   const { image } = manifest

@@ -5,7 +5,7 @@ import { LAST_APPLIED } from '../last-applied'
 import { isSystemNamespace } from '../system-namespaces'
 import { idOf, typeOf } from './node-id'
 
-const INSTALLERS = /^(kubeadm|kube-apiserver)/
+const INSTALLERS = /^(kubeadm|minikube|kube-apiserver)/
 const USER_CLIENTS = /^(kubectl|helm|kubarium)/
 /** The kinds whose objects nearly always come from a controller. */
 const GENERATED_TYPES = [
@@ -34,6 +34,5 @@ export function isUserObject(object: KubeObject): boolean {
   if (idOf(object) === 'Service default/kubernetes') return false
   if (annotations?.['pv.kubernetes.io/provisioned-by']) return false
   const namespace = object.kind === 'Namespace' ? name : object.metadata.namespace
-  const isInSystem = isSystemNamespace(namespace) || namespace === 'metallb-system'
-  return isInSystem ? hasManager(object, USER_CLIENTS) : !isBuiltInObject(object)
+  return isSystemNamespace(namespace) ? hasManager(object, USER_CLIENTS) : !isBuiltInObject(object)
 }
