@@ -50,11 +50,11 @@ export async function startTraffic(session: Session): Promise<void> {
 
 export async function setTrafficRate(
   session: Session,
-  { name, from, url }: TrafficState,
+  { name, from, url, otherUrls }: TrafficState,
   perSecond: number,
 ): Promise<void> {
   useConnectionTest.getState().change({ perSecond })
-  await runLab(session, [{ type: 'startTraffic', name, from, url, perSecond }])
+  await runLab(session, [{ type: 'startTraffic', name, from, url, otherUrls, perSecond }])
 }
 
 export async function stopTraffic(session: Session, name: string): Promise<void> {

@@ -1,17 +1,30 @@
 // Starts, changes and stops the traffic stream that the Visitors card shows.
 import { Users } from 'lucide-react'
 import { splitKey } from '../../api/object'
+import { anyWorker } from '../../lab/commands'
 import type { TrafficState } from '../../lab/state'
 import { isEmbedded } from '../base/embedded'
 import type { MenuGroups } from '../base/menu-button'
 import { sessionStore } from '../base/stores'
-import { addressText, linkedUrls, serviceUrl, visitorsOf } from '../kinds/visitors'
+import { formatCount } from '../base/words'
+import {
+  addressText,
+  type Entrance,
+  isAtAnyWorker,
+  linkedUrls,
+  nodeMachines,
+  otherUrlsOf,
+  serviceUrl,
+  visitorsOf,
+} from '../kinds/visitors'
+import { isLessonRun } from '../session/lesson-run'
 import type { Session } from '../session/session'
 import type { ObjectAction, PageAction } from './action'
 import { openConnectionTest, stopTraffic } from './connection-test'
 import { runLab } from './lab'
 
-type Visit = Pick<TrafficState, 'name' | 'from' | 'url' | 'perSecond'>
+type Visit = Pick<TrafficState, 'name' | 'from' | 'url' | 'otherUrls' | 'perSecond'>
+type Target = Pick<Visit, 'from' | 'url' | 'otherUrls'>
 
 /**
  * The name is the lab's default, so that Keep sending replaces this stream. The rate is low enough
@@ -20,6 +33,7 @@ type Visit = Pick<TrafficState, 'name' | 'from' | 'url' | 'perSecond'>
 const DEFAULT_VISIT = { name: 'traffic', from: 'internet', perSecond: 5 }
 const MENU_RATES = [1, 5, 20, 50, 200]
 const MENU_URLS_MAX = 8
+const MENU_MACHINES_MAX = 12
 
 interface VisitorChoice {
   /** The name of the stream to show. Undefined for the oldest. */
@@ -30,14 +44,23 @@ interface VisitorChoice {
 
 export const useVisitorChoice = sessionStore<VisitorChoice>(() => ({ stopped: [] }))
 
-const publicEntrances = (session: Session) =>
+const openEntrances = (session: Session) =>
   visitorsOf(session)
     .get()
     ?.entrances.filter(({ urls }) => urls.length > 0) ?? []
 const entranceIds = (session: Session) =>
-  publicEntrances(session)
-    .map(({ id }) => id)
+  openEntrances(session)
+    .map(({ id, urls }) => `${id} ${urls[0]}`)
     .join()
+
+/** A visit to an entrance. A lesson's goals count single requests, so its visitors send only one. */
+function targetOf(session: Session, entrance: Entrance): Target {
+  const {
+    from,
+    urls: [url = ''],
+  } = entrance
+  return { from, url, otherUrls: isLessonRun(session) ? [] : otherUrlsOf(session, entrance) }
+}
 
 /** Returns the stream that the card shows. Undefined if none runs. */
 export function shownStream({ lab }: Session): TrafficState | undefined {
@@ -51,13 +74,16 @@ function resumableStreams({ lab }: Session): readonly Visit[] {
   return useVisitorChoice.getState().stopped.filter(({ name }) => !taken.includes(name))
 }
 
-/** Returns the stream that Start begins. Undefined if nothing can be reached from outside. */
+/** Returns the stream that Start begins. Undefined if there is no entrance. */
 export function nextVisit(session: Session): Visit | undefined {
-  const url = publicEntrances(session)[0]?.urls[0]
-  if (url === undefined) return undefined
+  const [frontDoor] = openEntrances(session)
+  if (!frontDoor) return undefined
   const [last] = useVisitorChoice.getState().stopped
   const isCurrent = last?.from === 'internet' && last.entrances === entranceIds(session)
-  return resumableStreams(session)[0] ?? (isCurrent ? last : { ...DEFAULT_VISIT, url })
+  return (
+    resumableStreams(session)[0] ??
+    (isCurrent ? last : { ...DEFAULT_VISIT, ...targetOf(session, frontDoor) })
+  )
 }
 
 /** Starts the visitors, or changes the running ones. Does nothing if there is no URL. */
@@ -67,8 +93,10 @@ export async function startVisitors(session: Session, change: Partial<Visit> = {
   if (url === undefined) return
   // Another URL never replaces a lesson's stream.
   const name = change.name ?? (current?.url === url ? current : DEFAULT_VISIT).name
+  const otherUrls = change.otherUrls ?? (current?.url === url ? current.otherUrls : undefined)
+  const others = otherUrls?.length ? { otherUrls } : {}
   useVisitorChoice.setState({ shown: name })
-  await runLab(session, [{ type: 'startTraffic', name, from, url, perSecond }])
+  await runLab(session, [{ type: 'startTraffic', name, from, url, ...others, perSecond }])
 }
 
 export async function stopVisitors(session: Session): Promise<void> {
@@ -87,7 +115,7 @@ export function toggleVisitorsAction(session: Session): Omit<PageAction, 'group'
     needs: 'traffic',
     label: isRunning ? 'Stop visitors' : 'Start visitors',
     keywords: 'traffic requests load',
-    disabled: isRunning || nextVisit(session) ? undefined : 'Nothing is exposed',
+    disabled: isRunning || nextVisit(session) ? undefined : 'No Service serves HTTP',
     run: () => void (isRunning ? stopVisitors : startVisitors)(session),
   }
 }
@@ -97,11 +125,11 @@ export function toggleVisitorsAction(session: Session): Omit<PageAction, 'group'
  * that isn't exposed gets its requests from a shell on a worker.
  */
 export function sendVisitorsAction(session: Session, key: string): ObjectAction {
-  const publicUrl = publicEntrances(session).find((entrance) => entrance.key === key)?.urls[0]
-  const service = publicUrl ? undefined : session.cluster.services.get(key)
+  const entrance = openEntrances(session).find((one) => one.key === key)
+  const service = entrance?.from === 'internet' ? undefined : session.cluster.services.get(key)
   const { namespace, name } = splitKey(key)
-  const url = service ? serviceUrl(service, `${name}.${namespace}`) : publicUrl
-  const from = service ? 'outside' : 'internet'
+  const url = service ? serviceUrl(service, `${name}.${namespace}`) : entrance?.urls[0]
+  const target = () => (entrance ? targetOf(session, entrance) : { from: 'outside', url })
   return {
     id: 'send-visitors',
     needs: 'traffic',
@@ -110,8 +138,28 @@ export function sendVisitorsAction(session: Session, key: string): ObjectAction 
     section: 'pod',
     common: true,
     disabled: url ? undefined : service ? 'No TCP port' : 'No address',
-    run: () => void startVisitors(session, { ...DEFAULT_VISIT, from, url }),
+    run: () => void startVisitors(session, { ...DEFAULT_VISIT, ...target() }),
   }
+}
+
+function visitText({ url, otherUrls = [] }: Target): string {
+  const others = otherUrls.length > 0 ? ` and ${formatCount(otherUrls.length, 'more path')}` : ''
+  return addressText(url) + others
+}
+
+/** Returns the visit through each worker's own address, by name. Empty unless it uses a node port. */
+function machineTargets(session: Session, targets: readonly Target[], { url }: Target) {
+  const machines = nodeMachines(session)
+  const atHost = (host: string) => (one: string) => one.replace(anyWorker, host)
+  const hosts = [anyWorker, ...machines.map(({ ip }) => ip)]
+  const target = targets.find(
+    (one) => isAtAnyWorker(one.url) && hosts.some((host) => atHost(host)(one.url) === url),
+  )
+  if (!target) return []
+  return machines.slice(0, MENU_MACHINES_MAX).map(({ id, ip }) => {
+    const otherUrls = target.otherUrls?.map(atHost(ip))
+    return [id, { ...target, url: atHost(ip)(target.url), otherUrls }] as const
+  })
 }
 
 /** The card's menu: addresses, including the links of the latest response, rates and other streams. */
@@ -119,9 +167,17 @@ export function visitorsMenu(session: Session): MenuGroups {
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
   if (!visit) return []
-  const exposed = publicEntrances(session).flatMap(({ urls }) => urls)
-  const urls = new Set([visit.url, ...linkedUrls(visit.url, stream?.lastBody ?? ''), ...exposed])
+  const entrances = openEntrances(session)
+  const targets = entrances.map((entrance) => targetOf(session, entrance))
+  const atMachines = machineTargets(session, targets, visit)
+  const urls = new Set([
+    visit.url,
+    ...linkedUrls(visit.url, stream?.lastBody ?? ''),
+    ...entrances.flatMap((entrance) => entrance.urls),
+    ...(visit.otherUrls ?? []),
+  ])
   urls.delete(`${visit.url}/`)
+  for (const [, { url }] of atMachines) urls.delete(url)
   const choice = (label: string, pressed: boolean, change: Partial<Visit>) => ({
     id: label,
     label,
@@ -131,9 +187,14 @@ export function visitorsMenu(session: Session): MenuGroups {
   const others = session.lab.get()?.traffic?.filter((other) => other !== stream) ?? []
   return [
     [...urls].slice(0, MENU_URLS_MAX).map((url) => {
-      const from = exposed.includes(url) ? 'internet' : visit.from
-      return choice(addressText(url), url === visit.url, { from, url })
+      const { from } = entrances.find((entrance) => entrance.urls.includes(url)) ?? visit
+      const target = targets.find((one) => one.url === url) ?? { from, url }
+      const label = 'otherUrls' in target ? visitText(target) : addressText(url)
+      return choice(label, url === visit.url, target)
     }),
+    atMachines.map(([name, target]) =>
+      choice(`Only ${name} (${addressText(target.url)})`, target.url === visit.url, target),
+    ),
     MENU_RATES.map((perSecond) =>
       choice(`${perSecond} per second`, perSecond === visit.perSecond, { perSecond }),
     ),

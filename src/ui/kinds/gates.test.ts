@@ -27,7 +27,7 @@ describe('gatesOf', () => {
     })
     expect(open).toMatchObject({ address: '192.168.0.21', backends: [{ open: true }, {}, {}] })
     expect(closed!.urls).toEqual([])
-    expect(open!.urls).toEqual(['192.168.0.21/web', '192.168.0.21/api'])
+    expect(open!.urls).toEqual(['192.168.0.21/web', '192.168.0.21/api', '192.168.0.21'])
   })
 
   it('lists the backends of the routes that a Gateway accepts', () => {

@@ -1,5 +1,5 @@
 import type { Gateway, GRPCRoute, HTTPRoute } from '../../api/generated/gateway-v1'
-import type { Ingress } from '../../api/generated/networking-v1'
+import type { Ingress, IngressBackend } from '../../api/generated/networking-v1'
 import { type KubeObject, keyOf } from '../../api/object'
 import { compareText } from '../../std/go-text'
 import { pathOfReference } from '../session/object-path'
@@ -23,6 +23,8 @@ export interface Gate {
    * Distinct example URLs that match the rules, without a scheme, such as `shop.example.com/api`.
    */
   readonly urls: readonly string[]
+  /** The backend Service of each of `urls`, as `namespace/name`. */
+  readonly serviceByUrl: { readonly [url: string]: string | undefined }
 }
 
 export interface GateBackend {
@@ -63,11 +65,19 @@ export function gatesOf({ ingresses, gateways, routes }: GateObjects): readonly 
 
 /**
  * Builds an example URL for a rule. A wildcard host becomes `www`, and a rule without a host uses
- * the address. Empty if there is neither.
+ * the address. Empty if there is neither. A pattern such as `/api/?(.*)` is cut to its literal start.
  */
-function urlOf(host: string | undefined, address: string, path = '/'): readonly string[] {
+function urlOf(host: string | undefined, address: string, pattern = '/'): readonly string[] {
   const name = host?.replace(/^\*/, 'www') || address
+  const path = pattern.replace(/(\.[*+]|[(*+?[\\$|{]).*/, '')
   return name === '' ? [] : [`${name}${path === '/' ? '' : path}`]
+}
+
+type Rule = readonly [url: string, service: string | undefined]
+
+function urlsOf(rules: readonly Rule[]): Pick<Gate, 'urls' | 'serviceByUrl'> {
+  const urls = [...new Set(rules.map(([url]) => url))]
+  return { urls, serviceByUrl: Object.fromEntries(rules.toReversed()) }
 }
 
 function ingressGate(object: Ingress): Gate {
@@ -76,13 +86,18 @@ function ingressGate(object: Ingress): Gate {
   const backends = ingressServices(object).map((service) => {
     return { service: `${namespace}/${service}`, open: address !== '' }
   })
+  const rule = (backend: IngressBackend | undefined, host?: string, path?: string) =>
+    urlOf(host, address, path).map((url): Rule => [url, `${namespace}/${backend?.service?.name}`])
   const rules = (object.spec?.rules ?? []).flatMap(({ host, http }) =>
-    (http?.paths ?? []).flatMap(({ path }) => urlOf(host, address, path)),
+    (http?.paths ?? []).flatMap(({ path, backend }) => rule(backend, host, path)),
   )
-  const urls = [...new Set(rules.length > 0 ? rules : urlOf(undefined, address, '/'))]
+  const { defaultBackend } = object.spec ?? {}
+  const urls = urlsOf(
+    defaultBackend || rules.length === 0 ? [...rules, ...rule(defaultBackend)] : rules,
+  )
   const path = gatePath('Ingress', object)
   const ruleOwners = [`Ingress ${keyOf(object)}`]
-  return { path, kind: 'Ingress', namespace, name, address, backends, ruleOwners, urls }
+  return { path, kind: 'Ingress', namespace, name, address, backends, ruleOwners, ...urls }
 }
 
 function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
@@ -90,7 +105,7 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
   const [address = ''] = gatewayAddresses(object)
   const isProgrammed = conditionOf(object, 'Programmed')?.status === 'True'
   const backends = new Map<string, boolean>()
-  const urls = new Set<string>()
+  const rules: Rule[] = []
   const ruleOwners: string[] = []
   for (const route of routes) {
     const parents = (route.status?.parents ?? []).filter(
@@ -103,11 +118,7 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
       )
     if (!hasCondition('Accepted')) continue
     ruleOwners.push(`${route.kind} ${keyOf(route)}`)
-    const [first] = (route as HTTPRoute).spec.rules ?? []
-    const path = first?.matches?.[0]?.path?.value
-    for (const host of route.spec.hostnames ?? ['']) {
-      for (const url of urlOf(host, address, path)) urls.add(url)
-    }
+    rules.push(...routeRules(route as HTTPRoute, address))
     for (const service of routeServices(route)) {
       backends.set(service, backends.get(service) || (isProgrammed && hasCondition('ResolvedRefs')))
     }
@@ -120,6 +131,16 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
     address,
     backends: [...backends].map(([service, open]) => ({ service, open })),
     ruleOwners,
-    urls: [...urls],
+    ...urlsOf(rules),
   }
+}
+
+function routeRules({ metadata, spec }: HTTPRoute, address: string): readonly Rule[] {
+  return (spec.hostnames ?? ['']).flatMap((host) =>
+    (spec.rules ?? [{}]).flatMap(({ matches = [{}], backendRefs: [backend] = [] }) => {
+      const service = backend && `${backend.namespace ?? metadata.namespace}/${backend.name}`
+      const urls = matches.flatMap(({ path }) => urlOf(host, address, path?.value))
+      return urls.map((url): Rule => [url, service])
+    }),
+  )
 }

@@ -1,13 +1,16 @@
 // Finds where visitors can enter the cluster, and summarizes the results of their requests.
 import type { Service } from '../../api/generated/core-v1'
-import { keyOf } from '../../api/object'
-import type { TrafficState } from '../../lab/state'
+import { keyOf, splitKey } from '../../api/object'
+import { anyWorker, otherUrlsMax } from '../../lab/commands'
+import type { MachineState, TrafficState } from '../../lab/state'
 import { supports } from '../session/capabilities'
 import { type Derived, derive } from '../session/derive'
 import { useValue } from '../session/hooks'
+import { isLessonRun } from '../session/lesson-run'
 import { perSession } from '../session/per-session'
 import { type Session, useSession } from '../session/session'
 import { viewsOf } from './cluster/views'
+import { isWebService, nameScore, proxiedPathsOf, webPortOf } from './front-door'
 import { balancerAddresses } from './service/endpoints'
 import { isSystemNamespace } from './system-namespaces'
 import { responseTimeText } from './traffic'
@@ -18,19 +21,19 @@ export interface Entrance {
   readonly id: string
   /** The key of the object's subject: a Service's `namespace/name`, or else the API path. */
   readonly key: string
-  /** Its URLs from the internet. Empty for a Service that only a stream from inside reaches. */
+  /** The lab's source of the requests: `outside` for a Service that isn't exposed. */
+  readonly from: 'internet' | 'outside'
+  /** Its URLs, the home page first. Empty for a Service that only a running stream reaches. */
   readonly urls: readonly string[]
+  /** The Service behind the first URL, as `namespace/name`. Undefined if there is none. */
+  readonly service?: string | undefined
+  /** Whether its visitors use a node port of any worker, and haven't been sent to another address. */
+  readonly isBalanced?: boolean
 }
 
 export interface Visitors {
-  /** Ingresses and Gateways come first. Empty if a stream runs, but reaches nothing. */
+  /** The app's front door comes first. Empty if a stream runs, but reaches nothing. */
   readonly entrances: readonly Entrance[]
-}
-
-/** Returns a Service's TCP port that is most likely to serve HTTP. Undefined if it has none. */
-function webPortOf({ spec }: Service) {
-  const ports = (spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP')
-  return ports.find(({ name, port }) => name === 'http' || port === 80) ?? ports[0]
 }
 
 /** Returns the URL of a Service's web port on a host. Undefined if it lacks such a port. */
@@ -43,16 +46,25 @@ export function serviceUrl(service: Service, host: string, field: 'port' | 'node
   return `${scheme}://${name}${port === defaultPort ? '' : `:${port}`}/`
 }
 
-function publicUrl(service: Service, nodeIp: string | undefined): string | undefined {
+/** A Service's entrance: its external address, a node port on `nodeHost`, or else its name. */
+function serviceEntrance(service: Service, nodeHost: string | undefined): Entrance {
   const [address] = [...balancerAddresses(service), ...(service.spec?.externalIPs ?? [])]
-  if (address) return serviceUrl(service, address)
-  return nodeIp && serviceUrl(service, nodeIp, 'nodePort')
+  const exposed = address
+    ? serviceUrl(service, address)
+    : nodeHost && serviceUrl(service, nodeHost, 'nodePort')
+  const { namespace, name } = service.metadata
+  const url = exposed ?? serviceUrl(service, `${name}.${namespace}`)
+  const key = keyOf(service)
+  const from = exposed ? 'internet' : 'outside'
+  return { id: `Service ${key}`, key, from, urls: url ? [url] : [], service: key }
 }
 
-function gateEntrances(session: Session): readonly Entrance[] {
+const scoreOf = (service = '') => nameScore(splitKey(service).name)
+
+function gateEntrances(session: Session, isRanked: boolean): readonly Entrance[] {
   return [...viewsOf(session).gates.get().values()]
     .filter(({ address, urls }) => address !== '' && urls.length > 0)
-    .map(({ kind, namespace, name, path, urls }) => {
+    .map(({ kind, namespace, name, path, urls, serviceByUrl }) => {
       const key = `${namespace}/${name}`
       const tls = kind === 'Ingress' ? session.cluster.ingresses.get(key)?.spec?.tls : undefined
       const withScheme = (url: string) => {
@@ -61,48 +73,113 @@ function gateEntrances(session: Session): readonly Entrance[] {
         const isSecure = tls?.some(({ hosts }) => hosts?.includes(host))
         return `${isSecure ? 'https' : 'http'}://${host}/${rest.join('/')}`
       }
-      return { id: `${kind} ${key}`, key: path, urls: urls.map(withScheme) }
+      const rank = (url: string) =>
+        scoreOf(serviceByUrl[url]) + (url.includes('/') ? 0 : HOME_SCORE)
+      const sorted = isRanked ? urls.toSorted((a, b) => rank(b) - rank(a)) : urls
+      const service = serviceByUrl[sorted[0] ?? '']
+      return {
+        id: `${kind} ${key}`,
+        key: path,
+        from: 'internet',
+        urls: sorted.map(withScheme),
+        service,
+      }
     })
 }
 
-/** The stage's visitors. Undefined if nothing can be reached from outside and no stream runs. */
+/** What the path `/` adds to the `nameScore` of a rule's Service. */
+const HOME_SCORE = 3
+
+/** Sorts entrances by how likely they are the front door. The app's author exposed it, and named it so. */
+function rankEntrances(entrances: readonly Entrance[], { cluster }: Session): readonly Entrance[] {
+  const rank = ({ id, from, urls, service: key = '' }: Entrance) => {
+    const service = cluster.services.get(key)
+    if (service && id.startsWith('Service') && !isWebService(service)) return -Number.MAX_VALUE
+    const isHomePage = /\/\/[^/]*\/$/.test(urls[0] ?? '')
+    const gateScore = id.startsWith('Service') ? 0 : isHomePage ? 1.5 : 0.5
+    return scoreOf(key) + (from === 'internet' ? 3.5 : 0) + gateScore
+  }
+  return entrances.toSorted((a, b) => rank(b) - rank(a))
+}
+
+/** The stage's visitors. Undefined if no Service serves HTTP or is exposed, and no stream runs. */
 export const visitorsOf = perSession((session): Derived<Visitors | undefined> => {
   if (!supports(session, 'traffic')) return derive([], () => undefined)
   const { lab, cluster } = session
   const network = derive([lab], () => {
-    const { machines = [], traffic = [], requests = [] } = lab.get() ?? {}
-    const node =
-      machines.find(({ role, power }) => role === 'worker' && power === 'on') ??
-      machines.find(({ role }) => role === 'worker') ??
-      machines.find(({ role }) => role === 'master')
+    const { traffic = [], requests = [] } = lab.get() ?? {}
     const streamed = requests
       .filter(({ route }) => traffic.some(({ name }) => name === route.stream))
       .map(({ route }) => route.service)
-    return { nodeIp: node?.ip, hasStreams: traffic.length > 0, streamed: [...new Set(streamed)] }
+    const nodes = nodeMachines(session)
+    const isLesson = isLessonRun(session)
+    const nodeHost = isLesson
+      ? (nodes.find(({ power }) => power === 'on') ?? nodes[0])?.ip
+      : anyWorker
+    const hasStreams = traffic.length > 0
+    const isPinned = hasStreams && !traffic.some(({ url }) => isAtAnyWorker(url))
+    return { nodeHost, isLesson, isPinned, hasStreams, streamed: [...new Set(streamed)] }
   })
   return derive([network, cluster.services, viewsOf(session).gates], () => {
-    const { nodeIp, hasStreams, streamed } = network.get()
-    const services = cluster.services.all().flatMap((service) => {
-      const [key, url] = [keyOf(service), publicUrl(service, nodeIp)]
-      if (isSystemNamespace(service.metadata.namespace)) return []
-      return url || streamed.includes(key)
-        ? { id: `Service ${key}`, key, urls: url ? [url] : [] }
-        : []
+    const { nodeHost, isLesson, isPinned, hasStreams, streamed } = network.get()
+    const services = cluster.services.all().filter(isAppService)
+    const all = [
+      ...gateEntrances(session, !isLesson),
+      ...services.map((service) => serviceEntrance(service, nodeHost)),
+    ]
+    const ranked = isLesson ? all : rankEntrances(all, session)
+    const entrances = ranked.flatMap((entrance, index) => {
+      const service = cluster.services.get(entrance.key)
+      const isFrontDoor = index === 0 && !isLesson && service && isWebService(service)
+      const isBalanced = isAtAnyWorker(entrance.urls[0]) && !isPinned
+      if (entrance.from === 'internet' || isFrontDoor) return { ...entrance, isBalanced }
+      return streamed.includes(entrance.key) ? { ...entrance, urls: [] } : []
     })
-    const entrances = [...gateEntrances(session), ...services]
     return entrances.length > 0 || hasStreams ? { entrances } : undefined
   })
 })
+
+const isAppService = (service: Service): boolean =>
+  !isSystemNamespace(service.metadata.namespace) &&
+  keyOf(service) !== 'default/kubernetes' &&
+  service.spec?.type !== 'ExternalName'
+
+/** The machines whose node ports visitors use: the workers, or else the masters. */
+export function nodeMachines({ lab }: Session): readonly MachineState[] {
+  const withRole = (role: string) => lab.get()?.machines.filter((one) => one.role === role) ?? []
+  return withRole('worker').length > 0 ? withRole('worker') : withRole('master')
+}
+
+const originOf = (url: string): string => /^\w+:\/\/[^/?#]+/.exec(url)?.[0] ?? ''
+
+/**
+ * Returns what a user who tries every feature requests besides an entrance's first URL: its other
+ * URLs, the paths of other Ingresses on that host, and the paths that its nginx proxies.
+ */
+export function otherUrlsOf(session: Session, entrance: Entrance): readonly string[] {
+  const [home = '', ...others] = entrance.urls
+  const origin = originOf(home)
+  const all = visitorsOf(session).get()?.entrances ?? []
+  const onHost = all.flatMap(({ urls }) => urls).filter((url) => originOf(url) === origin)
+  const service = home === `${origin}/` && session.cluster.services.get(entrance.service ?? '')
+  const proxied = service ? proxiedPathsOf(service, session.cluster) : []
+  const urls = new Set([...others, ...onHost, ...proxied.map((path) => origin + path)])
+  urls.delete(home)
+  return [...urls].slice(0, otherUrlsMax)
+}
 
 export function useVisitors(): Visitors | undefined {
   return useValue(visitorsOf(useSession()))
 }
 
+/** Whether a URL leads to a node port of any worker that responds. */
+export const isAtAnyWorker = (url = ''): boolean => url.includes(`//${anyWorker}:`)
+
 export const addressText = (url: string): string => url.replace(/^http:\/\//, '')
 
 /** Returns the URLs of a site's home page, and of the absolute paths that a response links to. */
 export function linkedUrls(url: string, body: string): readonly string[] {
-  const [origin] = /^\w+:\/\/[^/?#]+/.exec(url) ?? []
+  const origin = originOf(url)
   const paths = [...body.matchAll(/<a\s[^>]*href=["'](\/(?!\/)[^"'#\s]*)/g)].map(([, path]) => path)
   return origin ? ['/', ...paths].map((path) => origin + path) : []
 }

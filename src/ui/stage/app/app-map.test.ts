@@ -45,7 +45,7 @@ const { links } = appMap(
       edge(nginx, 'calls', api),
     ],
   },
-  { groups: [], hints: [], visited: [gateway.id, web.id] },
+  { groups: [], hints: [], visited: [gateway, web] },
 )
 
 it('labels routes by their paths if they share a host', () => {

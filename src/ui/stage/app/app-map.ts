@@ -3,6 +3,7 @@
 import { groupBy } from '../../../std/group-by'
 import type { AppGraph, GraphEdge, GraphNode, Problem, Relation } from '../../kinds/graph/graph'
 import { releaseKey } from '../../kinds/graph/releases'
+import type { Entrance } from '../../kinds/visitors'
 import type { Group } from './groups'
 import type { AppMap, CardRole, MapCard, MapLink } from './layout/map'
 
@@ -36,7 +37,7 @@ interface MapOptions {
   readonly groups: readonly Group[]
   readonly hints: AppMap['hints']
   /** The ids of the nodes that Visitors leads to. Undefined if there is no such card. */
-  readonly visited: readonly string[] | undefined
+  readonly visited: readonly Pick<Entrance, 'id' | 'isBalanced'>[] | undefined
 }
 
 const LINK_TYPES: { readonly [relation in Relation]?: MapLink['type'] } = {
@@ -71,7 +72,9 @@ export function appMap(
     const note = isPlanned ? 'connects after Apply' : label
     return [{ id, from, to, type: isFenceless ? 'reference' : type, source, target, edge, note }]
   }
-  const visits = (visited ?? []).flatMap((id) => link(VISITORS, id, 'flow'))
+  const visits = (visited ?? []).flatMap(({ id, isBalanced }) =>
+    link(VISITORS, id, 'flow').map((one) => (isBalanced ? { ...one, note: 'any worker' } : one)),
+  )
   const links = [
     ...visits,
     // The order of the links breaks ties in the layout, where `/` should be above `/api`.

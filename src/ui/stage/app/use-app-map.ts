@@ -98,7 +98,7 @@ export function useAppMap() {
     const groups = groupsOf(graph)
     const open = groups.filter(({ id }) => isOpen[id])
     const nodes = groups.length > 0 ? unfoldedNodes(graph, open) : graph.nodes
-    const visited = hasVisitors ? visitors?.entrances.map(({ id }) => id) : undefined
+    const visited = hasVisitors ? visitors?.entrances : undefined
     return { groups, map: appMap({ nodes, edges: graph.edges }, { groups, hints, visited }) }
   }, [graph, hints, visitors, hasVisitors, isOpen])
 }

@@ -3,6 +3,7 @@ import { ChevronDown, CircleX, Users } from 'lucide-react'
 import { useMemo } from 'react'
 import type { TrafficState } from '../../../lab/state'
 import { MenuButton } from '../../base/menu-button'
+import { formatList } from '../../base/words'
 import {
   nextVisit,
   shownStream,
@@ -12,7 +13,7 @@ import {
   visitorsMenu,
 } from '../../commands/visitors'
 import { sourceLabel } from '../../kinds/request-source'
-import { addressText, visitorsOf, visitSummary } from '../../kinds/visitors'
+import { addressText, isAtAnyWorker, visitorsOf, visitSummary } from '../../kinds/visitors'
 import { deriveAsIs } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -36,12 +37,15 @@ export function VisitorsCard() {
   const address = `${addressText(visit.url)}${others > 0 ? ` +${others}` : ''}`
   // The host is cut first, because addresses mostly differ by their paths.
   const [host = ''] = address.split(/(?<![:/])\//)
+  const explanation = explainVisit(visit)
+  const pathCount = 1 + (visit.otherUrls?.length ?? 0)
   return (
     <div className="visitors-frame nopan">
       <fieldset
         className="visitors"
         aria-label="Visitors"
-        title={`From ${isInside ? sourceLabel(visit.from) : 'the internet'} to ${visit.url}`}
+        title={explanation}
+        aria-description={explanation}
         data-testid="visitors"
         data-state={summary?.state ?? 'stopped'}
       >
@@ -52,7 +56,11 @@ export function VisitorsCard() {
             <Users size={15} aria-hidden />
           )}
           <b>{isInside ? 'From inside' : 'Visitors'}</b>
-          {stream && <span className="text-muted">{stream.perSecond}/s</span>}
+          <span className="truncate text-muted">
+            {[stream && `${stream.perSecond}/s`, pathCount > 1 && `${pathCount} paths`]
+              .filter(Boolean)
+              .join(', ')}
+          </span>
         </span>
         <MenuButton
           label={`${address}: change the address or rate`}
@@ -81,6 +89,23 @@ export function VisitorsCard() {
       </fieldset>
     </div>
   )
+}
+
+function explainVisit({
+  from,
+  url,
+  otherUrls = [],
+}: Pick<TrafficState, 'from' | 'url' | 'otherUrls'>): string {
+  const others = formatList(otherUrls.map(addressText))
+  return [
+    `From ${from === 'internet' ? 'the internet' : sourceLabel(from)} to ${url}`,
+    isAtAnyWorker(url) &&
+      'They use any worker that responds, like a load balancer with health checks.',
+    otherUrls.length > 0 &&
+      `Each visitor tries every feature, and also requests ${others}. The visit fails if one request fails.`,
+  ]
+    .filter(Boolean)
+    .join('\n')
 }
 
 const BARS = 20

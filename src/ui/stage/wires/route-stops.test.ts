@@ -13,6 +13,7 @@ const gateway: Gate = {
   backends: [{ service: 'a/web', open: true }],
   ruleOwners: ['HTTPRoute a/web'],
   urls: [],
+  serviceByUrl: {},
 }
 const balancers = [{ ip: gateway.address, service: 'sys/proxy' }]
 const context = { gates: [gateway], balancers, dns: 'sys/dns' }

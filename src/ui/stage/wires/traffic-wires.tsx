@@ -114,6 +114,11 @@ const Wire = memo(
         data-pod={pod}
         data-service={pod && edge.from}
       >
+        {wire.isAtAnyWorker && (
+          <text {...edge.points.at(-1)} dx={8} dy={9} className="wire-note">
+            any worker
+          </text>
+        )}
         {subject && (
           <WireHit
             path={roundedPath(edge.points)}

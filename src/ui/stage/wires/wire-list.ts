@@ -17,6 +17,8 @@ export interface TrafficWire {
   /** True if the pod's machine is off. */
   readonly isOff?: boolean
   readonly isFilteredOut?: boolean
+  /** True if visitors reach the Service at a node port of any worker. */
+  readonly isAtAnyWorker?: boolean
 }
 
 interface Options {
@@ -32,13 +34,15 @@ export function listWires(wiring: Wiring, options: Options): readonly TrafficWir
   const add = (edges: readonly TrafficEdge[], kind: TrafficWire['kind'], isReady = true) => {
     for (const edge of edges) if (!wires.has(edge.id)) wires.set(edge.id, { edge, kind, isReady })
   }
-  for (const { key } of options.entrances) {
+  for (const { key, isBalanced } of options.entrances) {
     const address = gates.find(({ path }) => path === key)?.address
     const balancer = balancers.find((one) => one.service === key || hasAddress(one, address))
     add(
       wiring.along([VISITORS, ...(balancer ? [balancerKey(balancer.service)] : []), key]),
       'entry',
     )
+    const direct = isBalanced && wires.get(wiring.along([VISITORS, key])[0]?.id ?? '')
+    if (direct) wires.set(direct.edge.id, { ...direct, isAtAnyWorker: true })
   }
   for (const { path, backends } of gates) {
     for (const { service, open } of backends) add(wiring.along([path, service]), 'gate', open)
