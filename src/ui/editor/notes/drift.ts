@@ -30,6 +30,8 @@ export function driftOf(manifest: object, live: KubeObject): readonly Drift[] {
       }
     } else if (isPlainObject(desired)) {
       for (const [name, value] of Object.entries(desired)) {
+        // The API server overwrites this deprecated field with `serviceAccountName`.
+        if (name === 'serviceAccount' && desired.serviceAccountName) continue
         compare(name, value, fieldOf(applied, name), fieldOf(current, name))
       }
     }

@@ -22,7 +22,8 @@ export function* podSpecReferences(spec: PodSpec, at: FieldPath): Generator<Name
     yield { relation, type: 'ServiceAccount', name: spec[account], label: 'as identity', path }
   }
   for (const [{ name }, path] of itemsAt(spec.imagePullSecrets, ...at, 'imagePullSecrets')) {
-    yield { relation, type: 'Secret', name, label: 'to pull images', path }
+    // The kubelet only warns about a missing pull secret, and pulls without it.
+    yield { relation, type: 'Secret', name, label: 'to pull images', path, isOptional: true }
   }
   for (const [volume, path] of itemsAt(spec.volumes, ...at, 'volumes')) {
     yield* volumeReferences(volume, path)

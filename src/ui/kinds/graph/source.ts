@@ -15,6 +15,7 @@ import { ObjectTable } from '../../session/table'
 import { useView } from '../../session/view-settings'
 import { focusOf } from '../cluster/focus'
 import { appGraph, withCalls } from './app-graph'
+import { expiredJobsOf } from './expired-jobs'
 import type { AppGraph } from './graph'
 import { idOf, nodeId } from './node-id'
 import { type RowsByWorkload, workloadRows } from './rows'
@@ -77,11 +78,12 @@ export const graphOf = perSession((session): GraphSource => {
     const ids = Object.keys(objects)
     return { all: hostsOf(ids), named: hostsOf(ids.filter((id) => objects[id] === 'named')) }
   })
+  const expired = expiredJobsOf(session)
   const declared = derive(
-    [objects, focused, drafts, showSystem, spoilers, cluster.access, cluster.listedKinds],
+    [objects, focused, drafts, expired, showSystem, spoilers, cluster.access, cluster.listedKinds],
     () =>
       appGraph(objects.get(), {
-        drafts: drafts.get(),
+        drafts: drafts.get().filter(({ object }) => !expired.get().includes(idOf(object))),
         showSystem: showSystem.get(),
         focused: focused.get().all,
         hidesLooseEnds: hidesExplanations(),

@@ -1,0 +1,27 @@
+import type { Job } from '../../../api/generated/batch-v1'
+import { keyOf } from '../../../api/object'
+import { type Derived, derive } from '../../session/derive'
+import { editorLinkOf } from '../../session/editor-link'
+import type { Session } from '../../session/session'
+import { idOf } from './node-id'
+
+/**
+ * Derives the IDs of the editor's Jobs that ran, and that `ttlSecondsAfterFinished` then removed. Their
+ * events show that they ran, also after a reload.
+ */
+export function expiredJobsOf(session: Session): Derived<readonly string[]> {
+  const { drafts } = editorLinkOf(session)
+  const { jobs, events } = session.cluster
+  const hasRun = ({ metadata }: Job) =>
+    events.all().some(({ involvedObject: { kind, namespace, name } }) => {
+      return kind === 'Job' && namespace === metadata.namespace && name === metadata.name
+    })
+  return derive([drafts, jobs, events], (before: readonly string[] = []) =>
+    drafts
+      .get()
+      .map(({ object }) => object as Job)
+      .filter((job) => job.kind === 'Job' && job.spec?.ttlSecondsAfterFinished !== undefined)
+      .filter((job) => !jobs.get(keyOf(job)) && (before.includes(idOf(job)) || hasRun(job)))
+      .map(idOf),
+  )
+}
