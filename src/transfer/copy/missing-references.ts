@@ -35,7 +35,7 @@ interface ConfigSource {
 }
 
 /** The ConfigMaps and Secrets without which a pod doesn't start, with the keys that it names. */
-function configReferences(spec: PodSpec): readonly ConfigReference[] {
+export function configReferences(spec: PodSpec): readonly ConfigReference[] {
   const references: ConfigReference[] = []
   const add = (configMap: ConfigSource | undefined, secret: ConfigSource | undefined) => {
     const { name, optional, key, items = [] } = configMap ?? secret ?? {}

@@ -1,0 +1,185 @@
+// The claims and volumes that need another cluster's storage.
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  Service,
+} from '../../api/generated/core-v1'
+import type { StorageClass } from '../../api/generated/storage-v1'
+import { keyOf } from '../../api/object'
+import {
+  capacityBytes,
+  claimKeysOf,
+  classNameOf,
+  noProvisioner,
+  requestedBytes,
+} from '../../api/storage/claims'
+import { fileServer, storageDriverOf } from '../../lab/storage-driver'
+import { groupBy } from '../../std/group-by'
+import { isPlainObject } from '../../std/plain-object'
+import {
+  type App,
+  createLine,
+  kubectl,
+  listNames,
+  type Obstacle,
+  patchLine,
+  replacePodLines,
+} from './obstacle'
+
+type Claim = PersistentVolumeClaim
+
+const onFileServer = "A directory on the site's NFS server can take its place."
+
+export function claimObstacles(app: App): readonly Obstacle[] {
+  const claims = app.own<Claim>('PersistentVolumeClaim')
+  const pending = claims.filter(
+    (claim) => claim.status?.phase === 'Pending' && !hasVolume(app, claim),
+  )
+  const lacksClass = (claim: Claim) =>
+    classNameOf(claim) !== '' &&
+    !app.find('StorageClass', classNameOf(claim)) &&
+    fitsDisk(app, claim)
+  const directories = freeDirectories(app)
+  return [
+    ...[...groupBy(pending.filter(lacksClass), classNameOf)].map(([name, own]) =>
+      classObstacle(app, name, own),
+    ),
+    ...pending
+      .filter((claim) => !lacksClass(claim))
+      .flatMap((claim) => unboundObstacle(app, claim, directories)),
+    ...claims.flatMap((claim) => foreignVolumeObstacle(app, claim, directories)),
+  ]
+}
+
+/** Whether an existing volume is meant for a claim, so that the binder has only to bind it. */
+function hasVolume(app: App, claim: Claim): boolean {
+  return app.all<PersistentVolume>('PersistentVolume').some((volume) => {
+    const { claimRef, accessModes = [] } = volume.spec
+    if (claim.spec.volumeName) return volume.metadata.name === claim.spec.volumeName
+    if (claimRef)
+      return (
+        `${claimRef.namespace}/${claimRef.name}` === keyOf(claim) &&
+        volume.status?.phase !== 'Released'
+      )
+    return (
+      classNameOf(volume) === classNameOf(claim) &&
+      capacityBytes(volume) >= requestedBytes(claim) &&
+      (claim.spec.accessModes ?? []).every((mode) => accessModes.includes(mode))
+    )
+  })
+}
+
+const sharedModeOf = ({ spec }: Claim) => spec.accessModes?.find((mode) => mode.endsWith('Many'))
+
+/** Whether the cluster's CSI driver could create a disk for a claim. */
+const fitsDisk = (app: App, claim: Claim): boolean =>
+  app.state.spec.storage && !sharedModeOf(claim) && !claim.spec.volumeName && !claim.spec.selector
+
+function classObstacle(app: App, name: string, claims: readonly Claim[]): Obstacle {
+  const storageClass = {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name },
+    provisioner: storageDriverOf(app.state.spec).name,
+    volumeBindingMode: 'WaitForFirstConsumer',
+    allowVolumeExpansion: true,
+  }
+  const names = listNames(claims.map(({ metadata }) => metadata.name))
+  return {
+    id: `StorageClass ${name}`,
+    title: `StorageClass ${name} doesn't exist.`,
+    detail: `No volume is created for ${names}. The new class uses this cluster's disks.`,
+    remedy: { label: 'Create class', lines: [createLine(storageClass)] },
+  }
+}
+
+/** Returns the file server's directories that no volume uses. A caller removes those that it takes. */
+function freeDirectories(app: App): string[] {
+  const volumes = [
+    ...app.all<PersistentVolume>('PersistentVolume').map(({ spec }) => spec),
+    ...app.own<Pod>('Pod').flatMap(({ spec }) => spec.volumes ?? []),
+  ]
+  return fileServer.directories.filter((path) => !volumes.some(({ nfs }) => nfs?.path === path))
+}
+
+function volumeLine(claim: Claim, path: string): string {
+  const { namespace, name, uid } = claim.metadata
+  const { accessModes, resources, volumeName = `nfs-${uid}` } = claim.spec
+  const spec = {
+    storageClassName: classNameOf(claim),
+    accessModes,
+    capacity: resources?.requests,
+    claimRef: { namespace, name, uid },
+    nfs: { server: fileServer.ip, path },
+  }
+  return createLine({
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata: { name: volumeName },
+    spec,
+  })
+}
+
+function unboundObstacle(app: App, claim: Claim, directories: string[]): readonly Obstacle[] {
+  const { name } = claim.metadata
+  const { provisioner = noProvisioner } =
+    app.find<StorageClass>('StorageClass', classNameOf(claim)) ?? {}
+  const isOurs = app.state.spec.storage && provisioner === storageDriverOf(app.state.spec).name
+  if (isOurs && fitsDisk(app, claim)) return []
+  const mode = sharedModeOf(claim)
+  const title =
+    !isOurs && provisioner !== noProvisioner
+      ? `This cluster lacks the provisioner ${provisioner}.`
+      : mode && app.state.spec.storage
+        ? `The disks here don't offer ${mode}.`
+        : `No volume matches the claim ${name}.`
+  const path = claim.spec.volumeMode === 'Block' ? undefined : directories.shift()
+  return [
+    {
+      id: `claim ${claim.metadata.uid}`,
+      title,
+      detail: `The claim ${name} stays Pending. ${path ? onFileServer : 'Create a PersistentVolume for it.'}`,
+      remedy: path ? { label: 'Create NFS volume', lines: [volumeLine(claim, path)] } : undefined,
+    },
+  ]
+}
+
+/** Returns the storage system of a volume that can't be mounted here. Undefined if it can. */
+function foreignSourceOf(app: App, { spec }: PersistentVolume): string | undefined {
+  if (spec.hostPath || spec.local) return undefined
+  if (spec.nfs) {
+    const { server } = spec.nfs
+    const isService = app.state.objects.some((one) => (one as Service).spec?.clusterIP === server)
+    return server === fileServer.ip || isService ? undefined : `the NFS server ${server}`
+  }
+  if (spec.csi)
+    return app.find('CSIDriver', spec.csi.driver) ? undefined : `the driver ${spec.csi.driver}`
+  return Object.entries(spec).find(
+    ([field, value]) => isPlainObject(value) && !/^(capacity|claimRef|nodeAffinity)$/.test(field),
+  )?.[0]
+}
+
+function foreignVolumeObstacle(app: App, claim: Claim, directories: string[]): readonly Obstacle[] {
+  const volume = app.find<PersistentVolume>('PersistentVolume', claim.spec.volumeName ?? '')
+  const source = volume && foreignSourceOf(app, volume)
+  if (!volume || !source) return []
+  const { name } = volume.metadata
+  const users = app.own<Pod>('Pod').filter((pod) => claimKeysOf(pod).includes(keyOf(claim)))
+  const path = directories.shift()
+  // A volume's source can't be changed. The claim stays, and binds to the new volume of that name.
+  const lines = path && [
+    kubectl('delete', 'pv', name, '--wait=false'),
+    patchLine('pv', volume, { metadata: { finalizers: null } }),
+    volumeLine(claim, path),
+    ...replacePodLines(users),
+  ]
+  return [
+    {
+      id: `volume ${volume.metadata.uid}`,
+      title: `Volume ${name} needs ${source}.`,
+      detail: `It can't be mounted here. ${path ? `${onFileServer} Later applies then can't change it.` : ''}`,
+      remedy: lines ? { label: 'Replace volume', lines } : undefined,
+    },
+  ]
+}

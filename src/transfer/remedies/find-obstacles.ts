@@ -1,0 +1,24 @@
+// Finds what keeps an app that was written for another cluster from running in this one.
+import { claimObstacles } from './claims'
+import { entryObstacles } from './entries'
+import { imageObstacles } from './images'
+import { missingObjectObstacles } from './missing-objects'
+import { mountObstacles } from './mounts'
+import { nodeObstacles } from './nodes'
+import { App, type AppState, type Obstacle } from './obstacle'
+import { refusalObstacles } from './refusals'
+
+const rules = [
+  refusalObstacles,
+  missingObjectObstacles,
+  imageObstacles,
+  claimObstacles,
+  nodeObstacles,
+  mountObstacles,
+  entryObstacles,
+]
+
+export function findObstacles(state: AppState): readonly Obstacle[] {
+  const app = new App(state)
+  return rules.flatMap((rule) => rule(app))
+}

@@ -1,0 +1,168 @@
+// The objects that an app's README creates by hand: Secrets, claims and the like.
+import type { Deployment } from '../../api/generated/apps-v1'
+import type { ConfigMap, PodSpec } from '../../api/generated/core-v1'
+import { keyOf } from '../../api/object'
+import { editDistance } from '../../std/closest-word'
+import { groupBy } from '../../std/group-by'
+import { guessedClaimSpec } from '../copy/missing-controllers'
+import { configReferences } from '../copy/missing-references'
+import { allContainersOf } from '../copy/pod-spec'
+import {
+  type App,
+  createLine,
+  kubectl,
+  listNames,
+  listWorkloads,
+  type Obstacle,
+  patchLine,
+} from './obstacle'
+
+const placeholder = 'placeholder'
+
+/** The variable without which a database doesn't start, for a Secret whose keys no manifest names. */
+const requiredVariables: readonly (readonly [image: RegExp, name: string])[] = [
+  [/(^|\/)(postgres|postgresql|postgis)(:|$)/, 'POSTGRES_PASSWORD'],
+  [/(^|\/)mysql(:|$)/, 'MYSQL_ROOT_PASSWORD'],
+  [/(^|\/)mariadb(:|$)/, 'MARIADB_ROOT_PASSWORD'],
+]
+
+export function missingObjectObstacles(app: App): readonly Obstacle[] {
+  return [...configObstacles(app), ...claimObstacles(app), ...admissionObstacles(app)]
+}
+
+function configObstacles(app: App): readonly Obstacle[] {
+  const uses = app
+    .waitingPods()
+    .filter(({ status }) => status?.phase === 'Pending')
+    .flatMap((pod) => configReferences(pod.spec).map((reference) => ({ pod, ...reference })))
+  const byObject = groupBy(
+    uses,
+    ({ pod, kind, name }) => `${kind} ${pod.metadata.namespace}/${name}`,
+  )
+  return [...byObject].flatMap(([id, own]) => {
+    const { pod, kind, name } = own[0] as (typeof own)[number]
+    const { namespace = '' } = pod.metadata
+    const others = app
+      .all<ConfigMap>(kind)
+      .filter(({ metadata }) => metadata.namespace === namespace)
+    const names = others.map(({ metadata }) => metadata.name)
+    const existing = others.find(({ metadata }) => metadata.name === name)
+    if (existing)
+      return missingKeyObstacle(
+        existing,
+        own.flatMap((use) => use.keys),
+      )
+    if (isMisspelled(name, names)) return []
+    const keys = own.flatMap((use) => [...use.keys, ...guessedKeys(use.pod.spec, name)])
+    const values = [...new Set(keys)].map((key) => `--from-literal=${key}=${valueFor(key)}`)
+    const type = kind === 'Secret' ? ['secret', 'generic'] : ['configmap']
+    const users = listWorkloads(own.map((use) => use.pod))
+    const content = values.length > 0 ? 'has made-up values' : 'is empty, because no key is named'
+    return {
+      id,
+      title: `${kind} ${name} doesn't exist.`,
+      detail: `The pods of ${users} can't start without it. The placeholder ${content}.`,
+      remedy: {
+        label: 'Create placeholder',
+        lines: [kubectl('create', ...type, name, '-n', namespace, ...values)],
+      },
+    }
+  })
+}
+
+function missingKeyObstacle(object: ConfigMap, wanted: readonly string[]): readonly Obstacle[] {
+  const { kind = '', metadata, data, binaryData } = object
+  const present = Object.keys({ ...data, ...binaryData })
+  const keys = [...new Set(wanted)].filter(
+    (key) => !present.includes(key) && !isMisspelled(key, present),
+  )
+  if (keys.length === 0) return []
+  const values = Object.fromEntries(keys.map((key) => [key, valueFor(key)]))
+  const line = patchLine(kind.toLowerCase(), object, {
+    [kind === 'Secret' ? 'stringData' : 'data']: values,
+  })
+  return [
+    {
+      id: `keys ${metadata.uid} ${keys}`,
+      title: `${kind} ${metadata.name} has no ${listNames(keys)}.`,
+      detail: "The pods that name such a key can't start. The placeholder has made-up values.",
+      remedy: { label: 'Add placeholder', lines: [line] },
+    },
+  ]
+}
+
+function claimObstacles(app: App): readonly Obstacle[] {
+  const uses = app.waitingPods().flatMap((pod) => {
+    const { namespace = '' } = pod.metadata
+    // A StatefulSet creates its own claims, whose names end with the pod's.
+    const names = (pod.spec.volumes ?? [])
+      .flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
+      .filter((name) => !name.endsWith(`-${pod.metadata.name}`))
+    return names.map((name) => ({ pod, metadata: { name, namespace } }))
+  })
+  return [...groupBy(uses, keyOf)].flatMap(([key, own]) => {
+    const { metadata } = own[0] as (typeof own)[number]
+    const existing = app.all('PersistentVolumeClaim').map(keyOf)
+    if (existing.includes(key) || isMisspelled(key, existing)) return []
+    const claim = {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata,
+      spec: guessedClaimSpec,
+    }
+    return {
+      id: `PersistentVolumeClaim ${key}`,
+      title: `The claim ${metadata.name} doesn't exist.`,
+      detail: `The pods of ${listWorkloads(own.map(({ pod }) => pod))} stay Pending. The new claim asks for 1Gi.`,
+      remedy: { label: 'Create claim', lines: [createLine(claim)] },
+    }
+  })
+}
+
+/** Whether a name differs from an existing one by one letter. A placeholder would hide that mistake. */
+function isMisspelled(name: string, names: readonly string[]): boolean {
+  return names.some((other) => editDistance(name, other) === 1 && !/\d/.test(name + other))
+}
+
+const valueFor = (key: string): string => (/port$/i.test(key) ? '8080' : placeholder)
+
+function guessedKeys(spec: PodSpec, name: string): readonly string[] {
+  return allContainersOf(spec)
+    .filter(({ envFrom = [] }) => envFrom.some(({ secretRef }) => secretRef?.name === name))
+    .flatMap(
+      ({ image = '' }) => requiredVariables.find(([pattern]) => pattern.test(image))?.[1] ?? [],
+    )
+}
+
+/** Finds the objects without which admission refuses a workload's pods. */
+function admissionObstacles(app: App): readonly Obstacle[] {
+  const needs = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job']
+    .flatMap((kind) => app.own<Deployment>(kind))
+    .flatMap(({ metadata: { name: user, namespace = '' }, spec }) => {
+      const { serviceAccountName: account, priorityClassName: priority } = spec.template.spec ?? {}
+      const lacksAccount =
+        account && account !== 'default' && !app.find('ServiceAccount', `${namespace}/${account}`)
+      const lacksPriority = priority && !app.find('PriorityClass', priority)
+      return [
+        ...(lacksAccount
+          ? [{ kind: 'ServiceAccount', name: account, flags: ['-n', namespace], user }]
+          : []),
+        ...(lacksPriority
+          ? [{ kind: 'PriorityClass', name: priority, flags: ['--value=0'], user }]
+          : []),
+      ]
+    })
+  return [...groupBy(needs, ({ kind, name, flags }) => `${kind} ${name} ${flags}`)].map(
+    ([id, own]) => {
+      const { kind, name, flags } = own[0] as (typeof own)[number]
+      const users = listNames(own.map(({ user }) => user))
+      const limit = kind === 'ServiceAccount' ? 'no permissions' : 'the default priority'
+      return {
+        id,
+        title: `${kind} ${name} doesn't exist.`,
+        detail: `The API server refuses the pods of ${users}. The new one has ${limit}.`,
+        remedy: { label: 'Create', lines: [kubectl('create', kind.toLowerCase(), name, ...flags)] },
+      }
+    },
+  )
+}

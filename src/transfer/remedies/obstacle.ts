@@ -1,0 +1,143 @@
+// What the rules of this directory read, and what they return.
+import type { ContainerStatus, Node, Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
+import { controllerOf, type KubeObject, keyOf } from '../../api/object'
+import type { ClusterSpec } from '../../lab/spec'
+import { isSystemNamespace } from '../../lab/system-namespaces'
+import { formatList } from '../../lab/words'
+import { formatCommandLine } from '../../std/command-line'
+import { groupBy } from '../../std/group-by'
+
+/** Something that an app expects and this cluster lacks. */
+export interface Obstacle {
+  /** The same for as long as the obstacle lasts. */
+  readonly id: string
+  /** What is missing, as one sentence. */
+  readonly title: string
+  /** What that causes, and how the remedy differs from the real thing. */
+  readonly detail: string
+  /** Whether the app runs and can be reached in spite of it. */
+  readonly isMinor?: true
+  /** Undefined if nothing can be done here. */
+  readonly remedy?: Remedy | undefined
+}
+
+/** A change of the cluster. It leaves the user's files alone, and deletes no data. */
+export interface Remedy {
+  /** The text of its button. */
+  readonly label: string
+  /** Shell commands for the user's computer, in order. */
+  readonly lines: readonly string[]
+  /** Whether the last line is the user's own apply, whose errors then replace the earlier ones. */
+  readonly appliesAgain?: true
+}
+
+/** The latest command that applied or installed the app. */
+export interface LastApply {
+  /** The command as a user would type it in the home directory. Running it again is harmless. */
+  readonly line: string
+  /** What the command printed to standard error. Empty if every object was accepted. */
+  readonly errors: string
+}
+
+export interface AppState {
+  readonly spec: ClusterSpec
+  /** The cluster's objects, each with its `kind`. */
+  readonly objects: readonly KubeObject[]
+  readonly lastApply?: LastApply | undefined
+  /** Returns the log of a container's last run. Undefined if it isn't known yet. */
+  crashLog(pod: Pod, container: string): string | undefined
+}
+
+/** An `AppState` with its objects indexed by kind. */
+export class App {
+  readonly state: AppState
+  readonly #byKind: ReadonlyMap<string | undefined, readonly KubeObject[]>
+
+  constructor(state: AppState) {
+    this.state = state
+    this.#byKind = groupBy(state.objects, ({ kind }) => kind)
+  }
+
+  /** All objects of a kind, also the cluster's own. */
+  all<T extends KubeObject>(kind: string): readonly T[] {
+    return (this.#byKind.get(kind) ?? []) as readonly T[]
+  }
+
+  /** The objects of a kind that are outside the system namespaces, and aren't being deleted. */
+  own<T extends KubeObject>(kind: string): readonly T[] {
+    return this.all<T>(kind).filter(
+      ({ metadata }) => !isSystemNamespace(metadata.namespace) && !metadata.deletionTimestamp,
+    )
+  }
+
+  /** `key` is `namespace/name`, or only the name for a kind without namespaces. */
+  find<T extends KubeObject>(kind: string, key: string): T | undefined {
+    return this.all<T>(kind).find((object) => keyOf(object) === key)
+  }
+
+  /** The app's pods that are neither ready nor finished. */
+  waitingPods(): readonly Pod[] {
+    return this.own<Pod>('Pod').filter(
+      (pod) => !isReady(pod) && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed',
+    )
+  }
+
+  /** The ready Nodes without a taint that keeps pods away. */
+  workers(): readonly Node[] {
+    return this.all<Node>('Node').filter(
+      (node) => isReady(node) && !node.spec?.taints?.some(({ effect }) => effect === 'NoSchedule'),
+    )
+  }
+}
+
+export const kubectl = (...args: readonly string[]): string =>
+  formatCommandLine(['kubectl', ...args])
+
+/** The arguments that name an object of a kind, such as `ingress shop -n default`. */
+export function objectArgs(kind: string, { metadata }: KubeObject): readonly string[] {
+  return [kind, metadata.name, ...(metadata.namespace ? ['-n', metadata.namespace] : [])]
+}
+
+export const createLine = (object: object): string =>
+  `${formatCommandLine(['echo', JSON.stringify(object)])} | kubectl create -f -`
+
+export const patchLine = (kind: string, object: KubeObject, patch: object): string =>
+  kubectl('patch', ...objectArgs(kind, object), '--type=merge', '-p', JSON.stringify(patch))
+
+/** Deletes those of the pods that a controller replaces. */
+export const replacePodLines = (pods: readonly Pod[]): readonly string[] =>
+  pods
+    .filter(controllerOf)
+    .map((pod) => kubectl('delete', ...objectArgs('pod', pod), '--wait=false'))
+
+const namesShownMax = 3
+
+/** Lists distinct names, and counts those beyond the first few. */
+export function listNames(names: readonly string[]): string {
+  const all = [...new Set(names)]
+  if (all.length <= namesShownMax + 1) return formatList(all)
+  return formatList([...all.slice(0, namesShownMax), `${all.length - namesShownMax} more`])
+}
+
+/** Returns a pod's Deployment or other controller, or else the pod itself. */
+export function workloadOf(pod: Pod): { readonly kind: string; readonly name: string } {
+  const { kind, name } = controllerOf(pod) ?? { kind: 'Pod', name: pod.metadata.name }
+  const suffix = `-${pod.metadata.labels?.['pod-template-hash']}`
+  return name.endsWith(suffix)
+    ? { kind: 'Deployment', name: name.slice(0, -suffix.length) }
+    : { kind, name }
+}
+
+export const listWorkloads = (pods: readonly Pod[]): string =>
+  listNames(pods.map((pod) => workloadOf(pod).name))
+
+export const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
+  ...(status?.initContainerStatuses ?? []),
+  ...(status?.containerStatuses ?? []),
+]
+
+export const hasCrashed = (pod: Pod, container: string): boolean =>
+  statusesOf(pod).some(
+    ({ name, lastState }) => name === container && lastState?.terminated?.exitCode,
+  )

@@ -1,0 +1,100 @@
+// The objects that never reached the cluster, as the errors of kubectl and Helm show them.
+import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
+import { API_GROUPS } from '../../api/machinery/discovery'
+import { formatCount } from '../../lab/words'
+import { groupBy } from '../../std/group-by'
+import { type App, kubectl, listNames, type Obstacle } from './obstacle'
+
+const missingNamespace = /namespaces "([a-z0-9-]+)" not found/g
+const missingKind = /no matches for kind "(\w+)" in version "([\w.-]+)\/(\w+)"/g
+/** The groups of which Kubernetes has removed a version that manifests still use. */
+const builtInGroup = /^(extensions|apps|batch|policy|autoscaling|[a-z.]+\.k8s\.io)$/
+
+export function refusalObstacles(app: App): readonly Obstacle[] {
+  const { line = '', errors = '' } = app.state.lastApply ?? {}
+  const again = `cd ~ && ${line}`
+  const namespaces = [
+    ...new Set([...errors.matchAll(missingNamespace)].map(([, name = '']) => name)),
+  ]
+  const kinds = [...errors.matchAll(missingKind)].map(([, kind = '', group = '', version]) => {
+    return { kind, group, apiVersion: `${group}/${version}` }
+  })
+  const definitions = app.all<CustomResourceDefinition>('CustomResourceDefinition')
+  const isDefined = ({ kind, apiVersion }: RefusedKind) =>
+    definitions.some(
+      ({ spec }) =>
+        spec.names.kind === kind &&
+        spec.versions.some(({ name, served }) => served && `${spec.group}/${name}` === apiVersion),
+    )
+  const late = kinds.filter(isDefined).map(({ kind }) => kind)
+  const byVersion = groupBy(
+    kinds.filter((kind) => !isDefined(kind)),
+    ({ apiVersion }) => apiVersion,
+  )
+  return [
+    ...(namespaces.length > 0 ? [namespaceObstacle(app, namespaces, again)] : []),
+    ...(late.length > 0 ? [lateKindObstacle(late, again)] : []),
+    ...[...byVersion.values()].flatMap(missingKindObstacle),
+  ]
+}
+
+interface RefusedKind {
+  readonly kind: string
+  readonly group: string
+  readonly apiVersion: string
+}
+
+function namespaceObstacle(app: App, names: readonly string[], again: string): Obstacle {
+  const absent = names.filter((name) => !app.find('Namespace', name))
+  const subject = `${names.length === 1 ? 'Namespace' : 'Namespaces'} ${listNames(names)}`
+  const lines = [...absent.map((name) => kubectl('create', 'namespace', name)), again]
+  return {
+    id: `namespaces ${names}`,
+    title:
+      absent.length > 0
+        ? `${subject} ${names.length === 1 ? "doesn't" : "don't"} exist.`
+        : `${subject} didn't exist yet.`,
+    detail: 'The API server refused the objects that belong there.',
+    remedy: {
+      label: absent.length > 0 ? 'Create and apply' : 'Apply again',
+      lines,
+      appliesAgain: true,
+    },
+  }
+}
+
+function lateKindObstacle(kinds: readonly string[], again: string): Obstacle {
+  return {
+    id: `late kinds ${kinds}`,
+    title: `The definition of ${listNames(kinds)} wasn't there yet.`,
+    detail: "kubectl can't send an object before its CustomResourceDefinition is established.",
+    remedy: { label: 'Apply again', lines: [again], appliesAgain: true },
+  }
+}
+
+function missingKindObstacle(refused: readonly RefusedKind[]): readonly Obstacle[] {
+  const [{ kind, group, apiVersion }] = refused as [RefusedKind]
+  const id = `kinds ${apiVersion}`
+  const kinds = listNames(refused.map((one) => one.kind))
+  const count = formatCount(refused.length, 'object')
+  const lost = `${count} of the kind ${kinds} ${refused.length === 1 ? "wasn't" : "weren't"} created`
+  const served = API_GROUPS.flatMap(({ name, versions }) =>
+    versions
+      .filter(({ resources }) => resources.some((resource) => resource.kind === kind))
+      .map(({ version }) => (name ? `${name}/${version}` : version)),
+  )
+  const isRemoved = /(alpha|beta)\d$/.test(apiVersion) && builtInGroup.test(group)
+  if (isRemoved && (served[0] || kind === 'PodSecurityPolicy')) {
+    const fix = served[0] ? `Rewrite the manifest for ${served[0]}.` : 'The kind has no successor.'
+    return [{ id, title: `Kubernetes no longer has ${apiVersion}.`, detail: `${lost}. ${fix}` }]
+  }
+  // A wrong kind or version of a built-in group is a mistake on every cluster.
+  if (!group.includes('.') || API_GROUPS.some(({ name }) => name === group)) return []
+  return [
+    {
+      id,
+      title: `No operator here provides ${group}.`,
+      detail: `${lost}. What the operator would create won't run.`,
+    },
+  ]
+}
