@@ -6,6 +6,7 @@ import { readSetting, writeSetting } from '../base/settings'
 import { type SidePanel, Split } from '../base/split'
 import { narrow, small, useWindowWidth } from '../base/window-width'
 import { useShell } from '../commands/shell/shell-state'
+import { Remedies } from '../remedies/remedies'
 import { Needs } from '../session/capabilities'
 import { useStageView } from '../session/direction-state'
 import { useIsEngineLoaded } from '../session/engine-loaded'
@@ -183,6 +184,7 @@ function StagePanel({ covered }: { readonly covered: boolean }) {
       <Needs capability="impersonation">
         <AccessBar />
       </Needs>
+      <Remedies />
       {tables ? (
         <Lazy key="tables" what="The tree" fallback={<div className="flex-1 bg-surface" />}>
           <TablesView />

@@ -13,6 +13,7 @@ import { viewsOf } from '../cluster/views'
 import { gapOf } from '../cluster/visibility'
 import { podView } from '../pod/state'
 import { selectorOf, selectorText } from '../relations'
+import { balancerProvider } from '../service/provider'
 import { externalAddresses, portText, trafficService } from '../service/traffic-model'
 import { machineWireView } from './machine-wire-view'
 
@@ -240,7 +241,7 @@ function gateView(session: Session, path: string, service: string): WireView {
 function pendingText(session: Session, { spec, status }: Service): string {
   const addressCount = status?.loadBalancer?.ingress?.length ?? 0
   if (spec?.type !== 'LoadBalancer' || addressCount > 0) return ''
-  return session.spec.provider !== 'none' || !isSimulated(session)
+  return balancerProvider(session) !== 'none' || !isSimulated(session)
     ? ' (waiting for its address)'
     : ' (no cloud provider assigns an external address; use its node port)'
 }

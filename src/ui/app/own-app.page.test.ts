@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest'
+import { withoutAddOns } from '../../lab/spec'
+import { renderPage } from '../../testing/page/page'
+import { setExercise } from '../session/spoilers'
+
+const site = (name: string, type: string, pod = 'containers: [{name: c, image: "nginx:1.27"}]') => `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: ${name}}}
+  template: {metadata: {labels: {app: ${name}}}, spec: {${pod}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {type: ${type}, selector: {app: ${name}}, ports: [{port: 80}]}}
+---`
+
+const render = () => renderPage({ spec: { ...withoutAddOns, masters: 1, workers: 2 } })
+
+it('visitors of a node port outlive worker-1, unless they were sent to that machine', async () => {
+  const page = await render()
+  await page.apply(site('admin', 'NodePort') + site('store-front', 'LoadBalancer'))
+  await page.untilReady('store-front-', 2)
+  await page.click('visitors-toggle')
+  await page.command({ type: 'powerOff', machine: 'worker-1' })
+  await page.advance('70s')
+  const stream = () => page.session.lab.get()?.traffic?.[0]
+  expect(page.text('visitors')).toMatch(/any-worker:3\d+.*All succeed/)
+  expect(Object.keys(stream()?.recent.pods ?? {}).join()).toContain('store-front-')
+
+  await page.click('visitors-menu')
+  await page.click(page.role('menuitem', /^Only worker-1 /))
+  await page.advance('10s')
+  expect(page.text('visitors')).toContain('0% succeed')
+  await page.press('e', document.body)
+  await page.wait(1000)
+  expect(document.body.textContent).toContain('the address of worker-1, which is off')
+})
+
+it("a visit from inside also requests nginx's proxied paths, and fails with them", async () => {
+  const page = await render()
+  const config =
+    'server { location / { return 200 hi; } location /api/ { proxy_pass http://api; } }'
+  const mounted = `volumes: [{name: v, configMap: {name: web}}], containers: [{name: c, image: "nginx:1.27", volumeMounts: [{name: v, mountPath: /etc/nginx/conf.d}]}]`
+  await page.apply(`${site('api', 'ClusterIP')}${site('web', 'ClusterIP', mounted)}
+{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {default.conf: "${config}"}}`)
+  await page.untilReady('web-', 2)
+  await page.untilReady('api-', 2)
+  await page.click('visitors-toggle')
+  await page.advance('15s')
+  expect(page.text('visitors')).toMatch(/From inside.*2 paths.*web.default.*All succeed/)
+
+  await page.apply(site('api', 'ClusterIP').replace('replicas: 2', 'replicas: 0'))
+  await page.advance('20s')
+  expect(page.text('visitors')).toContain('0% succeed')
+})
+
+it('App shows no false red, drift or unapplied Job, and the list names a foreign class', async () => {
+  const page = await renderPage({
+    spec: { ...withoutAddOns, ingress: true, masters: 1, workers: 1 },
+  })
+  await page.advance('40s')
+  const pod =
+    'serviceAccount: old, serviceAccountName: default, imagePullSecrets: [{name: registry}], containers: [{name: c, image: acme/site}]'
+  await page.apply(`${site('site', 'ClusterIP', pod)}
+{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: door}, spec: {ingressClassName: alb, defaultBackend: {service: {name: site, port: {number: 80}}}}}
+---
+{apiVersion: batch/v1, kind: Job, metadata: {name: migrate}, spec: {ttlSecondsAfterFinished: 0, template: {spec: {restartPolicy: Never, containers: [{name: c, image: acme/site}]}}}}`)
+  await page.press('a', document.body)
+  await page.advance('40s')
+  await page.until(() => page.get('remedies'))
+  expect(page.text('remedies')).toContain('No controller for class alb. This cluster has nginx.')
+  expect(page.has('visitors')).toBe(true)
+  expect(page.has('drift')).toBe(false)
+  expect(page.all('app-wire').map(({ dataset }) => [dataset.to, dataset.broken])).toContainEqual([
+    'Secret/registry',
+    undefined,
+  ])
+  expect(document.body.textContent).not.toContain('not applied')
+
+  setExercise(0)
+  await page.wait()
+  expect(page.has('remedies')).toBe(false)
+})

@@ -1,0 +1,8 @@
+import type { ClusterSpec } from '../../../lab/spec'
+import type { Session } from '../../session/session'
+
+/** What assigns addresses to load balancers. The user can install MetalLB after the cluster's start. */
+export function balancerProvider({ spec, cluster }: Session): ClusterSpec['provider'] {
+  const hasMetallb = cluster.deployments.get('metallb-system/controller') !== undefined
+  return spec.provider === 'none' && hasMetallb ? 'metallb' : spec.provider
+}

@@ -1,0 +1,64 @@
+// Gives the rules for remedies the objects that the page has loaded.
+import type { Pod } from '../../api/generated/core-v1'
+import { resourcePath } from '../../api/object'
+import { PODS } from '../../api/resources'
+import { type AppState, statusesOf } from '../../transfer/remedies/obstacle'
+import { accessKeyOf } from '../session/kind-access'
+import { lastApplyOf } from '../session/last-apply'
+import { MutableSource } from '../session/mutable-source'
+import { reflectOtherKinds } from '../session/other-kinds'
+import { perSession } from '../session/per-session'
+import { ObjectTable } from '../session/table'
+
+const LOG_LINES = 40
+/** The kinds that the page lists last. Without them, every class and account would seem missing. */
+const LATE_KINDS = [
+  { group: 'networking.k8s.io', kind: 'IngressClass' },
+  { group: 'storage.k8s.io', kind: 'StorageClass' },
+  { group: 'storage.k8s.io', kind: 'CSIDriver' },
+  { group: '', kind: 'PersistentVolume' },
+  { group: '', kind: 'ServiceAccount' },
+].map(accessKeyOf)
+
+export const appStateOf = perSession((session) => {
+  const { cluster, engine, spec } = session
+  const { leases: _leases, endpointSlices: _slices, ...rest } = cluster
+  const tables = Object.values<unknown>(rest).filter((table) => table instanceof ObjectTable)
+  const lastApply = lastApplyOf(session)
+  /** The log of each container's latest crash, by the pod's UID and the container's name. */
+  const logs = new Map<string, { readonly restartCount: number; text?: string }>()
+  const logCount = new MutableSource(0)
+  reflectOtherKinds(session)
+
+  const crashLog = (pod: Pod, container: string) => {
+    const id = `${pod.metadata.uid} ${container}`
+    const { restartCount = 0 } = statusesOf(pod).find(({ name }) => name === container) ?? {}
+    const known = logs.get(id)
+    if (known?.restartCount === restartCount) return known.text
+    const entry = { ...known, restartCount }
+    logs.set(id, entry)
+    const path = `${resourcePath(PODS, pod.metadata)}/log`
+    const query = { container, previous: 'true', tailLines: `${LOG_LINES}` }
+    // The request fails only when the session has ended.
+    engine.transport.send<string>({ method: 'GET', path, query }).then(
+      ({ status, body }) => {
+        if (status === 200 && typeof body === 'string') entry.text = body
+        logCount.set(logCount.get() + 1)
+      },
+      () => {},
+    )
+    return entry.text
+  }
+
+  return {
+    sources: [...tables, lastApply, logCount, cluster.listedKinds],
+    /** Undefined until the page has listed every kind that the rules need. */
+    read(): AppState | undefined {
+      const listed = cluster.listedKinds.get()
+      if (!cluster.isListed() || !LATE_KINDS.every((kind) => listed.includes(kind)))
+        return undefined
+      const objects = tables.flatMap((table) => table.all())
+      return { spec, objects, lastApply: lastApply.get(), crashLog }
+    },
+  }
+})

@@ -1,0 +1,95 @@
+// Types remedies into the terminal, and runs the clock until they have taken effect.
+import { FixAll, pollMicros } from '../../transfer/remedies/fix-all'
+import type { Obstacle, Remedy } from '../../transfer/remedies/obstacle'
+import { anySignal } from '../base/any-signal'
+import { sessionStore } from '../base/stores'
+import { FAST_SPEED } from '../commands/clock'
+import { runLab } from '../commands/lab'
+import { useShellKeyboards, waitForKeyboard } from '../commands/shell/shell-keyboard'
+import { useShell } from '../commands/shell/shell-state'
+import { virtualWait } from '../commands/virtual-wait'
+import { lastApplyOf } from '../session/last-apply'
+import { type Session, timeOf } from '../session/session'
+import { appStateOf } from './app-state'
+
+interface FixState {
+  /** Stops the running fix. Undefined if none runs. */
+  readonly stop?: (() => void) | undefined
+  /** The obstacles whose remedies have run since the list was last closed, oldest first. */
+  readonly fixed: readonly Obstacle[]
+  /** The tab of the shell that remedies are typed into. Undefined before the first. */
+  readonly shell?: number
+}
+
+export const useFix = sessionStore<FixState>(() => ({ fixed: [] }))
+
+/** Runs one obstacle's remedy. Without one, runs all remedies, also those that turn up meanwhile. */
+export async function fix(session: Session, only?: Obstacle): Promise<void> {
+  if (useFix.getState().stop) return
+  const controller = new AbortController()
+  const signal = anySignal([controller.signal, session.ended])
+  const speed = session.lab.get()?.speed || 1
+  const fast = speed === 'max' ? speed : Math.max(speed, only ? 1 : FAST_SPEED)
+  useFix.setState({ stop: () => controller.abort() })
+  try {
+    await runLab(session, [{ type: 'speed', speed: fast }])
+    await (only ? runRemedy(session, only, signal) : fixAll(session, signal))
+    if (session.lab.get()?.speed === fast) await runLab(session, [{ type: 'speed', speed }])
+  } finally {
+    useFix.setState({ stop: undefined })
+  }
+}
+
+async function fixAll(session: Session, signal: AbortSignal): Promise<void> {
+  const plan = new FixAll()
+  while (!signal.aborted) {
+    const state = appStateOf(session).read()
+    const next = state && plan.next(state, timeOf(session))
+    if (!next) return
+    for (const obstacle of next) if (!(await runRemedy(session, obstacle, signal))) return
+    await virtualWait(session, pollMicros, signal)
+  }
+}
+
+/** Returns false if the user stopped it, or closed its shell. */
+async function runRemedy(
+  session: Session,
+  obstacle: Obstacle,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { lines, appliesAgain } = obstacle.remedy as Remedy
+  const keyboard = await waitForKeyboard(remedyShell())
+  const decoder = new TextDecoder()
+  let output = ''
+  const unsubscribe = keyboard.subscribeOutput((bytes) => {
+    output += decoder.decode(bytes, { stream: true })
+  })
+  const interrupt = () => keyboard.interrupt()
+  signal.addEventListener('abort', interrupt)
+  try {
+    for (const line of lines) {
+      if (signal.aborted || !(await keyboard.waitForPrompt())) return false
+      keyboard.typeLine(line)
+    }
+    if (!(await keyboard.waitForPrompt())) return false
+  } finally {
+    unsubscribe()
+    signal.removeEventListener('abort', interrupt)
+  }
+  const lastApply = lastApplyOf(session)
+  const { line = '' } = lastApply.get() ?? {}
+  if (appliesAgain) lastApply.set({ line, errors: output })
+  useFix.setState(({ fixed }) => ({
+    fixed: [...fixed.filter(({ id }) => id !== obstacle.id), obstacle],
+  }))
+  return true
+}
+
+/** Selects the remedies' own shell, because another one may be logged in to a machine. */
+function remedyShell(): number {
+  const { shell: before = 0 } = useFix.getState()
+  const isIdle = useShellKeyboards.getState()[before]?.isIdle
+  const shell = useShell.getState().selectWithoutShowing(isIdle ? before : undefined)
+  useFix.setState({ shell })
+  return shell
+}
