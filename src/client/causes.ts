@@ -156,6 +156,8 @@ export interface ContainerDetail {
   readonly exitCode?: number | undefined
   /** For `OOMKilled`: whether the container reached its own limit or its pod's, or the node was full. */
   readonly oom?: 'limit' | 'pod' | 'node' | undefined
+  /** For an exit with an error: the last log lines. Undefined if the program is a stand-in. */
+  readonly lastOutput?: string | undefined
   /** For a failed probe: whether a CPU limit held the container back. */
   readonly isThrottled?: boolean
 }

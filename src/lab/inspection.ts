@@ -232,6 +232,8 @@ export interface ContainerInspection {
    * described by the user or guessed.
    */
   readonly source?: 'described' | 'guessed'
+  /** The last log lines of its latest run. Undefined unless that run has ended with an error. */
+  readonly lastOutput?: string
   /** Undefined unless the container really runs, whatever the API reports. */
   readonly contents?: {
     /** The ports that its programs listen on, such as `80` or `53/udp`. */

@@ -142,8 +142,10 @@ function containersAt({ machine, uid }: PodLocation): readonly ContainerInspecti
     const { throttling } = stats?.containers.find(({ name }) => name === container.name) ?? {}
     const throttledPercent = Math.round(throttling?.recentPercent ?? 0)
     const running = runtimeOf(machine)?.runningContainer(uid, container.name)
+    const lastOutput = runtimeOf(machine)?.lastOutput(uid, container.name)
     return {
       ...container,
+      ...(lastOutput && { lastOutput }),
       ...(running && { contents: contentsOf(machine, running) }),
       ...(source && { source }),
       ...(throttledPercent > 0 && { throttledPercent }),

@@ -8,7 +8,7 @@ import type { Context } from './context'
 import { beginsDeletion, type Change, type Narrator, subjectOf } from './narrator'
 import {
   cantStartText,
-  consequences,
+  runsBadlyText,
   type Trouble,
   troubleOf,
   troubleReasons,
@@ -59,7 +59,8 @@ export class BarePodNarrator implements Narrator {
       const words = { reason: troubleReasons[kind], text: troubleText(name, trouble), ahead }
       const caption = context.add({ ...base, ...words, tone: 'bad', mark: 'failure' })
       this.#open.set(key, { trouble: { kind, caption } })
-    }
+    } else if (trouble?.fix)
+      context.captions.revise(open?.trouble?.caption, { text: troubleText(name, trouble) })
     if (trouble || !open || !isReady(pod)) return
     const isLooping = open.trouble?.kind === 'crash' || open.trouble?.kind === 'memory'
     const image = imagesOf(pod).map(shortImage).join(' and ')
@@ -93,7 +94,12 @@ export class BarePodNarrator implements Narrator {
             mark: 'recovery',
             text: succeededText(pod),
           } as const)
-        : ({ tone: 'bad', reason: 'Failed', mark: 'failure', text: failedText(pod) } as const)
+        : ({
+            tone: 'bad',
+            reason: 'Failed',
+            mark: 'failure',
+            text: failedText(pod, this.#context),
+          } as const)
     this.#context.add({ ...outcome, subjects: [subjectOf(pod)], namespace: pod.metadata.namespace })
   }
 
@@ -119,11 +125,14 @@ function succeededText({ metadata, spec }: Pod): string {
  * Explains why a bare pod failed, with the container's exit code or the kubelet's reason, such as
  * an eviction.
  */
-function failedText({ metadata, spec, status }: Pod): string {
+function failedText(pod: Pod, { crashReasons }: Context): string {
+  const { metadata, spec, status } = pod
   const prefix = `Pod ${metadata.name} failed`
   const ended = status?.containerStatuses?.find(({ state }) => state?.terminated?.exitCode)
   if (status?.reason || !ended)
     return `${prefix}. ${status?.message ?? status?.reason ?? ''}`.trim()
+  const known = crashReasons.get(keyOf(pod))?.get(ended.name)
+  if (known) return `${prefix} because ${known.cause}. ${known.fix}`
   const then =
     spec?.restartPolicy === 'Never' ? " Its restartPolicy is Never, so it isn't restarted." : ''
   const { reason, exitCode } = ended.state?.terminated ?? {}
@@ -143,6 +152,6 @@ function troubleText(name: string, trouble: Trouble): string {
     case 'pending':
       return `Pod ${name} is Pending because ${trouble.cause}.`
     default:
-      return `Pod ${name} ${trouble.cause}, ${consequences[trouble.kind]}.`
+      return runsBadlyText(`Pod ${name}`, trouble)
   }
 }

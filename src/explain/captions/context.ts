@@ -5,6 +5,7 @@ import type { CauseRecord, StepId } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { CaptionList } from './caption-list'
 import type { ClusterFacts } from './cluster-facts'
+import type { CrashReason } from './crash-reasons'
 import { ObjectIndex } from './object-index'
 
 /** A caption without the fields that the current step supplies. */
@@ -49,6 +50,8 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   readonly failedProbes = new Map<string, FailedProbe>()
   /** Whose memory had run out at the latest OOM kill, by the key of an existing pod. */
   readonly oomScopes = new Map<string, ContainerDetail['oom']>()
+  /** Why each container last exited, if that is known, by the key of an existing pod and its name. */
+  readonly crashReasons = new Map<string, Map<string, CrashReason | undefined>>()
   /** The time and the id of the step that is being narrated. */
   now: Micros = 0
   step: StepId = 0

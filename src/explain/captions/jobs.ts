@@ -80,13 +80,13 @@ export class JobNarrator implements Narrator {
     const job = context.index.get<Job>(context.index.workloadOf(pod) ?? '')
     const trouble = troubleOf(pod, context)
     if (!job || !trouble || endOf(job) || this.#stuck.has(idOf(job))) return
-    const { kind, cause } = trouble
+    const { kind, cause, fix = '' } = trouble
     const { name, namespace } = job.metadata
     const startsBadly = kind === 'image' || kind === 'config' || kind === 'program'
     const state = kind === 'pending' ? `is Pending because ${cause}` : cause
     const text = startsBadly
       ? cantStartText(trouble, `Job ${name} can't run.`)
-      : `A pod of Job ${name} ${state}.`
+      : `A pod of Job ${name} ${state}. ${fix}`.trim()
     this.#stuck.add(idOf(job))
     const subjects = [subjectOf(job)]
     context.add({ tone: 'bad', reason: 'Stuck', mark: 'failure', text, subjects, namespace })

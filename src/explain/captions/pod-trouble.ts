@@ -21,6 +21,8 @@ export interface Trouble {
    * consequence.
    */
   readonly cause: string
+  /** The usual fix, which replaces the consequence. Undefined unless a crash has a known reason. */
+  readonly fix?: string
   readonly ahead?: Forecast
 }
 
@@ -100,6 +102,9 @@ function crashTrouble(container: ContainerStatus, pod: Pod, context: Context): T
   }
   const probe = failedProbeOf(pod, last, context)
   if (probe) return { kind: 'crash', cause: `keeps failing its ${probe}`, ahead }
+  const known = context.crashReasons.get(keyOf(pod))?.get(name)
+  if (known)
+    return { kind: 'crash', cause: `keeps crashing because ${known.cause}`, fix: known.fix, ahead }
   if (last.exitCode === 0) return { kind: 'crash', cause: 'keeps ending with exit code 0', ahead }
   return { kind: 'crash', cause: `keeps crashing with exit code ${last.exitCode}`, ahead }
 }
@@ -134,11 +139,17 @@ export function cantStartText({ cause }: Trouble, consequence: string): string {
 }
 
 /** The consequences of the problems of a pod whose containers start. */
-export const consequences = {
+const consequences = {
   memory: 'so it is killed (OOMKilled) and restarted',
   crash: 'so the kubelet waits longer before each restart',
   unready: 'so Services send it no requests',
 } as const
+
+/** Returns the sentences for a problem of a pod whose containers start, such as a crash. */
+export function runsBadlyText(subject: string, { kind, cause, fix }: Trouble): string {
+  const consequence = consequences[kind as keyof typeof consequences]
+  return fix ? `${subject} ${cause}. ${fix}` : `${subject} ${cause}, ${consequence}.`
+}
 
 /**
  * Extracts the name of the missing executable from a container's start error. Undefined for any

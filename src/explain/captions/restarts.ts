@@ -5,6 +5,7 @@ import { formatCount } from '../../lab/words'
 import type { Step } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { Context } from './context'
+import { crashReasonOf } from './crash-reasons'
 import { type Change, machineSubjects, type Narrator, subjectOf } from './narrator'
 import { failedProbeOf } from './pod-trouble'
 
@@ -24,13 +25,16 @@ export class RestartNarrator implements Narrator {
 
   onAction(step: Step): void {
     const { verb, object, detail, time } = step
-    if (verb === 'exit') this.#narrateOomKill(step)
-    if (verb !== 'probe') return
-    const { index, failedProbes } = this.#context
+    const { index, failedProbes, crashReasons } = this.#context
+    if (verb !== 'exit' && verb !== 'probe') return
     const key = `${object?.namespace}/${object?.name}`
-    const { reason = '', isThrottled } = detail as ContainerDetail
+    if (!index.pods.has(key)) return
+    const { container, reason = '', isThrottled, lastOutput } = detail as ContainerDetail
     const probe = killingProbes.get(reason)
-    if (probe && index.pods.has(key)) failedProbes.set(key, { probe, time, isThrottled })
+    if (probe) failedProbes.set(key, { probe, time, isThrottled })
+    if (verb !== 'exit') return
+    crashReasons.set(key, new Map(crashReasons.get(key)).set(container, crashReasonOf(lastOutput)))
+    this.#narrateOomKill(step)
   }
 
   /** Narrates a kill by the OOM killer of a full node, which no status tells from that at a limit. */
@@ -61,6 +65,7 @@ export class RestartNarrator implements Narrator {
     if (!pod) {
       context.failedProbes.delete(keyOf(change.object))
       context.oomScopes.delete(keyOf(change.object))
+      context.crashReasons.delete(keyOf(change.object))
     }
     const restarted = before && pod && findRestartedContainer(before, pod)
     if (!restarted || this.#followsReboot(pod, restarted)) return

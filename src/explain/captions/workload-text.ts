@@ -1,7 +1,7 @@
 // The sentences of the captions about Deployments, StatefulSets and DaemonSets.
 import { capitalize, formatCount, formatList } from '../../lab/words'
 import { itsPods } from './narrator'
-import { cantStartText, consequences, type Trouble } from './pod-trouble'
+import { cantStartText, runsBadlyText, type Trouble } from './pod-trouble'
 import type { WorkloadProgress } from './workload-progress'
 
 /**
@@ -151,9 +151,8 @@ export function troubleText(
       return `${pods} ${affected === 1 ? 'is' : 'are'} Pending because ${trouble.cause}.`
     }
     default: {
-      if (stuck) return `The new version of ${name} ${trouble.cause}, so ${stuck}`
-      const subject = affected >= desired ? name : `A pod of ${name}`
-      return `${subject} ${trouble.cause}, ${consequences[trouble.kind]}.`
+      if (!stuck) return runsBadlyText(affected >= desired ? name : `A pod of ${name}`, trouble)
+      return `The new version of ${name} ${trouble.cause}, so ${stuck} ${trouble.fix ?? ''}`.trim()
     }
   }
 }

@@ -194,7 +194,8 @@ export class WorkloadNarrator implements Narrator {
     const { kind, ahead } = trouble
     const report = episode.reports.get(kind)
     context.captions.revise(report?.caption, { ahead })
-    if (report && affected <= report.peak) return
+    // A crash's reason can change, as when a corrected file has a second mistake.
+    if (report && (affected < report.peak || (affected === report.peak && !trouble.fix))) return
     const serving = isRollout(episode.cause)
       ? this.#splitPods(workload).old.filter(isReady).length
       : undefined

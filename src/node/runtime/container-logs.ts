@@ -27,6 +27,8 @@ const linesKept = 500
 const linesMax = 1_000
 /** The maximum number of log lines across all running containers of a machine. */
 const machineLinesMax = 4_000
+const tailLinesMax = 12
+const tailLineLengthMax = 400
 
 function lineOf(at: Micros, text: LineText, isPartial: boolean): LogLine {
   if (typeof text !== 'string') return new LazyLine(at, text)
@@ -112,6 +114,12 @@ export class ContainerLogs {
     this.#materialize(id)
     const lines = this.#cache.get(id)
     return lines ?? (this.#env.disk.read(logFiles + id) as readonly LogLine[] | undefined)
+  }
+
+  /** Returns the end of what a container logged since a wall-clock time, as one bounded text. */
+  tail(id: string, since: Micros): string {
+    const lines = (this.read(id) ?? []).slice(-tailLinesMax).filter(({ at }) => at >= since)
+    return lines.map(({ text }) => text.slice(0, tailLineLengthMax)).join('\n')
   }
 
   /** Returns the size of a container's log files, without running a deferred startup. */

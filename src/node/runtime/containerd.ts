@@ -2,7 +2,7 @@ import type { NodeStats } from '../../api/kubelet-stats'
 import { unknownCause } from '../../sim/causes'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
-import { type Micros, millis } from '../../sim/time'
+import { type Micros, millis, seconds } from '../../sim/time'
 import { machineFiles } from '../../userland/files/machine-files'
 import type { PortService } from '../../userland/net/network'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
@@ -217,6 +217,21 @@ export class Containerd implements Process, Cri {
     if (running) return running.source
     if (this.#images.manifest(config.image)?.image.isUserDescribed) return 'described'
     return guessed === 'program' ? 'guessed' : undefined
+  }
+
+  /** Returns the last log lines of a container whose latest run has failed. Otherwise undefined. */
+  lastOutput(podUid: string, name: string): string | undefined {
+    const status = this.#records
+      .pod(podUid)
+      .containers.findLast(({ config }) => config.name === name)
+    return status && this.#lastOutputOf(status)
+  }
+
+  /** Undefined unless a simulated program ended by itself with an error, and not by a signal. */
+  #lastOutputOf(status: ContainerStatus): string | undefined {
+    const { id, exitCode, finishedAt } = status
+    if (exitCode === 0 || exitCode >= 128 || this.#sourceOf(status)) return undefined
+    return this.#logs.tail(id, finishedAt - seconds(2))
   }
 
   runPodSandbox(config: SandboxConfig): Future<CriResult<SandboxStatus>> {
@@ -572,7 +587,8 @@ export class Containerd implements Process, Cri {
       `${sandbox?.namespace}/${sandbox?.name} ${status.config.name} ${exitCode}`,
     )
     const pod = { kind: 'Pod', namespace: sandbox?.namespace ?? '', name: sandbox?.name ?? '' }
-    this.#env.causes.current = recordExit(this.#env, pod, { ...exited, oom: exit.oom })
+    const detail = { oom: exit.oom, lastOutput: this.#lastOutputOf(exited) }
+    this.#env.causes.current = recordExit(this.#env, pod, exited, detail)
     this.#listener?.({ podUid: status.podUid })
   }
 

@@ -1,7 +1,7 @@
 // Adds the exit of a container to the cause record.
+import type { ContainerDetail } from '../../client/causes'
 import type { Cause, StepKey, StepObject } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
-import type { ContainerExit } from './container-state'
 import { type ContainerStatus, containerStartKey } from './cri'
 
 /**
@@ -11,7 +11,8 @@ import { type ContainerStatus, containerStartKey } from './cri'
 export function recordExit(
   env: ProcessEnv,
   pod: StepObject,
-  { id, config, exitCode, reason, oom }: ContainerStatus & Pick<ContainerExit, 'oom'>,
+  { id, config, exitCode, reason }: ContainerStatus,
+  { oom, lastOutput }: Pick<ContainerDetail, 'oom' | 'lastOutput'>,
 ): Cause {
   const { causes, self } = env
   const text = `reported that container ${config.name} exited with code ${exitCode} (${reason})`
@@ -21,6 +22,7 @@ export function recordExit(
     reason,
     exitCode,
     ...(oom && { oom }),
+    ...(lastOutput && { lastOutput }),
   }
   const action = {
     actor: self.process,

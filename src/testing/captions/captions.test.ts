@@ -2,13 +2,14 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { effectsBeforeCauses } from './caption-order'
 import { causeDemos } from './cause-demos'
+import { knownCrashes } from './crash-demo'
 import { DemoRunner } from './demo-runner'
 import { machineDemos } from './machine-demos'
 import { workloadDemos } from './workload-demos'
 
 const file = new URL('./captions.txt', import.meta.url)
 const isRecording = process.env.KUBARIUM_RECORD === '1'
-const demos = [...machineDemos, ...workloadDemos, ...causeDemos]
+const demos = [...machineDemos, ...workloadDemos, ...causeDemos, knownCrashes]
 const SEPARATOR = '\n\n'
 
 function recorded(): ReadonlyMap<string, string> {

@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { crashingPod, web } from '../../testing/page/manifests'
 import { type Page, renderPage } from '../../testing/page/page'
 import { type Queries, textOf } from '../../testing/page/queries'
+import { useSpoilers } from '../session/spoilers'
 
 const largePod = `apiVersion: v1
 kind: Pod
@@ -15,6 +16,12 @@ spec:
       resources:
         requests:
           cpu: "6"
+`
+
+const postgresWithoutPassword = `apiVersion: v1
+kind: Pod
+metadata: { name: db }
+spec: { containers: [{ name: db, image: postgres }] }
 `
 
 const secret = `apiVersion: v1
@@ -140,6 +147,19 @@ describe('objects', () => {
     await activate('log-previous', ' ')
     expect(inspector.get('log-previous')).toHaveProperty('checked', true)
     expect(inspector.text('log')).toContain('cannot reach db:5432')
+  })
+
+  it("gives a known crash's reason and fix, except in a challenge", async () => {
+    useSpoilers.setState({ isDiagnosing: true })
+    await page.apply(postgresWithoutPassword)
+    await inspect(await page.until(() => page.get('pod', { name: 'db', word: 'CrashLoopBackOff' })))
+    await showTab('overview')
+    const reason = 'because PostgreSQL has no password. Set POSTGRES_PASSWORD'
+    await page.shows(() => expect(inspector.text('container')).toContain('Next restart'))
+    expect(textOf(document.body)).not.toContain(reason)
+    useSpoilers.setState({ isDiagnosing: false })
+    await page.shows(() => expect(inspector.text('verdict')).toContain(reason))
+    await page.shows(() => expect(page.text('latest-caption')).toContain(reason))
   })
 
   it('hides the values of a Secret until the user reveals them', async () => {

@@ -1,4 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { crashReasonOf } from '../../../explain/captions/crash-reasons'
 import type { PodInspection } from '../../../lab/inspection'
 import { clockText, durationText } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'
@@ -65,6 +66,7 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
         }
       >
         {withoutPreemption(view.sentence)}
+        {!isDeleted && crashText(inspection)}
         {view.countdown && !isDeleted && (
           <>
             {' '}
@@ -98,6 +100,15 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
       </Folded>
     </>
   )
+}
+
+/** Returns the reasons and fixes of the containers' crashes, each after a space. Empty if none is known. */
+function crashText(inspection: PodInspection | undefined): string {
+  const sentences = (inspection?.containers ?? []).map(({ name, lastOutput }) => {
+    const reason = crashReasonOf(lastOutput)
+    return reason ? ` Container ${name} failed because ${reason.cause}. ${reason.fix}` : ''
+  })
+  return sentences.join('')
 }
 
 function PodNext({
