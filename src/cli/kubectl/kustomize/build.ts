@@ -1,25 +1,21 @@
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
-import { type Bytes, textOf } from '../../../std/bytes'
+import { type Bytes, bytesOf, textOf } from '../../../std/bytes'
 import { parseYaml } from '../../../std/yaml-text'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 import { objectsInManifest } from '../manifest'
 import { isUrl, readManifestUrl } from '../manifest-url'
 import { nameSuffixHash } from '../writing/name-hash'
+import { applyPlugin } from './builtin-plugins'
 import { generate, sortInLegacyOrder } from './generate'
 import { gitFailure, isGitRepository } from './git-repository'
-import {
-  type Kustomization,
-  type Replacement,
-  supportedFields,
-  unsimulatedFields,
-} from './kustomization'
+import { type Kustomization, supportedFields, unsimulatedFields } from './kustomization'
 import { withLabels } from './labels'
-import { applyKustomizePatches, readPatch } from './patches'
+import { applyKustomizePatches } from './patches'
 import { withUpdatedReferences } from './references'
-import { applyReplacement } from './replacements'
-import { withImages, withNamespace, withPrefixAndSuffix, withReplicas } from './transforms'
+import { applyReplacements } from './replacements'
+import { withAffixes, withImages, withNamespace, withReplicas } from './transforms'
 
 /**
  * An object being built, as it passes from a base through its overlays. kustomize's
@@ -29,6 +25,8 @@ export interface KustomizeResource {
   readonly object: KubeObject
   /** The object's name in its source file, before any prefix or suffix. Patches can refer to it. */
   readonly originalName: string
+  /** The names that it had before each prefix or suffix. */
+  readonly formerNames?: readonly string[]
   /**
    * Whether kustomize appends a content hash to the object's name, as it does by default for
    * generated ConfigMaps and Secrets.
@@ -69,56 +67,61 @@ function withHashSuffixes(built: readonly KustomizeResource[]): readonly Kustomi
 
 /**
  * Returns all objects of one kustomization, with its generators, components and transformers
- * applied.
+ * applied. A component starts with its parent's objects, in `inherited`.
  */
 function* accumulate(
   call: Call,
   directory: string,
   depth: number,
+  inherited: readonly KustomizeResource[] = [],
 ): Task<readonly KustomizeResource[]> {
   if (depth > depthMax) throw new Failure(`cycle detected: ${directory}`)
   const kustomization = readKustomization(call, directory)
   yield* warnOfDeprecatedFields(call, kustomization)
-  const built: KustomizeResource[] = []
+  const built = [...inherited]
   for (const path of kustomization.resources ?? []) {
     built.push(...(yield* resourcesAt(call, directory, path, depth)))
   }
   let all = generate(call, directory, kustomization, built)
   for (const path of kustomization.components ?? []) {
-    const component = readKustomization(call, `${directory}/${path}`)
-    all = applyTransformers(
-      call,
-      `${directory}/${path}`,
-      component,
-      generate(call, directory, component, all),
-    )
+    const real = call.env.files.realPath(`${directory}/${path}`)
+    all = yield* accumulate(call, real.ok ? real.value : `${directory}/${path}`, depth + 1, all)
   }
-  return applyTransformers(call, directory, kustomization, all)
+  all = applyFields(call, directory, kustomization, all)
+  // kustomize runs the inline transformers first.
+  const entries = (kustomization.transformers ?? []).map(String)
+  const isInline = (entry: string) => /\bkind"?:/.test(entry)
+  const plugins = entries.filter(isInline).flatMap((entry) => parseResources(bytesOf(entry), ''))
+  for (const path of entries.filter((entry) => !isInline(entry))) {
+    plugins.push(...(yield* resourcesAt(call, directory, path, depth)))
+  }
+  return plugins.reduce(
+    (before, { object }) => applyPlugin({ call, directory }, before, object),
+    all,
+  )
 }
 
 /**
- * Applies a kustomization's transformers in kustomize's order. Patches run first, so they see the
+ * Applies a kustomization's own fields in kustomize's order. Patches run first, so they see the
  * names without this kustomization's prefix and suffix.
  */
-function applyTransformers(
+function applyFields(
   call: Call,
   directory: string,
   kustomization: Kustomization,
   before: readonly KustomizeResource[],
 ): readonly KustomizeResource[] {
-  const afterPatches = applyKustomizePatches(call, directory, kustomization, before)
-  const renamed = withPrefixAndSuffix(withNamespace(afterPatches, kustomization), kustomization)
-  const linked = withUpdatedReferences(afterPatches, renamed)
-  const scaled = withReplicas(withLabels(linked, kustomization), kustomization)
-  return (kustomization.replacements ?? [])
-    .flatMap((entry) => (entry?.path ? readReplacements(call, directory, entry.path) : entry))
-    .reduce((all, entry) => applyReplacement(all, entry ?? {}), withImages(scaled, kustomization))
-}
-
-function readReplacements(call: Call, directory: string, path: string): readonly Replacement[] {
-  const parsed = parseYaml(readPatch(call, directory, path))
-  if (!parsed.ok) throw new Failure(parsed.error)
-  return [parsed.value].flat() as Replacement[]
+  const { namespace, namePrefix: prefix, nameSuffix: suffix, replicas = [] } = kustomization
+  const patched = applyKustomizePatches(call, directory, kustomization, before)
+  const renamed = withAffixes(withNamespace(patched, { namespace }), { prefix, suffix })
+  const labeled = withLabels(renamed, kustomization)
+  const scaled = replicas.reduce((all, rule) => withReplicas(all, rule), labeled)
+  return applyReplacements(
+    call,
+    directory,
+    kustomization.replacements,
+    withImages(scaled, kustomization),
+  )
 }
 
 function* resourcesAt(

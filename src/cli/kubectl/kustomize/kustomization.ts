@@ -14,7 +14,7 @@ export interface Kustomization {
   readonly commonAnnotations?: Pairs
   readonly labels?: readonly LabelRule[]
   readonly images?: readonly ImageRule[]
-  readonly replicas?: readonly { readonly name: string; readonly count: number }[]
+  readonly replicas?: readonly ReplicaRule[]
   readonly patches?: readonly PatchRule[]
   readonly patchesStrategicMerge?: readonly string[]
   readonly patchesJson6902?: readonly PatchRule[]
@@ -22,6 +22,39 @@ export interface Kustomization {
   readonly secretGenerator?: readonly GeneratorRule[]
   readonly generatorOptions?: GeneratorOptions
   readonly replacements?: readonly Replacement[]
+  /** Paths of files or directories, or inline YAML. */
+  readonly transformers?: readonly string[]
+}
+
+/** The fields of the built-in transformers. Each kind has a few of them. */
+export interface TransformerConfig extends PatchRule {
+  readonly fieldSpecs?: readonly FieldSpec[]
+  readonly labels?: Pairs
+  readonly annotations?: Pairs
+  readonly unsetOnly?: boolean
+  readonly setRoleBindingSubjects?: string
+  readonly prefix?: string
+  readonly suffix?: string
+  readonly imageTag?: ImageRule
+  readonly replica?: ReplicaRule
+  readonly jsonOp?: string
+  readonly paths?: readonly string[]
+  readonly patches?: string
+  readonly replacements?: readonly Replacement[]
+}
+
+/** A field of the objects of a kind, such as `spec/containers[]/image`. No kind means all kinds. */
+export interface FieldSpec {
+  readonly group?: string
+  readonly version?: string
+  readonly kind?: string
+  readonly path: string
+  readonly create?: boolean
+}
+
+export interface ReplicaRule {
+  readonly name: string
+  readonly count: number
 }
 
 export interface LabelRule {
@@ -98,9 +131,10 @@ export interface GeneratorRule {
 export const supportedFields =
   `apiVersion kind metadata resources bases components namespace namePrefix
   nameSuffix commonLabels commonAnnotations labels images replicas patches patchesStrategicMerge
-  patchesJson6902 configMapGenerator secretGenerator generatorOptions replacements`.split(/\s+/)
+  patchesJson6902 configMapGenerator secretGenerator generatorOptions replacements
+  transformers`.split(/\s+/)
 
 /** The fields that kustomize has and Kubarium lacks. */
 export const unsimulatedFields =
-  `vars crds openapi configurations generators transformers validators helmCharts helmGlobals
+  `vars crds openapi configurations generators validators helmCharts helmGlobals
   buildMetadata sortOptions`.split(/\s+/)

@@ -1,77 +1,67 @@
-import type { KubeObject } from '../../../api/object'
+// Applies `labels`, `commonLabels` and `commonAnnotations`, at the fields that kustomize has built in.
 import type { KustomizeResource } from './build'
-import type { Kustomization } from './kustomization'
+import { withFields } from './field-specs'
+import type { FieldSpec, Kustomization } from './kustomization'
 
 type Pairs = { readonly [key: string]: string }
-type Fields = { readonly [field: string]: unknown }
 
-/**
- * The kinds for which kustomize creates `spec.selector.matchLabels`, if it is missing, when it adds
- * selector labels.
- */
-const matchLabelsKinds = ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet']
-const mapSelectorKinds = ['Service', 'ReplicationController']
+const fields = (kinds: string, path: string, create = false): readonly FieldSpec[] =>
+  kinds.split(' ').map((kind) => ({ kind, path, create }))
 
-/**
- * Applies `labels`, `commonLabels` and `commonAnnotations`: kustomize's `LabelTransformer` and
- * `AnnotationsTransformer`.
- */
+const workloads = 'Deployment ReplicaSet DaemonSet StatefulSet'
+
+const templateFields = (name: string): readonly FieldSpec[] => [
+  { path: `metadata/${name}`, create: true },
+  ...fields(`${workloads} ReplicationController Job`, `spec/template/metadata/${name}`, true),
+  ...fields('CronJob', `spec/jobTemplate/metadata/${name}`, true),
+  ...fields('CronJob', `spec/jobTemplate/spec/template/metadata/${name}`, true),
+]
+
+const labelFields = [
+  ...templateFields('labels'),
+  ...fields('StatefulSet', 'spec/volumeClaimTemplates[]/metadata/labels', true),
+]
+
+const placementRules = ['podAffinity', 'podAntiAffinity'].flatMap((rule) => [
+  `affinity/${rule}/requiredDuringSchedulingIgnoredDuringExecution`,
+  `affinity/${rule}/preferredDuringSchedulingIgnoredDuringExecution/podAffinityTerm`,
+])
+
+const selectorFields = [
+  ...fields('Service ReplicationController', 'spec/selector', true),
+  ...fields(workloads, 'spec/selector/matchLabels', true),
+  ...fields('Job PodDisruptionBudget', 'spec/selector/matchLabels'),
+  ...fields('CronJob', 'spec/jobTemplate/spec/selector/matchLabels'),
+  ...[...placementRules, 'topologySpreadConstraints'].flatMap((rule) =>
+    fields('Deployment StatefulSet', `spec/template/spec/${rule}/labelSelector/matchLabels`),
+  ),
+  ...['spec', 'spec/ingress/from', 'spec/egress/to'].flatMap((peer) =>
+    fields('NetworkPolicy', `${peer}/podSelector/matchLabels`),
+  ),
+]
+
+/** Adds labels or annotations to the maps that `specs` name. */
+export function withPairs(
+  all: readonly KustomizeResource[],
+  pairs: Pairs | undefined,
+  specs: readonly FieldSpec[],
+): readonly KustomizeResource[] {
+  if (Object.keys(pairs ?? {}).length === 0) return all
+  return all.map((at) => withFields(at, specs, (old) => ({ ...(old as Pairs), ...pairs })))
+}
+
 export function withLabels(
   all: readonly KustomizeResource[],
-  kustomization: Kustomization,
+  { labels = [], commonLabels, commonAnnotations }: Kustomization,
 ): readonly KustomizeResource[] {
-  const rules = [
-    ...(kustomization.labels ?? []),
-    ...(kustomization.commonLabels
-      ? [{ pairs: kustomization.commonLabels, includeSelectors: true, includeTemplates: true }]
-      : []),
-  ]
-  const { commonAnnotations } = kustomization
-  return all.map((resource) => {
-    let { object } = resource
-    for (const { pairs = {}, includeSelectors = false, includeTemplates = false } of rules) {
-      object = withMetadata(object, 'labels', pairs, includeSelectors || includeTemplates)
-      if (includeSelectors) object = withSelector(object, pairs)
-    }
-    if (commonAnnotations) object = withMetadata(object, 'annotations', commonAnnotations, true)
-    return { ...resource, object }
-  })
-}
-
-function withMetadata(
-  object: KubeObject,
-  field: 'labels' | 'annotations',
-  pairs: Pairs,
-  includesTemplates: boolean,
-): KubeObject {
-  const metadata = { ...object.metadata, [field]: { ...object.metadata[field], ...pairs } }
-  const updated = { ...object, metadata } as KubeObject
-  return includesTemplates ? (withTemplateMetadata(updated, field, pairs) as KubeObject) : updated
-}
-
-/** Adds labels or annotations to every `template` and `jobTemplate` under `spec`, recursively. */
-function withTemplateMetadata(object: object, field: string, pairs: Pairs): object {
-  const { spec } = object as Fields
-  if (typeof spec !== 'object' || spec === null) return object
-  const changed = Object.entries(spec).map(([name, part]) => {
-    if (name !== 'template' && name !== 'jobTemplate') return [name, part]
-    const { metadata = {} } = part as { readonly metadata?: Fields }
-    const before = metadata[field] as Pairs | undefined
-    const template = { ...part, metadata: { ...metadata, [field]: { ...before, ...pairs } } }
-    return [name, withTemplateMetadata(template, field, pairs)]
-  })
-  return { ...object, spec: Object.fromEntries(changed) }
-}
-
-function withSelector(object: KubeObject, pairs: Pairs): KubeObject {
-  const { kind = '' } = object
-  const { spec } = object as KubeObject & { readonly spec?: Fields }
-  if (!spec) return object
-  const selector = spec.selector as Fields | undefined
-  if (mapSelectorKinds.includes(kind)) {
-    return { ...object, spec: { ...spec, selector: { ...selector, ...pairs } } } as KubeObject
+  let labeled = all
+  for (const rule of [...labels, { pairs: commonLabels, includeSelectors: true }]) {
+    const own = rule.includeTemplates ? labelFields : labelFields.slice(0, 1)
+    labeled = withPairs(
+      labeled,
+      rule.pairs,
+      rule.includeSelectors ? [...labelFields, ...selectorFields] : own,
+    )
   }
-  if (!matchLabelsKinds.includes(kind) && !selector?.matchLabels) return object
-  const matchLabels = { ...(selector?.matchLabels as Pairs | undefined), ...pairs }
-  return { ...object, spec: { ...spec, selector: { ...selector, matchLabels } } } as KubeObject
+  return withPairs(labeled, commonAnnotations, templateFields('annotations'))
 }

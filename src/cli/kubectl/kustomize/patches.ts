@@ -8,6 +8,7 @@ import type { Call } from '../call'
 import { Failure } from '../failure'
 import { patchLocally, typeOfObject } from '../writing/local-patch'
 import type { KustomizeResource } from './build'
+import { idText } from './field-specs'
 import type { Kustomization, PatchRule, PatchTarget } from './kustomization'
 
 /**
@@ -48,12 +49,9 @@ function applyPatchRule(
       }
       const isTarget = target ? matcherOfTarget(target) : matcherOfPatch(value as KubeObject)
       if (!target && !resources.some(isTarget)) {
-        const { kind, apiVersion = '', metadata } = value as KubeObject
-        const [group, version] = apiVersion.includes('/')
-          ? apiVersion.split('/')
-          : ['[noGrp]', apiVersion]
+        const id = idText(value as KubeObject)
         throw new Failure(
-          `no resource matches strategic merge patch "${kind}.${version}.${group}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}": no matches for Id ${kind}.${version}.${group}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}; failed to find unique target for patch ${kind}.${version}.${group}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}`,
+          `no resource matches strategic merge patch "${id}": no matches for Id ${id}; failed to find unique target for patch ${id}`,
         )
       }
       return resources.flatMap((resource) =>

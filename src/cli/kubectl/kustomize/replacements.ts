@@ -1,13 +1,32 @@
 // Copies a field of one object into others. kustomize's `ReplacementTransformer`.
 import type { KubeObject } from '../../../api/object'
+import { parseYaml } from '../../../std/yaml-text'
+import type { Call } from '../call'
 import { Failure } from '../failure'
 import type { KustomizeResource } from './build'
 import type { FieldOptions, Replacement } from './kustomization'
-import { matcherOfTarget } from './patches'
+import { matcherOfTarget, readPatch } from './patches'
 
 type Fields = { readonly [name: string]: unknown }
 
 const defaultPath = 'metadata.name'
+
+/** Applies a list of replacements, in which an entry may name a file of further ones. */
+export function applyReplacements(
+  call: Call,
+  directory: string,
+  entries: readonly Replacement[] | undefined,
+  all: readonly KustomizeResource[],
+): readonly KustomizeResource[] {
+  const read = (path: string) => {
+    const parsed = parseYaml(readPatch(call, directory, path))
+    if (!parsed.ok) throw new Failure(parsed.error)
+    return parsed.value as Replacement | Replacement[]
+  }
+  return (entries ?? [])
+    .flatMap((entry) => (entry?.path ? read(entry.path) : entry))
+    .reduce((resources, entry) => applyReplacement(resources, entry ?? {}), all)
+}
 
 export function applyReplacement(
   all: readonly KustomizeResource[],

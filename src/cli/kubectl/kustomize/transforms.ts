@@ -1,8 +1,18 @@
 // kustomize's transformers for `namespace`, `namePrefix`, `nameSuffix`, `replicas` and `images`.
+import type { Subject } from '../../../api/generated/rbac-v1'
 import { API_GROUPS } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
+import { Failure } from '../failure'
 import type { KustomizeResource } from './build'
-import type { ImageRule, Kustomization } from './kustomization'
+import { appliesTo, kindText, withFields } from './field-specs'
+import type {
+  FieldSpec,
+  ImageRule,
+  Kustomization,
+  ReplicaRule,
+  TransformerConfig,
+} from './kustomization'
+import { withUpdatedReferences } from './references'
 
 const clusterScopedKinds = new Set(
   API_GROUPS.flatMap(({ versions }) =>
@@ -12,58 +22,84 @@ const clusterScopedKinds = new Set(
   ),
 )
 
+interface NamespaceChange extends TransformerConfig {
+  readonly namespace?: string | undefined
+}
+
+const namespaceFields: readonly FieldSpec[] = [
+  { kind: 'Namespace', path: 'metadata/name' },
+  { kind: 'APIService', path: 'spec/service/namespace', create: true },
+]
+
 export function withNamespace(
   all: readonly KustomizeResource[],
-  { namespace }: Kustomization,
+  { namespace, fieldSpecs = namespaceFields, unsetOnly, setRoleBindingSubjects }: NamespaceChange,
 ): readonly KustomizeResource[] {
   if (!namespace) return all
+  const set = (old: unknown) => (unsetOnly && old) || namespace
+  const accounts = all.filter(({ object }) => object.kind === 'ServiceAccount')
+  /** A subject follows its ServiceAccount, if that is among the objects. */
+  const updateSubject = (subject: Subject) => {
+    const account = accounts.find(
+      ({ object: { metadata } }) =>
+        subject.kind === 'ServiceAccount' &&
+        metadata.name === subject.name &&
+        (!subject.namespace || subject.namespace === (metadata.namespace ?? 'default')),
+    )
+    if (account) return { ...subject, namespace: set(account.object.metadata.namespace) }
+    const isSelected =
+      setRoleBindingSubjects === 'allServiceAccounts'
+        ? subject.kind === 'ServiceAccount'
+        : setRoleBindingSubjects !== 'none' && subject.name === 'default'
+    return isSelected ? { ...subject, namespace: set(subject.namespace) } : subject
+  }
+  const others = fieldSpecs.filter(({ path }) => !/^(metadata|subjects)\/namespace$/.test(path))
   return all.map((resource) => {
-    const { object } = resource
-    const { kind = '', metadata } = object
-    if (kind === 'Namespace') {
-      return { ...resource, object: { ...object, metadata: { ...metadata, name: namespace } } }
-    }
-    const { subjects } = object as { readonly subjects?: readonly KubeObject[] }
-    const updatedSubjects = subjects && {
-      subjects: subjects.map((subject) =>
-        subject.kind === 'ServiceAccount' ? { ...subject, namespace } : subject,
-      ),
-    }
-    const updatedMetadata = clusterScopedKinds.has(kind) ? metadata : { ...metadata, namespace }
-    return { ...resource, object: { ...object, ...updatedSubjects, metadata: updatedMetadata } }
+    const isNamespaced = !clusterScopedKinds.has(resource.object.kind ?? '')
+    const own = isNamespaced ? [{ path: 'metadata/namespace', create: true }] : []
+    return withFields(
+      withFields(resource, [...own, ...others], set),
+      [{ path: 'subjects' }],
+      (old) => (Array.isArray(old) ? old.map(updateSubject) : old),
+    )
   })
 }
 
 const kindsNeverRenamed = ['Namespace', 'CustomResourceDefinition', 'APIService']
 
-export function withPrefixAndSuffix(
+/** Adds a prefix and a suffix to the objects' names, and updates the references to them. */
+export function withAffixes(
   all: readonly KustomizeResource[],
-  { namePrefix = '', nameSuffix = '' }: Kustomization,
+  { prefix = '', suffix = '', fieldSpecs = [{ path: 'metadata/name' }] }: TransformerConfig,
 ): readonly KustomizeResource[] {
-  if (!namePrefix && !nameSuffix) return all
-  return all.map((resource) => {
-    const { kind = '', metadata } = resource.object
-    if (kindsNeverRenamed.includes(kind)) return resource
-    const name = `${namePrefix}${metadata.name}${nameSuffix}`
-    return { ...resource, object: { ...resource.object, metadata: { ...metadata, name } } }
+  if (!prefix && !suffix) return all
+  const renamed = all.map((resource) => {
+    const { object, formerNames = [] } = resource
+    if (kindsNeverRenamed.includes(object.kind ?? '')) return resource
+    const changed = withFields(resource, fieldSpecs, (old = '') => `${prefix}${old}${suffix}`)
+    return { ...changed, formerNames: [...formerNames, object.metadata.name] }
   })
+  return withUpdatedReferences(all, renamed)
 }
 
-const scalableKinds = ['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']
+const replicasFields = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'].map(
+  (kind): FieldSpec => ({ kind, path: 'spec/replicas', create: true }),
+)
 
 export function withReplicas(
   all: readonly KustomizeResource[],
-  { replicas = [] }: Kustomization,
+  { name, count }: ReplicaRule,
+  fieldSpecs: readonly FieldSpec[] = replicasFields,
 ): readonly KustomizeResource[] {
-  return all.map((resource) => {
-    const rule = replicas.find(({ name }) =>
-      [resource.originalName, resource.object.metadata.name].includes(name),
+  const isTarget = ({ object, originalName, formerNames = [] }: KustomizeResource) =>
+    [originalName, ...formerNames, object.metadata.name].includes(name) &&
+    fieldSpecs.some((spec) => appliesTo(spec, object))
+  if (!all.some(isTarget)) {
+    throw new Failure(
+      `resource with name ${name} does not match a config with the following GVK [${fieldSpecs.map(kindText).join(' ')}]`,
     )
-    if (!rule || !scalableKinds.includes(resource.object.kind ?? '')) return resource
-    const { spec } = resource.object as KubeObject & { readonly spec?: object }
-    const object = { ...resource.object, spec: { ...spec, replicas: rule.count } }
-    return { ...resource, object }
-  })
+  }
+  return all.map((at) => (isTarget(at) ? withFields(at, fieldSpecs, () => count) : at))
 }
 
 export function withImages(
@@ -95,7 +131,7 @@ function replaceImages(value: unknown, rules: readonly ImageRule[]): unknown {
   return Object.fromEntries(changed)
 }
 
-function newImage(image: string, rules: readonly ImageRule[]): string {
+export function newImage(image: string, rules: readonly ImageRule[]): string {
   const [, name = '', tag = ''] = /^(.+?)((?::[\w.-]+)?(?:@.+)?)$/.exec(image) ?? []
   return rules.reduce((current, rule) => {
     if (rule.name !== name) return current

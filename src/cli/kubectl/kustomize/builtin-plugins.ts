@@ -1,0 +1,67 @@
+// Runs the entries of a kustomization's `transformers`. kustomize's `builtins` package.
+import type { KubeObject } from '../../../api/object'
+import type { Call } from '../call'
+import { Failure } from '../failure'
+import type { KustomizeResource } from './build'
+import { idText, withFields } from './field-specs'
+import type { TransformerConfig } from './kustomization'
+import { withPairs } from './labels'
+import { applyKustomizePatches } from './patches'
+import { applyReplacements } from './replacements'
+import { newImage, withAffixes, withImages, withNamespace, withReplicas } from './transforms'
+
+/** Applies one transformer. The paths in its configuration are relative to `directory`. */
+export function applyPlugin(
+  { call, directory }: { readonly call: Call; readonly directory: string },
+  all: readonly KustomizeResource[],
+  config: KubeObject & TransformerConfig,
+): readonly KustomizeResource[] {
+  const { apiVersion, kind = '', metadata, fieldSpecs = [], prefix, suffix } = config
+  if (apiVersion !== 'builtin')
+    throw new Failure(`external plugins disabled; unable to load external plugin '${kind}'`)
+  const isAffix = /^(Prefix|Suffix|PrefixSuffix)Transformer$/.test(kind)
+  const invalid = `plugin ${idText(config)} fails configuration`
+  if (isAffix && !config.fieldSpecs)
+    throw new Failure(`${invalid}: fieldSpecs is not expected to be nil`)
+  if (!Array.isArray(fieldSpecs) || fieldSpecs.some((spec) => typeof spec?.path !== 'string'))
+    throw new Failure(`${invalid}: fieldSpecs must be a list of objects with a path`)
+  switch (kind) {
+    case 'LabelTransformer':
+      return withPairs(all, config.labels, fieldSpecs)
+    case 'AnnotationsTransformer':
+      return withPairs(all, config.annotations, fieldSpecs)
+    case 'NamespaceTransformer':
+      return withNamespace(all, { ...config, namespace: metadata?.namespace, fieldSpecs })
+    case 'PrefixTransformer':
+      return withAffixes(all, { prefix, fieldSpecs })
+    case 'SuffixTransformer':
+      return withAffixes(all, { suffix, fieldSpecs })
+    case 'PrefixSuffixTransformer':
+      return withAffixes(all, config)
+    case 'ImageTagTransformer': {
+      const images = config.imageTag ? [config.imageTag] : []
+      const set = (old: unknown) => (typeof old === 'string' ? newImage(old, images) : old)
+      return withImages(all, { images }).map((at) => withFields(at, fieldSpecs, set))
+    }
+    case 'ReplicaCountTransformer':
+      return withReplicas(all, config.replica ?? { name: '', count: 0 }, fieldSpecs)
+    case 'PatchTransformer':
+      return applyKustomizePatches(call, directory, { patches: [config] }, all)
+    case 'PatchJson6902Transformer': {
+      const patches = [{ ...config, patch: config.jsonOp }]
+      return applyKustomizePatches(call, directory, { patches }, all)
+    }
+    case 'PatchStrategicMergeTransformer': {
+      const patches = config.patches ? [{ patch: config.patches }] : []
+      const kustomization = { patchesStrategicMerge: config.paths, patches }
+      return applyKustomizePatches(call, directory, kustomization, all)
+    }
+    case 'ReplacementTransformer':
+      return applyReplacements(call, directory, config.replacements, all)
+    case 'HashTransformer':
+    case 'ValueAddTransformer':
+      throw new Failure(`Kubarium doesn't simulate kustomize's ${kind}`)
+    default:
+      throw new Failure(`unable to load builtin ${kind}.builtin.[noGrp]`)
+  }
+}
