@@ -120,7 +120,17 @@ const rules: readonly Rule[] = [
     "Set runAsUser to that user's ID, or keep the capabilities CHOWN, SETGID and SETUID.",
   ],
   [
-    /mkdir\(\) "\/var\/cache\/nginx\S+ failed \(13:|open\(\) "\S+nginx\.pid" failed \(13:/,
+    /open\(\) "(\S+nginx\.pid)" failed \(13:/,
+    'its user may not write to $1',
+    'Set pid /tmp/nginx.pid in nginx.conf, or mount an emptyDir at /run.',
+  ],
+  [
+    /unknown "(\w+)" variable/,
+    "nginx's configuration uses the undefined variable $1",
+    'Define it with set or map. For an environment variable, set it and mount the file in /etc/nginx/templates.',
+  ],
+  [
+    /mkdir\(\) "\/var\/cache\/nginx\S+ failed \(13:/,
     "this image of nginx can't write its files without root",
     'Use nginxinc/nginx-unprivileged, or mount emptyDir volumes at /var/cache/nginx and /run.',
   ],

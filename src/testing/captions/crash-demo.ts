@@ -36,6 +36,8 @@ const pods: { readonly [name: string]: readonly [container: string, config?: str
   'same-port': ['image: nginx }, { name: second, image: nginx'],
   typo: [confD, 'servr {}'],
   upstream: [confD, 'server { location / { proxy_pass http://api:8080; } }'],
+  variable: [confD, 'server { return 200 $GREETING; }'],
+  'pid-file': [`image: nginxinc/nginx-unprivileged, ${mount('/etc/nginx')}`, 'events {}'],
   certificate: [confD, 'server { ssl_certificate /tls/a.crt; ssl_certificate_key /tls/a.key; }'],
   'whole-file': [confD, 'events {}'],
   fragment: [etcNginx, 'server {}'],

@@ -10,15 +10,20 @@ function computerOf(
   files: { readonly [path: string]: string } = {},
   network?: LocalNetwork,
 ) {
-  const found = findImage('docker.io/library/nginx', tag)
+  const [version = '', name = 'library/nginx'] = tag.split(':').reverse()
+  const found = findImage(`docker.io/${name}`, version)
   if (!found.ok) throw new Error(found.missing)
   const c = new ImageComputer(found.image, networkPrograms, network)
   const rootFiles = c.computer.files.for({ uid: 0, gid: 0 })
-  for (const [path, text] of Object.entries(files)) rootFiles.write(path, text)
+  for (const [path, text] of Object.entries(files)) {
+    rootFiles.makeDirectory(path.slice(0, path.lastIndexOf('/')))
+    rootFiles.write(path, text)
+  }
   return c
 }
 
 const site = (text: string) => ({ '/etc/nginx/conf.d/default.conf': text })
+const main = (text: string) => ({ '/etc/nginx/nginx.conf': `events {} ${text}` })
 
 describe('nginx', () => {
   it('names the directives that it ignores, and none in its own configuration', () => {
@@ -120,6 +125,14 @@ describe('nginx', () => {
       '-I localhost:443',
       '302 ',
     ],
+    ["# don't edit\nserver { # the \"shop\nreturn 200 it's#1}\\n; }", 'localhost/', "it's#1}\n"],
+    ['server { if ($host = "localhost") { return 200 "if"; } }', 'localhost/', 'if'],
+    [
+      'server { location =/a { return 200 a; } location ~b$ { return 200 b; } }',
+      'localhost/ab',
+      'b',
+    ],
+    ['server { location ^~ /v1/ { proxy_pass http://api:82/; } }', 'localhost/v1/x', 'api got /x'],
     ['server { location = /s { stub_status; } }', 'localhost/s', 'Active connections: 1'],
     [
       'upstream u { server api:81; server api:82; } server { location /v1/ { proxy_pass http://u/; } }',
@@ -154,12 +167,78 @@ describe('nginx', () => {
       'server { listen 443 ssl; }',
       'no "ssl_certificate" is defined for the "listen ... ssl" directive',
     ],
+    ['server { return 200 "a"b; }', 'unexpected "b"'],
+    [
+      'server {\nreturn 200 "a;\n}',
+      'unexpected end of file, expecting ";" or "}" in /etc/nginx/conf.d/default.conf:3',
+    ],
+    ['server { listen 80\nserver_name a; }', 'invalid parameter "server_name"'],
+    ['server { listen 80; listen *:80; }', 'a duplicate listen 0.0.0.0:80'],
+    ['server { add_header A $connection_upgrade; }', 'unknown "connection_upgrade" variable'],
+    ['server { location / { proxy_pass $BACKEND; } }', 'unknown "backend" variable'],
+    ['server { location ~ a { proxy_pass http://a/; } }', '"proxy_pass" cannot have URI part'],
+    ['server { location /a {} location ^~ /a {} }', 'duplicate location "/a"'],
+    ['upstream a { server http://a; }', 'invalid host in upstream "http://a"'],
+    ['js_import a.js;', 'unknown directive "js_import"'],
   ])('refuses to start with the invalid configuration %s', (text, message) => {
     const c = computerOf('1.27', site(text))
     const nginx = c.boot()
     expect(nginx.code).toBe(1)
     expect(nginx.stderr).toContain(`[emerg] 1#1: ${message}`)
     expect(nginx.stderr).toContain(`nginx: [emerg] ${message}`)
+  })
+
+  const certificate = 'ssl_certificate mime.types; ssl_certificate_key mime.types;'
+  it.each([
+    `http { ${certificate} server { listen 443 ssl; listen 443 quic; http3_hq on; } }`,
+    `http { server { listen 443 ssl; ${certificate} } server { listen 443 ssl; } }`,
+    'http { server { listen 443 ssl; ssl_reject_handshake on; } }',
+    'http { server { listen unix:/tmp/a; listen 127.0.0.1:80; listen 80; } }',
+    'http { server { location ~ (?<a>.) { return 200 $a$1; } location ~ (?<a>.) {} } }',
+    'http { server { location / { include uwsgi_params; proxy_pass http://[::1]:81; } } }',
+    'load_module modules/ngx_http_js_module.so; http { js_set $a a.b; add_header A $a; }',
+  ])('starts with %s', (text) => {
+    const nginx = computerOf('1.27', main(text)).boot()
+    expect(nginx.stderr).toContain('start worker processes')
+  })
+
+  it('validates a stream block and opens its ports, with a note', () => {
+    const start = (text: string) => {
+      const c = computerOf('1.27', main(`stream { server { listen 5432; ${text} } }`))
+      return { log: c.boot().stderr, ports: c.computer.network.sockets.map(({ port }) => port) }
+    }
+    expect(start('proxy_pass 10.0.0.9:5432; proxy_timeout 1s;')).toEqual({
+      log: expect.stringContaining("doesn't simulate the directive stream"),
+      ports: [5432],
+    })
+    expect(start('proxy_pass db:5432;').log).toContain('host not found in upstream "db')
+    expect(start('proxy_set_header A b;').log).toContain('directive is not allowed here')
+  })
+
+  it('runs without root if its configuration moves the files that it writes', () => {
+    const uses = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
+    const http = `http { ${uses.map((use) => `${use}_temp_path /tmp/${use};`).join(' ')} }`
+    const log = (text: string) =>
+      computerOf('1.27', main(text)).boot(undefined, { user: { uid: 1000, gid: 1000 } }).stderr
+    expect(log(`pid /tmp/nginx.pid; ${http}`)).toContain('start worker processes')
+    expect(log(http)).toContain('open() "/run/nginx.pid" failed (13: Permission denied)')
+  })
+
+  it('fills in templates in the unprivileged image', () => {
+    const template =
+      'server { listen $MY_PORT; return 200 "$host $MY_PORT $NGINX_LOCAL_RESOLVERS"; }'
+    const c = computerOf('nginxinc/nginx-unprivileged:1.27', {
+      '/etc/nginx/templates/default.conf.template': template,
+      '/etc/resolv.conf': 'nameserver 10.96.0.10\n',
+    })
+    const variables = {
+      MY_PORT: '8081',
+      host: 'filtered out',
+      NGINX_ENVSUBST_FILTER: '^(MY|NGINX)_',
+      NGINX_ENTRYPOINT_LOCAL_RESOLVERS: '1',
+    }
+    c.boot(undefined, { user: { uid: 101, gid: 101 }, variables })
+    expect(c.run(['curl', '-s', 'localhost:8081']).stdout).toBe('localhost 8081 10.96.0.10')
   })
 
   it('exits if its port stays in use', () => {

@@ -16,6 +16,7 @@ function contents(tag: ImageTag) {
     ...(isAlpine ? { megabytes: 20.5 } : {}),
     files: {
       ...nginxFiles(),
+      ...(isAlpine && { 'etc/nginx/fastcgi.conf': 'include fastcgi_params;\n' }),
       ...programsIn('usr/bin', 'curl envsubst', 'gnu/'),
       ...programsIn('usr/bin', 'openssl'),
     },
@@ -45,13 +46,11 @@ export const nginxImages = [
     72.1,
     (tag) => {
       const official = contents(tag)
-      const nginx = nginxOf({ version: tag.version, temporary: '/tmp', pid: '/tmp/nginx.pid' })
       return {
         ...official,
-        files: { ...official.files, ...nginxFiles(8080), ...unprivilegedFiles },
+        files: { ...official.files, ...unprivilegedFiles },
         ports: [8080],
         user: '101',
-        programs: { ...official.programs, nginx },
       }
     },
     { version: '1.29.4' },

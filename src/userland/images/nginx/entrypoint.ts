@@ -1,12 +1,13 @@
 import { type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
+import { Expression } from '../../../std/regex/expression'
 import { writeAccess } from '../../files/user'
 import type { Process } from '../../shell/process'
+import { readText } from '../servers/data-files'
 import { replaceProcess, runChild } from '../servers/execute'
 
 const scriptDirectory = '/docker-entrypoint.d'
 const defaultConfPath = '/etc/nginx/conf.d/default.conf'
-const templateDirectory = '/etc/nginx/templates'
 
 /**
  * The nginx image's `docker-entrypoint.sh`: runs the scripts in `/docker-entrypoint.d`, then
@@ -33,8 +34,10 @@ export function* nginxEntrypoint(process: Process): Task<number> {
       yield* log(`/docker-entrypoint.sh: Looking for shell scripts in ${scriptDirectory}/`)
       for (const name of names) {
         const path = `${scriptDirectory}/${name}`
-        if (name.endsWith('.envsh')) yield* log(`/docker-entrypoint.sh: Sourcing ${path}`)
-        else if (!name.endsWith('.sh')) yield* log(`/docker-entrypoint.sh: Ignoring ${path}`)
+        if (name.endsWith('.envsh')) {
+          yield* log(`/docker-entrypoint.sh: Sourcing ${path}`)
+          if (name === '15-local-resolvers.envsh') exportResolvers(process)
+        } else if (!name.endsWith('.sh')) yield* log(`/docker-entrypoint.sh: Ignoring ${path}`)
         else if (!files.canAccess(path, 1))
           yield* log(`/docker-entrypoint.sh: Ignoring ${path}, not executable`)
         else {
@@ -53,6 +56,12 @@ export function* nginxEntrypoint(process: Process): Task<number> {
     return 127
   }
   return yield* replaceProcess(process, command)
+}
+
+function exportResolvers({ files, variables }: Process): void {
+  if (!variables.get('NGINX_ENTRYPOINT_LOCAL_RESOLVERS')) return
+  const lines = (readText(files, '/etc/resolv.conf') ?? '').matchAll(/^nameserver (\S+)/gm)
+  variables.set('NGINX_LOCAL_RESOLVERS', Array.from(lines, ([, address]) => address).join(' '))
 }
 
 type EntrypointScript = (process: Process, log: (text: string) => Task<void>) => Task<void>
@@ -78,21 +87,26 @@ const builtinScripts: { readonly [script: string]: EntrypointScript } = {
     }
   },
   *'20-envsubst-on-templates.sh'({ files, variables }, log) {
-    const listed = files.list(templateDirectory)
+    const script = '20-envsubst-on-templates.sh'
+    const setting = (name: string) => variables.get(`NGINX_ENVSUBST_${name}`)
+    const source = setting('TEMPLATE_DIR') || '/etc/nginx/templates'
+    const target = setting('OUTPUT_DIR') || '/etc/nginx/conf.d'
+    const suffix = setting('TEMPLATE_SUFFIX') || '.template'
+    const filter = Expression.compile(setting('FILTER') || '.', { kind: 'extended' })
+    const listed = files.list(source)
     if (!listed.ok) return
-    for (const name of listed.value) {
-      if (!name.endsWith('.template')) continue
-      const [from, to] = [
-        `${templateDirectory}/${name}`,
-        `/etc/nginx/conf.d/${name.replace(/\.template$/, '')}`,
-      ]
+    if (!files.canAccess(target, writeAccess))
+      return yield* log(`${script}: ERROR: ${source} exists, but ${target} is not writable`)
+    for (const name of listed.value.filter((entry) => entry.endsWith(suffix))) {
+      const [from, to] = [`${source}/${name}`, `${target}/${name.slice(0, -suffix.length)}`]
       const read = files.read(from)
       if (!read.ok) continue
-      yield* log(`20-envsubst-on-templates.sh: Running envsubst on ${from} to ${to}`)
+      yield* log(`${script}: Running envsubst on ${from} to ${to}`)
       // Substitute only the variables that are set in the environment, so that nginx's own
       // variables stay intact.
       const text = read.value.replace(/\$(?:\{(\w+)\}|(\w+))/g, (match, a: string, b: string) => {
-        return variables.get(a ?? b) ?? match
+        const isSelected = filter instanceof Expression && filter.exec(a ?? b)
+        return isSelected ? (variables.get(a ?? b) ?? match) : match
       })
       files.write(to, text)
     }

@@ -36,7 +36,7 @@ http {
 }
 `
 
-export const defaultSiteConfig = (port = 80) => `server {
+const defaultSiteConfig = (port = 80) => `server {
     listen       ${port};
     listen  [::]:${port};
     server_name  localhost;
@@ -114,15 +114,17 @@ const serverErrorPage = `<!DOCTYPE html>
 </html>
 `
 
-export function nginxFiles(port = 80): FileList {
+export function nginxFiles(): FileList {
   return {
     'docker-entrypoint.d/10-listen-on-ipv6-by-default.sh': newProgram('true'),
     'docker-entrypoint.d/15-local-resolvers.envsh': newProgram('true'),
     'docker-entrypoint.d/20-envsubst-on-templates.sh': newProgram('true'),
     'docker-entrypoint.d/30-tune-worker-processes.sh': newProgram('true'),
     'docker-entrypoint.sh': newProgram('nginx-entrypoint'),
-    'etc/nginx/conf.d/default.conf': defaultSiteConfig(port),
+    'etc/nginx/conf.d/default.conf': defaultSiteConfig(),
     'etc/nginx/fastcgi_params': 'fastcgi_param  QUERY_STRING       $query_string;\n',
+    'etc/nginx/scgi_params': 'scgi_param  QUERY_STRING       $query_string;\n',
+    'etc/nginx/uwsgi_params': 'uwsgi_param  QUERY_STRING       $query_string;\n',
     'etc/nginx/mime.types': mimeTypes,
     'etc/nginx/modules': newLink('/usr/lib/nginx/modules'),
     'etc/nginx/nginx.conf': configuration,
@@ -139,10 +141,20 @@ export function nginxFiles(port = 80): FileList {
 
 export const nginxUser = 'nginx:x:101:101:nginx user:/nonexistent:/bin/false'
 
+const owned = { uid: 101, gid: 0, mode: 0o775 }
+const temporaryPaths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
+  .map((use) => `    ${use}_temp_path /tmp/${use.replace('_body', '')}_temp;\n`)
+  .join('')
+
 /** The files that `nginxinc/nginx-unprivileged` overrides in the official image. */
 export const unprivilegedFiles: FileList = {
+  'etc/nginx/conf.d': newDirectory(owned, [
+    ['default.conf', newFile(defaultSiteConfig(8080), { ...owned, mode: 0o664 })],
+  ]),
   'etc/nginx/nginx.conf': configuration
     .replace('user  nginx;\n', '')
-    .replace('/run/nginx.pid', '/tmp/nginx.pid'),
+    .replace('/run/nginx.pid', '/tmp/nginx.pid')
+    .replace('http {\n', `http {\n${temporaryPaths}\n`),
   'tmp/nginx.pid': newFile('1\n', { uid: 101, gid: 101 }),
+  'var/cache/nginx': newDirectory(owned),
 }

@@ -4,6 +4,7 @@ import { type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
+import { writeAccess } from '../../files/user'
 import type { HttpRequest } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process, Program } from '../../shell/process'
@@ -17,7 +18,7 @@ import { wordsOf } from './directives'
 import { Exchange, type NginxWorker, type PendingResponse } from './exchange'
 import { MatchLimitError, prefixedPattern } from './pcre'
 import { handleNginxRequest, matchLimitPage, thenResponse } from './phases'
-import { loadSite, type Site, type SiteServer } from './site'
+import { defaultServer, loadSite, resolveNginxPath, type Site, type SiteServer } from './site'
 import { type Directive, NginxConfigError } from './syntax'
 
 const defaultConfigPath = '/etc/nginx/nginx.conf'
@@ -127,12 +128,13 @@ function* signalMaster(
     yield* process.errors.write(`nginx: invalid option: "-s ${name}"\n`)
     return 1
   }
-  if (!(yield* load(process, flags.get('c') ?? defaultConfigPath, ''))) return 1
+  const site = yield* load(process, flags.get('c') ?? defaultConfigPath, '')
+  if (!site) return 1
   const masters = process.computer.processes.all.filter(
     (other) => other.pid !== process.pid && /(^|\/)nginx$/.test(other.args[0] ?? ''),
   )
   if (!masters[0]) {
-    const path = variant.pid ?? pidFile
+    const path = pidFileOf(site, variant)
     yield* log(process, 'error', `open() "${path}" failed (2: No such file or directory)`, true)
     return 1
   }
@@ -232,8 +234,8 @@ function* load(process: Process, path: string, globals: string): Task<Site | und
     return undefined
   }
   for (const { args } of certificates(site)) {
-    const file = args[0] as string
-    if (process.files.exists(file)) continue
+    const file = resolveNginxPath(args[0] as string)
+    if (file.includes('$') || process.files.exists(file)) continue
     const text = `cannot load certificate "${file}": BIO_new_file() failed (SSL: error:80000002:system library::No such file or directory:calling fopen(${file}, r) error:10000080:BIO routines::no such file)`
     yield* log(process, 'emerg', text, true)
     return undefined
@@ -255,7 +257,7 @@ function* serve(
 ): Task<number> {
   const { computer, files, pid } = process
   yield* simulateStartup(process, 4, 40)
-  const permissionError = checkWriteAccess(process, variant)
+  const permissionError = checkWriteAccess(process, initialSite, variant)
   if (permissionError) {
     yield* log(process, 'emerg', permissionError, true)
     return 1
@@ -286,13 +288,13 @@ function* serve(
           name: 'nginx',
           http: (request, from) => respond({ server, worker, site, port }, request, from),
         }),
-    )
+    )?.port ?? site.streamPorts.find((port) => !server.listen(port, { name: 'nginx' }))
   for (let attempt = 1; ; attempt++) {
     const portInUse = listenOnAllPorts()
     if (!portInUse) break
     server.close()
     const reason = variant.taken ?? 'Address already in use'
-    yield* log(process, 'emerg', `bind() to 0.0.0.0:${portInUse.port} failed (98: ${reason})`, true)
+    yield* log(process, 'emerg', `bind() to 0.0.0.0:${portInUse} failed (98: ${reason})`, true)
     if (attempt === bindAttempts) {
       yield* log(process, 'emerg', 'still could not bind()', true)
       return 1
@@ -300,7 +302,7 @@ function* serve(
     yield* log(process, 'notice', 'try again to bind() after 500ms')
     yield* wait(computer.sleep(millis(500)))
   }
-  if (pid !== 1) files.write(variant.pid ?? pidFile, `${pid}\n`)
+  if (pid !== 1) files.write(pidFileOf(site, variant), `${pid}\n`)
   for (const text of startLines(variant.version, pid)) yield* log(process, 'notice', text)
   const logNotice = (text: string) => server.enqueue(() => log(process, 'notice', text))
   server.exitOnSignal(['TERM', 'INT'], 0, 30, () =>
@@ -336,22 +338,36 @@ function startLines(version: string, pid: number): readonly string[] {
   ]
 }
 
+const pidFileOf = ({ main }: Site, variant: NginxVariant): string =>
+  resolveNginxPath(main.find(({ name }) => name === 'pid')?.args[0] ?? variant.pid ?? pidFile)
+
 /**
- * Returns nginx's error message if it can't write its temporary directory or its PID file.
- * Undefined if both are writable.
+ * Returns nginx's error message if it can't create one of its temporary directories or its PID file.
+ * Undefined if it can.
  */
-function checkWriteAccess({ files }: Process, variant: NginxVariant): string | undefined {
-  const { temporary = defaultTempDirectory, pid = pidFile } = variant
+function checkWriteAccess(
+  { files }: Process,
+  site: Site,
+  variant: NginxVariant,
+): string | undefined {
   const describeError = (path: string) => {
-    const error = writeErrorOf(files, path)
+    const directory = path.replace(/\/[^/]+\/?$/, '') || '/'
+    const error = files.exists(directory) ? writeErrorOf(files, directory) : undefined
     return error && `${writeErrorNumbers[error]}: ${errorText(error)}`
   }
-  const tempError = describeError(temporary)
-  if (tempError) return `mkdir() "${temporary}/client_temp" failed (${tempError})`
-  if (files.user.uid === 0 && files.user.lacksChown)
-    return `chown("${temporary}/client_temp", ${nginxUser.uid}) failed (1: Operation not permitted)`
-  const pidError = describeError(pid.slice(0, pid.lastIndexOf('/')))
-  return pidError && `open() "${pid}" failed (${pidError})`
+  const hasHttp = site.main.some(({ name }) => name === 'http')
+  for (const use of hasHttp ? ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'] : []) {
+    const path =
+      site.http.find(({ name }) => name === `${use}_temp_path`)?.args[0] ??
+      `${variant.temporary ?? defaultTempDirectory}/${use.replace('_body', '')}_temp`
+    const error = !files.exists(path) && describeError(path)
+    if (error) return `mkdir() "${path}" failed (${error})`
+    if (files.user.uid === 0 && files.user.lacksChown)
+      return `chown("${path}", ${nginxUser.uid}) failed (1: Operation not permitted)`
+  }
+  const pid = pidFileOf(site, variant)
+  const pidError = !files.canAccess(pid, writeAccess) && describeError(pid)
+  return pidError ? `open() "${pid}" failed (${pidError})` : undefined
 }
 
 interface ListenerContext {
@@ -386,7 +402,7 @@ function respond(
   return thenResponse(response, (finalResponse) => {
     logAccess(server, exchange, finalResponse.status, finalResponse.body.length)
     if (!listen?.tls) return finalResponse
-    const file = exchange.setting('ssl_certificate')?.[0] ?? ''
+    const file = resolveNginxPath(exchange.setting('ssl_certificate')?.[0] ?? '')
     const read = server.process.files.read(file)
     return {
       ...finalResponse,
@@ -411,14 +427,6 @@ function findServer(site: Site, port: number, host: string): SiteServer {
     candidates.find(({ names }) => names.some(matches)) ??
     defaultServer(site, port)
   )
-}
-
-function defaultServer({ servers }: Site, port: number): SiteServer {
-  const candidates = servers.filter(({ listens }) => listens.some((at) => at.port === port))
-  const markedDefault = candidates.find(({ listens }) =>
-    listens.some((at) => at.port === port && at.isDefault),
-  )
-  return (markedDefault ?? candidates[0]) as SiteServer
 }
 
 const combinedFormat =

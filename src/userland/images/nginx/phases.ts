@@ -83,7 +83,7 @@ function route(exchange: Exchange, redirects: number): PendingResponse {
     const found = findLocation(exchange, within)
     if (!found) break
     exchange.scopes = [...exchange.scopes, found.block ?? []]
-    exchange.location = found.args.length === 1 ? (found.args[0] as string) : ''
+    exchange.location = found.args[0]?.startsWith('~') ? '' : (found.args.at(-1) as string)
     within = found.block ?? []
   }
   const locationDirectives =

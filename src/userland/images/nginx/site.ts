@@ -5,7 +5,8 @@ import { textOf } from '../../../std/bytes'
 import { globMatcher } from '../../../std/regex/glob'
 import { errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
-import { validateBlock } from './directives'
+import { validateBlock, wordsOf } from './directives'
+import { type Listen, listensOf } from './listen'
 import {
   type Directive,
   NginxConfigError,
@@ -13,6 +14,7 @@ import {
   parseNginxConfig,
   throwConfigError,
 } from './syntax'
+import { validateVariables } from './variables'
 
 /** An nginx `server` block, with its `listen` ports and its server names. */
 export interface SiteServer {
@@ -21,18 +23,14 @@ export interface SiteServer {
   readonly names: readonly string[]
 }
 
-export interface Listen {
-  readonly port: number
-  readonly tls: boolean
-  readonly isDefault: boolean
-}
-
 /** A complete, validated nginx configuration. */
 export interface Site {
   readonly main: readonly Directive[]
   readonly http: readonly Directive[]
   readonly servers: readonly SiteServer[]
   readonly ports: readonly { readonly port: number; readonly tls: boolean }[]
+  /** The ports of the `stream` block. They accept connections, but forward nothing. */
+  readonly streamPorts: readonly number[]
   /**
    * The hosts that must resolve when nginx starts, each with the directive that names it.
    */
@@ -126,13 +124,11 @@ function expandGlob(files: UserFiles, path: string): readonly string[] {
 function buildSite(main: readonly Directive[], sources: Sources): Site {
   validateBlock(main, 'main')
   const http = main.find(({ name }) => name === 'http')?.block ?? []
-  const upstreams = http.filter(({ name }) => name === 'upstream')
-  for (const upstream of upstreams) {
-    if (!upstream.block?.some(({ name }) => name === 'server')) {
-      throwConfigError('no servers are inside upstream', upstream)
-    }
-  }
-  const servers = http.filter(({ name }) => name === 'server').map(parseServer)
+  const stream = main.find(({ name }) => name === 'stream')?.block ?? []
+  const blocks = http.filter(({ name }) => name === 'server')
+  const servers = blocks.map(parseServer)
+  const hosts = [...hostsOf(http, true), ...hostsOf(stream, false)]
+  validateVariables(wordsOf(http), sources.map(({ text }) => text).join('\n'))
   if (!main.some(({ name }) => name === 'events')) {
     throw new NginxConfigError('no "events" section in configuration')
   }
@@ -140,26 +136,47 @@ function buildSite(main: readonly Directive[], sources: Sources): Site {
   for (const { listens } of servers) {
     for (const { port, tls } of listens) ports.set(port, tls || (ports.get(port) ?? false))
   }
-  const upstreamNames = new Set(upstreams.map(({ args }) => args[0]))
-  const hosts = [
-    ...findDirectives(http, ['resolver']).flatMap((at) =>
-      nameServersOf(at.args)
-        .filter(isHostName)
-        .map((host) => ({ host, at })),
-    ),
-    ...upstreams.flatMap((upstream) => upstreamHosts(upstream, http)),
-    ...findDirectives(http, ['proxy_pass', 'fastcgi_pass'])
-      .flatMap((at) => hostOf(at, at.args[0] as string))
-      .filter(({ host }) => !upstreamNames.has(host)),
-  ]
+  for (const [port, tls] of ports) {
+    const server = defaultServer({ servers }, port)
+    const hasCertificate = [...http, ...server.directives].some(({ name }) =>
+      /^ssl_(certificate|reject_handshake)$/.test(name),
+    )
+    if (!tls || hasCertificate) continue
+    const text = 'no "ssl_certificate" is defined for the "listen ... ssl" directive'
+    throwConfigError(text, blocks[servers.indexOf(server)] as Directive)
+  }
+  const streamPorts = stream
+    .flatMap(({ name, block = [] }) => (name === 'server' ? listensOf(block) : []))
+    .map(({ port }) => port)
   return {
     main,
     http,
     servers,
     ports: [...ports].map(([port, tls]) => ({ port, tls })),
+    streamPorts: [...new Set(streamPorts)],
     hosts,
     sources,
   }
+}
+
+/** Returns the hosts that the `http` or the `stream` block needs when nginx starts. */
+function hostsOf(block: readonly Directive[], isHttp: boolean): Site['hosts'] {
+  const upstreams = block.filter(({ name }) => name === 'upstream')
+  const upstreamNames = new Set(upstreams.map(({ args }) => args[0]))
+  const passes = findDirectives(block, ['proxy_pass', 'fastcgi_pass', 'uwsgi_pass', 'grpc_pass'])
+  for (const at of passes) {
+    if (isHttp && at.name === 'proxy_pass' && !/^https?:\/\/|\$/i.test(at.args[0] as string))
+      throwConfigError('invalid URL prefix', at)
+  }
+  return [
+    ...findDirectives(block, ['resolver']).flatMap((at) =>
+      nameServersOf(at.args)
+        .filter(isHostName)
+        .map((host) => ({ host, at })),
+    ),
+    ...upstreams.flatMap((upstream) => upstreamHosts(upstream, block)),
+    ...passes.flatMap(hostOf).filter(({ host }) => !upstreamNames.has(host)),
+  ]
 }
 
 function findDirectives(
@@ -177,8 +194,12 @@ function upstreamHosts(upstream: Directive, http: readonly Directive[]): Site['h
     block = [],
     args: [name],
   } = upstream
-  return findDirectives(block, ['server']).flatMap((at) => {
-    if (!at.args.includes('resolve')) return hostOf(at, at.args[0] as string)
+  const servers = findDirectives(block, ['server'])
+  if (servers.length === 0) throwConfigError('no servers are inside upstream', upstream)
+  return servers.flatMap((at) => {
+    if (at.args[0]?.includes('://'))
+      throwConfigError(`invalid host in upstream "${at.args[0]}"`, at)
+    if (!at.args.includes('resolve')) return hostOf(at)
     if (!block.some((other) => other.name === 'zone')) {
       const where = `upstream "${name}" in ${upstream.file}:${upstream.line}`
       throw new NginxConfigError(
@@ -198,60 +219,47 @@ function upstreamHosts(upstream: Directive, http: readonly Directive[]): Site['h
 export const nameServersOf = (args: readonly string[] = []): readonly string[] =>
   args.filter((arg) => !arg.includes('=')).map((arg) => arg.replace(/:\d+$|[[\]]/g, ''))
 
-export const isHostName = (host: string): boolean => !/^[\d.]*$/.test(host)
+export const isHostName = (host: string): boolean => !/^[\d.]*$|:/.test(host)
 
-function hostOf(at: Directive, url: string) {
-  if (url.includes('$') || url.includes('unix:')) return []
-  const isHttpUrl = /^https?:\/\//.test(url)
-  if (at.name === 'proxy_pass' && !isHttpUrl) throwConfigError('invalid URL prefix', at)
+function hostOf(at: Directive): Site['hosts'] {
+  const [url = ''] = at.args
+  if (/[$[]|unix:/.test(url)) return []
   const host = url.replace(/^\w+:\/\//, '').split(/[:/]/)[0] ?? ''
   return isHostName(host) ? [{ host, at }] : []
 }
 
 function parseServer({ block = [] }: Directive): SiteServer {
-  const declaredListens = block.filter(({ name }) => name === 'listen').map(parseListen)
-  const ports = new Set<number>()
-  for (const [at, listen] of declaredListens) {
-    // An IPv6 `listen` directive on the same port as an IPv4 one is not a duplicate.
-    if (ports.has(listen.port) && !at.args[0]?.startsWith('[')) {
-      throwConfigError(`a duplicate listen 0.0.0.0:${listen.port}`, at)
-    }
-    if (!at.args[0]?.startsWith('[')) ports.add(listen.port)
-    const hasCertificate = block.some(({ name }) => name === 'ssl_certificate')
-    if (listen.tls && !hasCertificate) {
-      throwConfigError('no "ssl_certificate" is defined for the "listen ... ssl" directive', at)
-    }
-  }
   const locations = new Set<string>()
   for (const at of block) {
     if (at.name !== 'location') continue
-    const key = at.args.join(' ')
-    if (at.args.length === 2 && !/^(=|~|~\*|\^~)$/.test(at.args[0] as string)) {
-      throwConfigError(`invalid location modifier "${at.args[0]}"`, at)
+    const [modifier = '', path = modifier] = at.args
+    if (at.args.length === 2 && !/^(=|~|~\*|\^~)$/.test(modifier)) {
+      throwConfigError(`invalid location modifier "${modifier}"`, at)
     }
-    if (locations.has(key)) throwConfigError(`duplicate location "${at.args.at(-1)}"`, at)
-    locations.add(key)
+    const pass = at.block?.find(({ name }) => name === 'proxy_pass')
+    const isPattern = /^[~@]/.test(modifier)
+    if (isPattern && pass && /^https?:\/\/(?!unix:)[^/$]+\/[^$]*$/.test(pass.args[0] as string)) {
+      throwConfigError(
+        '"proxy_pass" cannot have URI part in location given by regular expression, or inside named location, or inside "if" statement, or inside "limit_except" block',
+        pass,
+      )
+    }
+    const key = modifier === '=' ? `= ${path}` : path
+    if (!isPattern && locations.has(key)) throwConfigError(`duplicate location "${path}"`, at)
+    if (!isPattern) locations.add(key)
   }
   return {
     directives: block,
-    listens:
-      declaredListens.length > 0 ? declaredListens.map(([, listen]) => listen) : [defaultListen],
+    listens: listensOf(block),
     names: block.filter(({ name }) => name === 'server_name').flatMap(({ args }) => args),
   }
 }
 
-const defaultListen: Listen = { port: 80, tls: false, isDefault: false }
-
-function parseListen(at: Directive): readonly [Directive, Listen] {
-  const [address = '', ...options] = at.args
-  const text = /^\d+$/.test(address) ? address : (/:(\d+)$/.exec(address)?.[1] ?? '80')
-  const isValidAddress =
-    /^(\d+|\[[\da-f:]*\](:\d+)?|[\d.*]+(:\d+)?|localhost(:\d+)?|unix:.*)$/.test(address)
-  if (!isValidAddress)
-    throwConfigError(`host not found in "${address}" of the "listen" directive`, at)
-  const port = Number(text)
-  if (port < 1 || port > 65_535)
-    throwConfigError(`invalid port in "${address}" of the "listen" directive`, at)
-  const isDefault = options.includes('default_server') || options.includes('default')
-  return [at, { port, tls: options.includes('ssl'), isDefault }]
+/** Returns the server that handles a port's requests if no `server_name` matches. */
+export function defaultServer({ servers }: Pick<Site, 'servers'>, port: number): SiteServer {
+  const candidates = servers.filter(({ listens }) => listens.some((at) => at.port === port))
+  const markedDefault = candidates.find(({ listens }) =>
+    listens.some((at) => at.port === port && at.isDefault),
+  )
+  return (markedDefault ?? candidates[0]) as SiteServer
 }

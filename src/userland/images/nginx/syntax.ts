@@ -28,7 +28,7 @@ export const nestingMax = 100
 
 interface Token {
   readonly text: string
-  readonly isQuoted: boolean
+  readonly isPunctuation: boolean
   readonly line: number
 }
 
@@ -36,25 +36,26 @@ const escapes: { readonly [char: string]: string } = { t: '\t', r: '\r', n: '\n'
 
 /**
  * Splits an nginx configuration into bare strings, quoted strings and the punctuation `{`, `}` and
- * `;`.
+ * `;`, like nginx's `ngx_conf_read_token`. Inside a bare string, `#`, `}` and quotes are ordinary
+ * characters, and so is `{` after `$`.
  */
 function tokenize(text: string, file: string): readonly Token[] {
   const tokens: Token[] = []
   const pattern =
-    /(\n)|[ \t\r]+|#[^\n]*|([{};])|("(?:[^"\\]|\\[\s\S])*"|'(?:[^'\\]|\\[\s\S])*')|((?:\$\{\w+\}|\\[\s\S]|[^\s;{"'])(?:\$\{\w+\}|\\[\s\S]|[^\s;{])*)|([\s\S])/g
+    /[ \t\r\n]+|#[^\n]*|([{};])|("(?:[^"\\]|\\[\s\S])*"|'(?:[^'\\]|\\[\s\S])*')|(["'][\s\S]*)|((?:\$\{*|\\[\s\S]|[^ \t\r\n;{])+)/g
   let line = 1
-  for (const [match, newline, char, quoted, word] of text.matchAll(pattern)) {
-    if (newline) line++
-    else if (char) tokens.push({ text: char, isQuoted: false, line })
-    else if (quoted) {
-      const text = quoted.slice(1, -1).replace(/\\([trn"'\\])/g, (_, char) => escapes[char] ?? char)
-      tokens.push({ text, isQuoted: true, line })
-      line += quoted.split('\n').length - 1
-    } else if (word) tokens.push({ text: word, isQuoted: false, line })
-    else if (/["']/.test(match)) {
-      const last = text.split('\n').length
-      throwConfigError('unexpected end of file, expecting ";" or "}"', { file, line: last })
-    }
+  for (const { 0: match, 1: char, 2: quoted, 3: unclosed, 4: word, index } of text.matchAll(
+    pattern,
+  )) {
+    line += match.split('\n').length - 1
+    if (unclosed) throwConfigError('unexpected end of file, expecting ";" or "}"', { file, line })
+    const next = text[index + match.length] ?? ' '
+    if (quoted && !' \t\r\n;{)'.includes(next))
+      throwConfigError(`unexpected "${next}"`, { file, line })
+    const string = quoted?.slice(1, -1) ?? word
+    const unescaped = string?.replace(/\\([trn"'\\])/g, (_, escaped) => escapes[escaped] ?? escaped)
+    const token = char ?? unescaped
+    if (token !== undefined) tokens.push({ text: token, isPunctuation: char !== undefined, line })
   }
   return tokens
 }
@@ -81,7 +82,7 @@ export function parseNginxConfig(text: string, file: string): readonly Directive
         return directives
       }
       const { text: char, line } = token
-      if (token.isQuoted || !/^[{};]$/.test(char)) {
+      if (!token.isPunctuation) {
         pendingTokens.push(token)
         continue
       }
@@ -92,7 +93,10 @@ export function parseNginxConfig(text: string, file: string): readonly Directive
       }
       const [first, ...rest] = pendingTokens
       if (!first) return throwConfigError(`unexpected "${char}"`, { file, line })
-      const directive = { name: first.text, args: rest.map((word) => word.text), file, line }
+      const words = rest.map((word) => word.text)
+      // A location's modifier may be joined to its path, as in `location =/a`.
+      const joined = first.text === 'location' && /^(=|\^~|~\*?)(\S+)$/.exec(words.join(' '))
+      const directive = { name: first.text, args: joined ? joined.slice(1) : words, file, line }
       pendingTokens = []
       if (depth > nestingMax) throwConfigError('blocks are nested too deeply', directive)
       directives.push(char === '{' ? { block: parseBlock(depth + 1), ...directive } : directive)
