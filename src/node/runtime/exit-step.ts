@@ -1,7 +1,7 @@
 // Adds the exit of a container to the cause record.
-import type { ContainerDetail } from '../../client/causes'
 import type { Cause, StepKey, StepObject } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
+import type { ContainerExit } from './container-state'
 import { type ContainerStatus, containerStartKey } from './cri'
 
 /**
@@ -12,7 +12,7 @@ export function recordExit(
   env: ProcessEnv,
   pod: StepObject,
   { id, config, exitCode, reason }: ContainerStatus,
-  { oom, lastOutput }: Pick<ContainerDetail, 'oom' | 'lastOutput'>,
+  { oom, lastOutput }: Pick<ContainerExit, 'oom'> & { readonly lastOutput?: string | undefined },
 ): Cause {
   const { causes, self } = env
   const text = `reported that container ${config.name} exited with code ${exitCode} (${reason})`
