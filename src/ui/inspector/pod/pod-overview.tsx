@@ -66,13 +66,13 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
         }
       >
         {withoutPreemption(view.sentence)}
-        {!isDeleted && crashText(inspection)}
         {view.countdown && !isDeleted && (
           <>
             {' '}
             <CountdownText countdown={view.countdown} />
           </>
         )}
+        {!isDeleted && <CrashReasons inspection={inspection} />}
       </StatusSummary>
       <ApiMismatch mismatch={mismatch} />
       {!isDeleted && <Actions subject={subject} />}
@@ -102,13 +102,17 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
   )
 }
 
-/** Returns the reasons and fixes of the containers' crashes, each after a space. Empty if none is known. */
-function crashText(inspection: PodInspection | undefined): string {
-  const sentences = (inspection?.containers ?? []).map(({ name, lastOutput }) => {
+function CrashReasons({ inspection }: Pick<Props, 'inspection'>) {
+  return inspection?.containers.map(({ name, lastOutput }) => {
     const reason = crashReasonOf(lastOutput)
-    return reason ? ` Container ${name} failed because ${reason.cause}. ${reason.fix}` : ''
+    return (
+      reason && (
+        <span key={name} className="mt-1.5 block font-medium">
+          Container {name} failed because {reason.cause}. {reason.fix}
+        </span>
+      )
+    )
   })
-  return sentences.join('')
 }
 
 function PodNext({
