@@ -1,7 +1,14 @@
-import type { GRPCAction, Probe, TCPSocketAction } from '../../../api/generated/core-v1'
+import type {
+  Container,
+  ExecAction,
+  GRPCAction,
+  Probe,
+  TCPSocketAction,
+} from '../../../api/generated/core-v1'
 import { Future } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import type { ExecResult } from '../../runtime/cri'
+import { expandEnvReferences } from '../containers/container-config'
 import {
   type ContainerTarget,
   type HttpGetOutcome,
@@ -29,11 +36,20 @@ const userAgent = 'kube-probe/1.36'
  */
 export function runProbe(probe: Probe, target: ContainerTarget): Future<ProbeOutcome> {
   const timeout = seconds(probe.timeoutSeconds ?? 1)
-  if (probe.exec) return execProbe(probe.exec.command ?? [], target, timeout)
+  if (probe.exec) return execProbe(expandCommand(probe.exec, target.container), target, timeout)
   if (probe.httpGet)
     return mapFuture(httpGet(probe.httpGet, target, userAgent, timeout), httpOutcome)
   if (probe.grpc) return grpcProbe(probe.grpc, target, timeout)
   return tcpProbe(probe.tcpSocket ?? { port: 0 }, target, timeout)
+}
+
+/**
+ * Expands `$(NAME)` from the container's `env` list alone, where a `valueFrom` entry is the empty
+ * string. The kubelet's `ExpandContainerCommandOnlyStatic`.
+ */
+function expandCommand({ command = [] }: ExecAction, { env = [] }: Container): readonly string[] {
+  const values = Object.fromEntries(env.map(({ name, value = '' }) => [name, value]))
+  return command.map((word) => expandEnvReferences(word, values))
 }
 
 const serving: ProbeOutcome = { result: 'success', message: 'service healthy' }

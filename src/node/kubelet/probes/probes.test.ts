@@ -19,6 +19,10 @@ const site = `server {
 const nginx = {
   name: 'c',
   image: 'nginx',
+  env: [
+    { name: 'WORD', value: 'hi' },
+    { name: 'POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+  ],
   command: [
     'sh',
     '-c',
@@ -40,6 +44,12 @@ const probes: readonly [name: string, probe: Probe, isReady: boolean, event?: Re
     /127.0.0.1:80: connect: connection refused$/,
   ],
   ['service-name', get('/ok', { host: 'web' }), false, /lookup web: no such host$/],
+  [
+    'variables',
+    { exec: { command: ['sh', '-c', "echo '$(WORD),$(POD),$(OTHER),$$(WORD)'; false"] } },
+    false,
+    /failed: hi,,\$\(OTHER\),\$\(WORD\)/,
+  ],
   ['tcp', { tcpSocket: { port: 80 } }, true],
   ['tcp-host', { tcpSocket: { port: 80, host: '10.0.2.1' } }, false, /10.0.2.1:80: connect: conn/],
 ]
