@@ -3,7 +3,7 @@
 import type { KubeObject, ResourceRef } from '../object'
 import { type DecodeRequest, type DecodeResult, decodeBody } from '../schema/decode'
 import type { DecodedValue } from '../schema/decode-value'
-import { type StructType, structOfKind } from '../schema/schema'
+import { type StructType, structOfKind, type TypeNode } from '../schema/schema'
 import { strategyFor } from './registry'
 import type { KindStrategy } from './strategy'
 
@@ -14,12 +14,12 @@ export interface CustomKind {
   readonly strategy: KindStrategy
   /** The schema's list and map types, for server-side apply. */
   readonly type: StructType
+  /** The type that an applied configuration must fit. */
+  readonly configurationType: TypeNode
   /** Decodes a request body and prunes its unknown fields. The strategy applies the defaults. */
   decode(request: BodyToDecode): DecodeResult
   /** Prunes an object that is already parsed, such as the result of a patch. */
   coerce(object: unknown): DecodedValue
-  /** Why an applied configuration doesn't fit the schema. Undefined if it fits. */
-  configurationError(configuration: unknown): string | undefined
   /** The warnings for a valid create or update. `old` is undefined for a create. */
   warnings(object: KubeObject, old: KubeObject | undefined): readonly string[]
 }

@@ -59,7 +59,9 @@ export function decodeValue(type: TypeNode, value: unknown, baseline?: unknown):
   } catch (thrown) {
     if (thrown instanceof FatalDecodeError) {
       const { message } = thrown
-      return { value: undefined, error: message, conversionError: message, strict: decoder.strict }
+      // The converter calls `UnmarshalJSON` itself, so its error names no struct field.
+      const conversionError = message.replace(/ into Go struct field \S+/, ' into Go value')
+      return { value: undefined, error: message, conversionError, strict: decoder.strict }
     }
     throw thrown
   }

@@ -1,7 +1,9 @@
 // Applies one mutation of a policy: apiserver's `admission/plugin/policy/mutating/patch`.
 
 import { goQuote } from '../../../std/go-text'
+import { isPlainObject } from '../../../std/plain-object'
 import { mergeConfiguration } from '../../apply/merge'
+import { configurationError } from '../../apply/validate'
 import type { Mutation } from '../../generated/admissionregistration-v1'
 import type { AdmissionAttributes } from '../../kinds/admission/attributes'
 import type { StepResult } from '../../kinds/admission/context'
@@ -88,24 +90,15 @@ function mergeObject(
     ? structOfResource(attributes.resource)
     : structOfKind(group, version, kind)
   if (!type) return `error applying patch: no schema for kind ${kind}`
-  const problems: Problems = { invalid: [], atomic: [] }
-  inspect({ type, field: undefined, path: '' }, patch, problems)
   const custom = hasResourceKind(attributes) ? attributes.resource.custom : undefined
-  const invalid = custom ? custom.configurationError(patch) : problems.invalid[0]
+  const invalid = configurationError(custom?.configurationType ?? type, patch)
   if (invalid)
     return `error applying patch: failed to convert patch object to typed object: ${invalid}`
-  if (problems.atomic.length > 0) {
-    const paths = problems.atomic.join(', ')
+  const paths = atomicPaths({ type, field: undefined, path: '' }, patch).join(', ')
+  if (paths !== '') {
     return `error applying patch: invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${paths}`
   }
   return decodePatched(attributes, mergeConfiguration(type, undefined, object, patch))
-}
-
-interface Problems {
-  /** What doesn't fit the schema of a built-in kind. */
-  readonly invalid: string[]
-  /** The paths of values that a merge would replace as a whole, dropping what the user wrote. */
-  readonly atomic: string[]
 }
 
 interface Position {
@@ -114,38 +107,21 @@ interface Position {
   readonly path: string
 }
 
-const JSON_TYPES: { readonly [kind in TypeNode['kind']]?: readonly [json: string, name: string] } =
-  {
-    string: ['string', 'string'],
-    bool: ['boolean', 'boolean'],
-    int32: ['number', 'numeric (int or float)'],
-    int64: ['number', 'numeric (int or float)'],
-    struct: ['object', 'map'],
-    map: ['object', 'map'],
-    list: ['array', 'list'],
-  }
-
-function inspect({ type, field, path }: Position, value: unknown, problems: Problems): void {
-  const [expected, name] = JSON_TYPES[type.kind] ?? []
-  if (value === null || !expected) return
-  if ((Array.isArray(value) ? 'array' : typeof value) !== expected) {
-    problems.invalid.push(
-      `${path}: expected ${name}, got ${typeof value === 'string' ? 'string' : JSON.stringify(value)}`,
+/** The paths of values that a merge would replace as a whole, dropping what the user wrote. */
+function atomicPaths({ type, field, path }: Position, value: unknown): readonly string[] {
+  if (type.kind === 'list' && Array.isArray(value)) {
+    const inner = value.flatMap((item, i) =>
+      atomicPaths({ type: type.items, field: undefined, path: `${path}[${i}]` }, item),
     )
-  } else if (type.kind === 'list') {
-    if (field?.listType !== 'map' && field?.listType !== 'set') problems.atomic.push(path)
-    for (const [i, item] of (value as unknown[]).entries()) {
-      inspect({ type: type.items, field: undefined, path: `${path}[${i}]` }, item, problems)
-    }
-  } else if (type.kind === 'struct' || type.kind === 'map') {
-    if (field?.isAtomic) problems.atomic.push(path)
-    for (const [key, child] of Object.entries(value as object)) {
-      const childField =
-        type.kind === 'struct' ? (type.fields.get(key) ?? type.otherFields) : undefined
-      const childType = type.kind === 'map' ? type.values : childField?.type
-      if (childType)
-        inspect({ type: childType, field: childField, path: `${path}.${key}` }, child, problems)
-      else problems.invalid.push(`${path}.${key}: field not declared in schema`)
-    }
+    return field?.listType === 'map' || field?.listType === 'set' ? inner : [path, ...inner]
   }
+  if ((type.kind !== 'struct' && type.kind !== 'map') || !isPlainObject(value)) return []
+  const inner = Object.entries(value).flatMap(([key, child]) => {
+    const childField =
+      type.kind === 'struct' ? (type.fields.get(key) ?? type.otherFields) : undefined
+    const childType = type.kind === 'map' ? type.values : childField?.type
+    if (!childType) return []
+    return atomicPaths({ type: childType, field: childField, path: `${path}.${key}` }, child)
+  })
+  return field?.isAtomic ? [path, ...inner] : inner
 }

@@ -1,7 +1,7 @@
 // Builds what the handlers need to serve a CRD's versions: apiextensions-apiserver's
 // `getOrCreateServingInfoFor`.
 
-import { applyTypeOf, configurationError } from '../../../api/custom-resources/apply-type'
+import { applyTypeOf, configurationTypeOf } from '../../../api/custom-resources/apply-type'
 import { customPrinter } from '../../../api/custom-resources/columns'
 import { coerceObject, decodeCustomResource } from '../../../api/custom-resources/decoding'
 import { hasCondition } from '../../../api/custom-resources/definition/conditions'
@@ -16,7 +16,7 @@ import type {
   CustomResourceDefinitionVersion,
 } from '../../../api/generated/apiextensions-v1'
 import { compareKubeVersions } from '../../../api/machinery/kube-version'
-import type { StructType } from '../../../api/schema/schema'
+import type { StructType, TypeNode } from '../../../api/schema/schema'
 import { type CustomResource, type ServedResource, toServedResource } from '../resources'
 import { customConversion, schemaOfVersion } from './conversion'
 import { apiResourceOf, servableVersions } from './discovery'
@@ -53,6 +53,7 @@ function servedVersion(
   const rules: CustomVersion = { apiVersion, kind, namespaced, schema, subresources }
   const hasWebhook = crd.spec.conversion?.strategy === 'Webhook'
   let type: StructType | undefined
+  let configurationType: TypeNode | undefined
   const custom: CustomResource = {
     crd,
     listKind: crd.status.acceptedNames?.listKind ?? '',
@@ -61,10 +62,13 @@ function servedVersion(
       type ??= applyTypeOf(schema)
       return type
     },
+    get configurationType() {
+      configurationType ??= configurationTypeOf(schema)
+      return configurationType
+    },
     decode: (request) => decodeCustomResource(rules, request),
     coerce: (object) => coerceObject(rules, object),
     warnings: (object, old) => customResourceWarnings(schema, object, old),
-    configurationError: (configuration) => configurationError(schema, configuration),
     printer: customPrinter(version.additionalPrinterColumns),
     scale: subresources.scale && scaleFields(subresources.scale),
     selectableFields: new Map(

@@ -106,6 +106,36 @@ it('rejects an invalid apply configuration with the upstream message', () => {
   )
 })
 
+it('checks a configuration against the schema, with the paths and messages of upstream', () => {
+  const send = client(apiFixture())
+  const cases: readonly [container: object, error: string][] = [
+    [{ env: [{ name: 'A' }, { name: 'A' }] }, '.env: duplicate entries for key [name="A"]'],
+    [{ ports: [{}, {}] }, '.ports: duplicate entries for key [containerPort=0,protocol="TCP"]'],
+    [{ env: [{ name: 'A', valu: '' }] }, '.env[name="A"].valu: field not declared in schema'],
+    [{ env: ['A=1'] }, '.env: element 0: associative list with keys may not have non-map elements'],
+    [{ env: { A: 1 } }, '.env: expected list, got &{map[A:1]}'],
+    [{ args: [true] }, '.args[0]: expected string, got &value.valueUnstructured{Value:true}'],
+    [
+      { resources: { limits: { cpu: [1] } } },
+      '.resources.limits.cpu: expected any scalar, got &{[1]}',
+    ],
+  ]
+  const messageFor = (container: object) => {
+    const spec = { containers: [{ name: 'c', image: 'nginx', ...container }] }
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' }, spec }
+    return send('apply', '/api/v1/namespaces/default/pods/p', pod, { fieldManager: 'a' }).body
+      .message
+  }
+  for (const [container, error] of cases) {
+    expect(messageFor(container)).toBe(
+      `failed to create typed patch object (/p; /v1, Kind=Pod): .spec.containers[name="c"]${error}`,
+    )
+  }
+  expect(messageFor({ ports: [{ containerPort: 1.5 }] })).toBe(
+    'failed to convert new object (/p; /v1, Kind=Pod) to proper version: unable to convert unstructured object to /v1, Kind=Pod: cannot convert float64 to int32',
+  )
+})
+
 it('lets kubectl take over the unchanged fields of client-side apply (P15)', () => {
   const api = apiFixture()
   const send = client(api)

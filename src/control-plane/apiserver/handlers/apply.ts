@@ -5,6 +5,7 @@ import {
   refreshLastApplied,
 } from '../../../api/apply/from-client-side'
 import { type FieldWriter, managersAfterUpdate, serverSideApply } from '../../../api/apply/managers'
+import { configurationError } from '../../../api/apply/validate'
 import type { Status } from '../../../api/generated/meta-v1'
 import { invalidStatus, required } from '../../../api/machinery/field'
 import { badRequestStatus, conflictStatus, unknownErrorStatus } from '../../../api/machinery/status'
@@ -112,16 +113,20 @@ function parseConfiguration(request: ResourceRequest): Parsed<KubeObject> {
     return reject(badRequestStatus('metadata.managedFields must be nil'))
   }
   const { custom } = resource
-  const typed = custom ? custom.coerce(body) : decodeValue(typeOfRequest(request), body)
-  const error =
-    custom?.configurationError(body) ??
-    typed.error ??
-    typed.strict[0]?.replace(/^unknown field "(.*)"$/, undeclaredFieldMessage)
+  const type = typeOfRequest(request)
+  const versionKind = `${resource.group}/${resource.version}, Kind=${kind ?? ''}`
+  const target = `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}; ${versionKind}`
+  const error = configurationError(custom?.configurationType ?? type, body)
   if (error !== undefined) {
-    const target = `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}; ${expected}, Kind=${kind ?? ''}`
     return reject(unknownErrorStatus(`failed to create typed patch object (${target}): ${error}`))
+  }
+  // The schema accepts some values that the Go type doesn't, such as 1.5 for an integer.
+  const typed = custom ? custom.coerce(body) : decodeValue(type, body)
+  if (typed.error !== undefined) {
+    const reason = `unable to convert unstructured object to ${versionKind}: ${typed.conversionError ?? typed.error}`
+    return reject(
+      unknownErrorStatus(`failed to convert new object (${target}) to proper version: ${reason}`),
+    )
   }
   return checkName(request, typed.value as KubeObject)
 }
-
-const undeclaredFieldMessage = '.$1: field not declared in schema'
