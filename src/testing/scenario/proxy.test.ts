@@ -30,6 +30,13 @@ function startCluster(hosted: boolean) {
   send('POST', services, { metadata: { name: 'web' }, spec })
   const withoutPods = { selector: { app: 'none' }, ports: [{ port: 80 }] }
   send('POST', services, { metadata: { name: 'none' }, spec: withoutPods })
+  const idle = [{ name: 'c', image: 'busybox', command: ['sleep', '1d'] }]
+  send('POST', pods, { metadata: { name: 'idle' }, spec: { containers: idle } })
+  send('POST', services, { metadata: { name: 'manual' }, spec: { ports: [{ port: 80 }] } })
+  const targetRef = { kind: 'Pod', namespace: 'default', name: 'web' }
+  const addresses = [{ ip: '10.0.2.1' }, { ip: '10.0.2.2', targetRef }]
+  const subsets = [{ addresses, ports: [{ port: 80 }] }]
+  send('POST', '/api/v1/namespaces/default/endpoints', { metadata: { name: 'manual' }, subsets })
   advance(minutes(1))
   return { send }
 }
@@ -52,6 +59,9 @@ describe.each([false, true])("the API server's proxy subresource, hosted: %s", (
 
   it.each([
     [`${pods}/web:81/proxy/`, 503, /^error trying to reach service: dial tcp .*:81: connect: conn/],
+    [`${pods}/idle/proxy/`, 503, /dial tcp [\d.]+:80: connect: connection refused$/],
+    [`${pods}/https:idle:/proxy/`, 503, /dial tcp [\d.]+:443: connect: connection refused$/],
+    [`${services}/manual/proxy/`, 503, 'no endpoints available for service "manual"'],
     [`${pods}/gone/proxy/`, 404, 'pods "gone" not found'],
     [`${services}/none/proxy/`, 503, 'no endpoints available for service "none"'],
     [`${services}/web:9/proxy/`, 503, 'no service port 9 found for service "web"'],

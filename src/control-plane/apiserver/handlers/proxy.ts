@@ -1,4 +1,4 @@
-import type { Endpoints, Pod, Service } from '../../../api/generated/core-v1'
+import type { EndpointAddress, Endpoints, Pod, Service } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
 import { badRequestStatus, failure, notFoundStatus } from '../../../api/machinery/status'
 import type { KubeletRequest, KubeletResponse } from '../../../client/kubelet-api'
@@ -61,17 +61,18 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
       : yield* serviceAddress(backend, request, target)
   if (!resolved.ok) return errorResponse(resolved.status)
   const { value: address } = resolved
+  const [host = '', port = target.scheme === 'https' ? '443' : '80'] = address.split(':')
+  const dialFailure = (reason: string) =>
+    errorResponse(unreachable(`dial tcp ${host}:${port}: ${reason}`))
   const http = backend.env.host.find<MachineHttp>(machineHttpName)
-  if (!http)
-    return errorResponse(unreachable(`dial tcp ${address}: connect: network is unreachable`))
-  const [host = '', port = '80'] = address.split(':')
+  if (!http) return dialFailure('connect: network is unreachable')
   const payload = { http: buildPodRequest(request, target, address) }
   const result = http.send('node', { host, port: Number(port) }, payload, timeout)
   const { status, headers, body, error } = yield* wait(result)
   if (status === 0) {
     const reason =
       error === 'Connection timed out' ? 'i/o timeout' : `connect: ${error?.toLowerCase()}`
-    return errorResponse(unreachable(`dial tcp ${address}: ${reason}`))
+    return dialFailure(reason)
   }
   return toProxyResponse({ status, body, headers }, proxyPrefix(request))
 }
@@ -193,18 +194,32 @@ function* serviceAddress(
       return reject(unavailable(`no service port ${port} found for service "${name}"`))
     portName = servicePort.name ?? ''
   }
+  const { namespace } = request.info
   const endpoints = backend.cache
     .resource(storagePrefix('', 'endpoints'))
-    .objects.get(request.info.namespace, name) as Endpoints | undefined
+    .objects.get(namespace, name) as Endpoints | undefined
   if (!endpoints) return reject(notFoundStatus({ group: '', name: 'endpoints' }, name))
   const subsets = endpoints.subsets ?? []
   for (const { addresses = [], ports = [] } of subsets) {
     const match = ports.find((port) => (port.name ?? '') === portName)
-    const address = match && addresses[backend.env.random.below(Math.max(1, addresses.length))]
+    const valid = addresses.filter((address) => isPodAddress(backend, namespace, address))
+    const address = match && valid[backend.env.random.below(Math.max(1, valid.length))]
     if (address) return { ok: true, value: `${address.ip}:${match.port}` }
   }
   const serviceName = subsets.length === 0 ? name : request.info.name
   return reject(unavailable(`no endpoints available for service "${serviceName}"`))
+}
+
+/** Whether an endpoint names a pod of the namespace that has its IP. Upstream's `isValidAddress`. */
+function isPodAddress(
+  { cache }: Backend,
+  namespace: string,
+  { ip, targetRef }: EndpointAddress,
+): boolean {
+  if (targetRef?.namespace !== namespace) return false
+  const { objects } = cache.resource(storagePrefix('', 'pods'))
+  const pod = objects.get(namespace, targetRef.name ?? '') as Pod | undefined
+  return pod?.status?.podIPs?.some((podIp) => podIp.ip === ip) ?? false
 }
 
 function* proxyToKubelet(
