@@ -48,6 +48,8 @@ export interface Environment {
   readUrl?(url: string): Task<HttpResponse | string>
   /** Sets the handler for Ctrl+C. Undefined restores the default, which terminates the command. */
   onInterrupt(handler: (() => void) | undefined): void
+  /** Sets or removes the handler for SIGTERM. */
+  onTerminate?(handler: (() => void) | undefined): void
   /** Sets or removes the handler for a change of the terminal's size. */
   onResize?(handler: (() => void) | undefined): void
   /**

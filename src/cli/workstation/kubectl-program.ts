@@ -76,6 +76,7 @@ export function environmentOf(process: Process, dial: Dial): Environment {
     readUrl: (url) => readUrl(process, url),
     run: (args) => runChild(process, args),
     onInterrupt: (handler) => process.handle('INT', handler),
+    onTerminate: (handler) => process.handle('TERM', handler),
     onResize: (handler) => process.handle('WINCH', handler),
     dial: (address) => bindToProcess(process, dial(address)),
   }

@@ -11,6 +11,7 @@ import {
   readDryRun,
   shouldWait,
   updateFlags,
+  validateForceFlags,
   validateWaitFlag,
 } from '../release/flags'
 import { runHooks } from '../release/hooks'
@@ -42,6 +43,7 @@ export const rollback: Command = {
       )
     }
     yield* validateWaitFlag(call)
+    validateForceFlags(call)
     yield* rollBackRelease(call, { name, revision: Number(text) }, yield* readDryRun(call))
     yield* call.print('Rollback was a success! Happy Helming!\n')
   },

@@ -75,7 +75,10 @@ function* upgradeRelease(call: Call, input: ReleaseInput): Task<Release> {
   const targets = yield* ownedTargets(call, release, 'new release')
   const added = targets.filter((target) => !findTarget(originals, target))
   yield* inContext('unable to continue with update', findAdoptable(call, release, added))
-  if (input.dryRun !== 'none') return release
+  if (input.dryRun !== 'none') {
+    const description = call.flags.text('description') || release.info.description
+    return { ...release, info: { ...release.info, description } }
+  }
 
   yield* createRevision(call, release, history)
   const applier = new Applier(call, release.apply_method)

@@ -100,6 +100,16 @@ export function* validateWaitFlag(call: Call): Task<void> {
   }
 }
 
+/** cobra's `MarkFlagsMutuallyExclusive`, which counts a flag that is set to false too. */
+export function validateForceFlags({ flags }: Call): void {
+  const other = ['force', 'force-replace'].find((name) => flags.has(name))
+  if (!other || !flags.has('force-conflicts')) return
+  const group = [other, 'force-conflicts']
+  throw new HelmError(
+    `if any flags in the group [${group.join(' ')}] are set none of the others can be; [${group.toSorted().join(' ')}] were all set`,
+  )
+}
+
 export type DryRun = 'none' | 'client' | 'server'
 
 export function* readDryRun(call: Call): Task<DryRun> {

@@ -3,12 +3,13 @@ import type { Call } from '../call'
 import { HelmError } from '../chart/error'
 
 /**
- * Runs a task until it ends or the user presses Ctrl+C. That makes it fail, so that the caller can
- * record the failure. Killing Helm in any other way leaves the release pending.
+ * Runs a task until it ends or Helm receives SIGINT or SIGTERM. A signal makes it fail, so that the
+ * caller can record the failure. SIGKILL leaves the release pending.
  */
 export function* untilInterrupted(call: Call, name: string, task: Task<void>): Task<void> {
   const interrupted = new Future<void>()
   call.env.onInterrupt(() => interrupted.resolve())
+  call.env.onTerminate?.(() => interrupted.resolve())
   try {
     for (const future of task) {
       yield* wait(firstOf(future, interrupted))
@@ -18,5 +19,6 @@ export function* untilInterrupted(call: Call, name: string, task: Task<void>): T
     }
   } finally {
     call.env.onInterrupt(undefined)
+    call.env.onTerminate?.(undefined)
   }
 }

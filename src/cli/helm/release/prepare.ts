@@ -17,7 +17,13 @@ import { updateDependencies } from '../repository/dependencies'
 import { chartPathFlags, locateChart } from '../repository/locate'
 import type { Values } from '../templates/values'
 import { clusterCapabilities, renderWithHost } from './cluster-render'
-import { type DryRun, readApplyMethod, readDryRun, validateWaitFlag } from './flags'
+import {
+  type DryRun,
+  readApplyMethod,
+  readDryRun,
+  validateForceFlags,
+  validateWaitFlag,
+} from './flags'
 import { dryRunDescription } from './print'
 import { type Release, storedChart, timestamp } from './release'
 import { systemLabels, userLabels } from './storage'
@@ -58,6 +64,7 @@ export function* loadChartAndValues(
 export function* validateDeployFlags(call: Call): Task<DryRun> {
   outputFormat(call)
   yield* validateWaitFlag(call)
+  validateForceFlags(call)
   const dryRun = yield* readDryRun(call)
   if (dryRun === 'none' && call.flags.is('hide-secret'))
     throw new HelmError('hiding Kubernetes secrets requires a dry-run mode')

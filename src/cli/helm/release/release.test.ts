@@ -26,12 +26,13 @@ it('prints what the real Helm prints, through the life of several releases', () 
   }
 })
 
-it('records a release as failed after Ctrl+C', () => {
-  const install = 'helm install i app -n interrupted --create-namespace --set image=BAD --wait'
-  expect(run(`timeout -s INT 3 ${install}`)).toBe(
+it.each(['INT', 'TERM'])('records a release as failed after SIG%s', (signal) => {
+  const namespace = `-n ${signal.toLowerCase()}`
+  const install = `helm install i app ${namespace} --create-namespace --set image=BAD --wait`
+  expect(run(`timeout -s ${signal} 3 ${install}`)).toBe(
     'Release i has been cancelled.\nError: INSTALLATION FAILED: context canceled\n',
   )
-  expect(run('helm list -n interrupted --failed -q')).toBe('i\n')
+  expect(run(`helm list ${namespace} --failed -q`)).toBe('i\n')
 })
 
 it('leaves a release pending when it is killed, until a rollback', () => {
@@ -40,6 +41,16 @@ it('leaves a release pending when it is killed, until a rollback', () => {
   expect(run('helm list -A --pending -q')).toBe('k\n')
   expect(run('helm upgrade k app -n killed')).toContain('another operation')
   expect(run('helm rollback k -n killed; helm upgrade k app -n killed')).toContain('REVISION: 4')
+})
+
+it('stores no revision for conflicting force flags, or for a dry run with a description', () => {
+  run('helm install f app -n forced --create-namespace')
+  const upgrade = 'helm upgrade f app -n forced'
+  expect(run(`${upgrade} --force-replace --force-conflicts`)).toContain(
+    '[force-conflicts force-replace] were all set',
+  )
+  expect(run(`${upgrade} --dry-run=client --description test`)).toContain('DESCRIPTION: test')
+  expect(run(upgrade)).toContain('REVISION: 2')
 })
 
 it('restores an uninstalled release that has kept its history', () => {
