@@ -76,3 +76,26 @@ it('creates no pod for a PVC that is being deleted, and then a new PVC', () => {
   c.until(() => c.list(PODS).length === 2)
   expect(c.get(PERSISTENTVOLUMECLAIMS, claim.name).metadata.uid).not.toBe(uid)
 })
+
+it("restores a pod's name label, and creates the claims that an adopted pod can't mount", () => {
+  const c = controllerFixture()
+  create(c, {})
+  const label = 'statefulset.kubernetes.io/pod-name'
+  const patch = { metadata: { labels: { [label]: null } } }
+  c.runTask(c.client.patch(PODS, { namespace: 'default', name: 's-1' }, 'merge', patch))
+  c.advance(seconds(1))
+  expect(c.get(PODS, 's-1').metadata.labels?.[label]).toBe('s-1')
+
+  const { spec } = c.get(STATEFULSETS, 's')
+  const options = { propagationPolicy: 'Orphan' } as const
+  c.runTask(c.client.delete(STATEFULSETS, { namespace: 'default', name: 's' }, options))
+  c.until(() => c.list(STATEFULSETS).length === 0)
+  const [data] = spec.volumeClaimTemplates ?? []
+  const volumeClaimTemplates = [data, { ...data, metadata: { name: 'logs' } }]
+  c.create(STATEFULSETS, 's', { ...spec, volumeClaimTemplates })
+  c.advance(seconds(5))
+  expect(names(c)).toContain('logs-s-0')
+  expect(c.events('s')).toContainEqual(
+    expect.stringMatching(/^Warning FailedUpdate Update Pod s-0 .* pod updates may not change/),
+  )
+})

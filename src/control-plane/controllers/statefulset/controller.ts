@@ -14,7 +14,7 @@ import { withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import type { ApiError } from '../../../client/request'
-import { isAlreadyExists, isNotFound, localError } from '../../../client/result'
+import { isAlreadyExists, isConflict, isNotFound, localError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
@@ -183,6 +183,7 @@ class StatefulSetController {
     current: ControllerRevision,
   ): Task<ApiError | undefined> {
     const { set } = view
+    if (step.type === 'repair') return yield* this.#repair(set, step.pod)
     if (step.type === 'delete') {
       const { namespace, name, uid } = step.pod.metadata
       const options = { preconditions: { uid } }
@@ -208,9 +209,20 @@ class StatefulSetController {
     return this.#recordPodEvent(set, 'Create', subject, created.ok ? undefined : created.error)
   }
 
+  /** Upstream's `UpdateStatefulPod`, which retries a conflict without an event. */
+  *#repair(set: StatefulSet, pod: Pod): Task<ApiError | undefined> {
+    const subject = `Pod ${pod.metadata.name}`
+    const failed = yield* this.#createClaims(set, ordinalOf(set, pod) ?? 0)
+    if (failed) return this.#recordPodEvent(set, 'Update', subject, failed)
+    const updated = yield* this.#client.update(PODS, pod)
+    if (!updated.ok && isConflict(updated.error)) return updated.error
+    if (updated.ok) this.#writes.recordWrite(set, this.#pods, updated.value)
+    return this.#recordPodEvent(set, 'Update', subject, updated.ok ? undefined : updated.error)
+  }
+
   #recordPodEvent(
     set: StatefulSet,
-    verb: 'Create' | 'Delete',
+    verb: 'Create' | 'Update' | 'Delete',
     subject: string,
     error: ApiError | undefined,
   ): ApiError | undefined {

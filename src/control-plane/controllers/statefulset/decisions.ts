@@ -33,6 +33,9 @@ export function explainStep(
   { set, pods }: StatefulSetView,
   step: StatefulSetStep,
 ): Cause {
+  if (step.type === 'repair') {
+    return explain('saw a pod without its name label or one of its claims', record.current)
+  }
   const ordinal = step.type === 'create' ? step.ordinal : (ordinalOf(set, step.pod) ?? 0)
   const name = `${set.metadata.name}-${ordinal}`
   const lost = () => lossCause(podLosses(record, cache, set), (pod) => pod.metadata.name === name)

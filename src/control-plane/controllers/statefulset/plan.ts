@@ -1,5 +1,10 @@
 import type { StatefulSet, StatefulSetStatus } from '../../../api/generated/apps-v1'
-import type { PersistentVolumeClaim, Pod, PodTemplateSpec } from '../../../api/generated/core-v1'
+import type {
+  PersistentVolumeClaim,
+  Pod,
+  PodTemplateSpec,
+  Volume,
+} from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { STATEFULSETS } from '../../../api/resources'
@@ -40,6 +45,8 @@ export function hasOrdinal({ spec }: StatefulSet, ordinal: number): boolean {
 export type StatefulSetStep =
   | { readonly type: 'create'; readonly ordinal: number; readonly isUpdate: boolean }
   | { readonly type: 'delete'; readonly pod: Pod; readonly isUpdate: boolean }
+  /** `pod` is the result of `repairedPod`. */
+  | { readonly type: 'repair'; readonly pod: Pod }
 
 export interface StatefulSetView {
   readonly set: StatefulSet
@@ -80,6 +87,10 @@ export function planStatefulSet(view: StatefulSetView): readonly StatefulSetStep
       if (!pod.metadata.deletionTimestamp) steps.push({ type: 'delete', pod, isUpdate: false })
       if (isOrdered) return steps
     } else if (isOrdered && !isAvailable(pod)) return steps
+    else {
+      const repaired = repairedPod(set, pod, ordinal)
+      if (repaired !== pod) steps.push({ type: 'repair', pod: repaired })
+    }
   }
   const firstUnavailable = condemned.filter((pod) => !isAvailable(pod)).at(-1)
   for (const pod of condemned) {
@@ -192,6 +203,46 @@ export function claimsOf(set: StatefulSet, ordinal: number): readonly Persistent
   }))
 }
 
+/** Returns a volume for each claim template, and then the volumes with other names. */
+function withClaimVolumes(
+  set: StatefulSet,
+  pod: string,
+  volumes: readonly Volume[] = [],
+): Volume[] {
+  const claims = set.spec.volumeClaimTemplates ?? []
+  return [
+    ...claims.map((claim) => ({
+      name: claim.metadata.name,
+      persistentVolumeClaim: { claimName: claimName(claim, pod) },
+    })),
+    ...volumes.filter((volume) => !claims.some((claim) => claim.metadata.name === volume.name)),
+  ]
+}
+
+/** Whether the pod has a volume for the PVC of each claim template: `storageMatches`. */
+const storageMatches = (set: StatefulSet, { metadata, spec }: Pod): boolean =>
+  (set.spec.volumeClaimTemplates ?? []).every(
+    (claim) =>
+      spec.volumes?.find(({ name }) => name === claim.metadata.name)?.persistentVolumeClaim
+        ?.claimName === claimName(claim, metadata.name),
+  )
+
+/**
+ * Returns the pod with the labels and volumes of its ordinal, or the same pod if it has them:
+ * `updateIdentity` and `updateStorage`. The API server refuses a change of the volumes.
+ */
+function repairedPod(set: StatefulSet, pod: Pod, ordinal: number): Pod {
+  let { metadata, spec } = pod
+  if (metadata.labels?.[podNameLabel] !== metadata.name) {
+    const identity = { [podNameLabel]: metadata.name, [podIndexLabel]: String(ordinal) }
+    metadata = { ...metadata, labels: { ...metadata.labels, ...identity } }
+  }
+  if (!storageMatches(set, pod)) {
+    spec = { ...spec, volumes: withClaimVolumes(set, metadata.name, spec.volumes) }
+  }
+  return metadata === pod.metadata && spec === pod.spec ? pod : { ...pod, metadata, spec }
+}
+
 /** Builds the pod for an ordinal, with its stable identity: name, hostname, labels and PVCs. */
 export function statefulPod(
   set: StatefulSet,
@@ -202,16 +253,7 @@ export function statefulPod(
   const { name: setName, namespace } = set.metadata
   const name = `${setName}-${ordinal}`
   const { labels, annotations, finalizers } = template.metadata ?? {}
-  const claims = set.spec.volumeClaimTemplates ?? []
-  const volumes = [
-    ...claims.map((claim) => ({
-      name: claim.metadata.name,
-      persistentVolumeClaim: { claimName: claimName(claim, name) },
-    })),
-    ...(template.spec?.volumes ?? []).filter(
-      (volume) => !claims.some((claim) => claim.metadata.name === volume.name),
-    ),
-  ]
+  const volumes = withClaimVolumes(set, name, template.spec?.volumes)
   return {
     apiVersion: 'v1',
     kind: 'Pod',
