@@ -1,6 +1,7 @@
 import type { ProcessEnv } from '../../sim/process'
+import type { Logger } from '../raft'
 
-type LogLevel = 'info' | 'warn' | 'panic' | 'fatal'
+type LogLevel = 'info' | 'warn' | 'error' | 'panic' | 'fatal'
 
 /** Writes a line to etcd's log, in zap's JSON format. The container runtime adds the time. */
 export function log(
@@ -9,4 +10,18 @@ export function log(
   { msg, ...fields }: { readonly msg: string; readonly [field: string]: unknown },
 ): void {
   env.note('program.output', JSON.stringify({ level, msg, ...fields }))
+}
+
+/**
+ * Passes Raft's lines to etcd's log, at the default level. Raft prints node IDs in hexadecimal, and
+ * `memberIdOf` returns the member ID that etcd prints instead, or undefined for another number.
+ */
+export function raftLogger(
+  env: Pick<ProcessEnv, 'note'>,
+  memberIdOf: (nodeId: number) => string | undefined,
+): Logger {
+  const toMemberId = (digits: string) => memberIdOf(Number.parseInt(digits, 16)) ?? digits
+  const at = (level: LogLevel) => (line: string) =>
+    log(env, level, { msg: line.replace(/\b[\da-f]+\b/g, toMemberId), logger: 'raft' })
+  return { debug: () => {}, info: at('info'), warning: at('warn'), error: at('error') }
 }

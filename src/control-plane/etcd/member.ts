@@ -1,7 +1,7 @@
 import type { Peer } from '../../sim/network'
 import type { ProcessEnv, Timer } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
-import type { Entry, Message, ReadState, SoftState } from '../raft'
+import type { Entry, Logger, Message, ReadState, SoftState } from '../raft'
 import {
   type AppliedWrite,
   Applier,
@@ -16,7 +16,7 @@ import { ElectionSteps } from './election-steps'
 import type { MemberIdentity } from './initial-cluster'
 import { inspectMember, type LocatedMember, type MemberInspection } from './inspection'
 import { Lessor } from './lessor'
-import { log } from './log'
+import { log, raftLogger } from './log'
 import { readIdentity, sizeFileIn } from './member-data'
 import { addressOf, hostOf, type Membership, nodeIdOf, toConfChange } from './membership'
 import { MirrorReadService } from './mirror-read-service'
@@ -127,6 +127,7 @@ export class EtcdMember implements StateMachine {
   /** The number of watch progress intervals that had elapsed at the last periodic notification. */
   #progressCount = 0
   #stopping = false
+  readonly #raftLogger: Logger
   #ticksToStop = 0
   #nextTick: Timer | undefined
   #tickedAt: Micros = 0
@@ -161,6 +162,7 @@ export class EtcdMember implements StateMachine {
     // restarted member never reuses an id.
     this.#proposals = new Proposals(this.#nodeId, now, this.#requestTimeout)
     this.#reads = new ReadBarrier((id) => this.#driver.readIndex(id), now, this.#requestTimeout)
+    this.#raftLogger = raftLogger(env, (id) => this.members.find(({ nodeId }) => nodeId === id)?.id)
     this.#driver = new RaftDriver(env, {
       nodeId: this.#nodeId,
       address: (id) => this.#addresses.get(id),
@@ -171,6 +173,7 @@ export class EtcdMember implements StateMachine {
       snapshotCount: options.snapshotCount ?? 10_000,
       catchUpEntries: options.catchUpEntries ?? 5_000,
       exitsOnPanic: options.exitsOnPanic ?? false,
+      logger: this.#raftLogger,
       machine: this,
     })
     this.#service = new ClientService(env, {
@@ -413,7 +416,6 @@ export class EtcdMember implements StateMachine {
     const isLeader = role.raftState === 'StateLeader'
     if (isLeader) this.#lessor.promote(now, this.#electionMicros)
     else this.#lessor.demote()
-    const { name } = this.#options
     const { term } = this.#driver
     if (!isLeader && this.#leaderId === this.#nodeId) {
       this.#elections.onStepDown(term, term > this.#leaderTerm)
@@ -422,16 +424,24 @@ export class EtcdMember implements StateMachine {
     }
     if (role.lead === 0 && this.#leaderId !== 0) {
       this.#leaderlessSince = now
-      this.#env.note('etcd.leaderless', `${name} lost its leader at term ${term}`)
     } else if (role.lead !== 0 && role.lead !== this.#leaderId) {
       this.#leaderElectedAt = now
       this.#leaderTerm = term
       this.#elections.onLeader(term, isLeader)
       this.#reads.retry(now, true)
-      if (isLeader) this.#env.note('etcd.leader', `${name} became leader at term ${term}`)
     }
+    if (role.lead !== this.#leaderId) this.#logLeaderChange(role.lead)
     this.#leaderId = role.lead
     if (this.#stopping && !isLeader) this.#env.exit(0)
+  }
+
+  /** The lines of etcd-io/raft's `node.run`. */
+  #logLeaderChange(leaderId: number): void {
+    const [self, old, next] = [this.#nodeId, this.#leaderId, leaderId].map((id) => id.toString(16))
+    let change = `changed leader from ${old} to ${next}`
+    if (leaderId === 0) change = `lost leader ${old}`
+    else if (this.#leaderId === 0) change = `elected leader ${next}`
+    this.#raftLogger.info(`raft.node: ${self} ${change} at term ${this.#driver.term}`)
   }
 
   onReadStates(states: readonly ReadState[]): void {

@@ -7,6 +7,7 @@ import {
   type ConfState,
   type Entry,
   type HardState,
+  type Logger,
   MemoryStorage,
   type Message,
   makeMessage,
@@ -67,6 +68,7 @@ export interface RaftDriverOptions {
    */
   readonly catchUpEntries: number
   readonly exitsOnPanic: boolean
+  readonly logger?: Logger
   readonly machine: StateMachine
 }
 
@@ -136,6 +138,7 @@ export class RaftDriver {
       maxInflightMsgs: messagesInFlightMax,
       checkQuorum: true,
       preVote: true,
+      logger: options.logger,
       random: (below) => env.random.below(below),
     })
   }
@@ -340,7 +343,7 @@ export class RaftDriver {
     this.#appliedIndex = index
     this.#snapshotIndex = index
     this.#options.machine.restore(snapshot.data)
-    this.#env.note('etcd.snapshot', `installed at index ${index}`)
+    log(this.#env, 'info', { msg: 'applied snapshot', 'incoming-leader-snapshot-index': index })
   }
 
   #takeSnapshot(): void {
@@ -353,7 +356,7 @@ export class RaftDriver {
     this.#wal.saveSnapshot(snapshot, false)
     const upTo = index - this.#options.catchUpEntries
     if (upTo >= this.#storage.firstIndex()) this.#storage.compact(upTo)
-    this.#env.note('etcd.snapshot', `saved at index ${index}`)
+    log(this.#env, 'info', { msg: 'saved snapshot to disk', 'snapshot-index': index })
   }
 
   /**

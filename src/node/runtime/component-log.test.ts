@@ -25,9 +25,9 @@ it.each([
   ],
   [
     'etcd',
-    'etcd.leader',
-    'master-1 became leader at term 2',
-    '{"level":"info","ts":"2026-09-21T14:13:20.000042Z","caller":"etcdserver/server.go","msg":"master-1 became leader at term 2"}',
+    'program.version',
+    '3.6.8-0',
+    '{"level":"info","ts":"2026-09-21T14:13:20.000042Z","msg":"starting an etcd server","etcd-version":"3.6.8"}',
   ],
 ])('%s logs %s as the real component does', (program, kind, detail, line) => {
   expect(formatComponentLine(program, at, kind, detail)).toBe(line)

@@ -48,8 +48,11 @@ export function formatComponentLine(
       .replace(/^\{"level":"\w+",/, `$&"ts":"${time}",`)
   }
   if (program === 'etcd') {
-    const msg = detail === '' ? kind : detail
-    return JSON.stringify({ level: 'info', ts: time, caller: 'etcdserver/server.go', msg })
+    const fields =
+      kind === 'program.version'
+        ? { msg: 'starting an etcd server', 'etcd-version': detail.replace(/^v|-\d+$/g, '') }
+        : { msg: detail || kind }
+    return JSON.stringify({ level: 'info', ts: time, ...fields })
   }
   const entry = entries[kind]?.(detail) ?? info(`${kind.split('.')[0]}.go:1`, `"${detail || kind}"`)
   return `${entry.severity}${month}${day} ${clock}       1 ${entry.source}] ${entry.text}`

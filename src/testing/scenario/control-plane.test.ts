@@ -79,6 +79,9 @@ describe('two of three masters', () => {
       if (!result.ok)
         expect(result.error.message).toMatch(/timed out|timeout|refused|unavailable|EOF/i)
     }
+    const log = workstationAt(c).type(`ssh master-3 'crictl logs $(crictl ps -q --name etcd)' 2>&1`)
+    expect(log.stdout).toMatch(/"[\da-f]{15,16} became pre-candidate at term \d+"/)
+    expect(log.stdout).toMatch(/sent MsgPreVote request to [\da-f]{15,16} at term/)
     const pods = c.view(PODS).all.filter(({ metadata }) => metadata.labels?.app === 'web')
     const [somePod] = pods
     const from = `pod/default/${somePod?.metadata.name}`

@@ -44,7 +44,6 @@ const EVENT_CLAUSES: { readonly [kind: string]: string } = {
   'election.retry': 'checked whether the leader Lease is free',
   etcd: 'received a request for etcd',
   'etcd.currentRevision': "received a request for etcd's current revision",
-  'etcd.leader': 'became the leader',
   'etcd.range': 'received a read for etcd',
   'etcd.tick': 'checked whether a heartbeat or an election is due',
   'etcd.txn': 'received a write for etcd',
