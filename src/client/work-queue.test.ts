@@ -4,7 +4,7 @@ import { Simulation } from '../sim/simulation'
 import { wait } from '../sim/task'
 import { type Micros, millis, seconds } from '../sim/time'
 import { TokenBucket } from './rate-limit'
-import { type SyncResult, startWorkers, synced, WorkQueue } from './work-queue'
+import { defaultDelays, type SyncResult, startWorkers, synced, WorkQueue } from './work-queue'
 
 /** A simulation with one idle process, whose clock the test advances manually. */
 class ClockFixture {
@@ -53,6 +53,14 @@ describe('work queue', () => {
     const queue = new WorkQueue(new ClockFixture().env)
     for (const key of ['b', 'a', 'b', 'c', 'a']) queue.add(key)
     expect(takeAll(queue)).toEqual(['b', 'a', 'c'])
+  })
+
+  it('puts demoted keys last, until they are added again', () => {
+    const queue = new WorkQueue(new ClockFixture().env)
+    for (const key of ['a', 'b', 'c']) queue.add(key)
+    queue.demoteQueued()
+    for (const key of ['d', 'c']) queue.add(key)
+    expect(takeAll(queue)).toEqual(['d', 'c', 'a', 'b'])
   })
 
   it('C10 passes a key directly to the worker that has waited longest', () => {
@@ -124,11 +132,13 @@ describe('work queue', () => {
   it('C13 shares a token bucket of 10 a second with a burst of 100 among all keys', () => {
     const fixture = new ClockFixture()
     const queue = new WorkQueue(fixture.env)
+    const unlimited = new WorkQueue(fixture.env, { ...defaultDelays, isPerKeyOnly: true })
     fixture.inject(() => {
       for (let i = 0; i < 120; i++) queue.addRateLimited(`key-${i}`)
+      for (let i = 0; i < 120; i++) unlimited.addRateLimited(`key-${i}`)
     })
     fixture.advance(millis(50))
-    expect(queue.length).toBe(100)
+    expect([queue.length, unlimited.length]).toEqual([100, 120])
     fixture.advance(seconds(1))
     expect(queue.length).toBe(110)
   })

@@ -13,9 +13,11 @@ import type { ApiError } from './request'
 export interface RetryDelays {
   readonly first: Micros
   readonly max: Micros
+  /** Whether retries bypass the token bucket that all keys share, as in controller-runtime. */
+  readonly isPerKeyOnly?: boolean
 }
 
-const defaultDelays: RetryDelays = { first: millis(5), max: seconds(1000) }
+export const defaultDelays: RetryDelays = { first: millis(5), max: seconds(1000) }
 const failuresBeforeBatching = 8
 const batchPeriod: Micros = seconds(2)
 /** The virtual time that a sync takes for each object that it reads, up to `batchPeriod` in all. */
@@ -34,6 +36,8 @@ export class WorkQueue {
   /** The merged causes of the adds and failed syncs of each key that awaits a sync. */
   readonly #causes = new Map<string, Cause>()
   readonly #queued = new Set<string>()
+  /** Keys that `demoteQueued` has put behind all keys in `#queued`. */
+  readonly #lowPriority = new Set<string>()
   readonly #processing = new Set<string>()
   /** Keys that were added while being processed. `done` queues them again. */
   readonly #dirty = new Set<string>()
@@ -61,12 +65,12 @@ export class WorkQueue {
   }
 
   get length(): number {
-    return this.#queued.size
+    return this.#queued.size + this.#lowPriority.size
   }
 
   /** The keys that await a sync, in order. A delayed one has the time at which it is added. */
   inspect(): readonly { readonly key: string; readonly dueAt?: Micros }[] {
-    const ready = new Set([...this.#queued, ...this.#dirty])
+    const ready = new Set([...this.#queued, ...this.#dirty, ...this.#lowPriority])
     const delayed = Array.from(this.#delayed, ([key, { at }]) => ({ key, dueAt: at }))
       .filter(({ key }) => !ready.has(key))
       .sort((a, b) => a.dueAt - b.dueAt)
@@ -91,7 +95,17 @@ export class WorkQueue {
     return cause
   }
 
+  /**
+   * Puts the queued keys behind all keys that are added later, until they are added again. That is
+   * the `LowPriority` of controller-runtime's priority queue.
+   */
+  demoteQueued(): void {
+    for (const key of this.#queued) this.#lowPriority.add(key)
+    this.#queued.clear()
+  }
+
   #enqueue(key: string): void {
+    this.#lowPriority.delete(key)
     if (this.#processing.has(key)) {
       this.#dirty.add(key)
       return
@@ -128,6 +142,12 @@ export class WorkQueue {
     this.#delayed.set(key, { at, cancel: () => timer.cancel() })
   }
 
+  /** Cancels a key's pending `addAfter` or retry, if it has one. */
+  cancelDelay(key: string): void {
+    this.#delayed.get(key)?.cancel()
+    this.#delayed.delete(key)
+  }
+
   /**
    * Enqueues a key, with a delay of `batchPeriod` if its sync keeps failing. Otherwise a workload
    * that can't create pods would be synced, and would read all of its pods, on every pod update.
@@ -143,9 +163,9 @@ export class WorkQueue {
     // Whichever sync comes next finishes this work, so the retry's cause precedes any newer one.
     const { steps } = this.#record.current
     this.#causes.set(key, mergeCauses({ steps }, this.#causes.get(key) ?? unknownCause))
-    const { first, max } = this.#retryDelays
+    const { first, max, isPerKeyOnly } = this.#retryDelays
     const backoff = Math.min(first * 2 ** Math.min(failures, 30), max)
-    this.addAfter(key, Math.max(backoff, this.#bucket.reserve()))
+    this.addAfter(key, isPerKeyOnly ? backoff : Math.max(backoff, this.#bucket.reserve()))
   }
 
   /** Resets a key's backoff after a successful sync. */
@@ -160,12 +180,13 @@ export class WorkQueue {
   /** Resolves with the next key. The caller must call `done` after processing it. */
   take(): Future<string> {
     const future = new Future<string>()
-    const next = this.#queued.values().next()
+    const keys = this.#queued.size > 0 ? this.#queued : this.#lowPriority
+    const next = keys.values().next()
     if (next.done) {
       this.#idleWorkers.push(future)
       return future
     }
-    this.#queued.delete(next.value)
+    keys.delete(next.value)
     this.#processing.add(next.value)
     future.resolve(next.value)
     return future
@@ -201,7 +222,7 @@ export class WorkQueue {
   setWorkerStarter(startWorker: () => boolean): void {
     this.#startWorker = startWorker
     let hasStarted = true
-    while (hasStarted && this.#queued.size > 0) hasStarted = startWorker()
+    while (hasStarted && this.length > 0) hasStarted = startWorker()
   }
 }
 

@@ -1,7 +1,13 @@
 import { controllerOf, type KubeObject, keyOf, type ResourceRef, splitKey } from '../../api/object'
 import type { ApiResource } from '../../client/discovery'
 import { localError } from '../../client/result'
-import { type SyncResult, startWorkers, synced, WorkQueue } from '../../client/work-queue'
+import {
+  defaultDelays,
+  type SyncResult,
+  startWorkers,
+  synced,
+  WorkQueue,
+} from '../../client/work-queue'
 import type { ScriptReport } from '../../lab/scripts'
 import type { StepActor } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
@@ -15,6 +21,8 @@ import type { Completion, Script } from './script'
 import { CallError, stringOf } from './values'
 
 const missingResourceRetry: Micros = seconds(10)
+/** controller-runtime's default `CacheSyncTimeout`. */
+const cacheSyncTimeout: Micros = seconds(120)
 const slowReconcileSeconds = 60
 const requeueDelayMax: Micros = seconds(365 * 86_400)
 const reportedKeysMax = 8
@@ -27,6 +35,8 @@ interface Parts {
   readonly history: History
   readonly log: Log
   readonly sender: StepActor
+  /** Called if a watched resource can't be listed in time. */
+  onSyncTimeout(resource: string): void
 }
 
 /** controller-runtime's `Controller`: watches fill a queue of keys, which one worker reconciles. */
@@ -40,7 +50,7 @@ export class Controller {
   constructor(env: ProcessEnv, parts: Parts) {
     this.#env = env
     this.#parts = parts
-    this.#queue = new WorkQueue(env)
+    this.#queue = new WorkQueue(env, { ...defaultDelays, isPerKeyOnly: true })
   }
 
   report(): Pick<ScriptReport, 'state' | 'watched' | 'queue' | 'queueLength'> {
@@ -55,9 +65,17 @@ export class Controller {
 
   /** The first resource is `for`, and the others are `owns`. */
   *start(resources: readonly string[]): Task<void> {
-    for (const name of resources) yield* this.#watch(name)
+    let pending = ''
+    const expire = () => this.#parts.onSyncTimeout(pending)
+    const timer = this.#env.clock.after(cacheSyncTimeout, expire, 'script.syncTimeout')
+    for (const name of resources) {
+      pending = name
+      yield* this.#watch(name)
+    }
+    timer.cancel()
     // Adding a key again only adds a cause: the controller's start.
     for (const { key } of this.#queue.inspect()) this.#queue.add(key)
+    this.#queue.demoteQueued()
     this.#isRunning = true
     this.#parts.log.info('Starting workers')
     startWorkers(this.#env, this.#queue, 1, (key) => this.#reconcile(key))
@@ -90,6 +108,8 @@ export class Controller {
   *#reconcile(key: string): Task<SyncResult> {
     const { script, history, log } = this.#parts
     const { causes, clock } = this.#env
+    // The priority queue has one entry for a key, so an event replaces a pending requeue.
+    this.#queue.cancelDelay(key)
     const request = splitKey(key)
     const [subject, title] = [`The reconcile of ${key}`, `Reconciler error\t${key}`]
     const object = {

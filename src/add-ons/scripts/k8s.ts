@@ -187,7 +187,19 @@ function withController(metadata: Fields, owner: unknown): Fields {
         : `cluster-scoped resource must not have a namespace-scoped owner, ${place}`,
     )
   }
-  const others = [metadata.ownerReferences ?? []].flat().filter((one) => fieldsOf(one).uid !== uid)
+  const groupOf = (version: unknown) => stringOf(version).split('/').at(-2)
+  const others = [metadata.ownerReferences ?? []].flat().filter((one) => {
+    const other = fieldsOf(one)
+    const isSameKind = other.kind === kind && groupOf(other.apiVersion) === groupOf(apiVersion)
+    return !isSameKind || other.name !== name
+  })
+  const rival = others.map(fieldsOf).find(({ controller }) => controller === true)
+  if (rival) {
+    const object = `${stringOf(metadata.namespace)}/${stringOf(metadata.name)}`
+    throw new CallError(
+      `Object ${object} is already owned by another ${stringOf(rival.kind)} controller ${stringOf(rival.name)}`,
+    )
+  }
   const reference = { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true }
   return { ...metadata, ownerReferences: [...others, reference] }
 }

@@ -18,9 +18,12 @@ let count = 0
 const report = () => c.cluster.scripts.inspect().scripts.at(-1)!
 
 /** Starts a pod whose reconcile of Secrets is `body`, from line 3, and returns its status and log. */
-function run(body: string, { flags = [] as string[], waitSeconds = 8, container = {} } = {}) {
+function run(
+  body: string,
+  { flags = [] as string[], waitSeconds = 8, container = {}, owns = 'cm' } = {},
+) {
   const name = `script-${++count}`
-  const source = `\uFEFFexport const watches = { for: 'secrets', owns: 'cm' }\r
+  const source = `\uFEFFexport const watches = { for: 'secrets', owns: '${owns}' }\r
     export async function reconcile({ name }, k8s) { if (name !== 'one') return\r\n${body}\r\n}`
   const volumeMounts = [{ name: 'code', mountPath: '/code' }]
   const args = ['/code/a.js', ...flags]
@@ -57,6 +60,18 @@ it('restores an owned object, and reports its queue and calls', () => {
   ])
 })
 
+it('replaces a pending requeue when its object changes', () => {
+  run("if (!globalThis.isDone) { globalThis.isDone = true; return { requeueAfter: '1h' } }")
+  expect(report().queue).toHaveLength(1)
+  kubectl('annotate secret one changed=yes')
+  c.advance(seconds(1))
+  expect(report().queue).toEqual([])
+})
+
+it.each(['nodes', 'websites'])("exits if it can't list %s for two minutes", (owns) => {
+  expect(run('', { owns, waitSeconds: 130 })).toMatch(/ Error .*timed out waiting for cache/s)
+})
+
 class ForbiddenModule {
   constructor() {
     throw new Error('Refused to compile or instantiate WebAssembly module')
@@ -89,6 +104,10 @@ it.each([
   ["await k8s.lst('pods')", /Did you mean k8s.list/],
   ["await k8s.list('websites')", /doesn't have a resource type "websites"/],
   [`await k8s.create(${configMap('{ name: 5 }')})`, /cannot unmarshal number/],
+  [
+    `await k8s.create(${configMap("{ name, ownerReferences: [{ kind: 'Job', name: 'j', controller: true }] }")}, { owner: await k8s.get('secret', name) })`,
+    /Object default\/one is already owned by another Job controller j/,
+  ],
   ['let a = []; for (let i = 0; i < 300; i++) a = [a]; await k8s.create(a)', /too large/],
 ])('reports the line of %s', (body, expected) => {
   expect(run(body)).toMatch(expected)

@@ -121,7 +121,12 @@ export class Manager implements Process {
     if (lease) yield* this.#acquire(lease)
     const { caches } = this.#api
     const { sender } = this.#client
-    this.#controller = new Controller(env, { script, caches, log, sender, history: this.#history })
+    const onSyncTimeout = (resource: string) =>
+      this.#fail(
+        `failed to wait for ${this.#options.name} caches to sync kind source: ${resource}: timed out waiting for cache to be synced for kind source: ${resource}`,
+      )
+    const history = this.#history
+    this.#controller = new Controller(env, { script, caches, log, sender, history, onSyncTimeout })
     yield* this.#controller.start(resources)
   }
 
