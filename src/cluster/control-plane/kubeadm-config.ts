@@ -46,10 +46,13 @@ scheduler: {}
 const maxPodsLine = ({ podsPerNode }: ClusterSpec): string =>
   podsPerNode === defaultMaxPods ? '' : `maxPods: ${podsPerNode}\n`
 
-/** kubeadm's KubeletConfiguration. For zero and empty values, the kubelet uses its defaults. */
+/**
+ * kubeadm's KubeletConfiguration: a node's file, or without `node` the cluster's ConfigMap. For zero
+ * and empty values, the kubelet uses its defaults.
+ */
 export const kubeletConfiguration = (
   spec: ClusterSpec,
-  listed?: ListedNode,
+  node?: { readonly listed: ListedNode | undefined; readonly runtimeEndpoint: string },
 ): string => `apiVersion: kubelet.config.k8s.io/v1beta1
 authentication:
   anonymous:
@@ -68,7 +71,7 @@ cgroupDriver: systemd
 clusterDNS:
 - ${dnsAddress(spec.serviceCidr)}
 clusterDomain: cluster.local
-containerRuntimeEndpoint: ""
+containerRuntimeEndpoint: ${node?.runtimeEndpoint ?? '""'}
 cpuManagerReconcilePeriod: 0s
 crashLoopBackOff: {}
 evictionPressureTransitionPeriod: 0s
@@ -82,7 +85,7 @@ kind: KubeletConfiguration
 logging:
   flushFrequency: 0
   verbosity: 0
-${listed ? reservationLines(listed) : maxPodsLine(spec)}memorySwap: {}
+${node?.listed ? reservationLines(node.listed) : maxPodsLine(spec)}memorySwap: {}
 nodeStatusReportFrequency: 0s
 nodeStatusUpdateFrequency: 0s
 rotateCertificates: true

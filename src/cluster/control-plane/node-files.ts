@@ -37,6 +37,10 @@ export interface InstalledNode {
   readonly listed?: ListedNode | undefined
 }
 
+/** The CRI socket as kubeadm writes it, under `/var/run`. */
+const runtimeEndpointOf = ({ runtime = 'containerd' }: InstalledNode): string =>
+  runtimeKinds[runtime].socket.replace(/^(\/var)?/, 'unix:///var')
+
 /** The files that the kubelet reads when it starts, by path. Needs no RSA operation. */
 export function kubeletFiles(spec: ClusterSpec, node: InstalledNode): Map<string, FileContent> {
   const entry = kubeletKubeconfig(node.name, node.master !== undefined)
@@ -45,7 +49,10 @@ export function kubeletFiles(spec: ClusterSpec, node: InstalledNode): Map<string
   return new Map<string, FileContent>([
     [servingCertificatePath, serving],
     [servingKeyPath, serving.keyFile],
-    [configurationPath, kubeletConfiguration(spec, node.listed)],
+    [
+      configurationPath,
+      kubeletConfiguration(spec, { listed: node.listed, runtimeEndpoint: runtimeEndpointOf(node) }),
+    ],
     [kubeletKubeconfigPath, new RotatingKubeconfig(fields)],
     [currentClientPath, new KeyPairFile(fields.keyPair as KeyPair)],
     ['/etc/kubernetes/pki/ca.crt', fields.roots[0] ?? ''],
@@ -58,13 +65,9 @@ export const kubeadmFlags = (spec: ClusterSpec, node: InstalledNode): string =>
 
 /** The kubelet's settings that differ between machines, by path. */
 export function instanceFiles(spec: ClusterSpec, node: InstalledNode): { [path: string]: string } {
-  const { socket } = runtimeKinds[node.runtime ?? 'containerd']
   return {
     '/var/lib/kubelet/kubeadm-flags.env': `KUBELET_KUBEADM_ARGS="${kubeadmFlags(spec, node)}"\n`,
-    '/var/lib/kubelet/instance-config.yaml': `apiVersion: kubelet.config.k8s.io/v1beta1
-containerRuntimeEndpoint: unix://${socket}
-kind: KubeletConfiguration
-`,
+    '/var/lib/kubelet/instance-config.yaml': `containerRuntimeEndpoint: "${runtimeEndpointOf(node)}"\n`,
   }
 }
 

@@ -24,12 +24,19 @@ networking: {podSubnet: 10.50.0.0/16, serviceSubnet: 172.20.0.0/16}
 kind: KubeletConfiguration
 maxPods: 42`
 
+const grepEndpoint = 'grep Endpoint /var/lib/kubelet/config.yaml'
+const endpointLine = 'containerRuntimeEndpoint: unix:///var/run/containerd/containerd.sock\n'
+
 beforeAll(() => lab.boot())
 
 it.each([
   ['', '[ERROR DirAvailable--var-lib-etcd]'],
   ['--cri-socket /run/other.sock', '[ERROR CRI]'],
   ['--pod-network-cidr 10.244.0.0', "couldn't parse subnet"],
+  ['--service-cidr 10.0.0.0/8', 'the mask must be >= 12'],
+  ['--service-cidr 10.96.0.0/16,10.97.0.0/16', 'two CIDRs from each family'],
+  ['--pod-network-cidr 10.0.0.0/7', 'difference is greater than 16'],
+  ['--ignore-preflight-errors all,Mem', 'error: ignore-preflight-errors: Invalid value: "all,mem"'],
   ['--skip-phases addons', 'invalid phase name'],
   ['--token short', 'was not of the form'],
   ['--config /dev/null --token a', "can not mix '--config' with arguments [token]"],
@@ -39,6 +46,7 @@ it.each([
 })
 
 it("has etcd's directory, the kubelet's certificate and the system's UUID", () => {
+  expect(run(`ssh worker-1 ${grepEndpoint}`)).toBe(endpointLine)
   expect(run('ssh master-1 stat -c %a /var/lib/etcd')).toBe('700\n')
   expect(run(`ssh worker-1 ${callKubelet}worker-1:10250`)).toContain('Unauthorized')
   const uuid = run('ssh worker-1 cat /sys/class/dmi/id/product_uuid')
@@ -64,6 +72,7 @@ it('creates a cluster from a file, with a new CA and without a pod network', () 
   expect(runFailing('kubectl get nodes')).toContain('certificate signed by unknown authority')
   run('ssh master-1 cat /etc/kubernetes/admin.conf > .kube/config')
   expect(run('kubectl get nodes -l rack=a')).toMatch(/master-1 +NotReady +control-plane/)
+  expect(run(`ssh master-1 ${grepEndpoint}`)).toBe(endpointLine)
   expect(run('kubectl describe nodes')).not.toContain('control-plane:NoSchedule')
   expect(run('kubectl get service -n kube-system')).toContain('172.20.0.10')
   expect(run('kubectl config current-context')).toBe('kubernetes-admin@lab\n')

@@ -1,4 +1,4 @@
-// kubeadm's `ClusterConfiguration`, and the kubelet's configuration, from their ConfigMaps:
+// kubeadm's `ClusterConfiguration`, from its ConfigMap:
 // `FetchInitConfigurationFromCluster` in cmd/kubeadm/app/util/config.
 
 import type { ConfigMap } from '../../../api/generated/core-v1'
@@ -16,7 +16,6 @@ import {
   KubeadmFailure,
   request,
   unwrapResponse,
-  writeFile,
 } from './call'
 import { type HostPathMount, withVolumes } from './extra-volumes'
 
@@ -51,7 +50,6 @@ export type Section = { readonly [field: string]: unknown } | null | undefined
 
 export const defaultServiceSubnet = '10.96.0.0/12'
 export const kubeadmConfig = { namespace: 'kube-system', name: 'kubeadm-config' } as const
-export const kubeletConfigurationPath = '/var/lib/kubelet/config.yaml'
 
 export function listIn(section: unknown, field: string): readonly unknown[] {
   const value = (section as Section)?.[field] ?? []
@@ -160,21 +158,6 @@ export function* fetchConfiguration(
   const configuration = parseClusterConfiguration(text)
   yield* reportUnsimulated(call.process, configuration.unsimulated, 'field')
   return configuration
-}
-
-/** Writes the kubelet's configuration file from the ConfigMap `kubelet-config`. */
-export function* downloadKubeletConfiguration(call: KubeadmCall, client: ApiClient): Task<void> {
-  const location = { namespace: 'kube-system', name: 'kubelet-config' }
-  const result = yield* request(call, () => client.get<ConfigMap>(CONFIGMAPS, location))
-  const { data } = unwrapResponse(result, 'failed to get component configs')
-  yield* writeKubeletConfiguration(call, data?.kubelet ?? '')
-}
-
-export function* writeKubeletConfiguration(call: KubeadmCall, text: string): Task<void> {
-  writeFile(call, kubeletConfigurationPath, text)
-  yield* call.process.print(
-    `[kubelet-start] Writing kubelet configuration to file "${kubeletConfigurationPath}"\n`,
-  )
 }
 
 const flagLine = /^ {4}- --([^=\n]+)=?(.*)\n/gm

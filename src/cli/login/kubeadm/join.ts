@@ -24,7 +24,6 @@ import {
 } from './call'
 import {
   type ClusterConfiguration,
-  downloadKubeletConfiguration,
   fetchConfiguration,
   manifestsFor,
 } from './cluster-configuration'
@@ -32,6 +31,12 @@ import { certificateKeyOf, downloadCertificates, sharedFiles } from './copy-cert
 import { discover, parseDiscovery } from './discovery'
 import { addMember, checkEtcd } from './etcd-member'
 import { awaitControlPlane, awaitKubelet } from './health-checks'
+import {
+  fetchKubeletConfiguration,
+  writeInstanceConfiguration,
+  writeKubeletConfiguration,
+  writeKubeletFlags,
+} from './kubelet-files'
 import { loadJoinCall, type NodeRegistration, registrationOf } from './node-configuration'
 import {
   formatTaint,
@@ -193,12 +198,15 @@ function* bootstrapKubelet(
       `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     )
   }
-  yield* downloadKubeletConfiguration(call, client)
+  const shared = yield* fetchKubeletConfiguration(call, client)
+  yield* writeInstanceConfiguration(call)
+  yield* writeKubeletConfiguration(call, shared)
   const server = isSet(call, 'control-plane') ? `https://${host.machine.ip}:6443` : bootstrap.server
   writeFile(call, bootstrapKubeconfigPath, new Kubeconfig({ ...bootstrap, server }).toString())
   const value = isSet(call, 'control-plane') ? '' : taints.map(formatTaint).join()
   const taintArgs = value ? [{ name: 'register-with-taints', value }] : []
-  yield* startKubelet(call, [...taintArgs, ...kubeletArgs])
+  yield* writeKubeletFlags(call, [...taintArgs, ...kubeletArgs])
+  yield* startKubelet(call)
 }
 
 function* awaitBootstrap(call: KubeadmCall): Task<void> {

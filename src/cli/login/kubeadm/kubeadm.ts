@@ -15,7 +15,7 @@ import { init, initPhase } from './init/init'
 import { loadInitData, printInitDefaults } from './init/init-configuration'
 import { join } from './join'
 import { loadJoinCall, printJoinDefaults } from './node-configuration'
-import { pullImage } from './preflight'
+import { ignoredChecks, pullImage } from './preflight'
 import { reset } from './reset'
 import { runCreateToken, runDeleteTokens, runGenerateToken, runListTokens } from './tokens'
 import { applyUpgrade, upgradeNode } from './upgrade'
@@ -77,7 +77,7 @@ export function kubeadm(env: ProcessEnv, host: KubeadmHost): Program {
     const { operands, flags } = parseArgs(process.args.slice(1))
     const name = [3, 2, 1]
       .map((count) => operands.slice(0, count).join(' '))
-      .find((words) => commands.has(words) && !(words === 'init' && operands.length > 1))
+      .find((words) => commands.has(words) && !isSubcommand(words, operands[1]))
     const [run, flagNames] = commands.get(name ?? '') ?? []
     if (name === undefined || run === undefined) {
       const isHelp = operands.length === 0 || operands[0] === 'help' || flags.has('help')
@@ -99,8 +99,12 @@ export function kubeadm(env: ProcessEnv, host: KubeadmHost): Program {
         )
       } else {
         yield* reportUnsimulated(process, flags.has('v') ? ['--v'] : [])
-        const call = { env, process, host, operands: operands.slice(name.split(' ').length), flags }
-        yield* run({ ...call, documents: yield* readDocuments(process.files, flags.get('config')) })
+        const documents = yield* readDocuments(process.files, flags.get('config'))
+        const rest = operands.slice(name.split(' ').length)
+        const call = { env, process, host, operands: rest, flags, documents }
+        // An invalid list fails before the first phase.
+        if (known.includes('ignore-preflight-errors')) ignoredChecks(call)
+        yield* run(call)
       }
       return 0
     } catch (error) {
@@ -111,6 +115,10 @@ export function kubeadm(env: ProcessEnv, host: KubeadmHost): Program {
     }
   }
 }
+
+/** Whether the word after `init` or `join` names a subcommand, not an operand. */
+const isSubcommand = (command: string, next: string | undefined): boolean =>
+  command === 'init' ? next !== undefined : command === 'join' && next === 'phase'
 
 function parseArgs(args: readonly string[]): Pick<KubeadmCall, 'operands' | 'flags'> {
   const operands: string[] = []

@@ -6,12 +6,11 @@ import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { restartUnit } from '../programs/systemctl'
 import { connect, type KubeadmCall, KubeadmFailure, manifestPath, retry, writeFile } from './call'
-import { type Argument, type ClusterConfiguration, manifestsFor } from './cluster-configuration'
+import { type ClusterConfiguration, manifestsFor } from './cluster-configuration'
 import { ensureKubeconfig } from './pki'
 
 const controlPlaneLabel = 'node-role.kubernetes.io/control-plane'
 const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
-const flagsPath = '/var/lib/kubelet/kubeadm-flags.env'
 
 /** A machine keeps its name, its address and the API server's port. */
 export function* validateMachineFlags({ flags, host, process }: KubeadmCall): Task<void> {
@@ -45,16 +44,8 @@ export function* writeManifest(
   writeFile(call, manifestPath(component), manifest)
 }
 
-export function* startKubelet(call: KubeadmCall, extraArgs: readonly Argument[] = []): Task<void> {
-  const { env, process, host } = call
-  const flags = extraArgs.map(({ name, value }) => `--${name}=${value}`)
-  const addFlags = (_: string, own: string) => `"${[own, ...flags].join(' ').trim()}"`
-  for (const [path, text] of Object.entries(host.kubeletFiles)) {
-    writeFile(call, path, path === flagsPath ? text.replace(/"(.*)"/, addFlags) : text)
-  }
-  yield* process.print(`[kubelet-start] Writing kubelet environment file with flags to file "${flagsPath}"
-[kubelet-start] Starting the kubelet
-`)
+export function* startKubelet({ env, process }: KubeadmCall): Task<void> {
+  yield* process.print('[kubelet-start] Starting the kubelet\n')
   yield* restartUnit(env, process, 'kubelet')
 }
 

@@ -8,6 +8,7 @@ import { linuxKernel } from '../../../userland/linux/kernel'
 import { forwardingSysctls } from '../../../userland/linux/sysctls'
 import { isEnabled } from '../unit-files'
 import { isListening, type KubeadmCall, KubeadmFailure, manifestPath } from './call'
+import { listIn } from './cluster-configuration'
 
 /** A failed check. `--ignore-preflight-errors` takes its name. */
 export interface Problem {
@@ -114,9 +115,22 @@ export function controlPlaneProblems(
   return [...problems, ...usedPorts(call, [2379, 2380]), ...data]
 }
 
+/** Returns the checks that the flag and `--config` ignore: `ValidateIgnorePreflightErrors`. */
+export function ignoredChecks({ flags, documents }: KubeadmCall): readonly string[] {
+  const configured = [...documents.values()].flatMap((document) =>
+    listIn(document.nodeRegistration, 'ignorePreflightErrors'),
+  )
+  const given = [...configured, flags.get('ignore-preflight-errors')].join().toLowerCase()
+  const names = [...new Set(given.split(','))].filter(Boolean).sort()
+  if (names.length < 2 || !names.includes('all')) return names
+  throw new KubeadmFailure(
+    `ignore-preflight-errors: Invalid value: "${names.join()}": don't specify individual checks if 'all' is used`,
+  )
+}
+
 /** Prints a warning for each problem that the user ignores, and fails if there are others. */
 export function* reportProblems(call: KubeadmCall, problems: readonly Problem[]): Task<void> {
-  const ignored = (call.flags.get('ignore-preflight-errors') ?? '').toLowerCase().split(',')
+  const ignored = ignoredChecks(call)
   let errors = ''
   for (const { name, message, isWarning } of problems) {
     if (isWarning || ignored.includes('all') || ignored.includes(name.toLowerCase())) {

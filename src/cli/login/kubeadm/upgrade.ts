@@ -21,12 +21,14 @@ import {
   unwrapResponse,
   writeFile,
 } from './call'
+import { fetchConfiguration, kubeadmConfig } from './cluster-configuration'
 import {
-  downloadKubeletConfiguration,
-  fetchConfiguration,
-  kubeadmConfig,
+  fetchKubeletConfiguration,
+  instanceConfigurationPath,
   kubeletConfigurationPath,
-} from './cluster-configuration'
+  writeInstanceConfiguration,
+  writeKubeletConfiguration,
+} from './kubelet-files'
 import { ensureObjects, type PhaseData } from './objects'
 import { missingPrivileges, pullControlPlane, reportProblems } from './preflight'
 import { backupDirectory, upgradeStaticPods } from './static-pods'
@@ -176,7 +178,9 @@ function* upgradeKubeletConfiguration({ call, client }: PhaseData): Task<void> {
     writeFile(call, backup, readFile(call, kubeletConfigurationPath))
     yield* process.print(`[upgrade] Backing up kubelet config file to ${backup}\n`)
   }
-  yield* downloadKubeletConfiguration(call, client)
+  const shared = yield* fetchKubeletConfiguration(call, client)
+  if (!process.files.exists(instanceConfigurationPath)) yield* writeInstanceConfiguration(call)
+  yield* writeKubeletConfiguration(call, shared)
   yield* process.print(
     '[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n',
   )

@@ -19,8 +19,13 @@ import {
   recordStep,
   writeFile,
 } from '../call'
-import { manifestsFor, withArguments, writeKubeletConfiguration } from '../cluster-configuration'
+import { manifestsFor, withArguments } from '../cluster-configuration'
 import { awaitControlPlane, awaitKubelet } from '../health-checks'
+import {
+  writeInstanceConfiguration,
+  writeKubeletConfiguration,
+  writeKubeletFlags,
+} from '../kubelet-files'
 import { startKubelet, writeManifest } from '../node-setup'
 import {
   ensureAuthority,
@@ -124,6 +129,8 @@ export const machinePhases: Phases = {
   ...subphases('control-plane', components, createManifest),
   *'kubelet-start'({ call, kubeletConfiguration, kubeletArgs }) {
     yield* stopUnit(call.env, call.process, 'kubelet')
+    yield* writeKubeletFlags(call, kubeletArgs)
+    yield* writeInstanceConfiguration(call)
     yield* writeKubeletConfiguration(call, kubeletConfiguration)
     if (isControlPlane(call) && !isListening(call, 6443)) {
       recordStep(
@@ -132,7 +139,7 @@ export const machinePhases: Phases = {
         "started the kubelet, which runs the new control plane's static pods",
       )
     }
-    yield* startKubelet(call, kubeletArgs)
+    yield* startKubelet(call)
   },
   *'wait-control-plane'({ call }) {
     yield* call.process.print(

@@ -1,5 +1,5 @@
 // Validates the input of `kubeadm init` and `join`: cmd/kubeadm/app/apis/kubeadm/validation.
-import { isInRange, parseRange } from '../../../../api/machinery/address-range'
+import { formatAddressRange, isInRange, parseRange } from '../../../../api/machinery/address-range'
 import type { Task } from '../../../../sim/task'
 import { type KubeadmCall, KubeadmFailure, warn } from '../call'
 import type { ClusterConfiguration } from '../cluster-configuration'
@@ -7,8 +7,11 @@ import { kubeadmApiVersion } from '../configuration-file'
 
 const flagWithConfig =
   /^(config|ignore-preflight-errors|kubeconfig|node-name|upload-certs|v|skip-.*)$/
-const nodeMask = 24
-const serviceAddressesMin = 10
+const subnetFields = ['serviceSubnet', 'podSubnet'] as const
+type SubnetField = (typeof subnetFields)[number]
+const addressesMin = { serviceSubnet: 10, podSubnet: 14 }
+const serviceBitsMax = 20
+const nodeMaskDifferenceMax = 16
 
 export function* validateDocuments(call: KubeadmCall, command: 'init' | 'join'): Task<void> {
   const mixed = [...call.flags.keys()].filter((flag) => !flagWithConfig.test(flag))
@@ -42,15 +45,54 @@ export function* validateDocuments(call: KubeadmCall, command: 'init' | 'join'):
   }
 }
 
-/** Returns the reason why a CIDR is invalid, or undefined. */
-function validateCidr(field: 'podSubnet' | 'serviceSubnet', cidr: string): string | undefined {
-  const size = parseRange(cidr)?.size
-  if (size === undefined) return "couldn't parse subnet"
-  if (field === 'podSubnet' && size < 2 ** (32 - nodeMask)) {
-    return `the size of pod subnet with mask ${cidr.split('/')[1]} is smaller than the size of node subnet with mask ${nodeMask}`
+/** Returns the errors of a list of CIDRs: `ValidateNetworking`. */
+function subnetErrors(configuration: ClusterConfiguration, field: SubnetField): string[] {
+  const text = configuration[field]
+  if (text === '') return []
+  const invalid = (value: string, reason: string) =>
+    `networking.${field}: Invalid value: "${value}": ${reason}`
+  const ranges = text.split(',').map(parseRange)
+  if (!ranges.every((range) => range !== undefined)) return [invalid(text, "couldn't parse subnet")]
+  const errors: string[] = []
+  if (new Set(ranges.map(({ size }) => typeof size)).size < ranges.length) {
+    const expected = 'one (IPv4 or IPv6) CIDR or two CIDRs from each family'
+    errors.push(invalid(text, `expected ${expected} for dual-stack networking`))
   }
-  return size < serviceAddressesMin
-    ? `subnet with ${size} address(es) is too small, the minimum is ${serviceAddressesMin}`
+  for (const range of ranges) {
+    const cidr = formatAddressRange(range)
+    if (range.size < addressesMin[field]) {
+      const reason = `is too small, the minimum is ${addressesMin[field]}`
+      errors.push(invalid(cidr, `subnet with ${range.size} address(es) ${reason}`))
+    }
+    const reason =
+      field === 'podSubnet' ? podMaskError(configuration, cidr) : serviceMaskError(cidr)
+    if (reason) errors.push(invalid(cidr, reason))
+  }
+  return errors
+}
+
+const maskOf = (cidr: string): number => Number(cidr.split('/')[1])
+
+function serviceMaskError(cidr: string): string | undefined {
+  const bits = cidr.includes(':') ? 128 : 32
+  if (bits - maskOf(cidr) <= serviceBitsMax) return undefined
+  return `specified service subnet is too large; for ${bits}-bit addresses, the mask must be >= ${bits - serviceBitsMax}`
+}
+
+function podMaskError({ extraArgs }: ClusterConfiguration, cidr: string): string | undefined {
+  const flag = (name: string) =>
+    extraArgs['kube-controller-manager']?.findLast((argument) => argument.name === name)?.value
+  if (flag('allocate-node-cidrs') === 'false') return undefined
+  const [family, defaultMask] = cidr.includes(':') ? ['ipv6', 64] : ['ipv4', 24]
+  const [mask, nodeMask] = [
+    maskOf(cidr),
+    Number(flag(`node-cidr-mask-size-${family}`) || defaultMask),
+  ]
+  if (mask > nodeMask) {
+    return `the size of pod subnet with mask ${mask} is smaller than the size of node subnet with mask ${nodeMask}`
+  }
+  return nodeMask - mask > nodeMaskDifferenceMax
+    ? `pod subnet mask (${mask}) and node-mask (${nodeMask}) difference is greater than ${nodeMaskDifferenceMax}`
     : undefined
 }
 
@@ -69,11 +111,12 @@ export function* validateCluster(
       `controlPlaneEndpoint: Invalid value: "${endpoint}": Kubarium needs an IPv4 address or a DNS name, and the port 6443`,
     )
   }
-  for (const field of ['serviceSubnet', 'podSubnet'] as const) {
-    for (const cidr of configuration[field].split(',').filter(Boolean)) {
-      const reason = validateCidr(field, cidr)
-      if (reason)
-        throw new KubeadmFailure(`networking.${field}: Invalid value: "${cidr}": ${reason}`)
+  const errors = subnetFields.flatMap((field) => subnetErrors(configuration, field))
+  if (errors.length > 0) {
+    throw new KubeadmFailure(errors.length > 1 ? `[${errors.join(', ')}]` : errors[0])
+  }
+  for (const field of subnetFields) {
+    for (const cidr of configuration[field].split(',')) {
       const range = parseRange(cidr)
       if (!range || !isInRange(range, host.machine.ip)) continue
       yield* process.reportError(
