@@ -15,6 +15,7 @@ import { listenEtcdHttp } from '../etcd-http'
 import type { WriteRecorder } from '../write-recorder'
 import { type ComponentFactory, failingProcess } from './command'
 import { openDataDirectory } from './etcd-data-directory'
+import { flagConflict } from './etcd-flag-conflicts'
 import { type Flags, parseFlags } from './flags'
 import { etcdFlags } from './manifests'
 import { installedAt, installedCertificates } from './pki'
@@ -38,7 +39,7 @@ function fatal(msg: string, error: string): StartupFailure {
 export function etcdComponent({ spec, writes }: EtcdDeps): ComponentFactory {
   const hosts = etcdHosts(spec)
   return (flags, _read, open, hostPathOf = (path) => path) => {
-    const error = validateFlags(flags)
+    const error = flagConflict(flags) ?? validateFlags(flags)
     if (error) return fatal('failed to verify flags', error)
     const [clientTls, peerTls] = [loadTls(flags, '', open), loadTls(flags, 'peer-', open)]
     if (typeof clientTls === 'string') return fatal('listener failed', clientTls)
@@ -68,7 +69,9 @@ function optionsOf(flags: Flags): EtcdOptions {
   const cluster = flags.text('initial-cluster') ?? peerUrls.map((url) => `${name}=${url}`).join()
   const token = flags.text('initial-cluster-token') ?? defaultClusterToken
   const snapshotCount = Math.max(1, flags.number('snapshot-count') || 10_000)
-  const progress = flags.duration('watch-progress-notify-interval')
+  const progress =
+    flags.duration('watch-progress-notify-interval') ??
+    flags.duration('experimental-watch-progress-notify-interval')
   const quota = flags.number('quota-backend-bytes') || undefined
   return {
     name,

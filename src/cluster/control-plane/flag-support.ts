@@ -125,26 +125,38 @@ const scheduler: SupportTable = {
 
 const etcd: SupportTable = {
   simulated: `advertise-client-urls cert-file client-cert-auth data-dir election-timeout
-    force-new-cluster heartbeat-interval initial-advertise-peer-urls initial-cluster
-    initial-cluster-state initial-cluster-token key-file listen-metrics-urls name peer-cert-file
-    peer-client-cert-auth peer-key-file peer-trusted-ca-file quota-backend-bytes snapshot-count
-    strict-reconfig-check trusted-ca-file watch-progress-notify-interval`,
+    experimental-watch-progress-notify-interval force-new-cluster heartbeat-interval
+    initial-advertise-peer-urls initial-cluster initial-cluster-state initial-cluster-token
+    key-file listen-metrics-urls name peer-cert-file peer-client-cert-auth peer-key-file
+    peer-trusted-ca-file quota-backend-bytes snapshot-count strict-reconfig-check trusted-ca-file
+    watch-progress-notify-interval`,
   redundant: `backend-batch-interval backend-batch-limit backend-bbolt-freelist-type bcrypt-cost
     compact-hash-check-time compaction-batch-limit compaction-sleep-interval corrupt-check-time
-    downgrade-check-time grpc-keepalive-interval grpc-keepalive-min-time grpc-keepalive-timeout
-    logger max-concurrent-streams memory-mlock raft-read-timeout raft-write-timeout
-    socket-reuse-address v2-deprecation`,
+    downgrade-check-time experimental-compact-hash-check-enabled
+    experimental-compact-hash-check-time experimental-compaction-batch-limit
+    experimental-compaction-sleep-interval experimental-corrupt-check-time
+    experimental-downgrade-check-time experimental-initial-corrupt-check experimental-memory-mlock
+    experimental-txn-mode-write-with-shared-buffer grpc-keepalive-interval grpc-keepalive-min-time
+    grpc-keepalive-timeout logger max-concurrent-streams memory-mlock raft-read-timeout
+    raft-write-timeout socket-reuse-address v2-deprecation`,
   unsimulated: `auth-token auth-token-ttl auto-compaction-mode auto-compaction-retention=0
     auto-tls=false bootstrap-defrag-threshold-megabytes cipher-suites client-cert-allowed-hostname
-    client-cert-file client-crl-file client-key-file config-file cors discovery-cacert
+    client-cert-file client-crl-file client-key-file config-file cors discovery discovery-cacert
     discovery-cert discovery-dial-timeout discovery-endpoints discovery-fallback
     discovery-insecure-skip-tls-verify discovery-insecure-transport discovery-keepalive-time
     discovery-keepalive-timeout discovery-key discovery-password discovery-proxy
     discovery-request-timeout discovery-srv discovery-srv-name discovery-token discovery-user
     distributed-tracing-address distributed-tracing-instance-id distributed-tracing-sampling-rate
     distributed-tracing-service-name enable-distributed-tracing enable-grpc-gateway
-    enable-log-rotation enable-pprof=false feature-gates=InitialCorruptCheck=true host-whitelist
-    initial-election-tick-advance listen-client-http-urls
+    enable-log-rotation enable-pprof=false experimental-bootstrap-defrag-threshold-megabytes
+    experimental-distributed-tracing-address experimental-distributed-tracing-instance-id
+    experimental-distributed-tracing-sampling-rate experimental-distributed-tracing-service-name
+    experimental-enable-distributed-tracing experimental-enable-lease-checkpoint
+    experimental-enable-lease-checkpoint-persist experimental-peer-skip-client-san-verification
+    experimental-snapshot-catchup-entries experimental-stop-grpc-service-on-defrag
+    experimental-warning-apply-duration experimental-warning-unary-request-duration
+    feature-gates=InitialCorruptCheck=true host-whitelist initial-election-tick-advance
+    listen-client-http-urls
     listen-client-urls=https://127.0.0.1:2379,https://$IP:2379|https://0.0.0.0:2379
     listen-peer-urls=https://$IP:2380|https://0.0.0.0:2380 log-format=json log-level=info
     log-outputs log-rotation-config-json max-learners max-request-bytes max-snapshots max-txn-ops
