@@ -140,6 +140,7 @@ describe("a container's files and settings", () => {
     ['grep nameserver /etc/resolv.conf', 'nameserver 10.96.0.10\n'],
     ['readlink /map/key; cat /map/key /one', '..data/key\nvalue\nvalue\n'],
     ['stat -L -c "%a" /map/key', '440\n'],
+    ['ls -la /map | grep -c " 1970 "', '0\n'],
     ['stat -c "%a %g" /empty', '2777 2000\n'],
     ['echo x > /map/new', "sh: can't create /map/new: Read-only file system\n"],
     ['head -c 2000 /dev/zero > /small/x || echo full', 'full\n'],

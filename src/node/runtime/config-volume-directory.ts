@@ -23,12 +23,12 @@ export function configVolumeDirectory(
   const timestamped = newDirectory({ gid, mode, modified: now })
   for (const [path, content] of Object.entries(files)) addFile(timestamped, path, content, volume)
   if (!withSymlinks) return timestamped
-  const directory = newDirectory({ gid, mode: gid === 0 ? 0o1777 : 0o3777 })
+  const directory = newDirectory({ gid, mode: gid === 0 ? 0o1777 : 0o3777, modified: now })
   const name = `..${formatMicroTime(now).replace('Z', '').replace(/[-:T]/g, '_')}`
   directory.entries.set(name, timestamped)
-  directory.entries.set('..data', newLink(name))
+  directory.entries.set('..data', newLink(name, { modified: now }))
   for (const entry of timestamped.entries.keys()) {
-    directory.entries.set(entry, newLink(`..data/${entry}`))
+    directory.entries.set(entry, newLink(`..data/${entry}`, { modified: now }))
   }
   return directory
 }
@@ -48,7 +48,7 @@ function addFile(
     const next = parent.entries.get(segment)
     if (next?.type === 'folder') parent = next
     else {
-      const created = newDirectory({ gid, mode: directory.mode })
+      const created = newDirectory({ gid, mode: directory.mode, modified: directory.modified })
       parent.entries.set(segment, created)
       parent = created
     }

@@ -52,13 +52,13 @@ export function loadPlugins(env: ProcessEnv): readonly Plugin[] | string {
   if (!files) return installedPlugins
   const names = files.list(configDirectory)
   const name = names.ok && names.value.find((each) => /\.(conf|conflist|json)$/.test(each))
-  if (!name) return `no network config found in ${configDirectory}`
+  if (!name) return `no network config found in ${configDirectory}: cni plugin not initialized`
   const path = `${configDirectory}/${name}`
   const read = files.read(path)
   const isList = name.endsWith('.conflist')
   const plugins = (isList ? parseListFile : parsePluginFile)(read.ok ? read.value : '')
   if (typeof plugins !== 'string') return plugins
-  return `failed to load CNI config ${isList ? 'list ' : ''}file ${path}: ${plugins}`
+  return `failed to load CNI config ${isList ? 'list ' : ''}file ${path}: ${plugins}: invalid cni config`
 }
 
 // The kubelet asks for the runtime's status every 10 s, and the file rarely changes.
@@ -145,7 +145,10 @@ export function watchCniFiles(env: ProcessEnv): void {
 function logProblems(env: ProcessEnv): void {
   const plugins = loadPlugins(env)
   if (typeof plugins === 'string') {
-    env.note('program.output', `level=error error="cni config load failed: ${plugins}"`)
+    env.note(
+      'program.output',
+      `level=error error="cni config load failed: ${plugins}: failed to load cni config"`,
+    )
   } else if (
     plugins[0]?.type !== 'flannel' &&
     JSON.stringify(plugins) !== JSON.stringify(installedPlugins)
