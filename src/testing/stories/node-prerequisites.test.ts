@@ -114,6 +114,8 @@ describe('traffic', () => {
   })
 
   it("needs br_netfilter only for a Service's endpoint on the same node", () => {
+    expect(onNode('modprobe -nr br_netfilter; rmmod bridge')).toContain('in use by: br_netfilter')
+    expect(onNode('modprobe -r nope')).toContain('Module nope not found.')
     expect(onNode('modprobe -r overlay br_netfilter')).toContain('overlay is in use')
     const mend = 'Run modprobe br_netfilter on worker-1.'
     expect(viaService(client)).toMatchObject({ status: 0, mend })

@@ -9,10 +9,10 @@ import type { Process } from '../../process'
 import { forEachOperand } from './each-operand'
 
 const rules: OptionRules = {
-  short: 'arqv',
-  long: { all: 'a', remove: 'r', quiet: 'q', verbose: 'v' },
+  short: 'anrqv',
+  long: { all: 'a', 'dry-run': 'n', remove: 'r', quiet: 'q', verbose: 'v' },
   unsimulated: 'v',
-  usage: '[-arq] MODULE...',
+  usage: '[-anrq] MODULE...',
 }
 
 export function* modprobe(process: Process): Task<number> {
@@ -26,8 +26,10 @@ export function* modprobe(process: Process): Task<number> {
   return yield* forEachOperand(process, names.map(moduleName), (name) => {
     if (!dependenciesOf(name) || !files.exists('/lib/modules')) {
       const directory = `/lib/modules/${hardwareOf(computer).kernel}`
-      return options.has('q') ? '' : `FATAL: Module ${name} not found in directory ${directory}`
+      const where = options.has('r') ? '.' : ` in directory ${directory}`
+      return options.has('q') ? '' : `FATAL: Module ${name} not found${where}`
     }
+    if (options.has('n')) return undefined
     if (kernel.modules.has(name))
       return options.has('r') ? unload(process, name, 'FATAL') : undefined
     if (options.has('r')) return undefined
@@ -46,12 +48,15 @@ export function* rmmod(process: Process): Task<number> {
   return yield* forEachOperand(process, names, (name) => unload(process, name, 'ERROR'))
 }
 
-function unload(process: Process, name: string, level: string): string | undefined {
+function unload(process: Process, name: string, level: 'FATAL' | 'ERROR'): string | undefined {
   const kernel = kernelOf(process.computer)
   if (!kernel.modules.has(name)) return `${level}: Module ${name} is not currently loaded`
   if (!canChangeKernel(process, 'SYS_MODULE'))
     return `ERROR: could not remove '${name}': Operation not permitted`
-  return kernel.unloadModule(name) ? undefined : `${level}: Module ${name} is in use.`
+  if (kernel.unloadModule(name)) return undefined
+  if (level === 'FATAL') return `FATAL: Module ${name} is in use.`
+  const { names } = kernel.moduleUsers(name)
+  return `ERROR: Module ${name} is in use${names.length > 0 ? ` by: ${names.join(' ')}` : ''}`
 }
 
 export function* lsmod(process: Process): Task<number> {

@@ -14,9 +14,12 @@ import { reportSpawnError } from '../system/spawn-error'
 const rules: OptionRules = {
   short: '+t:i::u::n::p::m::r::w::S:G:F',
   long: { target: 't', ipc: 'i', uts: 'u', net: 'n', pid: 'p', mount: 'm', root: 'r', wd: 'w' },
-  gnu: { short: 'aC::', long: { all: 'a', cgroup: 'C' } },
+  gnu: {
+    short: 'aC::U::T::V',
+    long: { all: 'a', cgroup: 'C', user: 'U', time: 'T', version: 'V' },
+  },
   usage: '[OPTIONS] [PROG ARGS]',
-  unsimulated: 'r w S G C',
+  unsimulated: 'r w S G C U T V',
   redundant: 'F',
 }
 
@@ -88,6 +91,7 @@ function* enterNamespaces(process: Process, options: Options): Task<UserFiles | 
 export function* nsenter(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
+  if (options.has('V')) return 0
   // Network plugins pass files of a hostPath, such as /hostproc/1/ns/mnt. Their pods must still start.
   const paths = kinds.flatMap(([option]) => options.value(option) || [])
   if (!paths.every((path) => namespacePath.test(path))) {

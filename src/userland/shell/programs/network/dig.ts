@@ -24,7 +24,7 @@ import {
 } from './addresses'
 import { formatUnixDate } from './calendar'
 
-const version = '9.20.11-4-Debian'
+const version = '9.20.11'
 /** The EDNS UDP payload size that `dig` advertises by default, in bytes. */
 /** The query options, which start with `+`. The redundant ones are dig's defaults. */
 export const digSupport: OptionSupport = {
@@ -163,7 +163,8 @@ export function* dig(process: Process): Task<number> {
   const pluses = unsimulatedOptions(flags.keys(), digSupport).map((name) => `+${name}`)
   const dashes = process.args.filter((arg) => /^-[^xtqp4]/.test(arg))
   yield* reportUnsimulated(process, [...dashes, ...pluses])
-  const banner = `\n; <<>> DiG ${version} <<>> ${process.args.slice(1).join(' ')}\n`
+  const build = process.files.exists('/etc/debian_version') ? '-4-Debian' : ''
+  const banner = `\n; <<>> DiG ${version}${build} <<>> ${process.args.slice(1).join(' ')}\n`
   const serverName = query.server
   if (!isAddress(serverName)) {
     const { address } = yield* findAddress(process, serverName)
