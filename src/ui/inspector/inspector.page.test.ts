@@ -160,6 +160,8 @@ describe('objects', () => {
     useSpoilers.setState({ isDiagnosing: false })
     await page.shows(() => expect(inspector.text('verdict')).toContain(reason))
     await page.shows(() => expect(page.text('latest-caption')).toContain(reason))
+    const [restartAt] = /at \d\d:\d\d:\d\d/.exec(inspector.text('next')) ?? []
+    expect(inspector.text('verdict')).toContain(restartAt)
   })
 
   it('hides the values of a Secret until the user reveals them', async () => {

@@ -47,6 +47,10 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
   const machine = useMachine(pod.spec?.nodeName ?? '')
   const volumeWait = useValue(volumeWaitsOf(session))[subject.key]
   const view = podView(pod, { nodeReady, volumeWait })
+  // The status has the crash's time in whole seconds, so its countdown can differ from the kubelet's.
+  const { backOffUntil } = inspection?.containers.find((one) => one.backOffUntil) ?? {}
+  const restartTime = view.word.endsWith('CrashLoopBackOff') &&
+    backOffUntil && { endMs: (session.lab.get()?.epochMs ?? 0) + backOffUntil / 1000 }
   const mismatch = podMismatch({
     pod,
     gone: isDeleted,
@@ -69,7 +73,7 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
         {view.countdown && !isDeleted && (
           <>
             {' '}
-            <CountdownText countdown={view.countdown} />
+            <CountdownText countdown={{ ...view.countdown, ...restartTime }} />
           </>
         )}
         {!isDeleted && <CrashReasons inspection={inspection} />}
