@@ -1,5 +1,5 @@
 import { globMatcher, type TextTest } from '../../../std/regex/glob'
-import { blockBytes } from '../../../userland/codecs/tar-format'
+import { blockBytes } from '../../../std/tar-format'
 import type { UserFiles } from '../../../userland/files/file-system'
 import type { FileNode } from '../../../userland/files/node'
 import { baseName } from '../../../userland/shell/programs/files/paths'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Bytes } from '../../../std/bytes'
-import { encodeTarMember } from '../../../userland/codecs/tar-format'
+import { encodeTarMember } from '../../../std/tar-format'
 import { treeOf } from '../../../userland/files/build'
 import { FileSystem } from '../../../userland/files/file-system'
 import { newFile, newLink } from '../../../userland/files/node'

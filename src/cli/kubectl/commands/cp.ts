@@ -5,11 +5,7 @@ import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { Bytes } from '../../../std/bytes'
-import {
-  encodeTarMember,
-  parseTarArchive,
-  type TarMember,
-} from '../../../userland/codecs/tar-format'
+import { encodeTarMember, parseTarArchive, type TarMember } from '../../../std/tar-format'
 import type { FileNode } from '../../../userland/files/node'
 import { inputOf, type Output, outputTo } from '../../../userland/shell/streams'
 import type { Call } from '../call'

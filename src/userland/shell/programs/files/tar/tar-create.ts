@@ -1,5 +1,5 @@
 import { type Task, wait } from '../../../../../sim/task'
-import { blockBytes, encodeTarMember, type TarMember } from '../../../../codecs/tar-format'
+import { blockBytes, encodeTarMember, type TarMember } from '../../../../../std/tar-format'
 import { errorText } from '../../../../files/errno'
 import type { FileNode } from '../../../../files/node'
 import { Accounts } from '../../../accounts'

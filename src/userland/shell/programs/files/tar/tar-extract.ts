@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../../../sim/task'
 import type { Micros } from '../../../../../sim/time'
-import { parseTarArchive, type TarMember } from '../../../../codecs/tar-format'
+import { parseTarArchive, type TarMember } from '../../../../../std/tar-format'
 import { type Errno, errorText, type FileResult } from '../../../../files/errno'
 import { Accounts } from '../../../accounts'
 import type { Options } from '../../../getopt'

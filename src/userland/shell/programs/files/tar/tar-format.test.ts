@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseTarArchive } from '../../../../codecs/tar-format'
+import { parseTarArchive } from '../../../../../std/tar-format'
 import { gunzipBytes } from '../../../gzip'
 
 /**

@@ -1,4 +1,4 @@
-import type { TarMember } from '../../../../codecs/tar-format'
+import type { TarMember } from '../../../../../std/tar-format'
 import { formatDate } from '../../../dates'
 import type { Options } from '../../../getopt'
 import { matches } from '../../../language/pattern'

@@ -1,5 +1,4 @@
-import { type Micros, seconds } from '../../sim/time'
-import { type Bytes, bytesOf, textOf } from '../../std/bytes'
+import { type Bytes, bytesOf, textOf } from './bytes'
 
 /** One entry of a tar archive. */
 export interface TarMember {
@@ -11,7 +10,8 @@ export interface TarMember {
   readonly gid: number
   readonly user: string
   readonly group: string
-  readonly modified: Micros
+  /** In microseconds since the epoch. */
+  readonly modified: number
   /** The target of a symbolic or hard link. Empty for other members. */
   readonly target: string
   readonly content: Bytes
@@ -19,6 +19,7 @@ export interface TarMember {
 
 export const blockBytes = 512
 const nameMax = 100
+const secondMicros = 1_000_000
 const flags = { file: '0', 'hard link': '1', link: '2', folder: '5', other: '3' }
 
 /**
@@ -60,7 +61,7 @@ function headerOf(head: HeaderFields, size: number, flag: string): Bytes {
     octal(uid, 8),
     octal(gid, 8),
     octal(size, 12),
-    octal(Math.max(0, Math.floor(modified / seconds(1))), 12),
+    octal(Math.max(0, Math.floor(modified / secondMicros)), 12),
   ].join('')
   const names = text(user, 32) + text(group, 32)
   const end = text(`${flag}${text(target, nameMax)}ustar  \0${names}`, 356)
@@ -83,36 +84,56 @@ export function parseTarArchive(archive: Bytes): {
   error?: TarError
 } {
   const members: TarMember[] = []
-  let overrides: { path?: string; target?: string; size?: number; modified?: Micros } = {}
-  for (let index = 0; index < archive.length; ) {
-    const header = archive.slice(index, index + blockBytes)
-    if (/^\0*$/.test(header)) return { members }
-    if (header.length < blockBytes)
-      return { members, error: index === 0 ? 'no archive' : 'cut off' }
-    if (!hasValidChecksum(header)) return { members, error: 'no archive' }
-    const size = overrides.size ?? numberAt(header, 124, 12)
-    if (!(size >= 0)) return { members, error: 'no archive' }
-    const flag = header[156] as string
-    const from = index + blockBytes
-    const content = archive.slice(from, from + size)
-    if (content.length < size) return { members, error: 'cut off' }
-    index = from + Math.ceil(size / blockBytes) * blockBytes
-    if (flag === 'L') overrides = { ...overrides, path: untilZero(content) }
-    else if (flag === 'K') overrides = { ...overrides, target: untilZero(content) }
-    else if (flag === 'x') overrides = { ...overrides, ...parsePaxRecords(content) }
-    else if (flag !== 'g') {
-      members.push(memberOf(header, content, overrides))
-      overrides = {}
-    }
+  let index = 0
+  const take = (length: number) => {
+    index += length
+    return archive.slice(index - length, index)
   }
-  return { members }
+  const headers = readTarHeaders(take)
+  for (;;) {
+    const { done, value } = headers.next()
+    if (done) return value ? { members, error: value } : { members }
+    const { size, ...member } = value
+    const content = take(size)
+    if (content.length < size) return { members, error: 'cut off' }
+    members.push({ ...member, content: member.type === 'file' ? content : '' })
+  }
 }
 
-function memberOf(
-  header: Bytes,
-  content: Bytes,
-  overrides: { path?: string; target?: string; modified?: Micros },
-): TarMember {
+/** The fields that a long name or a pax header sets for the next member. */
+type Overrides = { path?: string; target?: string; size?: number; modified?: number }
+
+/**
+ * Parses a stream, of which `take` returns the next bytes. After each header, the caller must remove
+ * the member's `size` bytes from the stream.
+ */
+export function* readTarHeaders(
+  take: (length: number) => Bytes,
+): Generator<Omit<TarMember, 'content'> & { readonly size: number }, TarError | undefined> {
+  let overrides: Overrides = {}
+  for (let isFirst = true; ; isFirst = false) {
+    const header = take(blockBytes)
+    if (/^\0*$/.test(header)) return undefined
+    if (header.length < blockBytes) return isFirst ? 'no archive' : 'cut off'
+    if (!hasValidChecksum(header)) return 'no archive'
+    const size = overrides.size ?? numberAt(header, 124, 12)
+    if (!(size >= 0)) return 'no archive'
+    const flag = header[156] as string
+    if ('LKxg'.includes(flag)) {
+      const content = take(size)
+      if (content.length < size) return 'cut off'
+      if (flag === 'L') overrides.path = untilZero(content)
+      if (flag === 'K') overrides.target = untilZero(content)
+      if (flag === 'x') overrides = { ...overrides, ...parsePaxRecords(content) }
+    } else {
+      yield { ...parseHeader(header, overrides), size }
+      overrides = {}
+    }
+    take((blockBytes - (size % blockBytes)) % blockBytes)
+  }
+}
+
+function parseHeader(header: Bytes, overrides: Overrides): Omit<TarMember, 'content'> {
   const textAt = (index: number, width: number) => untilZero(header.slice(index, index + width))
   const prefix = header.slice(257, 263) === 'ustar\0' ? textAt(345, 155) : ''
   const path = overrides.path ?? (prefix ? `${prefix}/` : '') + textAt(0, nameMax)
@@ -126,9 +147,8 @@ function memberOf(
     gid: numberAt(header, 116, 8),
     user: textAt(265, 32),
     group: textAt(297, 32),
-    modified: overrides.modified ?? seconds(numberAt(header, 136, 12)),
+    modified: overrides.modified ?? numberAt(header, 136, 12) * secondMicros,
     target: overrides.target ?? textAt(157, nameMax),
-    content: type === 'file' ? content : '',
   }
 }
 
@@ -142,8 +162,8 @@ const types: { readonly [flag: string]: TarMember['type'] } = {
 }
 
 /** Parses the records of a pax extended header, each of the form `LENGTH key=value\n`. */
-function parsePaxRecords(content: Bytes) {
-  const overrides: { path?: string; target?: string; size?: number; modified?: Micros } = {}
+function parsePaxRecords(content: Bytes): Overrides {
+  const overrides: Overrides = {}
   for (let index = 0; index < content.length; ) {
     const length = Number.parseInt(content.slice(index), 10)
     if (!(length > 0)) break
@@ -152,7 +172,7 @@ function parsePaxRecords(content: Bytes) {
     if (key === 'path') overrides.path = textOf(value)
     if (key === 'linkpath') overrides.target = textOf(value)
     if (key === 'size') overrides.size = Number(value)
-    if (key === 'mtime') overrides.modified = Math.floor(seconds(Number(value)))
+    if (key === 'mtime') overrides.modified = Math.floor(Number(value) * secondMicros)
     index += length
   }
   return overrides
