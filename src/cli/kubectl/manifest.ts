@@ -7,6 +7,7 @@ import { structOfKind } from '../../api/schema/schema'
 import type { Task } from '../../sim/task'
 import { type Bytes, textOf } from '../../std/bytes'
 import { errorText } from '../../userland/files/errno'
+import type { UserFiles } from '../../userland/files/file-system'
 import { readAll, readPath } from '../../userland/shell/streams'
 import type { Call } from './call'
 import { parseDocumentStream } from './documents'
@@ -18,6 +19,8 @@ export interface ManifestObject {
   readonly object: KubeObject
   /** The manifest's path, such as `web.yaml`, or `STDIN`. */
   readonly source: string
+  /** Its position among all objects of `-f`, including invalid ones. Undefined for other sources. */
+  readonly index?: number
 }
 
 const extensions = /\.(json|yaml|yml)$/
@@ -36,19 +39,22 @@ export function* readManifests(
   const failures: Failure[] = []
   const isMissing = (path: string) => path !== '-' && !isUrl(path) && !call.env.files.exists(path)
   throwAll(paths.filter(isMissing).map((path) => new Failure(`the path "${path}" does not exist`)))
+  let total = 0
   const addObjects = (bytes: Bytes, source: string) => {
-    const { objects, failure } = parseObjects(decodeWithBom(bytes), source)
-    manifestObjects.push(...objects)
+    const { objects, count, failure } = parseObjects(decodeWithBom(bytes), source)
+    const first = total
+    total += count
+    manifestObjects.push(...objects.map((object, at) => ({ ...object, index: first + at })))
     if (!failure) return
     failures.push(failure)
     const { message } = failure
-    call.env.onOutcome?.({ index: manifestObjects.length, failure: { message } })
+    call.env.onOutcome?.({ index: first + objects.length, failure: { message } })
   }
   for (const path of paths) {
     if (path === '-') addObjects(yield* readAll(call.env.input), 'STDIN')
     else if (isUrl(path)) addObjects(yield* readManifestUrl(call, path), path)
     else {
-      const found = filesAt(call, path, isRecursive, true)
+      const found = filesAt(call.env.files, path, isRecursive)
       if (found.length === 0) {
         throw new Failure(
           `error reading [${path}]: recognized file extensions are [.json .yaml .yml]`,
@@ -66,17 +72,19 @@ export function* readManifests(
   return manifestObjects
 }
 
-function filesAt(call: Call, path: string, isRecursive: boolean, isTop: boolean): string[] {
-  const { files } = call.env
+/** Lists the files that `-f PATH` reads, in order. */
+export function filesAt(files: UserFiles, path: string, isRecursive: boolean): string[] {
   const found = files.stat(path)
   if (!found.ok) return []
-  if (found.value.type !== 'folder') return isTop || extensions.test(path) ? [path] : []
-  if (!isTop && !isRecursive) return []
+  if (found.value.type !== 'folder') return [path]
   const names = files.list(path)
-  const entries = names.ok ? names.value : []
-  return entries.flatMap((name) =>
-    filesAt(call, `${path.replace(/\/$/, '')}/${name}`, isRecursive, false),
-  )
+  return (names.ok ? names.value : []).flatMap((name) => {
+    const entry = `${path.replace(/\/$/, '')}/${name}`
+    const node = files.stat(entry)
+    const isDirectory = node.ok && node.value.type === 'folder'
+    const isRead = isDirectory ? isRecursive : extensions.test(name)
+    return isRead ? filesAt(files, entry, isRecursive) : []
+  })
 }
 
 /**
@@ -101,6 +109,8 @@ export function objectsInManifest(text: string, source: string): readonly Manife
 
 interface ParseResult {
   readonly objects: readonly ManifestObject[]
+  /** The number of objects in the text, including those from `failure` on. */
+  readonly count: number
   /** The error at which parsing stopped. Undefined if all documents are valid. */
   readonly failure?: Failure
 }
@@ -108,18 +118,16 @@ interface ParseResult {
 function parseObjects(text: string, source: string): ParseResult {
   const { values, error } = parseDocumentStream(text)
   const objects: ManifestObject[] = []
+  const all = (values as readonly KubeObject[]).flatMap(flattenList)
+  const count = all.length
   try {
-    for (const value of values) {
-      for (const object of flattenList(value as KubeObject)) {
-        objects.push({ object: requireValidObject(object, source), source })
-      }
-    }
+    for (const object of all) objects.push({ object: requireValidObject(object, source), source })
   } catch (failure) {
-    if (failure instanceof Failure) return { objects, failure }
+    if (failure instanceof Failure) return { objects, count, failure }
     throw failure
   }
-  if (error === undefined) return { objects }
-  return { objects, failure: new Failure(`error parsing ${source}: ${error}`) }
+  if (error === undefined) return { objects, count }
+  return { objects, count: count + 1, failure: new Failure(`error parsing ${source}: ${error}`) }
 }
 
 function flattenList(value: KubeObject): readonly KubeObject[] {

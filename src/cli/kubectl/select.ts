@@ -7,7 +7,7 @@ import type { Task } from '../../sim/task'
 import type { Call } from './call'
 import { Failure, ServerFailure, throwAll } from './failure'
 import { buildKustomization } from './kustomize/build'
-import { readManifests } from './manifest'
+import { type ManifestObject, readManifests } from './manifest'
 
 /** One object that a command acts on. cli-runtime's `resource.Info`. */
 export interface Target {
@@ -182,12 +182,12 @@ function* listTargets(call: Call, resource: ApiResource, query: Query): Task<rea
 export function* manifestTargets(call: Call, paths: readonly string[]): Task<readonly Target[]> {
   const isRecursive = call.flags.defines('recursive') && call.flags.is('recursive')
   const directory = call.flags.defines('kustomize') ? call.flags.text('kustomize') : ''
-  const manifestObjects = directory
+  const manifestObjects: readonly ManifestObject[] = directory
     ? (yield* buildKustomization(call, directory)).map((object) => ({ object, source: directory }))
     : yield* readManifests(call, paths, isRecursive)
   const targets: Target[] = []
   const selects = labelFilterOf(call)
-  for (const [index, { object, source }] of manifestObjects.entries()) {
+  for (const [position, { object, source, index = position }] of manifestObjects.entries()) {
     if (!selects(object)) continue
     const { apiVersion = '', kind = '', metadata } = object
     const resource = yield* resourceOf(call, object, index)
