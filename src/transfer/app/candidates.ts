@@ -1,0 +1,136 @@
+// Finds what could be applied among a set of files: directories of manifests, kustomizations and
+// charts. The caller lists the files, classifies those of `pathsToClassify`, and gets the candidates.
+import { groupBy } from '../../std/group-by'
+import type { FileClass } from './classify'
+import { checkReadSizes, fileBytesMax } from './limits'
+import {
+  baseName,
+  commonDirectory,
+  isBelow,
+  isChartFile,
+  isIgnored,
+  isKustomization,
+  isYamlOrJson,
+  parentOf,
+} from './paths'
+
+export interface Candidate {
+  readonly kind: 'manifests' | 'kustomization' | 'chart'
+  /** A directory, or one manifest that is an alternative to its neighbors. */
+  readonly path: string
+  /** All the files that it needs. A kustomization's may be outside of `path`. */
+  readonly files: readonly string[]
+}
+
+type Classes = ReadonlyMap<string, FileClass>
+
+/** Larger JSON files are data, not manifests. */
+const jsonBytesMax = 512 * 1024
+
+/** Selects the files whose text must be read. Throws an `OpenError` if they are too large. */
+export function pathsToClassify(sizes: ReadonlyMap<string, number>): readonly string[] {
+  const charts = chartDirectories([...sizes.keys()])
+  const selected = [...sizes].filter(
+    ([path, size]) =>
+      (isYamlOrJson(path) || isKustomization(path)) &&
+      size <= (/\.json$/i.test(path) ? jsonBytesMax : fileBytesMax) &&
+      !isIgnored(path) &&
+      !charts.some((chart) => isBelow(path, chart)),
+  )
+  checkReadSizes(selected.map(([, size]) => size))
+  return selected.map(([path]) => path)
+}
+
+/** Returns the candidates, the most likely first. `root` is the directory that holds all paths. */
+export function findCandidates(
+  root: string,
+  allPaths: readonly string[],
+  classes: Classes,
+): readonly Candidate[] {
+  const paths = allPaths.filter((path) => !isIgnored(path)).sort()
+  const charts = chartDirectories(paths).map((path): Candidate => {
+    return { kind: 'chart', path, files: paths.filter((file) => isBelow(file, path)) }
+  })
+  const { kustomizations, used } = findKustomizations(paths, classes)
+  const loose = paths.filter((path) => classes.get(path)?.kind === 'manifest' && !used.has(path))
+  const rank = ({ kind, path, files }: Candidate) => {
+    const inner = path.slice(root.length)
+    const runsPods = kind === 'chart' || workloadsIn(files, classes).length > 0
+    const isSample = /\/(tests?|testdata|e2e|examples?|samples?|docs?)(\/|$)/.test(inner)
+    return Number(!runsPods) * 2 + Number(isSample)
+  }
+  const all = [...manifestSets(loose, classes, root), ...kustomizations, ...charts]
+  return all.sort((a, b) => rank(a) - rank(b))
+}
+
+/** A subchart stays part of its parent. */
+function chartDirectories(paths: readonly string[]): readonly string[] {
+  const all = paths.filter((path) => isChartFile(path) && !isIgnored(path)).map(parentOf)
+  return all.filter((path) => !all.some((other) => other !== path && isBelow(path, other)))
+}
+
+/** `used` has the files that belong to any kustomization or component. */
+function findKustomizations(paths: readonly string[], classes: Classes) {
+  const existing = new Set(paths)
+  const byDirectory = new Map(
+    paths.flatMap((path) => {
+      const found = classes.get(path)
+      return found && 'resources' in found ? [[parentOf(path), { ...found, path }] as const] : []
+    }),
+  )
+  const all = [...byDirectory].map(([directory, own]) => {
+    // A Set's iterator also visits what the loop adds.
+    const parts = new Set([own])
+    for (const { resources } of parts) {
+      for (const resource of resources) parts.add(byDirectory.get(resource) ?? own)
+    }
+    const named = [...parts].flatMap(({ path, mentions }) => [path, ...mentions])
+    return { directory, own, parts, files: [...new Set(named)].filter((one) => existing.has(one)) }
+  })
+  // A base beside its overlays is a candidate, but a subdirectory that its parent lists is not.
+  const kustomizations = all
+    .filter(({ own }) => own.kind === 'kustomization')
+    .filter(
+      ({ directory, own }) =>
+        !all.some((other) => other.parts.has(own) && isBelow(directory, other.directory)),
+    )
+    .map(({ directory, files }): Candidate => ({ kind: 'kustomization', path: directory, files }))
+  return { kustomizations, used: new Set(all.flatMap(({ files }) => files)) }
+}
+
+function workloadsIn(files: readonly string[], classes: Classes): readonly string[] {
+  const workloads = files.flatMap((path) => {
+    const found = classes.get(path)
+    return found?.kind === 'manifest' ? found.workloads : []
+  })
+  return [...new Set(workloads)]
+}
+
+/**
+ * A directory is one app with all its subdirectories, unless two of them have the same workload, as
+ * `dev` and `prod` do. The subdirectories of a repository's root may be unrelated, so each of them is
+ * a candidate too.
+ */
+function manifestSets(files: readonly string[], classes: Classes, root: string): Candidate[] {
+  if (files.length === 0) return []
+  const path = commonDirectory(files)
+  const setOf = (members: readonly string[], at = path): Candidate[] =>
+    members.length > 0 ? [{ kind: 'manifests', path: at, files: members }] : []
+  const own = files.filter((file) => parentOf(file) === path)
+  const nested = files.filter((file) => parentOf(file) !== path)
+  const groups = [...groupBy(nested, (file) => file.slice(path.length + 1).split('/')[0]).values()]
+  const overlap = (parts: readonly (readonly string[])[]) =>
+    parts.flatMap((part) => workloadsIn(part, classes)).length >
+    workloadsIn(parts.flat(), classes).length
+  // Complete variants of an app, such as `minikube.yaml` and `eks.yaml`.
+  const complete = own.filter((file) => workloadsIn([file], classes).length > 1)
+  const hasVariants = overlap(own.map((file) => [file]))
+  const variants = hasVariants ? complete.flatMap((file) => setOf([file], file)) : []
+  const parts = () => groups.flatMap((group) => manifestSets(group, classes, root))
+  if (overlap([own, ...groups])) return [...variants, ...setOf(own), ...parts()]
+  const isRepository = path === root && !/k8s|kube|manifest|deploy/i.test(baseName(root))
+  const hasParts = isRepository || overlap(files.map((file) => [file]))
+  const subsets = hasParts ? parts() : []
+  const choices = isRepository ? subsets : subsets.filter((set) => isYamlOrJson(set.path))
+  return [...variants, ...setOf(files), ...choices]
+}
