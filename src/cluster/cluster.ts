@@ -456,7 +456,11 @@ export class Cluster {
   ): Inspection | undefined {
     if (request.kind === 'scripts') return this.scripts.inspect()
     if (request.kind === 'files') return this.#laptop.homeFiles()
-    if (request.kind === 'charts' || request.kind === 'fileText') {
+    if (
+      request.kind === 'charts' ||
+      request.kind === 'fileText' ||
+      request.kind === 'appManifests'
+    ) {
       return this.#machineDeps.extras().inspectChartFiles(this.homeDirectory, request)
     }
     if (request.kind === 'userObjects') return this.actions.userObjects()

@@ -1,4 +1,4 @@
-// The Helm charts in the home directory of the user's computer, as the page's editor reads them.
+// The Helm charts and apps in the home directory of the user's computer, as the page's editor reads them.
 import type { Bytes } from '../std/bytes'
 
 /**
@@ -13,9 +13,30 @@ export function digestOf(text: string): string {
   return `${text.length} ${hash >>> 0}`
 }
 
-/** A directory with a Chart.yaml. All paths are relative to the home directory. */
+/** The file that makes a directory an app, which the editor applies as a whole. It has an `AppTarget`. */
+export const appFileName = '.kubarium-app'
+
+/** The argument of `kubectl apply -R -f` or `-k`. */
+export interface AppTarget {
+  readonly kind: 'manifests' | 'kustomization'
+  /** Relative to the app's directory, and empty for that directory itself. */
+  readonly path: string
+}
+
+export interface AppManifests {
+  readonly kind: 'appManifests'
+  readonly target: AppTarget
+  /** The files that `-R -f` reads, in its order. For a kustomization, all YAML and JSON files. */
+  readonly sources: readonly { readonly path: string; readonly text: string }[]
+  /** A kustomization's objects. Undefined for plain manifests, and if the build fails. */
+  readonly built?: readonly object[] | undefined
+}
+
+/** The directory of a chart or an app. All paths are relative to the home directory. */
 export interface HomeChart {
   readonly path: string
+  /** Undefined for a chart. */
+  readonly app?: AppTarget | undefined
   readonly files: readonly {
     readonly path: string
     /** `digestOf` the file's text. */
@@ -31,10 +52,12 @@ export interface DirectoryFile {
 
 export type ChartFilesRequest =
   | { readonly kind: 'charts' }
+  /** Has no result unless the directory is an app. */
+  | (ChartSource & { readonly kind: 'appManifests' })
   /** Has no result if the file is missing, binary or too large to edit. */
   | { readonly kind: 'fileText'; readonly path: string }
 
-/** A chart's directory, and the texts in the editor that replace its files. */
+/** The directory of a chart or an app, and the texts in the editor that replace its files. */
 export interface ChartSource {
   readonly chart: string
   readonly edits: readonly { readonly path: string; readonly text: string }[]
@@ -45,7 +68,6 @@ export type HelmRequest =
   /** `file` is the path that the user is editing. */
   | (ChartSource & { readonly kind: 'chartPreview'; readonly file: string })
   | (ChartSource & { readonly kind: 'packChart' })
-  | { readonly kind: 'unpackChart'; readonly data: Bytes }
 
 /** What installing or upgrading a chart would render. */
 export interface ChartPreview {
@@ -74,11 +96,7 @@ export interface ChartPreview {
 export type ChartInspection =
   | ChartPreview
   | (DirectoryFile & { readonly kind: 'packChart' })
-  | {
-      readonly kind: 'unpackChart'
-      readonly name: string
-      readonly files: readonly DirectoryFile[]
-    }
+  | AppManifests
   | { readonly kind: 'helmFailure'; readonly message: string }
   | { readonly kind: 'charts'; readonly charts: readonly HomeChart[] }
   | { readonly kind: 'fileText'; readonly text: string }

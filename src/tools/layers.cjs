@@ -93,7 +93,7 @@ const table = {
     'shell',
     'net',
     'files',
-    'lab/(commands|lesson-checks/words)',
+    'lab/(charts|commands|lesson-checks/words)',
     'client',
     'api',
     'sim',

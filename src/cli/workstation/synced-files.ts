@@ -1,3 +1,4 @@
+import { appFileName } from '../../lab/charts'
 import type { UserFiles } from '../../userland/files/file-system'
 
 /**
@@ -16,11 +17,13 @@ export const isSyncedFile = (name: string) =>
 /** The page shows charts down to this depth in the home directory: `repo/deploy/charts/web`. */
 export const chartDepthMax = 4
 
-export const isChart = (files: UserFiles, directory: string): boolean =>
-  files.exists(`${directory}/Chart.yaml`)
+export const isChartOrApp = (files: UserFiles, directory: string): boolean =>
+  files.exists(`${directory}/Chart.yaml`) || files.exists(`${directory}/${appFileName}`)
 
-/** Whether `name`, a path within the directory `home`, belongs to a chart that the page shows. */
+/** Whether `name`, a path within the directory `home`, belongs to a chart or an app that the page shows. */
 export function isChartFile(files: UserFiles, home: string, name: string): boolean {
   const parents = name.split('/').slice(0, -1).slice(0, chartDepthMax)
-  return parents.some((_, last) => isChart(files, [home, ...parents.slice(0, last + 1)].join('/')))
+  return parents.some((_, last) =>
+    isChartOrApp(files, [home, ...parents.slice(0, last + 1)].join('/')),
+  )
 }

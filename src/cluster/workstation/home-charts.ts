@@ -1,11 +1,16 @@
-import { chartDepthMax, editableSizeMax, isChart } from '../../cli/workstation/synced-files'
+import { readAppManifests } from '../../cli/workstation/app-manifests'
+import { chartDepthMax, editableSizeMax, isChartOrApp } from '../../cli/workstation/synced-files'
 import {
+  type AppTarget,
+  appFileName,
   type ChartFilesRequest,
   type ChartInspection,
   digestOf,
   type HomeChart,
 } from '../../lab/charts'
 import { type Bytes, bytesOf, textOf } from '../../std/bytes'
+import { parseJson } from '../../std/json'
+import { isPlainObject } from '../../std/plain-object'
 import type { UserFiles } from '../../userland/files/file-system'
 import type { FileNode, RegularFile } from '../../userland/files/node'
 
@@ -21,6 +26,10 @@ export function inspectChartFiles(
   request: ChartFilesRequest,
 ): ChartInspection | undefined {
   if (request.kind === 'charts') return { kind: 'charts', charts: home ? findCharts(home) : [] }
+  if (request.kind === 'appManifests') {
+    const target = home && readAppTarget(home, request.chart)
+    return target && readAppManifests(home, request, target)
+  }
   const read = home?.read(request.path)
   if (!read?.ok || read.value.length > editableSizeMax || read.value.includes('\0'))
     return undefined
@@ -32,15 +41,32 @@ export function inspectChartFiles(
 function findCharts(home: UserFiles): readonly HomeChart[] {
   const isVisible = (path: string) => !/(^|\/)\./.test(path)
   const mayHoldCharts = (path: string) =>
-    isVisible(path) && path.split('/').length < chartDepthMax && !isChart(home, path)
+    isVisible(path) && path.split('/').length < chartDepthMax && !isChartOrApp(home, path)
   return walk(home, '', mayHoldCharts)
-    .filter(({ path, node }) => node.type === 'folder' && isVisible(path) && isChart(home, path))
+    .filter(
+      ({ path, node }) => node.type === 'folder' && isVisible(path) && isChartOrApp(home, path),
+    )
     .map(({ path: chart }) => ({
       path: chart,
+      app: readAppTarget(home, chart),
       files: walk(home, `${chart}/`, () => true).flatMap(({ path, node }) =>
-        node.type === 'file' ? { path, digest: fileDigest(node) } : [],
+        node.type === 'file' && path !== `${chart}/${appFileName}`
+          ? { path, digest: fileDigest(node) }
+          : [],
       ),
     }))
+}
+
+/** Undefined unless the directory is an app. A damaged file stands for all of its manifests. */
+function readAppTarget(home: UserFiles, directory: string): AppTarget | undefined {
+  const read = home.read(`${directory}/${appFileName}`)
+  if (!read.ok) return undefined
+  const parsed = parseJson(textOf(read.value))
+  const { kind, path } = parsed.ok && isPlainObject(parsed.value) ? parsed.value : {}
+  return {
+    kind: kind === 'kustomization' ? kind : 'manifests',
+    path: typeof path === 'string' && !/\p{Cc}/u.test(path) ? path : '',
+  }
 }
 
 interface Entry {

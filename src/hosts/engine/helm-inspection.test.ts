@@ -1,4 +1,5 @@
 import { afterAll, assert, beforeAll, expect, it } from 'vitest'
+import { unpackArchive } from '../../cli/helm/chart/archive'
 import { withoutHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
 import { Session } from './session'
@@ -74,13 +75,10 @@ it.each([
   expect([error?.path, error?.line], error?.message).toEqual([`shop/${name}`, line])
 })
 
-it("packs and unpacks a binary file, but doesn't offer it as text", async () => {
+it("packs a binary file, but doesn't offer it as text", async () => {
   const packed = await session.inspect({ kind: 'packChart', chart: 'shop', edits: [] })
   assert(packed?.kind === 'packChart')
-  expect(await session.inspect({ kind: 'unpackChart', data: packed.data })).toMatchObject({
-    name: 'tea',
-    files: expect.arrayContaining([{ name: 'logo.png', data: '\x89PNG\xff' }]),
-  })
+  expect(unpackArchive(packed.data)).toContainEqual({ name: 'logo.png', data: '\x89PNG\xff' })
   expect(await session.inspect({ kind: 'fileText', path: 'shop/logo.png' })).toBeUndefined()
 })
 

@@ -4,7 +4,7 @@ import type { InspectRequest } from '../../lab/inspection'
 import { millis } from '../../sim/time'
 
 export const isHelmRequest = (request: InspectRequest): request is HelmRequest =>
-  ['chartPreview', 'packChart', 'unpackChart'].includes(request.kind)
+  ['chartPreview', 'packChart'].includes(request.kind)
 
 /** Loads Helm, and calls it outside the simulation. So even a bug in it doesn't stop the run. */
 export async function inspectWithHelm(

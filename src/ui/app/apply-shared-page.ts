@@ -1,3 +1,4 @@
+import { directoryOf } from '../editor/tabs/tab-storage'
 import { findTab, isUnsaved, useTabs } from '../editor/tabs/tabs'
 import { parseArrangement, useArrangement } from '../session/arrangement-state'
 import type { RunStart } from '../session/runs/tab-run'
@@ -14,7 +15,7 @@ export function applySharedPage(next: RunStart): RunStart {
 function releaseChartPath(path: string, text: string): void {
   const { rename, close } = useTabs.getState()
   const tab = findTab(path)
-  if (!tab?.chart || tab.text === text) return
+  if (!tab || !directoryOf(tab) || tab.text === text) return
   if (isUnsaved(tab)) rename(tab.id, `my-${path.split('/').at(-1)}`)
   else close(tab.id)
 }

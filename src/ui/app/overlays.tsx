@@ -9,6 +9,7 @@ import {
 } from '../commands/editor-registry'
 import { registerAuthorTools } from '../commands/lesson-authoring'
 import { guardWithHint } from '../commands/typing-hint'
+import { useOpening } from '../editor/app/opening'
 import { bindApplyShortcut } from '../editor/apply-shortcut'
 import { fileTexts, showAwaited } from '../editor/awaited/awaited'
 import { saveChartTabs, watchCharts } from '../editor/chart/charts'
@@ -16,6 +17,7 @@ import { exampleActions } from '../editor/editor-actions'
 import { openInEditor } from '../editor/editor-commands'
 import { DropZone } from '../editor/files/drop-zone'
 import type { NamedFile } from '../editor/files/open-files'
+import { useOpenLinks } from '../editor/files/use-open-links'
 import {
   closeStarter,
   provideFile,
@@ -50,6 +52,7 @@ registerLessonTabs({ provideFile, withdrawFile, showFile, closeStarter, restoreS
 const DialogLayer = lazyComponent(() => import('./dialog-layer'))
 const Palette = lazyComponent(() => import('../palette/palette'))
 const OpenUrlDialog = lazyComponent(() => import('../editor/files/open-url-dialog'))
+const OpeningDialog = lazyComponent(() => import('../editor/app/opening-dialog'))
 const DownloadDialog = lazyComponent(() => import('../commands/dialogs/download-dialog'))
 
 function typingHint(): string {
@@ -70,6 +73,7 @@ export default function Overlays({ runs }: Props) {
   const dialog = useUi((state) => state.dialog)
   const palette = usePalette((state) => state.open)
   const downloadPrompt = useDownloadPrompts((state) => state.prompts[0])
+  const opening = useOpening((state) => state.opening)
   const session = useSession()
   const isExam = useLessonTab((state) => state.examView === 'screen')
   // Keyboard shortcuts are bound here, so that their actions' code loads after the first paint.
@@ -77,6 +81,7 @@ export default function Overlays({ runs }: Props) {
   useEffect(() => guardWithHint(typingHint), [])
   useEffect(() => (isExam ? undefined : bindApplyShortcut()), [isExam])
   useEffect(() => (supports(session, 'terminal') ? watchCharts(session) : undefined), [session])
+  useOpenLinks(postponeWelcome)
   const actions = useCallback(() => allActions(session), [session])
   const moreActions = useCallback(
     async () => supported(session, await exampleActions(session)),
@@ -101,6 +106,7 @@ export default function Overlays({ runs }: Props) {
       )}
       <TransferDialogs onCopy={postponeWelcome} />
       <Suspense>{dialog === 'open-url' && <OpenUrlDialog />}</Suspense>
+      <Suspense>{opening && !downloadPrompt && <OpeningDialog {...opening} />}</Suspense>
       <Suspense>
         {downloadPrompt && <DownloadDialog key={downloadPrompt.id} prompt={downloadPrompt} />}
       </Suspense>

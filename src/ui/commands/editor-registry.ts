@@ -39,11 +39,12 @@ export interface EditorTexts {
     readonly name: string
     readonly text: string
     readonly chart?: string | undefined
+    readonly app?: string | undefined
   }[]
   /** The tabs that hold the user's own content: no empty tabs or unchanged examples. */
   withUserContent(): readonly { readonly name: string; readonly text: string }[]
   write(name: string, text: string): void
-  /** Writes the edited tabs that have a `chart` to their files. Undefined if there are none. */
+  /** Writes the edited tabs that have a `chart` or an `app` to their files. Undefined if there are none. */
   saveChartTabs(session: Session): Promise<unknown> | undefined
 }
 

@@ -25,12 +25,12 @@ export function editorActions(): readonly PageAction[] {
   const notAwaited = awaitedIn(active) ? undefined : 'No command in the terminal waits for this tab'
   const { vimKeys, set } = useView.getState()
   const last = closed.at(-1)
-  const { chart } = activeTab(useTabs.getState())
+  const { chart, app } = activeTab(useTabs.getState())
   const kind = textKind(activeTab(useTabs.getState()))
   return inGroup('Manifest', [
     {
       id: 'apply',
-      label: chart ? 'Install or upgrade the chart' : 'Apply the manifest',
+      label: chart ? 'Install or upgrade the chart' : `Apply the ${app ? 'app' : 'manifest'}`,
       keys: 'Ctrl/Cmd + Enter',
       run: () => requestEditorAction('apply'),
     },
@@ -69,7 +69,7 @@ export function editorActions(): readonly PageAction[] {
     },
     {
       id: 'delete-manifest',
-      label: 'Delete the objects in the manifest',
+      label: `Delete the objects in the ${app ? 'app' : 'manifest'}`,
       run: () => requestEditorAction('delete'),
     },
     {

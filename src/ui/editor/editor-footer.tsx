@@ -1,5 +1,6 @@
 import { FlaskConical, Footprints, Package, Play } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import type { HomeChart } from '../../lab/charts'
 import { Tip } from '../base/tip'
 import { useReview } from '../commands/review/review-state'
 import { Explanation } from '../marks/explanation'
@@ -18,6 +19,8 @@ interface Props {
   /** A label such as `2 of 5 documents`. Undefined if the buttons act on the whole tab. */
   readonly selected?: string
   readonly kind: TextKind
+  /** The app that the buttons act on. Undefined if they act on the tab. */
+  readonly app?: HomeChart | undefined
   onStart(action: EditorAction): void
   onOpenLesson(): void
   onCancel(): void
@@ -30,6 +33,7 @@ export function EditorFooter({
   busy,
   selected,
   kind: textKind,
+  app,
   onStart,
   onOpenLesson,
   onCancel,
@@ -46,6 +50,12 @@ export function EditorFooter({
             Applies to the {selected} you selected
           </p>
         )
+      )}
+      {app?.app && !busy && !selected && (
+        <p className="px-3 pt-1.5 text-xs wrap-anywhere text-muted" data-testid="app-target">
+          Applies {app.app.kind === 'kustomization' ? 'the kustomization' : 'every manifest'} in{' '}
+          <span translate="no">{['~', app.path, app.app.path].filter(Boolean).join('/')}</span>
+        </p>
       )}
       <div className="editor-buttons flex h-12 items-center gap-1.5 px-2">
         {kind === 'manifest' && <ManifestButtons busy={busy !== undefined} onStart={onStart} />}

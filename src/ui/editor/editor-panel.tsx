@@ -10,7 +10,7 @@ import { useSession } from '../session/session'
 import { hidesExplanations, useSpoilers } from '../session/spoilers'
 import { awaitedIn, saveAwaited, useAwaited } from './awaited/awaited'
 import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
-import { useCharts } from './chart/charts'
+import { appOf, useCharts } from './chart/charts'
 import { EditorFooter } from './editor-footer'
 import { EditorView } from './editor-view'
 import { firstExample } from './examples/first'
@@ -19,9 +19,11 @@ import { useYamlWorkerStatus } from './monaco/checks'
 import { DriftNote } from './notes/drift-note'
 import { useNotes } from './notes/use-notes'
 import { type EditorAction, useEditorRequests } from './requests'
+import type { FileRange } from './run/message'
 import { MessageList } from './run/message-list'
 import type { Preview } from './run/submit'
 import type { Busy } from './run/use-exclusive-run'
+import { outcomeKeyOf } from './run/use-outcomes'
 import { useRuns } from './run/use-runs'
 import { TAB_PANEL_ID } from './tabs/tab-strip'
 import { activeTab, exampleHintOf, tabElementId, useTabs } from './tabs/tabs'
@@ -54,11 +56,15 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const isController = useCapability('xray') && kind === 'script' && !awaited
   useEffect(() => useScriptTab.setState({ isShown: isController }), [isController])
   const chart = useTabs((state) => activeTab(state).chart)
+  const appDirectory = useTabs((state) => activeTab(state).app)
+  const app = useCharts((state) => appOf(state, appDirectory))
+  const outcomeKey = useTabs((state) => outcomeKeyOf(activeTab(state)))
   const hasCharts = useCharts(({ charts = [] }) => charts.length > 0)
   const { galleryOpen, setGallery, request, enqueue, take } = useEditorRequests()
   const { selected, updateSelection } = useSelection(editor)
   const objects = useNotes(editor, runs.client)
-  const { viewers, cursorLine } = editorLinkOf(useSession())
+  const session = useSession()
+  const { viewers, cursorLine } = editorLinkOf(session)
   const isGraphShown = useValue(viewers) > 0 && !isController
   const [isReady, setIsReady] = useState(false)
   const publishCursor = () => cursorLine.set(editor.current?.cursor().line)
@@ -84,7 +90,14 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
     if (appliesEarly && request === 'apply' && take()) runs.start('apply')
   })
 
-  const outcome = runs.outcomes[active]
+  const goTo = async (range: FileRange) => {
+    if (!range.file) return editor.current?.goTo(range)
+    const { openChartFile } = await import('./chart/chart-tabs')
+    if (await openChartFile(session, range.file))
+      requestAnimationFrame(() => editor.current?.goTo(range))
+  }
+
+  const outcome = runs.outcomes[outcomeKey]
   const hasDifferences = outcome?.previews.some(
     ({ verb, result }) => result && verb !== 'unchanged',
   )
@@ -109,7 +122,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
             id={active}
             checked={checked || kind !== 'manifest' || editor.current?.plain === true}
           />
-          <DriftNote objects={objects} />
+          {app?.app?.kind !== 'kustomization' && <DriftNote objects={objects} />}
           <ExampleHint />
         </div>
         <EditorView
@@ -132,8 +145,8 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
       </div>
       <MessageList
         messages={outcome?.messages ?? []}
-        onGoTo={(range) => editor.current?.goTo(range)}
-        onDismiss={() => runs.dismiss(active)}
+        onGoTo={goTo}
+        onDismiss={() => runs.dismiss(outcomeKey)}
         onDifferences={hasDifferences ? () => setPreviews(outcome?.previews) : undefined}
       />
       <Suspense>
@@ -147,7 +160,8 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
         <EditorFooter
           busy={runs.busy ?? queuedAsBusy(request)}
           selected={selected}
-          kind={kind}
+          kind={app ? 'manifest' : kind}
+          app={app}
           onStart={enqueue}
           onOpenLesson={runs.openLesson}
           onCancel={() => {

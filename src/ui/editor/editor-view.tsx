@@ -3,6 +3,7 @@ import { useTypeScale } from '../base/presenter-mode'
 import { type Theme, useTheme } from '../base/theme/theme'
 import { useIsEngineLoaded } from '../session/engine-loaded'
 import { useEditorRequests } from './requests'
+import { directoryOf } from './tabs/tab-storage'
 import { activeTab, useTabs } from './tabs/tabs'
 import { InterimText } from './text/interim-text'
 import { createPlainEditor } from './text/plain-editor'
@@ -121,7 +122,8 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
     return useTabs.subscribe((state, before) => {
       const [tab, old] = [activeTab(state), activeTab(before)]
       const isShown = tab.id === old.id && tab.id === shownTabId.current
-      if (isShown && (tab.name !== old.name || tab.chart !== old.chart)) editor.current?.show(tab)
+      if (isShown && (tab.name !== old.name || directoryOf(tab) !== directoryOf(old)))
+        editor.current?.show(tab)
     })
   }, [editor])
   useEffect(() => loaded?.disposeModelsExcept(order.split(' ')), [loaded, order])

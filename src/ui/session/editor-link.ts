@@ -3,11 +3,11 @@ import type { KubeObject } from '../../api/object'
 import { MutableSource } from './mutable-source'
 import { perSession } from './per-session'
 
-/** An object in the editor's active tab, whether it is applied or not. */
+/** An object in the editor's active tab or its app, whether it is applied or not. */
 export interface Draft {
   /** Has a name, its namespace, and only fields of the correct types. */
   readonly object: KubeObject
-  /** Undefined while the object's text has a syntax error. */
+  /** Undefined if the object is in another file, or while its text has a syntax error. */
   readonly lines?: { readonly first: number; readonly last: number } | undefined
   /** The lines of the fields that refer to other objects, by their path joined with dots. */
   readonly fieldLines?: { readonly [path: string]: number | undefined }

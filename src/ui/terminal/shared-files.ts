@@ -27,7 +27,8 @@ export class SharedFiles {
   pushTabs(): Promise<unknown> | undefined {
     const savedCharts = editorTexts()?.saveChartTabs(this.#session)
     const changed = (editorTexts()?.all() ?? []).filter(
-      ({ name, text, chart }) => !chart && text !== '' && this.#synced.get(name) !== text,
+      ({ name, text, chart, app }) =>
+        !chart && !app && text !== '' && this.#synced.get(name) !== text,
     )
     if (changed.length === 0) return savedCharts
     for (const { name, text } of changed) this.#synced.set(name, text)

@@ -3,7 +3,7 @@
 import type { ChartInspection, ChartSource, HelmRequest } from '../../../lab/charts'
 import { bytesOf } from '../../../std/bytes'
 import type { UserFiles } from '../../../userland/files/file-system'
-import { archiveOf, unpackArchive } from '../chart/archive'
+import { archiveOf } from '../chart/archive'
 import type { ChartFile } from '../chart/chart'
 import { checkDependencies } from '../chart/dependencies'
 import { readChartDirectory } from '../chart/directory'
@@ -16,10 +16,6 @@ export function inspectChart(
   request: HelmRequest,
   snapshot: Snapshot | undefined,
 ): ChartInspection | undefined {
-  if (request.kind === 'unpackChart') {
-    const files = unpackArchive(request.data)
-    return { kind: 'unpackChart', name: chartFromFiles(files).metadata.name, files }
-  }
   if (!snapshot) return undefined
   const files = editedFiles(snapshot.home, request)
   if (request.kind === 'chartPreview') return previewChart(files, request, snapshot)

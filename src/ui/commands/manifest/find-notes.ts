@@ -12,7 +12,7 @@ export interface Note {
   readonly document: number
   /** The field's path, with list indexes: `spec.containers[0].securityContext.procMount`. */
   readonly field: string
-  readonly fact: 'is stored, not simulated' | 'has curly quotes'
+  readonly fact: 'is stored, not simulated' | 'has curly quotes' | 'is repeated'
   readonly sentence: string
   readonly range: TextRange
 }
@@ -22,7 +22,7 @@ const NOTES_MAX = 500
 type Path = readonly (string | number)[]
 
 /**
- * Finds the fields of a manifest that aren't simulated or have curly quotes, in line order.
+ * Finds the fields of a manifest that aren't simulated, have curly quotes or are repeated, in line order.
  */
 export function findNotes(manifest: Manifest, hasProvider = false): readonly Note[] {
   const notes: Note[] = []
@@ -39,6 +39,11 @@ export function findNotes(manifest: Manifest, hasProvider = false): readonly Not
       note(path, { fact: 'is stored, not simulated', sentence })
     for (const path of findCurlyQuoted(value)) {
       note(path, { fact: 'has curly quotes', sentence: CURLY_QUOTES })
+    }
+    for (const { key, isTopLevel, range } of manifest.repeatedKeys(index).slice(0, NOTES_MAX)) {
+      const startsObject = isTopLevel && ['apiVersion', 'kind'].includes(key)
+      const sentence = `kubectl uses only the last value.${startsObject ? ' Separate objects with ---.' : ''}`
+      notes.push({ document: index, field: key, fact: 'is repeated', sentence, range })
     }
   }
   return notes.sort((a, b) => a.range.startLine - b.range.startLine)

@@ -77,7 +77,7 @@ describe('formatManifest', () => {
   )
 
   it('rejects invalid YAML', () => {
-    const result = formatManifest('a: 1\na: 2\n')
+    const result = formatManifest('a: 1\nb: c: d\n')
     expect(result.ok ? [] : result.errors.map(({ range }) => range?.startLine)).toEqual([2])
   })
 })

@@ -1,4 +1,4 @@
-import { isCollection, isPair, isScalar, type Node } from 'yaml'
+import { isCollection, isPair, isScalar, type Node, type Scalar } from 'yaml'
 import { HELM_TEMPLATE, ODD_SPACE, ODD_SPACE_MESSAGE } from './syntax-error'
 
 export interface KeyError {
@@ -6,30 +6,25 @@ export interface KeyError {
   readonly key: Node
 }
 
-/** Top-level keys of an object. If one repeats, a `---` separator is probably missing. */
-const TOP_LEVEL_KEYS = ['apiVersion', 'kind', 'metadata', 'spec']
-
-/**
- * Finds the first bad key of a map: a duplicate, a Helm template expression, or a key with a
- * non-breaking or invisible space.
- */
-export function findKeyError(items: readonly unknown[], isTopLevel: boolean): KeyError | undefined {
-  const seen = new Set<string>()
-  for (const item of items) {
-    if (!isPair(item)) continue
+/** Finds the first bad key of a map: a Helm template expression, or one with an odd space. */
+export function findKeyError(items: readonly unknown[]): KeyError | undefined {
+  for (const { key } of items.filter(isPair)) {
     // YAML parses `{{ .Values.name }}` as a map whose key is a map.
-    if (isCollection(item.key)) return { message: HELM_TEMPLATE, key: item.key }
-    if (!isScalar(item.key) || item.key.value === '<<') continue
-    const key = String(item.key.value)
-    if (ODD_SPACE.test(key)) return { message: ODD_SPACE_MESSAGE, key: item.key }
-    if (seen.has(key)) {
-      const message =
-        isTopLevel && TOP_LEVEL_KEYS.includes(key)
-          ? 'Another object starts here. Separate objects with ---.'
-          : `key "${key}" already set in map`
-      return { message, key: item.key }
-    }
-    seen.add(key)
+    if (isCollection(key)) return { message: HELM_TEMPLATE, key }
+    if (isScalar(key) && ODD_SPACE.test(String(key.value)))
+      return { message: ODD_SPACE_MESSAGE, key }
   }
   return undefined
+}
+
+/** Finds the keys of a map that repeat an earlier one. kubectl uses the last value. */
+export function findRepeatedKeys(items: readonly unknown[]): readonly Scalar[] {
+  const seen = new Set<string>()
+  return items.flatMap((item) => {
+    if (!isPair(item) || !isScalar(item.key) || typeof item.key.value === 'symbol') return []
+    const key = String(item.key.value)
+    const isRepeated = seen.has(key) && key !== '<<'
+    seen.add(key)
+    return isRepeated ? [item.key] : []
+  })
 }

@@ -37,7 +37,6 @@ describe('parseManifest', () => {
 
   const invalid: { name: string; text: string; message: RegExp; line?: number }[] = [
     { name: 'broken YAML', text: 'a: 1\nb: [1, 2\nc: 3', message: /./, line: 3 },
-    { name: 'a duplicate key', text: 'a: 1\na: 2', message: /key "a" already set/, line: 2 },
     { name: 'a plain word', text: 'hello', message: /must be an object/, line: 1 },
     { name: 'a list', text: '- a\n- b', message: /must be an object/, line: 1 },
     {
@@ -101,10 +100,6 @@ describe('parseManifest', () => {
     [
       'kind: Pod\nspec:\n\u00a0\u00a0nodeName: a\n',
       'Replace the non-breaking or invisible space here with a normal one.',
-    ],
-    [
-      'apiVersion: v1\nkind: Pod\napiVersion: v1\nkind: Pod\n',
-      'Another object starts here. Separate objects with ---.',
     ],
   ])('reports exactly one error for %j', (text, message) => {
     const { errors } = parseManifest(text)

@@ -7,12 +7,13 @@ import {
   LineCounter,
   type Node,
   parseAllDocuments,
+  visit,
 } from 'yaml'
 import { resolveApostrophes } from '../../../std/yaml-escapes'
 import { kubernetesScalars } from '../../../std/yaml-scalars'
 import { looksTooDeep } from './depth'
-import { findKeyError } from './key-error'
-import { explainSyntaxError } from './syntax-error'
+import { findKeyError, findRepeatedKeys } from './key-error'
+import { explainSyntaxError, NOT_AN_OBJECT } from './syntax-error'
 
 /** The size limits for a manifest. Input that exceeds one is rejected with an error message. */
 export interface ManifestLimits {
@@ -57,8 +58,15 @@ export interface ParsedManifest {
   readonly errors: readonly ManifestError[]
 }
 
+export interface RepeatedKey {
+  readonly key: string
+  readonly isTopLevel: boolean
+  readonly range: TextRange
+}
+
 /** A parsed manifest that can map field paths to positions in its text. */
 export interface Manifest extends ParsedManifest {
+  repeatedKeys(document: number): readonly RepeatedKey[]
   /** The range of a field, or of the longest prefix of its path that exists. */
   locate(document: number, path: readonly (string | number)[]): TextRange | undefined
 }
@@ -66,6 +74,7 @@ export interface Manifest extends ParsedManifest {
 const rejectedManifest = (message: string): Manifest => ({
   documents: [],
   errors: [{ message }],
+  repeatedKeys: () => [],
   locate: () => undefined,
 })
 
@@ -138,7 +147,7 @@ function parseDocuments(text: string, limits: ManifestLimits): Manifest {
     const value: unknown = doc.toJS({ maxAliasCount: -1 })
     if (value === null) return
     if (typeof value !== 'object' || Array.isArray(value)) {
-      errors.push({ message: 'A document must be an object with apiVersion and kind.', range })
+      errors.push({ message: NOT_AN_OBJECT, range })
       return
     }
     const [start = 0, end = 0] = doc.contents.range ?? []
@@ -150,7 +159,24 @@ function parseDocuments(text: string, limits: ManifestLimits): Manifest {
   })
   if (documents.length > limits.documentsMax)
     return rejectedManifest(tooMany(documents.length, limits))
-  return { documents, errors, locate: (document, path) => locate(docs[document], path, lines) }
+  return {
+    documents,
+    errors,
+    repeatedKeys: (document) => repeatedKeysIn(docs[document]?.contents ?? null, lines),
+    locate: (document, path) => locate(docs[document], path, lines),
+  }
+}
+
+function repeatedKeysIn(root: Node | null, lines: LineCounter): readonly RepeatedKey[] {
+  const found: RepeatedKey[] = []
+  visit(root, {
+    Map(_, map) {
+      for (const key of findRepeatedKeys(map.items)) {
+        found.push({ key: String(key.value), isTopLevel: map === root, range: rangeOf(lines, key) })
+      }
+    },
+  })
+  return found
 }
 
 const ALIASES_MAX = 1000
@@ -183,7 +209,7 @@ function expandedSize(
     let size = 1
     let depth = 1
     if (isCollection(node)) {
-      rejection ??= findKeyError(node.items, node === doc.contents)
+      rejection ??= findKeyError(node.items)
       for (const item of node.items) {
         const part = measure(item)
         size += part.size
@@ -258,7 +284,7 @@ function descend(
   for (const [index, step] of path.entries()) {
     if (!isCollection(node)) return deepest
     const items: readonly unknown[] = node.items
-    const pair = items.find((item) => isPair(item) && String(item.key) === String(step))
+    const pair = items.findLast((item) => isPair(item) && String(item.key) === String(step))
     if (isPair(pair)) {
       deepest = pair.key as Node
       node = isAlias(pair.value) ? pair.value.resolve(doc) : pair.value

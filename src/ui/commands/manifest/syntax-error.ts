@@ -15,6 +15,8 @@ const MESSAGE_BY_CODE: { readonly [code in YAMLParseError['code']]?: string } = 
   MULTILINE_IMPLICIT_KEY: 'Expected “key: value”. Is a colon missing?',
 }
 
+export const NOT_AN_OBJECT = 'A document must be an object with apiVersion and kind.'
+
 export const HELM_TEMPLATE = 'This is a Helm template. Run “helm template” and use its output.'
 export const ODD_SPACE = /[\u00a0\u2000-\u200d\u202f\u3000\ufeff]/
 export const ODD_SPACE_MESSAGE =

@@ -4,11 +4,11 @@ import { editorTexts } from '../editor-registry'
 
 /**
  * Reads the home directory's top-level files, and the files in subdirectories that have an editor
- * tab. The chart editor syncs the files of charts itself.
+ * tab. The chart editor syncs the files of charts and apps itself.
  */
 export async function readTabFiles({ engine }: Session): Promise<FilesInspection['files']> {
   const nested = (editorTexts()?.all() ?? [])
-    .filter(({ name, chart }) => !chart && name.includes('/'))
+    .filter(({ name, chart, app }) => !chart && !app && name.includes('/'))
     .map(async ({ name }) => {
       const file = await engine.lab.inspect({ kind: 'fileText', path: name }).catch(() => undefined)
       return file?.kind === 'fileText' ? { name, text: file.text } : { name }

@@ -70,8 +70,8 @@ export function showAwaited(requested: AwaitedText): () => void {
 export function saveAwaited(id: string): void {
   const awaited = awaitedIn(id)
   if (!awaited) return
-  const { text, chart } = useTabs.getState().tabs.find((tab) => tab.id === id) as Tab
-  if (chart) useTabs.getState().link(id, chart, digestOf(text))
+  const { text, chart, app } = useTabs.getState().tabs.find((tab) => tab.id === id) as Tab
+  if (chart || app) useTabs.getState().link(id, { chart, app }, digestOf(text))
   stopAwaiting(awaited)
   if (!awaited.isFile) closeAndGoBack(awaited)
   awaited.onEnd(text)

@@ -1,15 +1,20 @@
 import type { ChartPreview, ChartSource } from '../../../lab/charts'
-import { toByteArray } from '../../../std/bytes'
+import { fromByteArray, textOf, toByteArray } from '../../../std/bytes'
 import { formatCommandLine } from '../../../std/command-line'
 import { downloadBlob } from '../../base/download'
 import { findIdleShell, waitForKeyboard } from '../../commands/shell/shell-keyboard'
 import { useShell } from '../../commands/shell/shell-state'
+import { lastApplyOf } from '../../session/last-apply'
 import type { Session } from '../../session/session'
 import { useUi } from '../../session/ui-state'
+import { directoryOf } from '../tabs/tab-storage'
 import { activeTab, isUnsaved, useTabs } from '../tabs/tabs'
 
-function sourceOf(chart: string): ChartSource {
-  const unsaved = useTabs.getState().tabs.filter((tab) => tab.chart === chart && isUnsaved(tab))
+/** The directory of a chart or an app, with its unsaved tabs. */
+export function sourceOf(chart: string): ChartSource {
+  const unsaved = useTabs
+    .getState()
+    .tabs.filter((tab) => directoryOf(tab) === chart && isUnsaved(tab))
   return { chart, edits: unsaved.map(({ name, text }) => ({ path: name, text })) }
 }
 
@@ -26,11 +31,15 @@ export async function previewChart(
 }
 
 /** The command that installs what the preview shows, or else reports why the chart doesn't load. */
-export function helmLine(chart: string, { release, valuesFile }: ChartPreview): string {
+export function helmLine(
+  chart: string,
+  { release, valuesFile }: ChartPreview,
+  verb = release?.isUpgrade ? 'upgrade' : 'install',
+): string {
   const inHome = (path: string) => `~/${formatCommandLine([path])}`
   if (!release) return `helm lint ${inHome(chart)}`
   return [
-    formatCommandLine(['helm', release.isUpgrade ? 'upgrade' : 'install', release.name]),
+    `helm ${verb} ${formatCommandLine([release.name])}`,
     inHome(chart),
     formatCommandLine(['-n', release.namespace]),
     ...(valuesFile ? ['-f', inHome(valuesFile)] : []),
@@ -42,7 +51,19 @@ export async function installChart(session: Session, chart: string): Promise<voi
   const preview = await previewChart(session, chart)
   if (!preview) return
   const keyboard = await waitForKeyboard(useShell.getState().showWithoutFocus(findIdleShell()))
-  if (await keyboard.waitForPrompt()) keyboard.typeLine(helmLine(chart, preview))
+  if (!(await keyboard.waitForPrompt())) return
+  let output = ''
+  const stopRecording = keyboard.subscribeOutput((bytes) => {
+    output += fromByteArray(bytes)
+  })
+  keyboard.typeLine(helmLine(chart, preview))
+  const hasEnded = await keyboard.waitForPrompt()
+  stopRecording()
+  if (!hasEnded || !preview.release) return
+  // The terminal mixes both streams. Helm ends with its error, and the next prompt is the last line.
+  const [errors = ''] = /^Error: .*\n/ms.exec(textOf(output).replaceAll('\r', '')) ?? []
+  // Even a failed install may have used the release's name.
+  lastApplyOf(session).set({ line: helmLine(chart, preview, 'upgrade --install'), errors })
 }
 
 export async function downloadChart({ engine }: Session, chart: string): Promise<void> {

@@ -1,11 +1,13 @@
-// Keeps the tabs of a chart's files in sync with the user's computer. A tab's `origin` is the digest
+// Keeps the tabs of charts and apps in sync with the user's computer. A tab's `origin` is the digest
 // of its file: an unedited tab follows the file, and an edited one is saved before the next command.
 import { digestOf, type HomeChart } from '../../../lab/charts'
 import type { Session } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { awaitedIn } from '../awaited/awaited'
 import { notifyTabLimit } from '../editor-commands'
+import { directoryOf, type TabOwner } from '../tabs/tab-storage'
 import { findTab, isUnsaved, useTabs } from '../tabs/tabs'
+import { useCharts } from './charts'
 
 /** Updates the tabs after the charts have changed from `before` to `charts`. */
 export async function syncChartTabs(
@@ -16,26 +18,29 @@ export async function syncChartTabs(
   const { tabs, link, close, write } = useTabs.getState()
   const followsFile = (name: string) => {
     const tab = findTab(name)
-    return tab?.chart !== undefined && !isUnsaved(tab) && !awaitedIn(tab.id)
+    return tab && directoryOf(tab) !== undefined && !isUnsaved(tab) && !awaitedIn(tab.id)
   }
-  for (const { id, name, origin, chart } of tabs) {
+  for (const { id, name, origin, chart, app } of tabs) {
     const file = findFile(charts, name)
     if (!file) {
       if (findFile(before, name) && followsFile(name)) close(id)
-    } else if (file.digest !== origin || file.chart !== chart) {
+    } else if (file.digest !== origin || file.chart !== chart || file.app !== app) {
       const text = followsFile(name) ? await readText(session, name) : undefined
       // The user may have typed meanwhile.
-      if (!followsFile(name)) link(id, file.chart, file.digest)
+      if (!followsFile(name)) link(id, file, file.digest)
       else if (text === undefined) close(id)
-      else write(name, text, file.chart)
+      else write(name, text, file)
     }
   }
 }
 
-function findFile(charts: readonly HomeChart[], path: string) {
+function findFile(
+  charts: readonly HomeChart[],
+  path: string,
+): (TabOwner & { digest: string }) | undefined {
   const chart = charts.find((candidate) => path.startsWith(`${candidate.path}/`))
   const file = chart?.files.find((candidate) => candidate.path === path)
-  return chart && file && { chart: chart.path, digest: file.digest }
+  return chart && file && { [chart.app ? 'app' : 'chart']: chart.path, digest: file.digest }
 }
 
 async function readText({ engine }: Session, path: string): Promise<string | undefined> {
@@ -43,12 +48,8 @@ async function readText({ engine }: Session, path: string): Promise<string | und
   return found?.kind === 'fileText' ? found.text : undefined
 }
 
-/** Shows a chart's file in a tab. Resolves to false, after a notice, if it can't be opened. */
-export async function openChartFile(
-  session: Session,
-  chart: string,
-  path: string,
-): Promise<boolean> {
+/** Shows a chart's or an app's file in a tab. Resolves to false, after a notice, if it can't be opened. */
+export async function openChartFile(session: Session, path: string): Promise<boolean> {
   const text = findTab(path)?.text ?? (await readText(session, path))
   if (text === undefined) {
     useUi.getState().notify(`${path} is binary or too large for the editor.`)
@@ -58,6 +59,11 @@ export async function openChartFile(
   const isNew = !findTab(path)
   const isOpen = open(path, text)
   if (!isOpen) notifyTabLimit(path)
-  else if (isNew) link(useTabs.getState().active, chart, digestOf(text))
+  else if (isNew)
+    link(
+      useTabs.getState().active,
+      findFile(useCharts.getState().charts ?? [], path) ?? {},
+      digestOf(text),
+    )
   return isOpen
 }

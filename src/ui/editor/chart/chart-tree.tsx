@@ -3,27 +3,32 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { Button } from 'react-aria-components/Button'
 import { type Key, Tree, TreeItem, TreeItemContent } from 'react-aria-components/Tree'
 import type { HomeChart } from '../../../lab/charts'
+import { formatCount } from '../../base/words'
 import { useSession } from '../../session/session'
 import { requestEditorAction } from '../editor-commands'
-import { activeTab, useTabs } from '../tabs/tabs'
+import { directoryOf } from '../tabs/tab-storage'
+import { activeTab, findTab, useTabs } from '../tabs/tabs'
 import { openChartFile } from './chart-tabs'
-import { useCharts } from './charts'
+import { type LeftOutFile, useCharts } from './charts'
 import './chart.css'
 
-/** The charts in the home directory, as a collapsible file tree above the editor. */
+/** The charts and apps in the home directory, as a collapsible file tree above the editor. */
 export default function ChartTree() {
   const session = useSession()
-  const { charts = [], section } = useCharts()
+  const { charts = [], section, latest } = useCharts()
   const isTreeOpen = section === 'files'
-  const current = useTabs((state) => (activeTab(state).chart ? activeTab(state).name : ''))
+  const current = useTabs((state) => (directoryOf(activeTab(state)) ? activeTab(state).name : ''))
+  const apps = charts.filter(({ app }) => app).length
+  const title = apps === 0 ? 'Chart files' : apps === charts.length ? 'App files' : 'Files'
   const openFile = async (path: string) => {
-    const chart = charts.find((candidate) => path.startsWith(`${candidate.path}/`))
-    if (!chart || !(await openChartFile(session, chart.path, path))) return
-    useCharts.setState({ section: 'rendered' })
+    if (!(await openChartFile(session, path))) return
+    if (findTab(path)?.chart) useCharts.setState({ section: 'rendered' })
     requestEditorAction('focus')
   }
   return (
-    <div className="flex max-h-[50%] shrink-0 flex-col border-b border-line">
+    <div
+      className={`flex shrink-0 flex-col border-b border-line ${apps > 0 ? 'max-h-[35%]' : 'max-h-[50%]'}`}
+    >
       <button
         type="button"
         className="chart-heading"
@@ -33,22 +38,57 @@ export default function ChartTree() {
         data-testid="chart-files"
       >
         <ChevronRight size={14} aria-hidden />
-        Chart files <span>{current || charts.map(({ path }) => path).join(', ')}</span>
+        {title} <span>{current || charts.map(({ path }) => path).join(', ')}</span>
       </button>
-      {isTreeOpen && <Files charts={charts} current={current} onOpen={openFile} />}
+      {isTreeOpen && <Files label={title} charts={charts} current={current} onOpen={openFile} />}
+      {isTreeOpen && latest && <LeftOut key={latest.path} files={latest.leftOut} />}
     </div>
   )
 }
 
+const LEFT_OUT_SHOWN_MAX = 200
+
+function LeftOut({ files }: { readonly files: readonly LeftOutFile[] }) {
+  const [isOpen, setIsOpen] = useState(false)
+  if (files.length === 0) return null
+  return (
+    <>
+      <button
+        type="button"
+        className="chart-heading border-t border-line"
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(!isOpen)}
+        data-testid="left-out"
+      >
+        <ChevronRight size={14} aria-hidden />
+        Left out <span>{formatCount(files.length, 'file')}</span>
+      </button>
+      {isOpen && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+        <ul className="left-out" aria-label="Left out" tabIndex={0}>
+          {files.slice(0, LEFT_OUT_SHOWN_MAX).map(({ path, reason }, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes
+            <li key={index}>
+              <span translate="no">{path}</span> {reason && <i>{reason}</i>}
+            </li>
+          ))}
+          {files.length > LEFT_OUT_SHOWN_MAX && <li>{files.length - LEFT_OUT_SHOWN_MAX} more</li>}
+        </ul>
+      )}
+    </>
+  )
+}
+
 interface FilesProps {
+  readonly label: string
   readonly charts: readonly HomeChart[]
-  /** The path of the active tab. Empty unless it is a chart's file. */
+  /** The path of the active tab. Empty unless it is in the tree. */
   readonly current: string
   onOpen(path: string): void
 }
 
 /** An item's key is its path, which ends in a slash for a directory. */
-function Files({ charts, current, onOpen }: FilesProps) {
+function Files({ label, charts, current, onOpen }: FilesProps) {
   const tree = useRef<HTMLDivElement>(null)
   const [expanded, setExpanded] = useState(new Set<Key>())
   const revealed = current || `${charts[0]?.path}/`
@@ -71,7 +111,7 @@ function Files({ charts, current, onOpen }: FilesProps) {
   return (
     <Tree
       ref={tree}
-      aria-label="Chart files"
+      aria-label={label}
       className="chart-tree"
       expandedKeys={expanded}
       onExpandedChange={setExpanded}

@@ -1,4 +1,4 @@
-// The part of the chart editor that is always loaded: it detects charts, and saves their tabs.
+// The part of the chart editor that is always loaded: it detects charts and apps, and saves their tabs.
 import { digestOf, type HomeChart } from '../../../lab/charts'
 import { runStore } from '../../base/stores'
 import { isUp } from '../../session/lab-store'
@@ -6,11 +6,19 @@ import type { Session } from '../../session/session'
 import { shareStructure } from '../../session/structural-sharing'
 import { useUi } from '../../session/ui-state'
 import { awaitedIn } from '../awaited/awaited'
-import { activeTab, isUnsaved, useTabs } from '../tabs/tabs'
+import { activeTab, hasUserContent, isUnsaved, useTabs } from '../tabs/tabs'
 
 const POLL_INTERVAL_MS = 300
 
+export interface LeftOutFile {
+  readonly path: string
+  /** Undefined unless it is a YAML or JSON file. */
+  readonly reason: string | undefined
+}
+
 interface ChartsState {
+  /** The directory that the user opened last. Undefined after a reload. */
+  readonly latest?: { readonly path: string; readonly leftOut: readonly LeftOutFile[] }
   /** Undefined until the engine has responded. */
   readonly charts?: readonly HomeChart[]
   /** The panel has room for one section beside the text. Undefined if both are collapsed. */
@@ -36,10 +44,14 @@ export function watchCharts(session: Session): () => void {
     const { syncChartTabs, openChartFile } = await import('./chart-tabs')
     await syncChartTabs(session, charts, previous)
     const tab = activeTab(useTabs.getState())
-    const added = charts.find(({ path }) => !previous.some((old) => old.path === path))
+    // The page that opens a link has none of the app's tabs yet.
+    const hasTab = ({ path }: HomeChart) => useTabs.getState().tabs.some(({ app }) => app === path)
+    const added = shown
+      ? charts.find(({ path }) => !previous.some((old) => old.path === path))
+      : charts.findLast((one) => one.app && !hasTab(one) && !hasUserContent(tab))
     if (awaitedIn(tab.id)) return
     if (added || (!shown && !tab.chart)) useCharts.setState({ section: 'files' })
-    if (added) await openChartFile(session, added.path, firstFileOf(added))
+    if (added) await openChartFile(session, firstFileOf(added))
   }
   const poll = async () => {
     if (isStopped) return
@@ -57,23 +69,35 @@ export function watchCharts(session: Session): () => void {
   }
 }
 
-function firstFileOf({ path, files }: HomeChart): string {
+function firstFileOf({ path, files, app }: HomeChart): string {
+  if (app) {
+    const start = app.path ? `${path}/${app.path}` : path
+    const inside = files.filter((file) => `${file.path}/`.startsWith(`${start}/`))
+    const kustomization = inside.find((file) => /\/kustomization[^/]*$/i.test(file.path))
+    return (kustomization ?? inside[0])?.path ?? start
+  }
   const values = `${path}/values.yaml`
   return files.some((file) => file.path === values) ? values : `${path}/Chart.yaml`
 }
 
+/** The app in a tab's `app` directory. Undefined if this run has none there. */
+export const appOf = (
+  { charts = [] }: ChartsState,
+  directory: string | undefined,
+): HomeChart | undefined => charts.find(({ path, app }) => app && path === directory)
+
 export const hasChartFile = ({ charts = [] }: ChartsState, path: string): boolean =>
   charts.some(({ files }) => files.some((file) => file.path === path))
 
-/** Writes the edited tabs to their charts' files. Undefined if there is nothing to write. */
+/** Writes the edited tabs to the files of their charts and apps. Undefined if there is nothing to write. */
 export function saveChartTabs({ engine }: Session): Promise<unknown> | undefined {
   const { tabs, link } = useTabs.getState()
   const writes = tabs
     .filter((tab) => isUnsaved(tab) && !awaitedIn(tab.id))
     .filter(({ name }) => hasChartFile(useCharts.getState(), name))
-    .map(async ({ id, name: path, text, chart }) => {
+    .map(async ({ id, name: path, text, chart, app }) => {
       const [result] = await engine.lab.command([{ type: 'writeFile', path, text }]).catch(() => [])
-      if (result?.ok) link(id, chart, digestOf(text))
+      if (result?.ok) link(id, { chart, app }, digestOf(text))
       else if (result) useUi.getState().notify(`Couldn't save ${result.error}.`, 'bad')
     })
   return writes.length > 0 ? Promise.all(writes) : undefined

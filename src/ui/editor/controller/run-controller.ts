@@ -100,7 +100,11 @@ async function applyTab(context: RunContext, tab: Tab): Promise<readonly Message
   const parsed = await parseManifestObjects(client, tab.text)
   if (!parsed.ok) return report(context, tab, parsed.messages)
   const run = { manifest: tab, objects: parsed.objects, signal, onProgress() {} }
-  const { messages } = await submit(session, client, { ...run, action: 'apply' })
+  const { messages } = await submit(session, {
+    ...run,
+    action: 'apply',
+    locate: (fields) => client.locate(fields),
+  })
   return report(context, tab, messages)
 }
 

@@ -3,17 +3,23 @@ import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { problemText } from '../../kinds/graph/graph'
 import { idOf } from '../../kinds/graph/node-id'
 import { graphOf } from '../../kinds/graph/source'
-import { editorLinkOf } from '../../session/editor-link'
+import { type Draft, editorLinkOf } from '../../session/editor-link'
 import { useValue } from '../../session/hooks'
 import { type Session, useSession } from '../../session/session'
 import { type Subject, sameSubject, useUi } from '../../session/ui-state'
+import { useCharts } from '../chart/charts'
 import { kubectlNamespace } from '../run/kubectl-namespace'
+import { directoryOf, type Tab } from '../tabs/tab-storage'
 import { activeTab, useTabs } from '../tabs/tabs'
 import type { LineSpan, TextEditor } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
+import { directoryDrafts } from './directory-drafts'
 import { readDrafts } from './read-drafts'
 
 const DEBOUNCE_MS = 300
+
+/** The tabs of a chart or an app share their drafts. */
+const subjectOf = (tab: Tab): string => directoryOf(tab) ?? tab.id
 
 /** Publishes the active tab's drafts, and marks the graph's loose ends and selection in the text. */
 export default function GraphLink({
@@ -22,11 +28,11 @@ export default function GraphLink({
   readonly editor: RefObject<TextEditor | undefined>
 }) {
   const session = useSession()
-  const tab = useTabs((state) => state.active)
+  const subject = useTabs((state) => subjectOf(activeTab(state)))
   const selection = useUi((state) => state.selection)
   const graph = useValue(graphOf(session).declared)
   const drafts = useValue(editorLinkOf(session).drafts)
-  useEffect(() => publishDrafts(session, tab), [session, tab])
+  useEffect(() => publishDrafts(session, subject), [session, subject])
   useEffect(() => {
     const current = editor.current
     if (!current || drafts.length === 0) return
@@ -44,18 +50,27 @@ export default function GraphLink({
 }
 
 /** Reads a tab now and shortly after each edit. Returns a function that withdraws its drafts. */
-function publishDrafts(session: Session, tab: string): () => void {
+function publishDrafts(session: Session, subject: string): () => void {
   const { drafts } = editorLinkOf(session)
   // Apply has its own client, because `locate` refers to the text that a client parsed last.
   const client = new ManifestClient()
   let timer: ReturnType<typeof setTimeout> | undefined
   let reads = Promise.resolve()
   let isOpen = true
+  let previous: readonly Draft[] = []
+  const readText = async (text: string, isActive: boolean) => {
+    const options = { client, defaultNamespace: kubectlNamespace(session) }
+    if (!isActive) return readDrafts(text, options)
+    previous = await readDrafts(text, { ...options, previous })
+    return previous
+  }
+  const readDirectory = directoryDrafts(session, readText)
   const read = async () => {
     const current = activeTab(useTabs.getState())
-    if (!isOpen || current.id !== tab) return
-    const options = { client, defaultNamespace: kubectlNamespace(session), previous: drafts.get() }
-    const found = textKind(current) === 'manifest' ? await readDrafts(current.text, options) : []
+    if (!isOpen || subjectOf(current) !== subject) return
+    const found =
+      (await readDirectory(current)) ??
+      (textKind(current) === 'manifest' ? await readText(current.text, true) : [])
     if (isOpen && activeTab(useTabs.getState()).text === current.text) drafts.set(found)
   }
   const enqueue = () => {
@@ -63,14 +78,22 @@ function publishDrafts(session: Session, tab: string): () => void {
     reads = reads.then(read).catch((error) => console.warn('Reading the drafts failed.', error))
   }
   enqueue()
-  const unsubscribe = useTabs.subscribe((state, before) => {
-    if (activeTab(state).text === activeTab(before).text) return
+  const schedule = () => {
     clearTimeout(timer)
     timer = setTimeout(enqueue, DEBOUNCE_MS)
-  })
+  }
+  const subscriptions = [
+    useTabs.subscribe((state, before) => {
+      if (state.active !== before.active) previous = []
+      if (activeTab(state).text !== activeTab(before).text) schedule()
+    }),
+    useCharts.subscribe((state, before) => state.charts !== before.charts && schedule()),
+    // Helm stores its releases in Secrets.
+    session.cluster.secrets.subscribe(() => activeTab(useTabs.getState()).chart && schedule()),
+  ]
   return () => {
     isOpen = false
-    unsubscribe()
+    for (const unsubscribe of subscriptions) unsubscribe()
     clearTimeout(timer)
     drafts.set([])
     void reads.then(() => client.close())

@@ -1,26 +1,14 @@
 import { FileDown } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { supplyDroppedFile } from '../../session/downloads/prompts'
-import { showManifest } from '../../session/panel-order'
 import { useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
-import { takeCharts } from './chosen-charts'
-import { type NamedFile, openFiles } from './open-files'
-import { filesOfDrop } from './read-drop'
-
-interface Props {
-  /**
-   * Opens files that aren't meant for the editor. Resolves to whether these were such files. The user
-   * may still choose `openInEditor` for them.
-   */
-  openOthers(files: readonly NamedFile[], openInEditor: () => void): Promise<boolean>
-}
+import type { OpenOthers } from './open-chosen'
 
 /**
  * Opens files and directories that are dropped anywhere on the page. Otherwise a drop that misses
  * the editor would make the browser navigate to the file.
  */
-export function DropZone({ openOthers }: Props) {
+export function DropZone({ openOthers }: { readonly openOthers: OpenOthers }) {
   const session = useSession()
   const [over, setOver] = useState(false)
   useEffect(() => {
@@ -35,23 +23,17 @@ export function DropZone({ openOthers }: Props) {
     const onLeave = (event: DragEvent) => {
       if (event.relatedTarget === null) setOver(false)
     }
-    const open = async (dropped: readonly NamedFile[]) => {
-      if (supplyDroppedFile(dropped)) return
-      const files = await takeCharts(session, dropped)
-      if (files.length === 0) return
-      const openInEditor = () => {
-        showManifest()
-        return openFiles(files)
-      }
-      if (!(await openOthers(files, openInEditor))) await openInEditor()
-    }
     const onDrop = (event: DragEvent) => {
       setOver(false)
       if (!hasFiles(event) || !event.dataTransfer) return
       event.preventDefault()
       event.stopPropagation()
-      filesOfDrop(event.dataTransfer)
-        .then(open)
+      // The browser clears `dataTransfer` when the event ends.
+      const { items, files } = event.dataTransfer
+      const entries = [...items].flatMap((item) => item.webkitGetAsEntry?.() ?? [])
+      const drop = { entries, files: [...files] }
+      import('./open-chosen')
+        .then(({ openDrop }) => openDrop(session, drop, openOthers))
         .catch((error: unknown) => {
           useUi.getState().notify(`Couldn't read the files: ${String(error)}`, 'bad')
         })
@@ -70,7 +52,7 @@ export function DropZone({ openOthers }: Props) {
     <div className="pointer-events-none fixed inset-3 z-50 grid place-items-center rounded-2xl border-2 border-dashed border-accent">
       <span className="flex items-center gap-3 rounded-xl border border-accent bg-accent-soft px-5 py-4 text-sm text-accent shadow-lg">
         <FileDown size={20} aria-hidden />
-        Drop YAML files, folders, a chart, a lesson or results to open them
+        Drop manifests, a folder, an archive, a lesson or results to open them
       </span>
     </div>
   )

@@ -25,9 +25,11 @@ export function readableFiles<T extends { readonly name: string }>(
     (file) => isManifest(file) || isBuild(file) || BUILD_CONTEXT_EXTENSIONS.test(file.name),
   )
 }
+
+/** Whether the file needs a tab of its own, in which it is built or run. */
+export const isBuildOrScript = ({ name }: { readonly name: string }): boolean =>
+  isDockerfile(name, '') || isScriptName(name)
+
 export const FILES_MAX = 20
 /** The size limit for an opened file, equal to the most that Apply sends at once. */
 export const FILE_BYTES_MAX = 2 * 1024 * 1024
-/** The maximum number of directory entries to visit in one drop. */
-export const ENTRIES_MAX = 2000
-export const DIRECTORY_DEPTH_MAX = 8

@@ -1,3 +1,5 @@
+import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
+import { baseName } from '../../../transfer/app/paths'
 import { announce } from '../../base/announce'
 import { readHead, readTextFile } from '../../base/text-file'
 import { isRunText, openIfRun } from '../../commands/editor-registry'
@@ -23,6 +25,7 @@ interface OpenResult {
   /** The detected encoding. Undefined for UTF-8. */
   readonly encoding?: string
   readonly reason?: string
+  readonly isCompose?: boolean
 }
 
 /**
@@ -41,7 +44,7 @@ export async function openFiles(files: readonly NamedFile[]): Promise<readonly s
   const opened = results.filter(({ reason }) => reason === undefined)
   const text = describeResults(results, skipped)
   const tone = opened.length < results.length || opened.length === 0 ? 'bad' : 'plain'
-  const needsNotice = skipped > 0 || opened.some(({ encoding }) => encoding)
+  const needsNotice = skipped > 0 || opened.some(({ encoding, isCompose }) => encoding || isCompose)
   if (files.length > 0 && (tone === 'bad' || needsNotice)) useUi.getState().notify(text, tone)
   else announce(text)
   return opened.map(({ name }) => name)
@@ -59,11 +62,7 @@ async function open(file: NamedFile): Promise<Omit<OpenResult, 'name'>> {
     return { reason: `${TABS_MAX} tabs are already open` }
   }
   focusEditor()
-  return { encoding: decoded.encoding }
-}
-
-function baseName(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
+  return { encoding: decoded.encoding, isCompose: isComposeText(decoded.text) }
 }
 
 function megabytes(bytes: number): string {
@@ -73,8 +72,10 @@ function megabytes(bytes: number): string {
 function describeResults(results: readonly OpenResult[], skipped: number): string {
   const opened = results.filter(({ reason }) => reason === undefined)
   const failed = results.filter(({ reason }) => reason !== undefined)
+  const compose = opened.find(({ isCompose }) => isCompose)
   const parts = [
-    opened.length > 0 ? `Opened ${formatNames(opened)}.` : '',
+    opened.length > 0 && !(compose && opened.length === 1) ? `Opened ${formatNames(opened)}.` : '',
+    compose ? `${baseName(compose.name)} is a Docker Compose file. ${composeAdvice}` : '',
     ...failed.slice(0, 2).map(({ name, reason }) => `Couldn't open ${name} because ${reason}.`),
     failed.length > 2 ? `Couldn't open ${failed.length - 2} more.` : '',
     skipped > 0 ? `Skipped ${skipped} without the ending ${MANIFEST_EXTENSIONS.join(', ')}.` : '',

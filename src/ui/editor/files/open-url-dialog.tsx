@@ -32,7 +32,7 @@ export default function OpenUrlDialog() {
       <form className="grid gap-5 text-sm" onSubmit={submit}>
         <TextField
           label="URL"
-          hint="a file on k8s.io/examples, GitHub or another site"
+          hint="a file or an archive on k8s.io/examples, GitHub or another site"
           value={url}
           error={error}
           autoFocus

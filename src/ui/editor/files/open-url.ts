@@ -1,26 +1,90 @@
+// Opens files by URL. Whatever they hold is only shown: a lesson or a run doesn't start.
 import { toByteArray } from '../../../std/bytes'
 import { decodeText } from '../../../std/decode-text'
-import { downloadInPage } from '../../session/downloads/page-download'
+import { archiveEnding } from '../../../transfer/app/archive'
+import { OpenError, readBytesMax } from '../../../transfer/app/limits'
+import { baseName, commonDirectory } from '../../../transfer/app/paths'
+import { downloadInPage, type PageDownload } from '../../session/downloads/page-download'
 import type { Session } from '../../session/session'
+import { openApp } from '../app/open-app'
+import type { Progress } from '../app/opening'
+import { withProgress } from '../app/progress'
 import { openInEditor } from '../editor-commands'
-import { FILE_BYTES_MAX } from './limits'
+import { FILE_BYTES_MAX, FILES_MAX } from './limits'
+import { toNamedFile } from './read-drop'
 
-/** Downloads a text file into a new tab. Returns an error message on failure. */
+/** Returns the URLs of `#open=URL&open=URL`. Each is either percent-encoded as a whole, or as it is. */
+export function parseOpenLink(hash: string): readonly string[] {
+  const values = hash.slice('#open='.length).split('&open=')
+  return values.map((value) => (value.includes('/') ? value : percentDecoded(value)))
+}
+
+function percentDecoded(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return text
+  }
+}
+
+export async function openLink(session: Session, hash: string): Promise<void> {
+  const urls = parseOpenLink(hash)
+  await withProgress('the link', async (progress) => {
+    if (urls.length > FILES_MAX)
+      throw new OpenError(`It has more than ${FILES_MAX} files. Link to an archive.`)
+    const files: File[] = []
+    for (const url of urls) {
+      progress.begin(`Downloading ${url}…`)
+      const file = await download(session, { url, signal: progress.signal, isLinked: true })
+      if (typeof file === 'string') throw new OpenError(urls.length > 1 ? `${url}: ${file}` : file)
+      files.push(file)
+    }
+    await openDownloads(session, files, progress)
+  })
+}
+
+/** Downloads the URL that the user entered, and starts opening it. Returns an error message on failure. */
 export async function openUrl(
   session: Session,
-  text: string,
+  url: string,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const url = text.includes('://') ? text : `https://${text}`
-  const result = await downloadInPage(session, { url, signal, isEntered: true })
+  const file = await download(session, { url, signal, isEntered: true })
   if (signal.aborted) return undefined
+  if (typeof file === 'string') return file
+  void withProgress(baseName(file.name), (progress) => openDownloads(session, [file], progress))
+  return undefined
+}
+
+/** Returns an error message on failure. A text file is named after its host and path. */
+async function download(session: Session, request: PageDownload): Promise<File | string> {
+  const url = request.url.includes('://') ? request.url : `https://${request.url}`
+  const result = await downloadInPage(session, { ...request, url, bytesMax: readBytesMax })
   if ('reason' in result) return result.message
   if (result.status !== 200) return `The server responded with ${result.status}. Check the URL.`
+  const { host, pathname } = new URL(url)
+  const name = percentDecoded(baseName(pathname)).replaceAll('/', '-') || 'untitled.yaml'
+  const ending = archiveEnding(result.body.slice(0, 512))
+  const content = [toByteArray(result.body)]
+  if (ending) return new File(content, name.replace(/(\.tar\.gz|\.zip|\.tar|\.tgz)?$/i, ending))
   if (result.body.length > FILE_BYTES_MAX) {
     return 'The file is too large for the editor. Use kubectl apply -f URL in the terminal.'
   }
-  const decoded = decodeText(toByteArray(result.body))
-  if ('reason' in decoded) return `Couldn't open the file because ${decoded.reason}.`
-  openInEditor(new URL(url).pathname.split('/').at(-1) || 'untitled.yaml', decoded.text)
-  return undefined
+  return new File(content, `${host}${pathname.replace(/\/+/g, '/').replace(/[^/]*$/, '')}${name}`)
+}
+
+async function openDownloads(
+  session: Session,
+  files: readonly File[],
+  progress: Progress,
+): Promise<void> {
+  const shared = commonDirectory(files.map(({ name }) => name))
+  const named = files.map((file) => toNamedFile(file, file.name.slice(shared.length)))
+  if (await openApp(session, named, progress)) return
+  for (const file of named) {
+    const decoded = decodeText(await file.arrayBuffer())
+    if ('reason' in decoded)
+      throw new OpenError(`${file.name} wasn't read because ${decoded.reason}.`)
+    openInEditor(baseName(file.name), decoded.text)
+  }
 }

@@ -1,28 +1,33 @@
-import { DIRECTORY_DEPTH_MAX, ENTRIES_MAX } from './limits'
+import { checkEntries } from '../../../transfer/app/limits'
+import type { Progress } from '../app/opening'
 import type { NamedFile } from './open-files'
 
-/**
- * Returns the dropped files, walking directories in name order. Hidden entries and anything beyond
- * the entry and depth limits are skipped, except in a chart, which must be complete.
- */
-export async function filesOfDrop(data: DataTransfer): Promise<readonly NamedFile[]> {
-  // The browser clears `data.items` when the drop event ends, so collect all entries before the
-  // first `await`.
-  const entries = [...data.items].flatMap((item) => item.webkitGetAsEntry?.() ?? [])
-  if (entries.length === 0) return [...data.files]
+/** Bounds a loop of symbolic links. */
+const DEPTH_MAX = 32
+/** The large directories that never hold an app. */
+const SKIPPED = ['.git', 'node_modules']
+
+/** Returns the dropped files, walking directories in name order. */
+export async function filesOfEntries(
+  entries: readonly FileSystemEntry[],
+  progress: Progress,
+): Promise<readonly NamedFile[]> {
   const found: NamedFile[] = []
   let seen = 0
-  const walk = async (entry: FileSystemEntry, depth: number, isInChart = false): Promise<void> => {
+  const walk = async (entry: FileSystemEntry, depth: number): Promise<void> => {
     seen += 1
-    if (isInChart && seen > ENTRIES_MAX) throw new Error(`the limit is ${ENTRIES_MAX} files`)
-    if (seen > ENTRIES_MAX || (isInChart ? entry.name === '.git' : entry.name.startsWith('.')))
-      return
-    if (isFile(entry)) found.push(toNamedFile(await fileOf(entry), entry.fullPath))
-    else if (isDirectory(entry) && (isInChart || depth < DIRECTORY_DEPTH_MAX)) {
+    checkEntries(seen)
+    await progress.report()
+    if (isFile(entry)) {
+      // A broken link in a folder mustn't stop the other files.
+      const file = await fileOf(entry).catch((error) =>
+        depth > 0 ? undefined : Promise.reject(error),
+      )
+      if (file) found.push(toNamedFile(file, entry.fullPath))
+    } else if (isDirectory(entry) && depth < DEPTH_MAX && !SKIPPED.includes(entry.name)) {
       const children = await childrenOf(entry)
-      const isChart = children.some(({ name }) => name === 'Chart.yaml')
       for (const child of children.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-        await walk(child, depth + 1, isInChart || isChart)
+        await walk(child, depth + 1)
       }
     }
   }
@@ -59,7 +64,7 @@ async function childrenOf(directory: FileSystemDirectoryEntry): Promise<FileSyst
     const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => {
       reader.readEntries(resolve, reject)
     })
-    if (batch.length === 0 || all.length > ENTRIES_MAX) return all
+    if (batch.length === 0) return all
     all.push(...batch)
   }
 }

@@ -4,6 +4,7 @@ import { editDistance } from '../../../std/closest-word'
 type CodeActionProvider = monaco.languages.CodeActionProvider
 
 const CORRECTIONS_MAX = 6
+const WARNING: monaco.MarkerSeverity.Warning = 4
 
 /**
  * Wraps monaco-yaml's quick fixes to keep only spelling corrections, closest first. Unfiltered, it
@@ -46,5 +47,7 @@ export function simplifyMarker(marker: monaco.editor.IMarkerData): monaco.editor
   const type = source.replace(/^yaml-schema: /, '')
   const [, field] = /^Property (\S+) is not allowed/.exec(message) ?? []
   const text = field && type !== '' ? `${type} has no field "${field}".` : message
-  return { ...marker, message: text, source: undefined, code: undefined }
+  // kubectl accepts a repeated key.
+  const severity = message.startsWith('Map keys must be unique') ? WARNING : marker.severity
+  return { ...marker, severity, message: text, source: undefined, code: undefined }
 }

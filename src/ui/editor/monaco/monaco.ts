@@ -69,7 +69,7 @@ const CHECKED_DEPTH_MAX = 50
  * Chooses a tab's Monaco language. Manifests that are large, deeply nested, or have many documents
  * or aliases get `PLAIN_YAML` and aren't validated while typing.
  */
-export function languageFor(tab: Pick<Tab, 'name' | 'text' | 'chart'>): string {
+export function languageFor(tab: Pick<Tab, 'name' | 'text' | 'chart' | 'app'>): string {
   const kind = textKind(tab)
   if (kind === 'lesson') return 'markdown'
   if (kind === 'script') return 'javascript'

@@ -12,10 +12,18 @@ import type { Session } from '../../session/session'
 import type { LineSpan } from '../text/text-editor'
 
 /** A tab's name and text, with the lines to act on. `lines` is undefined for the whole tab. */
-export interface ManifestText {
+interface TabSource {
   readonly name: string
   readonly text: string
   readonly lines?: LineSpan | undefined
+}
+
+/** The arguments that name an app's files, which are on the user's computer already. */
+interface AppSource {
+  readonly args: readonly string[]
+}
+
+export type ManifestSource = (TabSource | AppSource) & {
   /** The manifest's CRDs that aren't served yet, although it has objects of their kinds. */
   readonly newDefinitions?: readonly string[] | undefined
 }
@@ -39,21 +47,35 @@ interface KubectlCommand extends Required<Omit<SimulatedProgram, 'staysPaused'>>
  * Builds the kubectl command for an editor action, as a user would type it. The tab becomes a file
  * of the same name.
  */
-export function commandFor(
-  action: ManifestAction,
-  { name, text, lines, newDefinitions = [] }: ManifestText,
-): KubectlCommand {
-  const file = fileOf(name)
-  const files = { [file]: text }
+export function commandFor(action: ManifestAction, source: ManifestSource): KubectlCommand {
   const { verb, flags } = commands[action]
-  const allFlags = [...flags, ...impersonationFlags()]
-  const kubectl = (source: string) => ['kubectl', verb, '-f', source, ...allFlags]
+  const kubectl = (...args: readonly string[]) => [
+    'kubectl',
+    verb,
+    ...args,
+    ...flags,
+    ...impersonationFlags(),
+  ]
+  if ('args' in source) return commandOf([kubectl(...source.args)], {}, repeatedFor(action, source))
+  const { name, text, lines } = source
+  const file = fileOf(name)
   const pipeline = lines
-    ? [['sed', '-n', `${lines.first},${lines.last}p`, file], kubectl('-')]
-    : [kubectl(file)]
+    ? [['sed', '-n', `${lines.first},${lines.last}p`, file], kubectl('-f', '-')]
+    : [kubectl('-f', file)]
+  return commandOf(pipeline, { [file]: text }, repeatedFor(action, source))
+}
+
+const repeatedFor = (action: ManifestAction, { newDefinitions = [] }: ManifestSource) =>
+  action === 'apply' ? newDefinitions : []
+
+function commandOf(
+  pipeline: readonly (readonly string[])[],
+  files: KubectlCommand['files'],
+  newDefinitions: readonly string[],
+): KubectlCommand {
   const once = pipeline.map(formatCommandLine).join(' | ')
-  const isRepeated = action === 'apply' && newDefinitions.length > 0
-  if (!lines && !isRepeated) return { command: kubectl(file), line: once, files }
+  const isRepeated = newDefinitions.length > 0
+  if (pipeline.length === 1 && !isRepeated) return { command: pipeline[0]!, line: once, files }
   const line = isRepeated ? withSecondApply(once, newDefinitions) : once
   return { command: ['bash', '-c', line], line, files }
 }
@@ -89,7 +111,7 @@ interface RunManifestOptions {
 export async function runManifest(
   session: Session,
   action: ManifestAction,
-  manifest: ManifestText,
+  manifest: ManifestSource,
   { objects, signal, staysPaused, onOutcome }: RunManifestOptions,
 ): Promise<KubectlResult> {
   const { line, ...program } = commandFor(action, manifest)
@@ -112,7 +134,9 @@ export async function runManifest(
   if (signal.aborted) running.stop()
   const { code, stderr, isDeclined } = await running.ended
   signal.removeEventListener('abort', running.stop)
-  if (action === 'apply' && !isDeclined) lastApplyOf(session).set({ line, errors: stderr })
+  // After a second `kubectl apply` that succeeded, the errors of the first no longer hold.
+  if (action === 'apply' && !isDeclined)
+    lastApplyOf(session).set({ line, errors: code === 0 ? '' : stderr })
   const outcomes = [...byIndex.values()].sort((a, b) => a.index - b.index)
   const { warnings, error } = parseStderr(stderr)
   const isExplained =
@@ -123,10 +147,12 @@ export async function runManifest(
 /** The same action as a write to a real cluster. A missing object doesn't fail a delete there. */
 function writeFor(
   action: ManifestAction,
-  { text, newDefinitions = [] }: ManifestText,
+  source: ManifestSource,
   objects: readonly ManifestObject[],
 ): Write {
   const { verb, flags } = commands[action]
   const args = [verb, '-f', '-', ...flags, ...(verb === 'delete' ? ['--ignore-not-found'] : [])]
-  return { args, manifest: { text, objects, newDefinitions } }
+  // An app's files exist only in a simulated cluster.
+  const text = 'text' in source ? source.text : ''
+  return { args, manifest: { text, objects, newDefinitions: source.newDefinitions ?? [] } }
 }

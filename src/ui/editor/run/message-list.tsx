@@ -1,13 +1,12 @@
 import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus, X } from 'lucide-react'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
-import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { useUi } from '../../session/ui-state'
-import { type Message, needsAttention } from './message'
+import { type FileRange, type Message, needsAttention } from './message'
 
 interface Props {
   readonly messages: readonly Message[]
-  onGoTo(range: TextRange): void
+  onGoTo(range: FileRange): void
   onDismiss(): void
   /** Opens the dry run's diff. Undefined if there are no differences to show. */
   onDifferences?(): void
@@ -128,10 +127,11 @@ function MessageItem({ message, onGoTo }: { readonly message: Message; onGoTo: P
             {' '}
             <button
               type="button"
-              className="rounded font-medium whitespace-nowrap text-accent underline underline-offset-2"
+              className="rounded text-left font-medium wrap-anywhere text-accent underline underline-offset-2"
+              title={range.file}
               onClick={() => onGoTo(range)}
             >
-              line {range.startLine}
+              {range.file && `${range.file.split('/').at(-1)}, `}line {range.startLine}
             </button>
           </>
         )}
@@ -144,8 +144,8 @@ function MessageItem({ message, onGoTo }: { readonly message: Message; onGoTo: P
 /** Counts messages by outcome, for example `2 created, 1 refused`. */
 export function summarizeMessages(messages: readonly Message[]): string {
   const counts = new Map<string, number>()
-  for (const { outcome } of messages)
-    if (outcome) counts.set(outcome, (counts.get(outcome) ?? 0) + 1)
+  for (const { outcome, count = 1 } of messages)
+    if (outcome) counts.set(outcome, (counts.get(outcome) ?? 0) + count)
   const text = [...counts].map(([outcome, count]) => `${count} ${outcome}`).join(', ')
   return text === '' ? 'Not applied' : text
 }

@@ -1,6 +1,9 @@
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import type { Subject } from '../../session/ui-state'
 
+/** `file` is the path of an app's file. Undefined for a range in the tab that the action ran on. */
+export type FileRange = TextRange & { readonly file?: string | undefined }
+
 /**
  * One line in the results of an editor action. The `note` tone is for warnings, such as a field
  * that is stored but not simulated.
@@ -8,7 +11,7 @@ import type { Subject } from '../../session/ui-state'
 export interface Message {
   readonly tone: 'good' | 'plain' | 'bad' | 'note'
   readonly text: string
-  readonly range?: TextRange
+  readonly range?: FileRange
   /**
    * The object to open in the inspector when the message is clicked. Undefined if there is none.
    */
@@ -18,6 +21,8 @@ export interface Message {
    * if it isn't counted.
    */
   readonly outcome?: string
+  /** The number of objects that the message stands for. Undefined for one. */
+  readonly count?: number
 }
 
 /** Whether the results hold an error or a warning, and so must stay until the user clears them. */

@@ -1,3 +1,4 @@
+import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { ManifestDocument, TextRange } from '../../commands/manifest/parse-manifest'
 import type { LineSpan } from '../text/text-editor'
@@ -5,6 +6,8 @@ import type { Message } from './message'
 
 /** One object of a manifest, with its position in the text. */
 export interface LocatedObject {
+  /** The path of an app's file. Undefined in a tab, and for the output of a kustomization. */
+  readonly file?: string
   readonly document: number
   /** The object's path inside its YAML document: empty, or the path to an item of a List. */
   readonly itemPath: readonly (string | number)[]
@@ -33,12 +36,15 @@ export async function parseManifestObjects(
   text: string,
   span?: LineSpan,
 ): Promise<ParseObjectsResult> {
+  if (isComposeText(text)) {
+    return refuse([{ tone: 'bad', text: `This is a Docker Compose file. ${composeAdvice}` }])
+  }
   const parsed = await client.parse(text)
   if (parsed.errors.length > 0) {
     const errors = parsed.errors.map(
       ({ message, range }): Message => ({ tone: 'bad', text: message, range }),
     )
-    return { ok: false, messages: [...errors, { tone: 'plain', text: 'Nothing was applied.' }] }
+    return refuse(errors)
   }
   const documents = parsed.documents.filter(
     ({ lines }) => !span || (lines.first <= span.last && lines.last >= span.first),
@@ -54,6 +60,10 @@ export async function parseManifestObjects(
   if (!span) return { ok: true, objects }
   const { last } = documents.at(-1)?.lines ?? first.lines
   return { ok: true, objects, lines: { first: first.lines.first, last } }
+}
+
+export function refuse(errors: readonly Message[]): Extract<ParseObjectsResult, { ok: false }> {
+  return { ok: false, messages: [...errors, { tone: 'plain', text: 'Nothing was applied.' }] }
 }
 
 /** Flattens a List into its items, as kubectl does. */

@@ -6,10 +6,12 @@ import { definitionIn } from '../../commands/manifest/new-definitions'
 import { withHint } from './hints'
 import type { LocatedObject } from './objects'
 
+export type FieldLocation = FieldRef & Pick<LocatedObject, 'file'>
+
 interface Problem {
   readonly text: string
   /** The field that caused the error. `NO_LOCATION` if no line of the manifest is at fault. */
-  readonly location: FieldRef
+  readonly location: FieldLocation
   /**
    * The label under which the summary counts the failed object, such as `refused`. Only an object's
    * first problem has it, so that each object counts once.
@@ -28,7 +30,7 @@ export async function problemsOf(
   const schema = await loadSchema()
   const values = objects.map(({ value }) => value)
   return failed.flatMap(({ index, name, failure = {} }): readonly Problem[] => {
-    const { document = -1, itemPath = [], value = {} } = objects[index] ?? {}
+    const { file, document = -1, itemPath = [], value = {} } = objects[index] ?? {}
     const label = name ?? (value.metadata as { readonly name?: unknown } | undefined)?.name
     const withLabel = (message: string) => (label ? `${label}: ${message}` : message)
     if (failure.code === 0) {
@@ -47,7 +49,7 @@ export async function problemsOf(
       const outcome = position === 0 ? { outcome: 'refused' } : {}
       return {
         text: withLabel(message),
-        location: { document, path: [...itemPath, ...path] },
+        location: { file, document, path: [...itemPath, ...path] },
         ...outcome,
       }
     })

@@ -1,18 +1,23 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { Session } from '../../../hosts/engine/session'
+import { type AppTarget, appFileName } from '../../../lab/charts'
 import { defaultSpec } from '../../../lab/spec'
 import { endSession } from '../../base/stores'
+import { findNotes } from '../../commands/manifest/find-notes'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { type Manifest, parseManifest } from '../../commands/manifest/parse-manifest'
 import { useShellHistory } from '../../commands/shell/shell-history'
 import { undoLatest } from '../../commands/undo-history'
 import { lab as labStore } from '../../kinds/machine/lab-fixture'
+import { lastApplyOf } from '../../session/last-apply'
 import type { Session as PageSession } from '../../session/session'
 import { sessionFixture } from '../../session/session-fixture'
+import { readApp } from '../app/read-app'
 import type { LineSpan } from '../text/text-editor'
 import { fetchLiveObjects, previewDeletion } from './deletion'
 import { kubectlNamespace } from './kubectl-namespace'
 import type { ManifestAction } from './manifest-command'
+import { summarizeMessages } from './message-list'
 import { parseManifestObjects } from './objects'
 import { type SubmitOptions, submit } from './submit'
 
@@ -48,7 +53,8 @@ async function run(action: ManifestAction, text: string, { span, ...overrides }:
   const parsed = await parseManifestObjects(client, text, span)
   if (!parsed.ok) expect.fail(JSON.stringify(parsed.messages))
   const { objects, lines } = parsed
-  return submit(session, client, {
+  return submit(session, {
+    locate: client.locate,
     action,
     objects,
     manifest: { name: 'web.yaml', text, lines },
@@ -207,6 +213,126 @@ describe('a rejected object is reported at its line, with a suggested fix', () =
     ],
   ])('%s', async (text, message) => {
     expect(await runForMessages('apply', text)).toEqual([expect.stringMatching(message)])
+  })
+})
+
+it('applies a repeated key as kubectl does, and has a note on its line', async () => {
+  const text = `${config('settings', 'slow')}  a: fast\n---\n${config('second', 'x')}`
+  expect(await runForMessages('apply', text)).toEqual([
+    'configmap/settings created',
+    'configmap/second created',
+  ])
+  expect(await stored('settings')).toEqual({ a: 'fast' })
+  expect(findNotes(parseManifest(text))).toMatchObject([
+    { field: 'a', fact: 'is repeated', range: { startLine: 7 } },
+  ])
+  expect(findNotes(parseManifest('kind: Pod\nkind: Job'))[0]?.sentence).toContain('with ---')
+})
+
+it('names a Compose file, and points to kompose', async () => {
+  const parsed = await parseManifestObjects(client, 'services:\n  site:\n    image: nginx:1.27\n')
+  expect(!parsed.ok && parsed.messages[0]?.text).toMatch(
+    /^This is a Docker Compose file\. Kubernetes needs Deployments and Services\. .*kompose/,
+  )
+})
+
+describe('an app', () => {
+  async function applyApp(path: string, target: AppTarget, texts: { [name: string]: string }) {
+    const all = Object.entries({ ...texts, [appFileName]: JSON.stringify(target) })
+    const files = all.map(([name, data]) => ({ name, data }))
+    await engine.command([{ type: 'writeDirectory', path, files }])
+    const plan = await readApp(session, client, path)
+    const options = {
+      action: 'apply',
+      signal: new AbortController().signal,
+      onProgress() {},
+    } as const
+    const { messages } = 'messages' in plan ? plan : await submit(session, { ...plan, ...options })
+    const lines = messages.map(({ text, range }) =>
+      range ? `${range.file}:${range.startLine}: ${text}` : text,
+    )
+    return { lines, summary: summarizeMessages(messages) }
+  }
+  const k8s = { kind: 'manifests', path: 'k8s' } as const
+  const inNamespace = (name: string, namespace: string) =>
+    config(name, 'x').replace('\ndata', `\n  namespace: ${namespace}\ndata`)
+
+  it('is applied by one command, with each error at its file and line', async () => {
+    const { lines } = await applyApp('site', k8s, {
+      'k8s/a.yaml': `${config('a1', 'x').replace('apiVersion: v1\n', '')}---\n${config('a2', 'x')}`,
+      'k8s/b/c.yaml': `${config('c1', 'x')}---\n${config('c2', '5')}`,
+      'k8s/d.yml': config('d', 'x'),
+    })
+    expect(lastLine()).toBe('kubectl apply -R -f site/k8s')
+    expect(lines).toEqual([
+      expect.stringMatching(/^site\/k8s\/a.yaml:1: a1: .*apiVersion not set/),
+      expect.stringMatching(/^site\/k8s\/b\/c.yaml:13: configmap\/c2: .*cannot unmarshal/),
+      'configmap/c1 created',
+      'configmap/d created',
+    ])
+  })
+
+  it('is not applied if a file has a syntax error', async () => {
+    const { lines } = await applyApp('broken', k8s, {
+      'k8s/a.yaml': config('fine', 'x'),
+      'k8s/b.yaml': 'kind: Pod\na: b: c',
+    })
+    expect(lines).toEqual([
+      expect.stringMatching(/^broken\/k8s\/b.yaml:2: /),
+      'Nothing was applied.',
+    ])
+  })
+
+  it('gets its own namespace first', async () => {
+    const { lines } = await applyApp('late', k8s, {
+      'k8s/config.yaml': inNamespace('early', 'late'),
+      'k8s/namespace.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata: {name: late}\n',
+    })
+    expect(lastLine()).toBe('kubectl apply -R -f late/k8s/namespace.yaml -f late/k8s')
+    expect(lines).toEqual(['namespace/late created', 'configmap/early created'])
+  })
+
+  it('has one error for a missing namespace, and a line that works again in a shell', async () => {
+    const path = "-it's $(k8s)"
+    const { lines, summary } = await applyApp(
+      'odd',
+      { ...k8s, path },
+      {
+        [`${path}/a.yaml`]: inNamespace('a', 'shop'),
+        [`${path}/b.yaml`]: inNamespace('b', 'shop'),
+      },
+    )
+    expect(lines).toEqual([
+      `odd/${path}/a.yaml:5: namespaces "shop" not found, so 2 objects were refused.`,
+    ])
+    expect(summary).toBe('2 refused')
+    const last = lastApplyOf(session).get()
+    expect(last?.errors).toContain('namespaces "shop" not found')
+    const line = `kubectl create namespace shop && ${last?.line}`
+    const [result] = await engine.command([{ type: 'typeLine', session: 'a', line }])
+    expect(result).toMatchObject({ typed: { exitCode: 0 } })
+  })
+
+  it("reports a kustomization's error in its patch, and previews unsaved edits", async () => {
+    const { lines } = await applyApp(
+      'layers',
+      { kind: 'kustomization', path: 'dev' },
+      {
+        'base/kustomization.yaml': 'resources: [all.yaml]',
+        'base/all.yaml': `${config('good', 'x')}---\n${config('bad', 'x')}`,
+        'dev/kustomization.yaml':
+          'namePrefix: dev-\nresources: [../base]\npatches: [{path: p.yaml}]',
+        'dev/p.yaml': `${config('bad', 'x')}wheels: 4\n`,
+      },
+    )
+    expect(lastLine()).toBe('kubectl apply -k layers/dev')
+    expect(lines).toEqual([
+      'layers/dev/p.yaml:7: configmap/dev-bad: unknown field "wheels"',
+      'configmap/dev-good created',
+    ])
+    const edits = [{ path: 'layers/base/all.yaml', text: config('bad', 'x') }]
+    const found = await engine.inspect({ kind: 'appManifests', chart: 'layers', edits })
+    expect(found).toMatchObject({ built: [{ metadata: { name: 'dev-bad' } }] })
   })
 })
 

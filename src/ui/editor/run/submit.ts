@@ -1,22 +1,30 @@
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
+import { groupBy } from '../../../std/group-by'
 import { notifyApiWrite } from '../../commands/api-changes'
 import type { Note } from '../../commands/manifest/find-notes'
-import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { usedDefinitions } from '../../commands/manifest/new-definitions'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { subjectOfPath } from '../../session/object-path'
 import type { Session } from '../../session/session'
 import { recordDefaultNamespace } from './kubectl-namespace'
-import { type ManifestAction, type ManifestText, runManifest } from './manifest-command'
-import type { Message } from './message'
+import { type ManifestAction, type ManifestSource, runManifest } from './manifest-command'
+import type { FileRange, Message } from './message'
 import type { LocatedObject } from './objects'
-import { problemsOf } from './problems'
+import { type FieldLocation, problemsOf } from './problems'
 
-export interface SubmitOptions {
-  readonly action: ManifestAction
-  readonly manifest: ManifestText
+/** What kubectl will read: a tab, or an app. */
+export interface Plan {
+  readonly manifest: ManifestSource
+  /** In kubectl's order. An object appears twice if its file is passed twice. */
   readonly objects: readonly LocatedObject[]
+  /** The texts that have the objects. `path` is undefined for a tab. */
+  readonly sources: readonly { readonly path?: string; readonly text: string }[]
+  locate(fields: readonly FieldLocation[]): Promise<readonly (FileRange | undefined)[]>
+}
+
+export interface SubmitOptions extends Omit<Plan, 'sources'> {
+  readonly action: ManifestAction
   /** The live objects that a delete will remove, by API path, so that Undo can recreate them. */
   readonly deleted?: ReadonlyMap<string, KubeObject>
   /** Whether the user steps through the action in the Follow panel, so that the clock stays paused. */
@@ -51,19 +59,23 @@ export interface Submission {
  * Runs kubectl on the manifest and returns messages for each object, errors first. After a cancel,
  * the remaining objects are left unchanged.
  */
-export async function submit(
-  session: Session,
-  client: ManifestClient,
-  options: SubmitOptions,
-): Promise<Submission> {
+export async function submit(session: Session, options: SubmitOptions): Promise<Submission> {
   const { action, objects, signal } = options
   const manifest = { ...options.manifest, newDefinitions: newDefinitions(session, objects) }
-  const { outcomes, warnings, error, isDeclined } = await runManifest(session, action, manifest, {
+  const {
+    outcomes: all,
+    warnings,
+    error,
+    isDeclined,
+  } = await runManifest(session, action, manifest, {
     objects,
     signal,
     staysPaused: options.isFollowed,
     onOutcome: options.onProgress,
   })
+  const outcomes = all.filter(
+    ({ index }) => objects.indexOf(objects[index]!) >= index || !objects[index],
+  )
   recordDefaultNamespace(session, objects, outcomes)
   const succeeded = outcomes.filter(({ operation }) => operation !== undefined)
   const failed = outcomes.filter(({ failure }) => failure)
@@ -75,19 +87,19 @@ export async function submit(
     failed.filter((outcome) => !isAlreadyDeleted(outcome)),
     objects,
   )
-  const ranges = await client.locate(problems.map(({ location }) => location))
-  const isCancelled = !isDeclined && signal.aborted && outcomes.length < objects.length
+  const ranges = await options.locate(problems.map(({ location }) => location))
+  const isCancelled = !isDeclined && signal.aborted && all.length < objects.length
   return {
     messages: [
       ...(isCancelled ? [canceledMessage(outcomes.length, objects.length)] : []),
       ...(error === undefined ? [] : [{ tone: 'bad', text: error } as const]),
-      ...problems.map(
-        ({ text, outcome }, index): Message => ({
+      ...mergeMissingNamespaces(
+        problems.map(({ text, outcome }, index) => ({
           tone: 'bad',
           text,
           outcome,
           range: ranges[index],
-        }),
+        })),
       ),
       ...(isDeclined && failed.length > 0 ? [NOTHING_CHANGED] : []),
       ...succeeded.map((outcome) => messageOf(outcome, action)),
@@ -104,6 +116,20 @@ export async function submit(
     accepted: succeeded.flatMap(({ index }) => objects[index] ?? []),
     outcomes,
   }
+}
+
+/** Replaces the errors of the objects in a missing namespace with one, at the first object. */
+function mergeMissingNamespaces(errors: readonly Message[]): readonly Message[] {
+  const groups = groupBy(
+    errors,
+    (error) => /namespaces "[^"]*" not found$/.exec(error.text)?.[0] ?? error,
+  )
+  return [...groups].map(([reason, [first, ...others]]) => {
+    const count = others.length + 1
+    return count === 1
+      ? first!
+      : { ...first!, count, text: `${reason}, so ${count} objects were refused.` }
+  })
 }
 
 function newDefinitions(session: Session, objects: readonly LocatedObject[]): readonly string[] {
@@ -136,26 +162,31 @@ function previewOf(outcome: ObjectOutcome, objects: readonly LocatedObject[]): r
 }
 
 const NOTES_MAX = 5
+const NOTE_OUTCOMES = {
+  'has curly quotes': 'with curly quotes',
+  'is repeated': 'with a repeated key',
+  'is stored, not simulated': 'not simulated',
+}
 
 /**
  * Converts notes about manifest fields, such as "not simulated", to at most `NOTES_MAX` messages
- * plus a count of the rest. Identical notes are merged, and only those on `objects` are included.
+ * plus a count of the rest. Identical notes are merged.
  */
-export function noteMessages(
-  notes: readonly Note[],
-  objects: readonly LocatedObject[],
-): readonly Message[] {
-  const sent = new Set(objects.map(({ document }) => document))
+export function noteMessages(notes: readonly Note[]): readonly Message[] {
   const byField = new Map<string, Note[]>()
-  for (const note of notes.filter(({ document }) => sent.has(document))) {
+  for (const note of notes) {
     const key = `${note.field} ${note.fact}`
     byField.set(key, [...(byField.get(key) ?? []), note])
   }
   const messages = [...byField.values()].map(([first, ...others]): Message => {
     const times = others.length > 0 ? ` (${others.length + 1} times)` : ''
     const { field, fact, sentence, range } = first!
-    const outcome = fact === 'has curly quotes' ? 'with curly quotes' : 'not simulated'
-    return { tone: 'note', text: `${field}${times} ${fact}. ${sentence}`, range, outcome }
+    return {
+      tone: 'note',
+      text: `${field}${times} ${fact}. ${sentence}`,
+      range,
+      outcome: NOTE_OUTCOMES[fact],
+    }
   })
   const more = messages.length - NOTES_MAX
   if (more <= 0) return messages

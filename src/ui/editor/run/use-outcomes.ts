@@ -1,11 +1,16 @@
-import { type RefObject, useCallback, useState } from 'react'
+import { type RefObject, useCallback, useEffect, useRef, useState } from 'react'
 import { announce } from '../../base/announce'
-import type { TextEditor } from '../text/text-editor'
+import type { Tab } from '../tabs/tab-storage'
+import { activeTab, useTabs } from '../tabs/tabs'
+import type { TextEditor, TextMark } from '../text/text-editor'
 import type { Message } from './message'
 import { summarizeMessages } from './message-list'
 import type { Preview } from './submit'
 
-/** The results of the latest editor action in each tab, by tab id. */
+/** All tabs of an app share their results. */
+export const outcomeKeyOf = ({ id, app }: Tab): string => (app ? `${app}/` : id)
+
+/** The results of the latest editor action in each tab, by `outcomeKeyOf`. */
 export interface Outcomes {
   readonly [tab: string]: {
     readonly messages: readonly Message[]
@@ -28,16 +33,29 @@ export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcome
   const setOutcome = useCallback<SetOutcome>(
     (tab, messages, previews = []) => {
       setOutcomes((all) => ({ ...all, [tab]: { messages, previews } }))
-      const marks = messages.flatMap(({ tone, text, range }) =>
-        tone === 'bad' && range ? [{ range, message: text }] : [],
-      )
-      editor.current?.markErrors(tab, marks)
+      editor.current?.markErrors(tab, errorMarks(messages))
       if (messages.length > 0) announce(formatAnnouncement(messages))
     },
     [editor],
   )
+  // An app's file gets its marks when its tab is shown, and only once, because edits clear them.
+  const marked = useRef(new Map<string, readonly Message[]>())
+  const active = useTabs((state) => state.active)
+  useEffect(() => {
+    const tab = activeTab(useTabs.getState())
+    const messages = outcomes[outcomeKeyOf(tab)]?.messages
+    if (!tab.app || !messages || marked.current.get(active) === messages) return
+    marked.current.set(active, messages)
+    const own = messages.filter(({ range }) => (range?.file ?? tab.name) === tab.name)
+    editor.current?.markErrors(active, errorMarks(own))
+  }, [editor, outcomes, active])
   return [outcomes, setOutcome]
 }
+
+const errorMarks = (messages: readonly Message[]): readonly TextMark[] =>
+  messages.flatMap(({ tone, text, range }) =>
+    tone === 'bad' && range ? [{ range, message: text }] : [],
+  )
 
 /**
  * Formats results for a screen reader: the only message, or the summary followed by the first

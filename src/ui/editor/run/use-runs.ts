@@ -2,6 +2,7 @@ import { type RefObject, useEffect, useState } from 'react'
 import { announce } from '../../base/announce'
 import { small } from '../../base/window-width'
 import { useActionDialog } from '../../commands/dialog-state'
+import type { Note } from '../../commands/manifest/find-notes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
 import { supports } from '../../session/capabilities'
@@ -9,6 +10,7 @@ import { type Session, useSession } from '../../session/session'
 import { useStory } from '../../session/story-state'
 import { useUi } from '../../session/ui-state'
 import { useView } from '../../session/view-settings'
+import { appOf, useCharts } from '../chart/charts'
 import { controllerNames, isScriptName } from '../controller/names'
 import { manifestNotes } from '../notes/manifest-notes'
 import type { Tab } from '../tabs/tab-storage'
@@ -21,11 +23,12 @@ import { type DeletionTarget, fetchLiveObjects, previewDeletion } from './deleti
 import { openLessonTab, testLessonTab } from './lesson'
 import { type Message, needsAttention } from './message'
 import { parseManifestObjects } from './objects'
-import { noteMessages, type Preview, type SubmitOptions, submit } from './submit'
+import { noteMessages, type Plan, type Preview, type SubmitOptions, submit } from './submit'
 import { type Busy, type RunAction, useExclusiveRun } from './use-exclusive-run'
-import { type Outcomes, type SetOutcome, useOutcomes } from './use-outcomes'
+import { type Outcomes, outcomeKeyOf, type SetOutcome, useOutcomes } from './use-outcomes'
 
-type ActionInput = Pick<SubmitOptions, 'manifest' | 'objects' | 'deleted' | 'isFollowed'> & {
+interface ActionInput extends Plan, Pick<SubmitOptions, 'deleted' | 'isFollowed'> {
+  /** The key of the action's outcome. */
   readonly tab: string
 }
 
@@ -69,18 +72,43 @@ export function useRuns(
   const [deletion, setDeletion] = useState<PendingDeletion>()
 
   const send = async (action: RunAction, { tab, ...work }: ActionInput, signal: AbortSignal) => {
-    const { text } = work.manifest
     const onProgress = progressOf(action, work)
     const run = { ...work, action, signal, onProgress }
-    const { messages, previews, accepted } = await submit(session, client, run)
-    const found = action === 'apply' ? await manifestNotes(session, client, text) : undefined
-    const notes = found ? noteMessages(found.notes, accepted) : []
+    const { messages, previews, accepted } = await submit(session, run)
+    const notes = action === 'apply' ? noteMessages(await notesOn(work, accepted)) : []
     setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? previews : [])
     if (action === 'apply' && accepted.length > 0 && !needsAttention([...messages, ...notes]))
       uncoverStage()
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')
     if (action === 'dry-run' && changes.length > 0) onPreview(previews)
     if (work.isFollowed) await reportFollowedApply(session, messages)
+  }
+
+  /** A repeated key may be why its object was refused. Other notes are about stored fields. */
+  const notesOn = async ({ sources }: Plan, accepted: Plan['objects']) => {
+    const all: Note[] = []
+    for (const { path: file, text } of sources) {
+      const { notes } = await manifestNotes(session, client, text)
+      const isAccepted = ({ document }: Note) =>
+        accepted.some((object) => object.file === file && object.document === document)
+      for (const note of notes.filter((one) => one.fact === 'is repeated' || isAccepted(one))) {
+        all.push({ ...note, range: Object.assign({ file }, note.range) })
+      }
+    }
+    return all
+  }
+
+  /** Acts on the whole app of a tab, unless the user has selected some of the tab's documents. */
+  const planOf = async (tab: Tab): Promise<Plan | { readonly messages: readonly Message[] }> => {
+    const text = editor.current?.text() ?? tab.text
+    const span = selectedSpan(text, editor.current?.selection())
+    const app = appOf(useCharts.getState(), tab.app)
+    if (app && !span) return (await import('../app/read-app')).readApp(session, client, app.path)
+    const parsed = await parseManifestObjects(client, text, span)
+    if (!parsed.ok) return parsed
+    const { objects, lines } = parsed
+    const locate: Plan['locate'] = (fields) => client.locate(fields)
+    return { objects, manifest: { name: tab.name, text, lines }, sources: [{ text }], locate }
   }
 
   const progressOf =
@@ -92,7 +120,7 @@ export function useRuns(
   const previewDelete = async (input: ActionInput, signal: AbortSignal) => {
     const onProgress = progressOf('delete', input)
     const run = { ...input, action: 'delete-preview', signal, onProgress } as const
-    const { messages, outcomes } = await submit(session, client, run)
+    const { messages, outcomes } = await submit(session, run)
     const deleted = await fetchLiveObjects(session, outcomes)
     if (signal.aborted || deleted.size === 0) return setOutcome(input.tab, messages)
     setDeletion({ ...input, deleted, targets: previewDeletion(session, outcomes, deleted) })
@@ -132,7 +160,6 @@ export function useRuns(
   }
 
   const start: Runs['start'] = (action, { follow = false } = {}) => {
-    const current = editor.current
     const currentTab = activeTab(useTabs.getState())
     if (!supports(session, KIND_NEEDS[textKind(currentTab)])) return
     const { chart } = currentTab
@@ -151,17 +178,11 @@ export function useRuns(
       return
     }
     void runExclusive(action, async (signal) => {
-      const { id: tab, name } = currentTab
+      const tab = outcomeKeyOf(currentTab)
       setOutcome(tab, [])
-      const text = current?.text() ?? currentTab.text
-      const parsed = await parseManifestObjects(
-        client,
-        text,
-        selectedSpan(text, current?.selection()),
-      )
-      if (!parsed.ok) return setOutcome(tab, parsed.messages)
-      const { objects, lines } = parsed
-      const input = { tab, objects, manifest: { name, text, lines }, isFollowed: follow }
+      const plan = await planOf(currentTab)
+      if ('messages' in plan) return setOutcome(tab, plan.messages)
+      const input = { ...plan, tab, isFollowed: follow }
       if (follow) await followNextInput(session)
       const asksFirst = action === 'delete' && supports(session, 'directWrites')
       await (asksFirst ? previewDelete(input, signal) : send(action, input, signal))
@@ -227,7 +248,8 @@ async function format(
   setOutcome: SetOutcome,
 ): Promise<void> {
   if (!editor) return
-  const tab = useTabs.getState().active
+  const { active } = useTabs.getState()
+  const tab = outcomeKeyOf(activeTab(useTabs.getState()))
   const before = editor.text()
   if (textKind(activeTab(useTabs.getState())) !== 'manifest') {
     setOutcome(tab, [{ tone: 'plain', text: 'Only manifests can be formatted.' }])
@@ -239,7 +261,7 @@ async function format(
       ({ message, range }): Message => ({ tone: 'bad', text: message, range }),
     )
     setOutcome(tab, [...errors, { tone: 'plain', text: "The manifest wasn't formatted." }])
-  } else if (useTabs.getState().active === tab && editor.text() === before) {
+  } else if (useTabs.getState().active === active && editor.text() === before) {
     editor.replace(formatted.text)
     announce('Manifest formatted')
   }

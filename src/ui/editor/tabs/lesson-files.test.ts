@@ -24,7 +24,7 @@ it("renames the user's own tab, with a notice", () => {
 it('provides a file in a directory, also if its tab belonged to a chart', () => {
   provideFile('hello/values.yaml', 'first')
   provideFile('hello/values.yaml', 'second')
-  useTabs.getState().link(useTabs.getState().active, 'hello', '')
+  useTabs.getState().link(useTabs.getState().active, { chart: 'hello' }, '')
   provideFile('hello/values.yaml', 'second')
   expect(useTabs.getState().tabs.slice(1)).toMatchObject([
     { name: 'hello/values.yaml', text: 'second', chart: undefined },

@@ -2,6 +2,7 @@
 import { useUi } from '../../session/ui-state'
 import { focusEditor } from '../editor-commands'
 import { firstExample } from '../examples/first'
+import { directoryOf } from './tab-storage'
 import { findTab, hasUserContent, useTabs } from './tabs'
 
 const STARTER_NAME = 'web.yaml'
@@ -15,7 +16,7 @@ export function provideFile(name: string, text: string): boolean {
   const existing = findTab(name)
   if (existing?.text === text) {
     // A chart's tab is saved only to an existing file, which a new cluster may not have.
-    if (existing.chart) link(existing.id, undefined, existing.origin)
+    if (directoryOf(existing)) link(existing.id, {}, existing.origin)
     return true
   }
   // With a hint, even an empty one, a tab counts as an example until the user edits it.

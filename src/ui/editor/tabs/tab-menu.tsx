@@ -13,9 +13,6 @@ import {
   reopenTab,
   requestEditorAction,
 } from '../editor-commands'
-import { takeCharts } from '../files/chosen-charts'
-import { openFiles } from '../files/open-files'
-import { toNamedFile } from '../files/read-drop'
 import type { EditorAction } from '../requests'
 import { textKind } from '../text/text-kind'
 import { activeTab, exampleHintOf, useTabs } from './tabs'
@@ -62,12 +59,8 @@ export function TabMenu({ onRename, onClose }: Props) {
         aria-hidden
         onChange={async (event) => {
           const input = event.currentTarget
-          showManifest()
-          const files = [...(input.files ?? [])].map((file) =>
-            toNamedFile(file, file.webkitRelativePath || file.name),
-          )
-          const others = await takeCharts(session, files)
-          if (others.length > 0) await openFiles(others)
+          const files = [...(input.files ?? [])]
+          await (await import('../files/open-chosen')).openPicked(session, files)
           input.value = ''
         }}
         data-testid="file-input"
@@ -77,7 +70,8 @@ export function TabMenu({ onRename, onClose }: Props) {
 }
 
 function manifestEntries(): readonly (MenuEntry & Gated)[] {
-  if (textKind(activeTab(useTabs.getState())) !== 'manifest') return []
+  const tab = activeTab(useTabs.getState())
+  if (textKind(tab) !== 'manifest' && !tab.app) return []
   const entry = (id: EditorAction, label: string) => ({
     id,
     label,
@@ -85,7 +79,7 @@ function manifestEntries(): readonly (MenuEntry & Gated)[] {
   })
   return [
     { ...entry('dry-run', 'Dry run'), needs: 'directWrites' },
-    entry('delete', 'Delete these objects…'),
+    entry('delete', tab.app ? "Delete the app's objects…" : 'Delete these objects…'),
     { ...entry('format', 'Format'), keys: 'Shift + Alt + F' },
   ]
 }

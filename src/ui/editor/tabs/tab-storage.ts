@@ -30,7 +30,14 @@ export interface Tab {
    * directory, and `origin` the digest of the file. Undefined for any other tab.
    */
   readonly chart?: string | undefined
+  /** Like `chart`, for the file of an app that was opened from a folder or an archive. */
+  readonly app?: string | undefined
 }
+
+export type TabOwner = Pick<Tab, 'chart' | 'app'>
+
+/** The directory of the chart or app whose file the tab shows. Undefined for any other tab. */
+export const directoryOf = ({ chart, app }: TabOwner): string | undefined => chart ?? app
 
 interface StoredIndex {
   readonly order: readonly string[]
@@ -149,7 +156,7 @@ function storedIds(): readonly string[] {
 }
 
 function parseStoredTab(value: unknown): readonly Tab[] {
-  const { id, name, text, origin, cursor, watch, head, chart } = (value ?? {}) as Partial<Tab>
+  const { id, name, text, origin, cursor, watch, head, chart, app } = (value ?? {}) as Partial<Tab>
   if (typeof id !== 'string' || typeof name !== 'string' || typeof text !== 'string') return []
   const { line = 1, column = 1, scrollTop = 0 } = cursor ?? START_CURSOR
   return [
@@ -162,6 +169,7 @@ function parseStoredTab(value: unknown): readonly Tab[] {
       watch,
       head,
       chart,
+      app,
     },
   ]
 }

@@ -10,7 +10,7 @@ import { useUi } from '../../session/ui-state'
 import { saveChartTabs } from '../chart/charts'
 import { openGallery, requestEditorAction } from '../editor-commands'
 import { TabMenu } from './tab-menu'
-import type { Tab } from './tab-storage'
+import { directoryOf, type Tab } from './tab-storage'
 import { findTab, isEdited, tabElementId, useTabs } from './tabs'
 
 const CloseDialog = lazyComponent(() => import('./close-dialog'))
@@ -58,13 +58,14 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
     )
   }
   const requestClose = async (id: string) => {
-    if (tabOf(id)?.chart) await saveChartTabs(session)
+    if (directoryOf(tabOf(id) ?? {})) await saveChartTabs(session)
     const tab = tabOf(id)
     if (tab && isEdited(tab)) setClosing(tab)
     else close(id)
   }
   const requestRename = (id: string) => {
-    if (tabOf(id)?.chart) useUi.getState().notify("Rename a chart's file with mv in the terminal.")
+    if (directoryOf(tabOf(id) ?? {}))
+      useUi.getState().notify('Rename this file with mv in the terminal.')
     else setRenaming(id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
@@ -214,9 +215,9 @@ interface TabButtonProps {
   onClose(): void
 }
 
-/** A chart's file shows its base name, and its directory too if another tab has that name. */
+/** The file of a chart or an app shows its base name, and its directory too if another tab has that name. */
 function labelOf(name: string, tabs: readonly Tab[]): string {
-  if (!findTab(name)?.chart) return name
+  if (!directoryOf(findTab(name) ?? {})) return name
   const parts = name.split('/')
   const namesakes = tabs.filter((tab) => tab.name.split('/').at(-1) === parts.at(-1))
   return parts.slice(namesakes.length > 1 ? -2 : -1).join('/')

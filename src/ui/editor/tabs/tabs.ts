@@ -3,12 +3,14 @@ import { readSetting } from '../../base/settings'
 import { pageStore } from '../../base/stores'
 import { firstExample } from '../examples/first'
 import {
+  directoryOf,
   persistTab,
   persistTabOrder,
   readTabs,
   removeStoredTab,
   START_CURSOR,
   type Tab,
+  type TabOwner,
 } from './tab-storage'
 
 /** The limit on open tabs. More would slow down page load and make the tab bar unusable. */
@@ -32,11 +34,11 @@ interface TabsState {
   /**
    * Reflects a file written outside the editor: replaces the tab of that name, or opens a new tab.
    */
-  write(name: string, text: string, chart?: string): void
+  write(name: string, text: string, owner?: TabOwner): void
   /** Like `write`, but the tab follows the tab `id`, which becomes the active one. */
   writeBeside(id: string, name: string, text: string): void
-  /** Links a tab to a chart's file, whose text has the digest `origin`. */
-  link(id: string, chart: string | undefined, origin: string): void
+  /** Links a tab to the file of a chart or an app, whose text has the digest `origin`. */
+  link(id: string, owner: TabOwner, origin: string): void
   show(id: string): void
   rename(id: string, name: string): void
   /** Updates a tab's text or cursor in memory, without persisting it. */
@@ -129,15 +131,16 @@ export const useTabs = pageStore<TabsState>((set, get) => {
       else return false
       return true
     },
-    write(name, text, chart) {
+    write(name, text, owner) {
       const { tabs, active } = get()
       const existing = tabs.find((tab) => tab.name === name)
       if (!existing) {
         get().open(name, text)
         return
       }
-      if (existing.text === text && !chart) return
-      const fresh = { ...newTab(name, text), chart: chart ?? existing.chart }
+      if (existing.text === text && !owner) return
+      const { chart, app } = owner ?? existing
+      const fresh = { ...newTab(name, text), chart, app }
       change({
         tabs: tabs.map((tab) => (tab === existing ? fresh : tab)),
         active: active === existing.id ? fresh.id : active,
@@ -152,13 +155,13 @@ export const useTabs = pageStore<TabsState>((set, get) => {
       const index = others.findIndex((tab) => tab.id === id)
       if (index >= 0) change({ tabs: others.toSpliced(index + 1, 0, ...written), active: id })
     },
-    link: (id, chart, origin) => update(id, { chart, origin }),
+    link: (id, { chart, app }, origin) => update(id, { chart, app, origin }),
     show: (active) => change({ active }),
     rename(id, requested) {
       const { tabs } = get()
       const others = tabs.filter((tab) => tab.id !== id)
       if (requested.trim() === '') return
-      update(id, { name: uniqueName(requested, others), chart: undefined })
+      update(id, { name: uniqueName(requested, others), chart: undefined, app: undefined })
     },
     edit(id, changes) {
       set({ tabs: get().tabs.map((tab) => (tab.id === id ? { ...tab, ...changes } : tab)) })
@@ -206,16 +209,16 @@ export function isEdited(tab: Tab): boolean {
   return tab.text.trim() !== '' && digestOf(tab.text) !== tab.origin
 }
 
-/** Whether the tab is a chart's file, with edits that the file doesn't have yet. */
+/** Whether the tab is the file of a chart or an app, with edits that the file doesn't have yet. */
 export const isUnsaved = (tab: Tab): boolean =>
-  tab.chart !== undefined && digestOf(tab.text) !== tab.origin
+  directoryOf(tab) !== undefined && digestOf(tab.text) !== tab.origin
 
 /**
  * Whether the user typed or opened the tab's text, as opposed to an empty tab or an unedited
- * example. Only examples have a `head`. The run already has the saved files of charts.
+ * example. Only examples have a `head`. The run already has the saved files of charts and apps.
  */
 export function hasUserContent(tab: Tab): boolean {
-  if (tab.chart) return isUnsaved(tab)
+  if (directoryOf(tab)) return isUnsaved(tab)
   return isEdited(tab) || (tab.head === undefined && tab.text.trim() !== '')
 }
 

@@ -35,12 +35,18 @@ const CONTROLLER_EXPORT = /^export (const|(async )?function) (watches|reconcile)
 export const hasLessonStart = (text: string): boolean =>
   /^###\s?Start:\s/m.test(text.slice(0, HEAD_MAX))
 
-export function textKind({ name, text, chart }: Pick<Tab, 'name' | 'text' | 'chart'>): TextKind {
+export function textKind({
+  name,
+  text,
+  chart,
+  app,
+}: Pick<Tab, 'name' | 'text' | 'chart' | 'app'>): TextKind {
   if (chart !== undefined) {
     if (name.includes('/templates/', chart.length)) return 'template'
     return /\.(ya?ml|json|lock)$/.test(name) ? 'values' : 'file'
   }
   if (/(^|\/)kustomization\.ya?ml$/.test(name)) return 'kustomization'
+  if (app !== undefined) return /\.(ya?ml|json)$/i.test(name) ? 'manifest' : 'file'
   const hasValuesName = /(\b|_|my)values\b[^/]*\.ya?ml$/.test(name)
   if (hasValuesName && !/^apiVersion:/m.test(text)) return 'values'
   const isMarkdown = /\.(md|markdown)$/i.test(name) && !/^readme\./i.test(name)

@@ -23,11 +23,14 @@ const networkFailure = (message: string): DownloadFailure => ({ reason: 'network
 export async function browserFetch(
   { url, isMirrored }: DownloadRoute,
   signal: AbortSignal,
+  bytesMax = fetchLimitOf(url.href),
 ): Promise<DownloadResult> {
   const timeout = AbortSignal.timeout(downloadTimeoutMs)
   const either = anySignal([signal, timeout])
   try {
-    return await (isMirrored ? fetchThroughServer(url, either) : fetchFromSite(url, either))
+    return await (isMirrored
+      ? fetchThroughServer(url, either)
+      : fetchFromSite(url, either, bytesMax))
   } catch {
     if (timeout.aborted) return timedOut
     if (isMirrored)
@@ -46,7 +49,11 @@ async function fetchThroughServer(url: URL, signal: AbortSignal): Promise<Downlo
   return (await response.json()) as DownloadResult
 }
 
-async function fetchFromSite(url: URL, signal: AbortSignal): Promise<DownloadResult> {
+async function fetchFromSite(
+  url: URL,
+  signal: AbortSignal,
+  bytesMax: number,
+): Promise<DownloadResult> {
   // A page can't check a redirect's target before the browser follows it, so it follows none.
   const response = await fetch(url, {
     credentials: 'omit',
@@ -58,7 +65,6 @@ async function fetchFromSite(url: URL, signal: AbortSignal): Promise<DownloadRes
     return networkFailure("The URL redirects, and the page doesn't follow redirects.")
   }
   const reader = response.body?.getReader()
-  const bytesMax = fetchLimitOf(url.href)
   let body = ''
   for (let part = await reader?.read(); part?.value; part = await reader?.read()) {
     body += fromByteArray(part.value)

@@ -21,6 +21,10 @@ export interface PageDownload {
   readonly signal: AbortSignal
   /** True if the user entered the URL in a dialog. */
   readonly isEntered?: boolean
+  /** True if the URL is from an `#open=` link. */
+  readonly isLinked?: boolean
+  /** Replaces the limit for a file that the run stores. */
+  readonly bytesMax?: number
 }
 
 /**
@@ -43,11 +47,13 @@ export async function downloadInPage(
   if (!(await obtainConsent(session, download, route))) {
     return { reason: 'denied', message: `The download from ${site} wasn't allowed.` }
   }
-  const result = await browserFetch(route, download.signal)
+  const result = await browserFetch(route, download.signal, download.bytesMax)
   if (!('reason' in result) || result.reason === 'size') return result
   const question = { kind: 'file', url: download.url, reason: result.message } as const
   const file = await askUnlessQuiet(session, download, question)
-  return typeof file === 'boolean' ? result : readSuppliedFile(file, fetchLimitOf(download.url))
+  return typeof file === 'boolean'
+    ? result
+    : readSuppliedFile(file, download.bytesMax ?? fetchLimitOf(download.url))
 }
 
 async function obtainConsent(
@@ -55,14 +61,14 @@ async function obtainConsent(
   download: PageDownload,
   route: DownloadRoute,
 ): Promise<boolean> {
-  const { url, isEntered = false } = download
+  const { url, isEntered = false, isLinked = false } = download
   const { hasTyped, confirmedSites } = consentStateOf(session)
   const site = new URL(url).host
-  const isUserInitiated = isEntered || hasTyped
+  const isUserInitiated = isEntered || (hasTyped && !isLinked)
   const isRemembered = allowedSites().includes(site) || unsavedSites.has(site)
   if (isRemembered && (isUserInitiated || confirmedSites.has(site))) return true
   const server = route.isMirrored ? undefined : route.url.host
-  const question = { kind: 'consent', url, site, server, isUserInitiated } as const
+  const question = { kind: 'consent', url, site, server, isUserInitiated, isLinked } as const
   if (!(await askUnlessQuiet(session, download, question))) return false
   confirmedSites.add(site)
   if (!allowSite(site)) unsavedSites.add(site)
@@ -74,12 +80,12 @@ async function obtainConsent(
 
 async function askUnlessQuiet(
   session: Session,
-  { signal, isEntered }: PageDownload,
+  { signal, isEntered, isLinked }: PageDownload,
   question: ConsentQuestion | FileQuestion,
 ): Promise<Answer> {
   const state = consentStateOf(session)
   const { canceledAtMs = Number.NEGATIVE_INFINITY } = state
-  if (!isEntered && performance.now() - canceledAtMs < QUIET_MS) return false
+  if (!isEntered && !isLinked && performance.now() - canceledAtMs < QUIET_MS) return false
   const answer = await ask(question, signal)
   if (answer === false && !signal.aborted) state.canceledAtMs = performance.now()
   return answer

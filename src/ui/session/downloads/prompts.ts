@@ -9,6 +9,8 @@ export interface ConsentQuestion {
   readonly server: string | undefined
   /** False if a link, a run file or a lesson started the download. */
   readonly isUserInitiated: boolean
+  /** True for an `#open=` link. */
+  readonly isLinked: boolean
 }
 
 /** Asks for the content of a file that couldn't be fetched. */

@@ -60,8 +60,12 @@ function parseYamlDump(text: string, onProgress: (fraction: number) => void): un
 }
 
 function parsePart({ text, line }: Part): unknown[] {
-  const { documents, errors } = parseManifest(text, partLimits)
-  const [error] = errors
+  const { documents, errors, repeatedKeys } = parseManifest(text, partLimits)
+  // Without a separator between two dumps, the second would silently replace the first.
+  const repeated = documents
+    .flatMap(({ index }) => repeatedKeys(index))
+    .find((key) => key.isTopLevel)
+  const error = errors[0] ?? (repeated && { ...repeated, message: 'Separate objects with ---' })
   if (!error) return documents.map(({ value }) => value)
   const errorLine = line + (error.range?.startLine ?? 1)
   throw new Error(`line ${errorLine} is invalid. ${error.message.replace(/\.$/, '')}`)

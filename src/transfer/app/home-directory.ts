@@ -1,0 +1,53 @@
+// Turns the chosen candidate into a directory for the user's simulated computer.
+import { type AppTarget, appFileName, type DirectoryFile } from '../../lab/charts'
+import { bytesOf, fromByteArray } from '../../std/bytes'
+import { decodeText } from '../../std/decode-text'
+import type { Candidate } from './candidates'
+import { baseName, isKustomization } from './paths'
+
+export interface HomeDirectory {
+  /** Has no spaces or quotes, and is neither hidden nor a flag. */
+  readonly name: string
+  readonly files: readonly DirectoryFile[]
+}
+
+/** A chart becomes a directory of its own. Other files keep their paths below `root`. */
+export function homeDirectoryOf(
+  root: string,
+  { kind, path, files }: Candidate,
+  contents: ReadonlyMap<string, Uint8Array>,
+): HomeDirectory {
+  const top = kind === 'chart' ? path : root
+  const nameOf = (file: string) => {
+    const name = file.slice(top.length + 1)
+    if (isKustomization(name)) return name.replace(/[^/]+$/, spellKustomization)
+    // kubectl and Helm skip upper-case endings, but a kustomization names its files exactly.
+    return kind === 'kustomization' ? name : name.replace(/\.(ya?ml|json|tpl)$/i, toLowerCase)
+  }
+  const stored = files.map((file) => {
+    return { name: nameOf(file), data: normalizedContent(file, contents.get(file)!) }
+  })
+  const name =
+    baseName(top)
+      .replace(/[^\p{L}\p{N}_.-]+/gu, '-')
+      .replace(/^[.-]+|-+$/g, '') || 'app'
+  if (kind === 'chart') return { name, files: stored }
+  const target: AppTarget = {
+    kind,
+    path: files.includes(path) ? nameOf(path) : path.slice(top.length + 1),
+  }
+  return { name, files: [...stored, { name: appFileName, data: bytesOf(JSON.stringify(target)) }] }
+}
+
+const toLowerCase = (text: string): string => text.toLowerCase()
+
+const spellKustomization = (name: string): string =>
+  name.includes('.') ? name.toLowerCase() : 'Kustomization'
+
+/** Converts the formats that the tools parse to UTF-8 with LF. Other files stay as they are. */
+function normalizedContent(path: string, content: Uint8Array): string {
+  const isText = /\.(ya?ml|json|tpl|txt|env|helmignore)$/i.test(path) || isKustomization(path)
+  const decoded = isText ? decodeText(content) : undefined
+  if (!decoded || 'reason' in decoded) return fromByteArray(content)
+  return bytesOf(decoded.text.replaceAll('\r\n', '\n'))
+}

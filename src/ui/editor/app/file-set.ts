@@ -1,0 +1,67 @@
+// Presents dropped files, folders and the contents of archives as one set of files.
+import { type ArchiveFile, scanArchive } from '../../../transfer/app/archive'
+import { checkArchiveSize, checkEntries } from '../../../transfer/app/limits'
+import { commonDirectory, isClutter } from '../../../transfer/app/paths'
+import type { NamedFile } from '../files/open-files'
+import type { Progress } from './opening'
+
+export interface FileSet {
+  /** The directory that holds the files. Never empty. */
+  readonly root: string
+  readonly sizes: ReadonlyMap<string, number>
+  read(paths: readonly string[]): Promise<ReadonlyMap<string, Uint8Array>>
+}
+
+const ARCHIVE_ENDING = /\.(zip|tar|tgz|tar\.gz)$/i
+
+/** An archive inside a folder is just a file, such as a chart's dependency. */
+export const isArchive = ({ name }: NamedFile): boolean =>
+  !name.includes('/') && ARCHIVE_ENDING.test(name)
+
+/** Lists the files. An archive counts as a directory with its name. */
+export async function listFileSet(
+  files: readonly NamedFile[],
+  progress: Progress,
+): Promise<FileSet> {
+  const plain = new Map(
+    files.flatMap((file) => (isArchive(file) ? [] : [[`app/${file.name}`, file]])),
+  )
+  const sizes = new Map([...plain].map(([path, { size }]) => [path, size]))
+  const archives = new Map<string, Uint8Array>()
+  const scan = async (archive: Uint8Array, wanted: readonly string[]) => {
+    const steps = scanArchive(archive, new Set(wanted))
+    let step: IteratorResult<number, readonly ArchiveFile[]>
+    for (step = steps.next(); !step.done; step = steps.next()) await progress.report(step.value)
+    return step.value
+  }
+  for (const file of files.filter(isArchive)) {
+    checkArchiveSize(file.size)
+    progress.begin(`Listing ${file.name}…`)
+    const stem = `app/${file.name.replace(ARCHIVE_ENDING, '')}/`
+    const prefix = archives.has(stem) ? `app/${file.name}/` : stem
+    const archive = new Uint8Array(await file.arrayBuffer())
+    archives.set(prefix, archive)
+    for (const { path, size } of await scan(archive, [])) sizes.set(prefix + path, size)
+    checkEntries(sizes.size)
+  }
+  const read = async (paths: readonly string[]) => {
+    const contents = new Map<string, Uint8Array>()
+    for (const [prefix, archive] of archives) {
+      const inner = paths.flatMap((path) =>
+        path.startsWith(prefix) ? path.slice(prefix.length) : [],
+      )
+      if (inner.length === 0) continue
+      for (const { path, data } of await scan(archive, inner))
+        if (data) contents.set(prefix + path, data)
+    }
+    for (const [index, path] of paths.entries()) {
+      const file = plain.get(path)
+      if (!file) continue
+      contents.set(path, new Uint8Array(await file.arrayBuffer()))
+      await progress.report(index / paths.length)
+    }
+    return contents
+  }
+  const root = commonDirectory([...sizes.keys()].filter((path) => !isClutter(path))) || 'app'
+  return { root, sizes, read }
+}

@@ -1,0 +1,68 @@
+import { Files, Layers, ShipWheel } from 'lucide-react'
+import { baseName } from '../../../transfer/app/paths'
+import { DialogFrame } from '../../base/dialog-frame'
+import { formatCount } from '../../base/words'
+import type { Choice, Opening } from './opening'
+
+const KINDS = {
+  manifests: { label: 'Manifests', Icon: Files },
+  kustomization: { label: 'Kustomization', Icon: Layers },
+  chart: { label: 'Helm chart', Icon: ShipWheel },
+}
+
+export default function OpeningDialog({ text, share, choice, cancel }: Opening) {
+  return (
+    <DialogFrame
+      title={choice ? 'Choose what to open' : 'Opening files'}
+      ignoresOutsideClick
+      onClose={cancel}
+    >
+      <div className="grid grid-cols-1 gap-3 text-sm" data-testid="opening">
+        <p role="status" className="wrap-anywhere text-muted">
+          {choice ? 'These files can be applied in several ways. Nothing is applied yet.' : text}
+        </p>
+        {choice ? (
+          <Candidates {...choice} />
+        ) : (
+          <progress className="h-2 w-full accent-accent" value={share} aria-label="Progress" />
+        )}
+        <button type="button" className="btn h-9 justify-self-end px-4" onClick={cancel}>
+          Cancel
+        </button>
+      </div>
+    </DialogFrame>
+  )
+}
+
+function Candidates({ root, candidates, choose }: Choice) {
+  return (
+    <ul className="max-h-[55vh] divide-y divide-line overflow-y-auto rounded-lg border border-line">
+      {candidates.map((candidate) => {
+        const { label, Icon } = KINDS[candidate.kind]
+        const path = candidate.path.slice(root.length + 1)
+        return (
+          <li key={`${candidate.kind} ${path}`}>
+            <button
+              type="button"
+              className="flex w-full items-center gap-3 px-3 py-2 text-left -outline-offset-2 hover:bg-hover"
+              onClick={() => choose(candidate)}
+              data-testid="candidate"
+              data-path={path}
+            >
+              <Icon size={18} aria-hidden className="shrink-0 text-accent" />
+              <span className="grid min-w-0">
+                <span translate="no" className="font-medium wrap-anywhere">
+                  {path || baseName(root)}
+                </span>{' '}
+                <span className="text-xs text-muted">
+                  {label}, {formatCount(candidate.files.length, 'file')}
+                  {path === '' && candidate.kind === 'manifests' && ', from the top folder'}
+                </span>
+              </span>
+            </button>
+          </li>
+        )
+      })}
+    </ul>
+  )
+}

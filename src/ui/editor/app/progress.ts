@@ -1,0 +1,61 @@
+import { OpenError } from '../../../transfer/app/limits'
+import { useUi } from '../../session/ui-state'
+import { type Opening, type Progress, useOpening } from './opening'
+
+/** Work that ends sooner shows no dialog. */
+const SHOW_AFTER_MS = 400
+const PAUSE_EVERY_MS = 50
+
+/**
+ * Runs work that opens files, with a dialog that cancels it. Undefined if it was canceled, or if it
+ * failed, in which case a notice has the reason.
+ */
+export async function withProgress<T>(
+  subject: string,
+  work: (progress: Progress) => Promise<T>,
+): Promise<T | undefined> {
+  useOpening.getState().opening?.cancel()
+  const controller = new AbortController()
+  const { signal } = controller
+  let current: Opening = { text: `Reading ${subject}…`, cancel: () => controller.abort() }
+  let isShown = false
+  let pausedAtMs = performance.now()
+  const update = (changes: Partial<Opening>) => {
+    current = { ...current, ...changes }
+    if (isShown && !signal.aborted) useOpening.setState({ opening: current })
+  }
+  const show = (changes: Partial<Opening> = {}) => {
+    isShown = true
+    update(changes)
+  }
+  const timer = setTimeout(show, SHOW_AFTER_MS)
+  signal.addEventListener('abort', () => isShown && useOpening.setState({ opening: undefined }))
+  const progress: Progress = {
+    signal,
+    begin: (text) => update({ text, share: undefined, choice: undefined }),
+    async report(share) {
+      if (performance.now() - pausedAtMs > PAUSE_EVERY_MS) {
+        update({ share })
+        await new Promise((resolve) => setTimeout(resolve))
+        pausedAtMs = performance.now()
+      }
+      signal.throwIfAborted()
+    },
+    ask: (choice) =>
+      new Promise((choose, reject) => {
+        signal.throwIfAborted()
+        signal.addEventListener('abort', reject)
+        show({ choice: { ...choice, choose } })
+      }),
+  }
+  try {
+    return await work(progress)
+  } catch (error) {
+    const reason = error instanceof OpenError ? error.message : String(error)
+    if (!signal.aborted) useUi.getState().notify(`Couldn't open ${subject}. ${reason}`, 'bad')
+    return undefined
+  } finally {
+    clearTimeout(timer)
+    controller.abort()
+  }
+}

@@ -1,0 +1,66 @@
+// Opens what the user dropped or picked: an app, or else each file in its own tab.
+import { supplyDroppedFile } from '../../session/downloads/prompts'
+import { showManifest } from '../../session/panel-order'
+import type { Session } from '../../session/session'
+import { isArchive } from '../app/file-set'
+import { openApp } from '../app/open-app'
+import { withProgress } from '../app/progress'
+import { type NamedFile, openFiles } from './open-files'
+import { filesOfEntries, toNamedFile } from './read-drop'
+
+/**
+ * Opens files that aren't meant for the editor. Resolves to whether these were such files. The user
+ * may still choose `openInEditor` for them.
+ */
+export type OpenOthers = (files: readonly NamedFile[], openInEditor: () => void) => Promise<boolean>
+
+export interface Drop {
+  /** Empty if the browser has only the `files`. */
+  readonly entries: readonly FileSystemEntry[]
+  readonly files: readonly File[]
+}
+
+/** The most files among which lessons, results and dumps are looked for. That reads each of them. */
+const OTHERS_MAX = 2000
+
+export async function openDrop(
+  session: Session,
+  drop: Drop,
+  openOthers: OpenOthers,
+): Promise<void> {
+  if (supplyDroppedFile(drop.files)) return
+  const files =
+    drop.entries.length === 0
+      ? drop.files
+      : await withProgress(subjectOf(drop.entries), (progress) =>
+          filesOfEntries(drop.entries, progress),
+        )
+  if (!files) return
+  const openInEditor = () => openChosen(session, files)
+  const visible = files.filter(isVisible)
+  const isForEditor =
+    visible.length > OTHERS_MAX ||
+    files.some((file) => isArchive(file) || /\/Chart\.yaml$/.test(file.name))
+  if (isForEditor || !(await openOthers(visible, openInEditor))) await openInEditor()
+}
+
+export function openPicked(session: Session, files: readonly File[]): Promise<void> {
+  const named = files.map((file) => toNamedFile(file, file.webkitRelativePath || file.name))
+  return openChosen(session, named)
+}
+
+async function openChosen(session: Session, files: readonly NamedFile[]): Promise<void> {
+  const isApp = await withProgress(subjectOf(files), (progress) =>
+    openApp(session, files, progress),
+  )
+  if (isApp !== false) return
+  showManifest()
+  await openFiles(files.filter(isVisible))
+}
+
+const isVisible = ({ name }: NamedFile): boolean => !name.includes('/.')
+
+function subjectOf(files: readonly { readonly name: string }[]): string {
+  const [first, second] = new Set(files.map(({ name }) => name.split('/')[0]))
+  return first && !second ? first : 'the files'
+}

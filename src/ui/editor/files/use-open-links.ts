@@ -1,0 +1,20 @@
+import { useEffect, useEffectEvent } from 'react'
+import { useSession } from '../../session/session'
+
+/** Opens the files of `#open=URL`, and removes the fragment so that a reload doesn't ask again. */
+export function useOpenLinks(onLink: () => void): void {
+  const session = useSession()
+  const readFragment = useEffectEvent(async () => {
+    const { hash, pathname, search } = location
+    if (!hash.startsWith('#open=')) return
+    history.replaceState(history.state, '', pathname + search)
+    onLink()
+    await (await import('./open-url')).openLink(session, hash)
+  })
+  useEffect(() => {
+    void readFragment()
+    const listener = () => void readFragment()
+    addEventListener('hashchange', listener)
+    return () => removeEventListener('hashchange', listener)
+  }, [])
+}
