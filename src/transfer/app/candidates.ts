@@ -20,6 +20,8 @@ export interface Candidate {
   readonly path: string
   /** All the files that it needs. A kustomization's may be outside of `path`. */
   readonly files: readonly string[]
+  /** Set if the manifests of the subdirectories are left out. */
+  readonly isShallow?: true
 }
 
 type Classes = ReadonlyMap<string, FileClass>
@@ -114,23 +116,26 @@ function workloadsIn(files: readonly string[], classes: Classes): readonly strin
 function manifestSets(files: readonly string[], classes: Classes, root: string): Candidate[] {
   if (files.length === 0) return []
   const path = commonDirectory(files)
-  const setOf = (members: readonly string[], at = path): Candidate[] =>
-    members.length > 0 ? [{ kind: 'manifests', path: at, files: members }] : []
+  const kind = 'manifests'
   const own = files.filter((file) => parentOf(file) === path)
   const nested = files.filter((file) => parentOf(file) !== path)
   const groups = [...groupBy(nested, (file) => file.slice(path.length + 1).split('/')[0]).values()]
   const overlap = (parts: readonly (readonly string[])[]) =>
     parts.flatMap((part) => workloadsIn(part, classes)).length >
     workloadsIn(parts.flat(), classes).length
-  // Complete variants of an app, such as `minikube.yaml` and `eks.yaml`.
-  const complete = own.filter((file) => workloadsIn([file], classes).length > 1)
-  const hasVariants = overlap(own.map((file) => [file]))
-  const variants = hasVariants ? complete.flatMap((file) => setOf([file], file)) : []
-  const parts = () => groups.flatMap((group) => manifestSets(group, classes, root))
-  if (overlap([own, ...groups])) return [...variants, ...setOf(own), ...parts()]
   const isRepository = path === root && !/k8s|kube|manifest|deploy/i.test(baseName(root))
-  const hasParts = isRepository || overlap(files.map((file) => [file]))
-  const subsets = hasParts ? parts() : []
-  const choices = isRepository ? subsets : subsets.filter((set) => isYamlOrJson(set.path))
-  return [...variants, ...setOf(files), ...choices]
+  const hasCopies = overlap([own, ...groups])
+  const hasParts = isRepository || hasCopies
+  const sets: Candidate[] = overlap(groups) ? [] : [{ kind, path, files }]
+  if (own.length > 0 && hasCopies) sets.push({ kind, path, files: own, isShallow: true })
+  // Complete variants of an app, such as `minikube.yaml` and `eks.yaml`.
+  const rivals = hasParts ? own : files
+  const variants = overlap(rivals.map((file) => [file]))
+    ? rivals.filter((file) => workloadsIn([file], classes).length > 1)
+    : []
+  return [
+    ...variants.map((file): Candidate => ({ kind, path: file, files: [file] })),
+    ...sets,
+    ...(hasParts ? groups.flatMap((group) => manifestSets(group, classes, root)) : []),
+  ]
 }

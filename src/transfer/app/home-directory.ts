@@ -11,7 +11,7 @@ export interface HomeDirectory {
   readonly files: readonly DirectoryFile[]
 }
 
-/** A chart becomes a directory of its own. Other files keep their paths below `root`. */
+/** A chart becomes a directory with the chart's name. Other files keep their paths below `root`. */
 export function homeDirectoryOf(
   root: string,
   { kind, path, files }: Candidate,
@@ -27,10 +27,9 @@ export function homeDirectoryOf(
   const stored = files.map((file) => {
     return { name: nameOf(file), data: normalizedContent(file, contents.get(file)!) }
   })
-  const name =
-    baseName(top)
-      .replace(/[^\p{L}\p{N}_.-]+/gu, '-')
-      .replace(/^[.-]+|-+$/g, '') || 'app'
+  const metadata = stored.find((file) => kind === 'chart' && file.name === 'Chart.yaml')
+  const [, title = baseName(top)] = /^name: *["']?([\w.-]+)/m.exec(metadata?.data ?? '') ?? []
+  const name = title.replace(/[^\p{L}\p{N}_.-]+/gu, '-').replace(/^[.-]+|-+$/g, '') || 'app'
   if (kind === 'chart') return { name, files: stored }
   const target: AppTarget = {
     kind,

@@ -12,7 +12,7 @@ import { guardWithHint } from '../commands/typing-hint'
 import { useOpening } from '../editor/app/opening'
 import { bindApplyShortcut } from '../editor/apply-shortcut'
 import { fileTexts, showAwaited } from '../editor/awaited/awaited'
-import { saveChartTabs, watchCharts } from '../editor/chart/charts'
+import { saveChartTabs, useCharts, watchCharts } from '../editor/chart/charts'
 import { exampleActions } from '../editor/editor-actions'
 import { openInEditor } from '../editor/editor-commands'
 import { DropZone } from '../editor/files/drop-zone'
@@ -82,6 +82,13 @@ export default function Overlays({ runs }: Props) {
   useEffect(() => (isExam ? undefined : bindApplyShortcut()), [isExam])
   useEffect(() => (supports(session, 'terminal') ? watchCharts(session) : undefined), [session])
   useOpenLinks(postponeWelcome)
+  useEffect(
+    () =>
+      useCharts.subscribe(
+        ({ latest }, old) => latest && latest !== old.latest && postponeWelcome(),
+      ),
+    [],
+  )
   const actions = useCallback(() => allActions(session), [session])
   const moreActions = useCallback(
     async () => supported(session, await exampleActions(session)),

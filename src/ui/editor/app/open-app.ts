@@ -77,7 +77,7 @@ function describeMissingApp({ sizes }: FileSet, classes: Classes): string {
   return 'It has no manifest, kustomization or chart. Check that it has YAML files with a kind.'
 }
 
-/** Lists the YAML and JSON files first, because the user may have expected those. */
+/** Lists the files with a reason first, because the user may have expected those. */
 function leftOutFiles(
   { root, sizes }: FileSet,
   classes: Classes,
@@ -88,7 +88,7 @@ function leftOutFiles(
     const kind = classes.get(path)?.kind
     if (kind === 'compose') return 'Compose file'
     if (kind) return kind === 'other' ? 'not a manifest' : 'not chosen'
-    return isYamlOrJson(path) ? 'not read' : undefined
+    return isYamlOrJson(path) && sizes.get(path)! > fileBytesMax ? 'too large' : undefined
   }
   return [...sizes.keys()]
     .filter((path) => !used.has(path))

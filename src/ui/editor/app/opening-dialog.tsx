@@ -41,7 +41,7 @@ function Candidates({ root, candidates, choose }: Choice) {
         const { label, Icon } = KINDS[candidate.kind]
         const path = candidate.path.slice(root.length + 1)
         return (
-          <li key={`${candidate.kind} ${path}`}>
+          <li key={`${candidate.kind} ${candidate.isShallow} ${path}`}>
             <button
               type="button"
               className="flex w-full items-center gap-3 px-3 py-2 text-left -outline-offset-2 hover:bg-hover"
@@ -52,11 +52,11 @@ function Candidates({ root, candidates, choose }: Choice) {
               <Icon size={18} aria-hidden className="shrink-0 text-accent" />
               <span className="grid min-w-0">
                 <span translate="no" className="font-medium wrap-anywhere">
-                  {path || baseName(root)}
+                  {path || `${baseName(root)} (top folder)`}
                 </span>{' '}
                 <span className="text-xs text-muted">
                   {label}, {formatCount(candidate.files.length, 'file')}
-                  {path === '' && candidate.kind === 'manifests' && ', from the top folder'}
+                  {candidate.isShallow && ', without subfolders'}
                 </span>
               </span>
             </button>

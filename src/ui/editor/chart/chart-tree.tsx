@@ -26,9 +26,7 @@ export default function ChartTree() {
     requestEditorAction('focus')
   }
   return (
-    <div
-      className={`flex shrink-0 flex-col border-b border-line ${apps > 0 ? 'max-h-[35%]' : 'max-h-[50%]'}`}
-    >
+    <div className="flex max-h-[50%] shrink-0 flex-col border-b border-line">
       <button
         type="button"
         className="chart-heading"

@@ -12,7 +12,7 @@ const POLL_INTERVAL_MS = 300
 
 export interface LeftOutFile {
   readonly path: string
-  /** Undefined unless it is a YAML or JSON file. */
+  /** Undefined if the file's path makes it obvious. */
   readonly reason: string | undefined
 }
 
@@ -35,7 +35,7 @@ export function watchCharts(session: Session): () => void {
   const refresh = async () => {
     const found = await session.engine.lab.inspect({ kind: 'charts' })
     if (found?.kind !== 'charts' || isStopped) return
-    const { charts: shown } = useCharts.getState()
+    const { charts: shown, latest } = useCharts.getState()
     const charts = shareStructure(shown, found.charts) ?? []
     const previous = before ?? charts
     before = charts
@@ -48,7 +48,9 @@ export function watchCharts(session: Session): () => void {
     const hasTab = ({ path }: HomeChart) => useTabs.getState().tabs.some(({ app }) => app === path)
     const added = shown
       ? charts.find(({ path }) => !previous.some((old) => old.path === path))
-      : charts.findLast((one) => one.app && !hasTab(one) && !hasUserContent(tab))
+      : charts.findLast(
+          (one) => one.path === latest?.path || (one.app && !hasTab(one) && !hasUserContent(tab)),
+        )
     if (awaitedIn(tab.id)) return
     if (added || (!shown && !tab.chart)) useCharts.setState({ section: 'files' })
     if (added) await openChartFile(session, firstFileOf(added))

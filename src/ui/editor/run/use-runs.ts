@@ -103,7 +103,11 @@ export function useRuns(
     const text = editor.current?.text() ?? tab.text
     const span = selectedSpan(text, editor.current?.selection())
     const app = appOf(useCharts.getState(), tab.app)
-    if (app && !span) return (await import('../app/read-app')).readApp(session, client, app.path)
+    if (app && !span) {
+      // The panel has no room for the file tree beside the text and the results.
+      useCharts.setState({ section: 'rendered' })
+      return (await import('../app/read-app')).readApp(session, client, app.path)
+    }
     const parsed = await parseManifestObjects(client, text, span)
     if (!parsed.ok) return parsed
     const { objects, lines } = parsed
