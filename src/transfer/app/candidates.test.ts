@@ -31,6 +31,7 @@ it.each([
   ['manifest', '{\n\t"apiVersion": "v1",\n\t"kind": "List"\n}'],
   ['manifest', 'kind: Pod\nmetadata:\n  name: a: b\n'],
   ['compose', compose],
+  ['other', `replicaCount: 1\n${compose}`],
   ['other', 'on: push\njobs:\n  test:\n    with:\n      apiVersion: v1\n      kind: Pod'],
   ['other', '{"name": "shop", "kind": "module"}'],
   ['other', 'apiVersion: skaffold/v4\nkind: Config\nmetadata: {name: shop}'],
@@ -93,6 +94,14 @@ it('separates directories and complete files that have the same workload', () =>
     'manifests k8s/eks.yaml: k8s/eks.yaml',
     'manifests k8s/kind.yaml: k8s/kind.yaml',
     'manifests k8s: k8s/eks.yaml k8s/kind.yaml',
+  ])
+})
+
+it('offers a directory with and without the subdirectories that repeat its workloads', () => {
+  expect(candidates({ 'k8s/web.yaml': web, 'k8s/new/web.yaml': web })).toEqual([
+    'manifests k8s: k8s/new/web.yaml k8s/web.yaml',
+    'manifests k8s: k8s/web.yaml',
+    'manifests k8s/new: k8s/new/web.yaml',
   ])
 })
 

@@ -63,6 +63,15 @@ it("loads the tab of a chart's file", async () => {
   expect(activeTab(useTabs.getState())).toMatchObject({ chart: 'web', name: 'web/values.yaml' })
 })
 
+it("loads the tab of an app's file", async () => {
+  loadLocalStorageOf('app-tab')
+  const { activeTab, useTabs } = await import('../editor/tabs/tabs')
+  expect(activeTab(useTabs.getState())).toMatchObject({
+    app: 'folder',
+    name: 'folder/service.yaml',
+  })
+})
+
 it('opens App for the recent commands that opened Ownership and Traffic', async () => {
   loadLocalStorageOf('9fb8431')
   localStorage.setItem('kubarium.palette.recent', '["arrange traffic","arrange ownership"]')

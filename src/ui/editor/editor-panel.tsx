@@ -93,7 +93,8 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const goTo = async (range: FileRange) => {
     if (!range.file) return editor.current?.goTo(range)
     const { openChartFile } = await import('./chart/chart-tabs')
-    if (await openChartFile(session, range.file))
+    const { charts = [] } = useCharts.getState()
+    if (await openChartFile(session, charts, range.file))
       requestAnimationFrame(() => editor.current?.goTo(range))
   }
 

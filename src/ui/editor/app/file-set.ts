@@ -9,6 +9,7 @@ export interface FileSet {
   /** The directory that holds the files. Never empty. */
   readonly root: string
   readonly sizes: ReadonlyMap<string, number>
+  /** Returns the contents of these files, and of those that were read before. */
   read(paths: readonly string[]): Promise<ReadonlyMap<string, Uint8Array>>
 }
 
@@ -44,8 +45,9 @@ export async function listFileSet(
     for (const { path, size } of await scan(archive, [])) sizes.set(prefix + path, size)
     checkEntries(sizes.size)
   }
-  const read = async (paths: readonly string[]) => {
-    const contents = new Map<string, Uint8Array>()
+  const contents = new Map<string, Uint8Array>()
+  const read = async (wanted: readonly string[]) => {
+    const paths = wanted.filter((path) => !contents.has(path))
     for (const [prefix, archive] of archives) {
       const inner = paths.flatMap((path) =>
         path.startsWith(prefix) ? path.slice(prefix.length) : [],

@@ -24,7 +24,11 @@ export default function OpeningDialog({ text, share, choice, cancel }: Opening) 
         {choice ? (
           <Candidates {...choice} />
         ) : (
-          <progress className="h-2 w-full accent-accent" value={share} aria-label="Progress" />
+          <progress
+            className="h-2 w-full appearance-none overflow-hidden rounded-full bg-line [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-line [&::-webkit-progress-value]:bg-accent"
+            value={share ?? 0}
+            aria-label="Progress"
+          />
         )}
         <button type="button" className="btn h-9 justify-self-end px-4" onClick={cancel}>
           Cancel

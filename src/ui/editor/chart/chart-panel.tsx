@@ -46,7 +46,8 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
     return tinykeys(window, { '$mod+KeyS': save })
   }, [session])
   const goToError = async () => {
-    if (!error?.path || !(await openChartFile(session, error.path))) return
+    const { charts = [] } = useCharts.getState()
+    if (!error?.path || !(await openChartFile(session, charts, error.path))) return
     requestAnimationFrame(() => editor.current?.goTo(rangeOfLine(error.line ?? 1)))
   }
   let verb = release?.isUpgrade ? 'Upgrade' : 'Install'

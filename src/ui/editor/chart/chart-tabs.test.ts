@@ -25,7 +25,7 @@ function changeFile(text: string | undefined, before = useCharts.getState().char
 
 beforeEach(async () => {
   await changeFile('a: 1')
-  await openChartFile(session, path)
+  await openChartFile(session, useCharts.getState().charts!, path)
 })
 afterEach(() => useTabs.getState().close(findTab(path)?.id ?? ''))
 

@@ -7,7 +7,6 @@ import { awaitedIn } from '../awaited/awaited'
 import { notifyTabLimit } from '../editor-commands'
 import { directoryOf, type TabOwner } from '../tabs/tab-storage'
 import { findTab, isUnsaved, useTabs } from '../tabs/tabs'
-import { useCharts } from './charts'
 
 /** Updates the tabs after the charts have changed from `before` to `charts`. */
 export async function syncChartTabs(
@@ -49,7 +48,11 @@ async function readText({ engine }: Session, path: string): Promise<string | und
 }
 
 /** Shows a chart's or an app's file in a tab. Resolves to false, after a notice, if it can't be opened. */
-export async function openChartFile(session: Session, path: string): Promise<boolean> {
+export async function openChartFile(
+  session: Session,
+  charts: readonly HomeChart[],
+  path: string,
+): Promise<boolean> {
   const text = findTab(path)?.text ?? (await readText(session, path))
   if (text === undefined) {
     useUi.getState().notify(`${path} is binary or too large for the editor.`)
@@ -59,11 +62,6 @@ export async function openChartFile(session: Session, path: string): Promise<boo
   const isNew = !findTab(path)
   const isOpen = open(path, text)
   if (!isOpen) notifyTabLimit(path)
-  else if (isNew)
-    link(
-      useTabs.getState().active,
-      findFile(useCharts.getState().charts ?? [], path) ?? {},
-      digestOf(text),
-    )
+  else if (isNew) link(useTabs.getState().active, findFile(charts, path) ?? {}, digestOf(text))
   return isOpen
 }

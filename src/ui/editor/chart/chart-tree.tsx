@@ -21,7 +21,7 @@ export default function ChartTree() {
   const apps = charts.filter(({ app }) => app).length
   const title = apps === 0 ? 'Chart files' : apps === charts.length ? 'App files' : 'Files'
   const openFile = async (path: string) => {
-    if (!(await openChartFile(session, path))) return
+    if (!(await openChartFile(session, charts, path))) return
     if (findTab(path)?.chart) useCharts.setState({ section: 'rendered' })
     requestEditorAction('focus')
   }

@@ -53,7 +53,7 @@ export function watchCharts(session: Session): () => void {
         )
     if (awaitedIn(tab.id)) return
     if (added || (!shown && !tab.chart)) useCharts.setState({ section: 'files' })
-    if (added) await openChartFile(session, firstFileOf(added))
+    if (added) await openChartFile(session, charts, firstFileOf(added))
   }
   const poll = async () => {
     if (isStopped) return

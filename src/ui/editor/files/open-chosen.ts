@@ -29,12 +29,11 @@ export async function openDrop(
   openOthers: OpenOthers,
 ): Promise<void> {
   if (supplyDroppedFile(drop.files)) return
-  const files =
-    drop.entries.length === 0
-      ? drop.files
-      : await withProgress(subjectOf(drop.entries), (progress) =>
-          filesOfEntries(drop.entries, progress),
-        )
+  const files = drop.entries.every(({ isFile }) => isFile)
+    ? drop.files
+    : await withProgress(subjectOf(drop.entries), (progress) =>
+        filesOfEntries(drop.entries, progress),
+      )
   if (!files) return
   const openInEditor = () => openChosen(session, files)
   const visible = files.filter(isVisible)

@@ -20,9 +20,7 @@ export async function filesOfEntries(
     await progress.report()
     if (isFile(entry)) {
       // A broken link in a folder mustn't stop the other files.
-      const file = await fileOf(entry).catch((error) =>
-        depth > 0 ? undefined : Promise.reject(error),
-      )
+      const file = await fileOf(entry).catch(() => undefined)
       if (file) found.push(toNamedFile(file, entry.fullPath))
     } else if (isDirectory(entry) && depth < DEPTH_MAX && !SKIPPED.includes(entry.name)) {
       const children = await childrenOf(entry)

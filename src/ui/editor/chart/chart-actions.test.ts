@@ -1,0 +1,38 @@
+// @vitest-environment jsdom
+import { expect, it, vi } from 'vitest'
+import { toByteArray } from '../../../std/bytes'
+import { lab } from '../../kinds/machine/lab-fixture'
+import { lastApplyOf } from '../../session/last-apply'
+import { sessionFixture } from '../../session/session-fixture'
+import { installChart } from './chart-actions'
+
+const error = 'Error: INSTALLATION FAILED: namespaces "shop" not found'
+const typed: string[] = []
+
+vi.mock('../../commands/shell/shell-keyboard', () => {
+  let print = (_: Uint8Array) => {}
+  const keyboard = {
+    waitForPrompt: async () => true,
+    subscribeOutput(listener: typeof print) {
+      print = listener
+      return () => {}
+    },
+    typeLine(line: string) {
+      typed.push(line)
+      print(toByteArray(`${error}\r\n~ $ `))
+    },
+  }
+  return { findIdleShell: () => undefined, waitForKeyboard: async () => keyboard }
+})
+
+it("records an install's error, with a line that also works for the failed release", async () => {
+  const release = { name: 'web', namespace: 'default', isUpgrade: false }
+  const inspect = async () => ({ kind: 'chartPreview', release })
+  const { session } = sessionFixture(lab([]), { engine: { lab: { inspect } } })
+  await installChart(session, 'web')
+  expect(typed).toEqual(['helm install web ~/web -n default'])
+  expect(lastApplyOf(session).get()).toEqual({
+    line: 'helm upgrade --install web ~/web -n default',
+    errors: `${error}\n`,
+  })
+})
