@@ -37,7 +37,7 @@ import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { openDroppedDump } from '../transfer/copy/dropped-dump'
 import { TransferDialogs } from '../transfer/transfer-dialogs'
-import { postponeWelcome } from '../welcome/welcome-state'
+import { closeWelcome, postponeWelcome } from '../welcome/welcome-state'
 import { allActions } from './actions'
 import { type RunControls, RunOverlays } from './run-overlays'
 import { openClassFiles } from './share/lesson-inputs'
@@ -84,9 +84,7 @@ export default function Overlays({ runs }: Props) {
   useOpenLinks(postponeWelcome)
   useEffect(
     () =>
-      useCharts.subscribe(
-        ({ latest }, old) => latest && latest !== old.latest && postponeWelcome(),
-      ),
+      useCharts.subscribe(({ latest }, old) => latest && latest !== old.latest && closeWelcome()),
     [],
   )
   const actions = useCallback(() => allActions(session), [session])
