@@ -82,3 +82,14 @@ it('App shows no false red, drift or unapplied Job, and the list names a foreign
   await page.wait()
   expect(page.has('remedies')).toBe(false)
 })
+
+it('a missing namespace gives one error, whose button creates it and applies again', async () => {
+  const page = await render()
+  const configMap = (name: string) =>
+    `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}, namespace: shop}}`
+  await page.apply(`${configMap('a')}\n---\n${configMap('b')}`)
+  await page.until(() => page.get('remedies'))
+  await page.click(page.role('button', 'Create namespace and apply'))
+  await page.shows(() => expect(page.text('messages')).toMatch(/a created.*b created/))
+  await page.shows(() => expect(page.has('remedies')).toBe(false))
+})

@@ -1,9 +1,11 @@
 import { Eye } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { lazyComponent } from '../base/lazy-component'
+import { kubectl } from '../commands/kubectl'
 import { useCapability } from '../session/capabilities'
 import { editorLinkOf } from '../session/editor-link'
 import { useIsEngineLoaded } from '../session/engine-loaded'
+import { useHasRemedies } from '../session/has-remedies'
 import { useValue } from '../session/hooks'
 import { useScriptTab } from '../session/panel-order'
 import { useSession } from '../session/session'
@@ -98,6 +100,12 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
       requestAnimationFrame(() => editor.current?.goTo(range))
   }
 
+  const hasRemedies = useHasRemedies()
+  const createNamespace = async (name: string) => {
+    const exists = session.cluster.namespaces.get(name) !== undefined
+    if (exists || (await kubectl(session, ['create', 'namespace', name]))) runs.start('apply')
+  }
+
   const outcome = runs.outcomes[outcomeKey]
   const hasDifferences = outcome?.previews.some(
     ({ verb, result }) => result && verb !== 'unchanged',
@@ -148,6 +156,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
         messages={outcome?.messages ?? []}
         onGoTo={goTo}
         onDismiss={() => runs.dismiss(outcomeKey)}
+        onCreateNamespace={hasRemedies ? createNamespace : undefined}
         onDifferences={hasDifferences ? () => setPreviews(outcome?.previews) : undefined}
       />
       <Suspense>

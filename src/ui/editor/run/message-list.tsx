@@ -8,6 +8,8 @@ interface Props {
   readonly messages: readonly Message[]
   onGoTo(range: FileRange): void
   onDismiss(): void
+  /** Creates a missing namespace, and applies again. Undefined if the page offers no remedies. */
+  readonly onCreateNamespace?: ((name: string) => void) | undefined
   /** Opens the dry run's diff. Undefined if there are no differences to show. */
   onDifferences?(): void
 }
@@ -24,7 +26,7 @@ const TONES = { good: 'text-green', plain: 'text-muted', bad: 'text-red', note: 
  * Lists the results of an editor action, object by object. Errors link to their line in the
  * manifest. Plain results fade, unless the pointer or the focus is on them.
  */
-export function MessageList({ messages, onGoTo, onDismiss, onDifferences }: Props) {
+export function MessageList({ messages, onDismiss, onDifferences, ...actions }: Props) {
   const [open, setOpen] = useState(true)
   const [isHeld, setIsHeld] = useState(false)
   const fades = !needsAttention(messages) && !onDifferences
@@ -92,7 +94,7 @@ export function MessageList({ messages, onGoTo, onDismiss, onDifferences }: Prop
       >
         {messages.slice(0, SHOWN_MAX).map((message, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list is always replaced as a whole
-          <MessageItem key={index} message={message} onGoTo={onGoTo} />
+          <MessageItem key={index} message={message} {...actions} />
         ))}
         {messages.length > SHOWN_MAX && (
           <li className="text-muted">{messages.length - SHOWN_MAX} more</li>
@@ -102,8 +104,13 @@ export function MessageList({ messages, onGoTo, onDismiss, onDifferences }: Prop
   )
 }
 
-function MessageItem({ message, onGoTo }: { readonly message: Message; onGoTo: Props['onGoTo'] }) {
+interface ItemProps extends Pick<Props, 'onGoTo' | 'onCreateNamespace'> {
+  readonly message: Message
+}
+
+function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
   const { tone, text, range, subject } = message
+  const [, missingNamespace] = /namespaces "([a-z0-9-]+)" not found/.exec(text) ?? []
   const select = useUi((state) => state.select)
   const Icon = ICONS[tone]
   return (
@@ -136,6 +143,15 @@ function MessageItem({ message, onGoTo }: { readonly message: Message; onGoTo: P
           </>
         )}
         <ForbiddenHelp message={text} />
+        {missingNamespace && onCreateNamespace && (
+          <button
+            type="button"
+            className="btn mt-1 flex h-7 px-2 text-xs"
+            onClick={() => onCreateNamespace(missingNamespace)}
+          >
+            Create namespace and apply
+          </button>
+        )}
       </div>
     </li>
   )

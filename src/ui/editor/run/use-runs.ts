@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useState } from 'react'
+import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
 import { announce } from '../../base/announce'
 import { small } from '../../base/window-width'
 import { useActionDialog } from '../../commands/dialog-state'
@@ -6,6 +6,7 @@ import type { Note } from '../../commands/manifest/find-notes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
 import { supports } from '../../session/capabilities'
+import { lastApplyOf } from '../../session/last-apply'
 import { type Session, useSession } from '../../session/session'
 import { useStory } from '../../session/story-state'
 import { useUi } from '../../session/ui-state'
@@ -70,6 +71,12 @@ export function useRuns(
   const { busy, setBusy, runExclusive, cancel } = useExclusiveRun()
   const [outcomes, setOutcome] = useOutcomes(editor)
   const [deletion, setDeletion] = useState<PendingDeletion>()
+
+  // A remedy applies again in the terminal, which outdates the editor's errors.
+  const clearOutdated = useEffectEvent(() => {
+    if (!busy) setOutcome(outcomeKeyOf(activeTab(useTabs.getState())), [])
+  })
+  useEffect(() => lastApplyOf(session).subscribe(clearOutdated), [session])
 
   const send = async (action: RunAction, { tab, ...work }: ActionInput, signal: AbortSignal) => {
     const onProgress = progressOf(action, work)
