@@ -429,6 +429,8 @@ describe('update', () => {
     expect((update(PODS, old, { ...old, spec: image }) as Pod).spec.containers[0]?.image).toBe(
       'nginx:2',
     )
+    const zero = { ...old.spec, containers: [{ ...container, stdin: false, workingDir: '' }] }
+    expect(update(PODS, old, { ...old, spec: zero })).toEqual(old)
     const moved = update(PODS, old, { ...old, spec: { ...old.spec, hostname: 'h' } })
     expect(moved).toContain('spec: Forbidden: pod updates may not change fields other than')
     const tolerating = (body: object, ...keys: string[]) => {

@@ -154,8 +154,9 @@ export function* admitUpdate(update: Update, context: AdmissionContext): Waiting
   const escalation = isRbac && (yield* context.checkEscalation(checked.object, old))
   if (escalation) return reject(escalation)
   context.trace?.enter('Validation')
+  // As in a Go struct, a zero value such as `readOnly: false` must not count as a change.
   const prepared = isMain
-    ? allocate(strategy.prepareForUpdate(checked.object, old), update)
+    ? allocate(strategy.prepareForUpdate(toStoredForm(checked.object, old, resource), old), update)
     : {
         ok: true as const,
         object: strategy.prepareForStatusUpdate(checked.object, old, update.now),
