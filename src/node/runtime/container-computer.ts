@@ -100,11 +100,11 @@ export class ContainerComputer implements Computer {
   }
 
   get declared(): ContainerDeclaration {
-    const { image, ports, isTask = false } = this.#config
+    const { image, ports, isTask = false, isBatch = false } = this.#config
     // For an image that the user built, its EXPOSE ports are more reliable than the pod's `ports`.
     const { ports: exposed = [], built } = this.#options.image
-    if (built && exposed.length > 0) return { image, ports: exposed, isTask }
-    return { image, ports: ports.map(({ containerPort }) => containerPort), isTask }
+    if (built && exposed.length > 0) return { image, ports: exposed, isTask, isBatch }
+    return { image, ports: ports.map(({ containerPort }) => containerPort), isTask, isBatch }
   }
 
   get fallback(): ImageFallback {

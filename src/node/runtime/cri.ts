@@ -174,6 +174,8 @@ export interface ContainerConfig extends ContainerLimits {
    * policy is not Always.
    */
   readonly isTask?: boolean
+  /** Whether a pod or a Job waits for the exit: a regular init container, or a Job's container. */
+  readonly isBatch?: boolean
   /**
    * The path of the termination log, whose contents the runtime keeps after the container exits.
    */

@@ -85,6 +85,7 @@ const observableFieldSet: { readonly [field in ObservableField]: true } = {
   env: true,
   ports: true,
   isTask: true,
+  isBatch: true,
   terminationLog: true,
   stdin: true,
   stdinOnce: true,

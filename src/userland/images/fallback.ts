@@ -12,6 +12,10 @@ const commandTime = millis(20)
 const runtimeDirectories = ['/dev', '/proc', '/sys', '/tmp', '/run/secrets', '/var/run/secrets']
 /** Matches the last statement of a script that fails whatever the image contains. */
 const constantFailure = /^((\/usr)?(\/bin\/)?false|exit [1-9]\d*)$/
+/** Matches the start of a loop whose condition reads a command's output. */
+const outputLoop = /\b(until|while)\b[^;\n]*(\| *(grep|jq)|\$\()/
+/** After this many guesses of one command line, such a loop counts as waiting for real output. */
+const repeatedGuessesMax = 10
 /** Exit codes above this one report a signal. */
 const signalCodeBase = 128
 
@@ -40,6 +44,8 @@ export class ImageFallback implements Fallback {
   #gapCountAtFailure = 0
   #hasScriptGuessed = false
   #hasOverriddenProbe = false
+  /** The command line that was guessed last, and how many times in a row. */
+  #lastGuess = { line: '', count: 0 }
 
   constructor(context: FallbackContext) {
     this.#context = context
@@ -76,6 +82,10 @@ export class ImageFallback implements Fallback {
     const mayExist = this.#mayExist(path)
     if (mayExist) this.gapCount++
     return mayExist
+  }
+
+  notePlaceholderResponse(): void {
+    this.gapCount++
   }
 
   /** Records a process's exit. If a described program fails, earlier gaps excuse nothing. */
@@ -151,7 +161,20 @@ export class ImageFallback implements Fallback {
     }
     yield* process.errors.write(guessNotice(`${process.args[0]} succeeds. It isn't simulated`))
     yield* wait(process.computer.sleep(commandTime))
+    yield* this.#endEndlessWait(process)
     return 0
+  }
+
+  /** Ends a Job's or an init container's script that polls a guessed command for its output. */
+  *#endEndlessWait({ computer, args, errors }: Process): Task<void> {
+    const line = args.join(' ')
+    const count = line === this.#lastGuess.line ? this.#lastGuess.count + 1 : 1
+    this.#lastGuess = { line, count }
+    if (count < repeatedGuessesMax || !computer.declared?.isBatch) return
+    const init = computer.processes.find(this.initPid)
+    if (!init?.args.some((arg) => outputLoop.test(arg))) return
+    yield* errors.write(guessNotice(`the script succeeds with the real output of ${args[0]}`))
+    init.exit(0)
   }
 
   #isPartOfScript({ computer, pid }: Process): boolean {

@@ -129,6 +129,8 @@ export interface Fallback {
   missingProgram(path: string): Program | undefined
   /** Records that a file was not found. Returns whether the real image may have it. */
   noteMissingFile(path: string): boolean
+  /** Records that a placeholder has responded, where the real server may have sent more. */
+  notePlaceholderResponse(): void
 }
 
 /** Receives a command's standard output and standard error, and then its exit code. */
@@ -147,6 +149,8 @@ export interface ContainerDeclaration {
    * container.
    */
   readonly isTask: boolean
+  /** Whether a pod or a Job waits for the exit, so that declared ports don't indicate a server. */
+  readonly isBatch?: boolean
 }
 
 /** The variant of a program. Busybox and GNU differ in their options and error messages. */

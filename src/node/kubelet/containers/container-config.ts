@@ -169,6 +169,7 @@ export function containerConfig(
     mounts,
     oomScoreAdj,
     isTask: isTask(pod, container),
+    isBatch: isBatch(pod, container),
     terminationLog: container.terminationMessagePath,
     annotations: graceAnnotations(pod.spec.terminationGracePeriodSeconds ?? defaultGraceSeconds),
   }
@@ -215,6 +216,12 @@ function isTask(pod: Pod, container: Container): boolean {
   if (initContainersOf(pod).includes(container)) return !isSidecar(container)
   if (ephemeralContainersOf(pod).includes(container)) return true
   return (container.restartPolicy ?? restartPolicyOf(pod)) !== 'Always'
+}
+
+/** Whether a pod or a Job waits for the container to exit. A bare pod's task may be a server. */
+function isBatch(pod: Pod, container: Container): boolean {
+  if (initContainersOf(pod).includes(container)) return !isSidecar(container)
+  return pod.metadata.ownerReferences?.some(({ kind }) => kind === 'Job') ?? false
 }
 
 const noPorts: ContainerConfig['ports'] = []

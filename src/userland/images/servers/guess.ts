@@ -45,7 +45,7 @@ export function* guess(process: Process): Task<number> {
   const { image = 'a program', ports = [], isTask = false } = computer.declared ?? {}
   yield* simulateStartup(process, 4, 200)
   if (isJavaOrDatabase(process, image)) yield* simulateWork(process, 0, heavyStartCpuMillis)
-  if (isTask && ports.length === 0) {
+  if (computer.declared?.isBatch || (isTask && ports.length === 0)) {
     yield* process.print(`simulated as work of ${taskSeconds} s for ${image}\n`)
     yield* wait(computer.sleep(seconds(taskSeconds)))
     return 0
