@@ -54,7 +54,8 @@ function* setUp(
     const data = openData(process, product)
     data.initialize([...systemDatabases, database].filter(Boolean), passwords)
     process.files.makeDirectory(`${datadir}/mysql`, 0o750)
-    if (!(yield* setup.runInitScripts(data, { user: 'root', database }))) return undefined
+    if (!(yield* setup.runInitScripts({ data, user: 'root', database, port: 3306 })))
+      return undefined
   }
   return [daemon, `--port=${setup.get('PORT_NUMBER') || 3306}`]
 }

@@ -53,7 +53,7 @@ function* setUp(setup: Setup): Task<readonly string[] | undefined> {
     data.initialize(['postgres', 'template0', 'template1', database], passwords)
     writeControlFile(setup.process, 'shut down')
     files.write(`${directory}/PG_VERSION`, `${variables.get('PG_MAJOR')}\n`, 0o600)
-    if (!(yield* setup.runInitScripts(data, { user, database }))) return undefined
+    if (!(yield* setup.runInitScripts({ data, user, database, port: 5432 }))) return undefined
   }
   const method = password === '' ? 'trust' : 'md5'
   const rules = `host    all   all   0.0.0.0/0   ${method}\nlocal   all   all               ${method}\n`

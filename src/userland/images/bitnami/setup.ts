@@ -4,11 +4,10 @@ import type { Task } from '../../../sim/task'
 import { errorText } from '../../files/errno'
 import { writeAccess } from '../../files/user'
 import type { Process } from '../../shell/process'
-import { makeDirectories, readText } from '../servers/data-files'
-import { runChild } from '../servers/execute'
+import { makeDirectories } from '../servers/data-files'
 import { readEnvOrFile } from '../servers/secret'
 import { fraction, plainTime } from '../servers/times'
-import type { SqlData } from '../sql/server'
+import { type InitSession, runInitScript } from '../sql/init-script'
 
 const initScriptDirectory = '/docker-entrypoint-initdb.d'
 /** Matches the variables that the kubelet sets for Services. */
@@ -79,7 +78,7 @@ export class Setup {
   }
 
   /** Runs the scripts in `/docker-entrypoint-initdb.d`. Returns false if a SQL script fails. */
-  *runInitScripts(data: SqlData, session: { user: string; database: string }): Task<boolean> {
+  *runInitScripts(session: InitSession): Task<boolean> {
     const { files } = this.process
     const listed = files.list(initScriptDirectory)
     const names = (listed.ok ? listed.value : []).filter((name) => /\.(sql|sh)$/.test(name))
@@ -87,13 +86,9 @@ export class Setup {
       yield* this.log('INFO', `Loading user's custom files from ${initScriptDirectory} ...`)
     }
     for (const path of names.map((name) => `${initScriptDirectory}/${name}`)) {
-      if (path.endsWith('.sh')) {
-        yield* runChild(this.process, ['bash', path])
-        continue
-      }
-      const { fault, statement } = data.run({ ...session, sql: readText(files, path) ?? '' })
-      if (!fault) continue
-      yield* this.log('ERROR', `Failed executing ${path}: ${statement}`)
+      const response = yield* runInitScript(this.process, path, session)
+      if (!response?.fault) continue
+      yield* this.log('ERROR', `Failed executing ${path}: ${response.statement}`)
       return false
     }
     return true

@@ -7,7 +7,7 @@ import { healthcheck, mysqlAdmin, mysqlClient } from '../mysql/client'
 import { mysqlEntrypoint } from '../mysql/entrypoint'
 import { type MysqlProduct, mysqlServer } from '../mysql/server'
 import { postgresEntrypoint } from '../postgres/entrypoint'
-import { pgIsReady, psql } from '../postgres/psql'
+import { createdb, pgIsReady, psql } from '../postgres/psql'
 import { postgres } from '../postgres/server'
 import { redisCli } from '../redis/cli'
 import { redisEntrypoint, redisServer } from '../redis/server'
@@ -18,25 +18,28 @@ const startupFiles = {
   'usr/local/bin/gosu': newProgram('gosu'),
 }
 const unsimulatedPostgresTools =
-  'createdb createuser dropdb dropuser initdb pg_basebackup pg_ctl pg_dump pg_dumpall pg_restore pgbench'
+  'createuser dropdb dropuser initdb pg_basebackup pg_ctl pg_dump pg_dumpall pg_restore pgbench'
 const databaseOwner = { uid: 999, gid: 999 }
 
 function postgresContents(tag: ImageTag): ImageContents {
-  const major = tag.version.split('.')[0] as string
+  // An extension's image has its own version first, as in `2.14.2-pg16`.
+  const version = /\bpg(\d+)/.exec(tag.text)?.[1] ?? tag.version
+  const major = version.split('.')[0] as string
   const dataDirectory =
     Number(major) >= 18 ? `/var/lib/postgresql/${major}/docker` : '/var/lib/postgresql/data'
-  const bin = `usr/lib/postgresql/${major}/bin`
+  const bin = tag.has('alpine') ? 'usr/local/bin' : `usr/lib/postgresql/${major}/bin`
   const id = tag.has('alpine') ? 70 : 999
   const owner = { uid: id, gid: id }
   return {
     on: baseOf(tag),
     files: {
       ...startupFiles,
-      ...programsIn(bin, 'postgres psql pg_isready'),
+      ...programsIn(bin, 'postgres psql pg_isready createdb'),
       ...programsIn(bin, unsimulatedPostgresTools),
       'docker-entrypoint-initdb.d': newDirectory(),
-      'usr/bin/psql': newLink(`/${bin}/psql`),
-      'usr/bin/pg_isready': newLink(`/${bin}/pg_isready`),
+      ...(tag.has('alpine')
+        ? { ...programsIn('bin', 'bash', 'gnu/'), 'usr/local/bin/su-exec': newLink('gosu') }
+        : programsIn('usr/bin', 'psql pg_isready pg_dump pg_dumpall pg_restore openssl xz')),
       'var/lib/postgresql': newDirectory({ ...owner, mode: 0o1777 }),
       ...(Number(major) < 18 && {
         'var/lib/postgresql/data': newDirectory({ ...owner, mode: 0o1777 }),
@@ -51,13 +54,20 @@ function postgresContents(tag: ImageTag): ImageContents {
     stopSignal: 'SIGINT',
     isComplete: true,
     variables: {
-      PATH: `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/${bin}`,
+      PATH: `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin${tag.has('alpine') ? '' : `:/${bin}`}`,
       LANG: 'en_US.utf8',
       PG_MAJOR: major,
-      PG_VERSION: `${tag.version}-1.pgdg13+1`,
+      PG_VERSION: `${version}-1.pgdg13+1`,
       PGDATA: dataDirectory,
     },
-    programs: { entrypoint: postgresEntrypoint, gosu, postgres, psql, pg_isready: pgIsReady },
+    programs: {
+      entrypoint: postgresEntrypoint,
+      gosu,
+      postgres,
+      psql,
+      createdb,
+      pg_isready: pgIsReady,
+    },
   }
 }
 
@@ -85,6 +95,7 @@ export function redisContents(tag: ImageTag): ImageContents {
       entrypoint: redisEntrypoint,
       gosu,
       'redis-server': redisServer(tag.version),
+      'redis-sentinel': redisServer(tag.version),
       'redis-cli': redisCli,
     },
   }
@@ -113,8 +124,8 @@ function mysqlContents(name: MysqlProduct['name'], tag: ImageTag): ImageContents
         'usr/sbin/mysqld': newProgram(product.daemon),
       }),
       ...(isMysql
-        ? programsIn('usr/bin', 'curl mysqlsh', 'gnu/')
-        : programsIn('usr/bin', 'mariadb mariadb-admin mariadb-dump')),
+        ? programsIn('usr/bin', 'curl mysqlsh openssl', 'gnu/')
+        : programsIn('usr/bin', 'mariadb mariadb-admin mariadb-backup mariadb-dump openssl')),
       ...(isMysql ? {} : programsIn('usr/local/bin', 'healthcheck.sh')),
       [`usr/sbin/${product.daemon}`]: newProgram(product.daemon),
     },

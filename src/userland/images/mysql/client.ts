@@ -27,8 +27,8 @@ function parseOptions({
   variables,
 }: Process): ClientOptions & { readonly rest: readonly string[] } {
   const options: ClientOptions = {
-    host: '',
-    port: 3306,
+    host: variables.get('MYSQL_HOST') ?? '',
+    port: Number(variables.get('MYSQL_TCP_PORT')) || 3306,
     user: 'root',
     password: variables.get('MYSQL_PWD'),
     database: '',
@@ -115,7 +115,8 @@ class MysqlClient {
    */
   *#query(sql: string): Task<SqlResponse | undefined> {
     const { host, port, user, password, database } = this.#options
-    const request: SqlRequest = { user, password, database, sql }
+    const isSetup = this.#process.computer.declared?.isBatch
+    const request: SqlRequest = { user, password, database, sql, isSetup }
     const protocolMessage = { protocol: 'mysql', session: '', text: JSON.stringify(request) }
     const isLocal = host === '' || host === 'localhost'
     const { network } = this.#process.computer
@@ -144,6 +145,7 @@ class MysqlClient {
     const response = yield* this.#query(sql.replace(/\\G/g, ';'))
     if (!response) return 1
     for (const result of response.results) yield* this.#printResult(result)
+    if (response.guess) yield* this.#process.errors.write(response.guess)
     if (!response.fault) return 0
     const text = formatError(response.fault, this.#options.database, response.line ?? 1)
     const lineSuffix = this.#process.terminal ? '' : ` at line ${response.line}`

@@ -4,9 +4,10 @@ import type { Task } from '../../../sim/task'
 import { errorText } from '../../files/errno'
 import type { Process, Program } from '../../shell/process'
 import { dropPrivileges } from '../servers/drop-privileges'
-import { replaceProcess, runChild } from '../servers/execute'
+import { replaceProcess } from '../servers/execute'
 import { simulateWork } from '../servers/server'
 import { plainTime } from '../servers/times'
+import { runInitScript } from '../sql/init-script'
 import type { SqlData } from '../sql/server'
 import { dataDirectory, type MysqlProduct, mysqlUser, openData } from './server'
 import { checkDataDirectory, checkEnvironment, checkFlags, settingOf } from './startup-checks'
@@ -94,13 +95,16 @@ function* runInitScripts(process: Process, data: SqlData, database: string): Tas
   const { files } = process
   const found = files.list(initScriptDirectory)
   for (const script of found.ok ? found.value : []) {
+    if (script.startsWith('.')) continue
     const path = `${initScriptDirectory}/${script}`
     yield* log(process, `/usr/local/bin/docker-entrypoint.sh: running ${path}`)
-    if (script.endsWith('.sh')) yield* runChild(process, ['bash', path])
-    const read = script.endsWith('.sql') ? files.read(path) : undefined
-    if (!read?.ok) continue
-    const response = data.run({ user: 'root', database, sql: read.value })
-    if (!response.fault) continue
+    const response = yield* runInitScript(process, path, {
+      data,
+      user: 'root',
+      database,
+      port: 3306,
+    })
+    if (!response?.fault) continue
     yield* process.errors.write(`ERROR at line ${response.line}: ${response.statement}\n`)
     return false
   }

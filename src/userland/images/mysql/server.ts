@@ -90,7 +90,7 @@ export function mysqlServer(product: MysqlProduct): Program {
     yield* reportUnsimulated(process, unsimulatedNames(flagsOf(args), mysqlSupport))
     const settings = settingsIn(readConfigFiles(files, configPaths))
     yield* reportUnsimulated(process, unsimulatedNames(settings, mysqlFileSupport), 'setting')
-    const port = Number(/port[= ](\d+)/.exec(args.join(' '))?.[1] ?? 3306)
+    const port = Number(/ (?:--port[= ]|-P ?)(\d+)/.exec(args.join(' '))?.[1] ?? 3306)
     yield* log('System', `/usr/sbin/${daemon} (${daemon} ${version}) starting as process ${pid}`)
     yield* simulateStartup(process, 200, 1_500)
     const data = yield* startInnoDb(process, product)

@@ -43,7 +43,7 @@ export function checkEnvironment(process: Process, product: MysqlProduct): Probl
   const fileError = validateEnvFiles(process, ['MYSQL_ROOT_PASSWORD', 'MYSQL_PASSWORD'])
   if (fileError) return { level: 'ERROR', text: fileError.replace('error: both', 'Both').trimEnd() }
   const options = ['ROOT_PASSWORD', 'ALLOW_EMPTY_PASSWORD', 'RANDOM_ROOT_PASSWORD']
-  if (name === 'MariaDB') options.push('ALLOW_EMPTY_ROOT_PASSWORD')
+  if (name === 'MariaDB') options.push('ALLOW_EMPTY_ROOT_PASSWORD', 'ROOT_PASSWORD_HASH')
   if (!options.some(setting)) return { level: 'ERROR', text: noPasswordErrors[name] }
   const [user, password] = [setting('USER'), setting('PASSWORD')]
   if (user === 'root' && (name === 'MySQL' || password))

@@ -6,11 +6,12 @@ import { Accounts } from '../../shell/accounts'
 import type { Process } from '../../shell/process'
 import { makeDirectories } from '../servers/data-files'
 import { dropPrivileges } from '../servers/drop-privileges'
-import { replaceProcess, runChild } from '../servers/execute'
+import { replaceProcess } from '../servers/execute'
 import { readEnvOrFile, validateEnvFiles } from '../servers/secret'
 import { simulateWork } from '../servers/server'
+import { runInitScript } from '../sql/init-script'
 import type { SqlData } from '../sql/server'
-import { dataDirectoryOf, openData, writeControlFile } from './data-directory'
+import { dataDirectoryOf, openData, versionOf, writeControlFile } from './data-directory'
 
 const initScriptDirectory = '/docker-entrypoint-initdb.d'
 const home = '/var/lib/postgresql'
@@ -25,6 +26,28 @@ const missingPassword = `Error: Database is uninitialized and superuser password
        See PostgreSQL documentation about "trust":
        https://www.postgresql.org/docs/current/auth-trust.html
 `
+
+const noPasswordWarning = `****************************************************
+WARNING: No password has been set for the database.
+         This will allow anyone with access to the
+         Postgres port to access your database.
+****************************************************
+`
+
+/** The first release of each old series whose image requires a password: those of February 2020. */
+const firstWithPassword: { readonly [series: string]: number } = {
+  '9.4': 26,
+  '9.5': 21,
+  '9.6': 17,
+  '10': 12,
+  '11': 7,
+  '12': 2,
+}
+
+function isPasswordOptional(version: string): boolean {
+  const [, series = '', release] = /^(9\.\d|\d\d)\.(\d+)/.exec(version) ?? []
+  return /^(8|9\.[0-3])\b/.test(version) || Number(release) < (firstWithPassword[series] ?? 0)
+}
 
 const oldDatabasesError = (
   paths: readonly string[],
@@ -130,7 +153,9 @@ function* initdb(process: Process, directory: string): Task<SqlData | string> {
   const { files, variables } = process
   // initdb reads only the first line of the password.
   const [password = ''] = readEnvOrFile(process, 'POSTGRES_PASSWORD').split('\n')
-  const method = variables.get('POSTGRES_HOST_AUTH_METHOD') || 'scram-sha-256'
+  const trustsAll = password === '' && isPasswordOptional(versionOf(process))
+  if (trustsAll) yield* process.errors.write(noPasswordWarning)
+  const method = trustsAll ? 'trust' : variables.get('POSTGRES_HOST_AUTH_METHOD') || 'scram-sha-256'
   if (password === '' && method !== 'trust') return missingPassword
   const old = findOldDatabases(process, directory)
   if (old.length > 0) return oldDatabasesError(old)
@@ -179,19 +204,17 @@ function* runInitScripts(process: Process, data: SqlData): Task<boolean> {
   const user = readEnvOrFile(process, 'POSTGRES_USER') || 'postgres'
   const database = readEnvOrFile(process, 'POSTGRES_DB') || user
   const found = files.list(initScriptDirectory)
+  const port = Number(process.variables.get('PGPORT')) || 5432
   for (const name of found.ok ? found.value : []) {
+    if (name.startsWith('.')) continue
     const path = `${initScriptDirectory}/${name}`
     if (!/\.(sql|sh)$/.test(name)) {
       yield* process.print(`/usr/local/bin/docker-entrypoint.sh: ignoring ${path}\n`)
       continue
     }
     yield* process.print(`/usr/local/bin/docker-entrypoint.sh: running ${path}\n`)
-    if (name.endsWith('.sh')) {
-      yield* runChild(process, ['bash', path])
-      continue
-    }
-    const read = files.read(path)
-    const response = data.run({ user, database, sql: read.ok ? read.value : '' })
+    const response = yield* runInitScript(process, path, { data, user, database, port })
+    if (!response) continue
     yield* process.print(`${response.results.map(({ tag }) => `${tag}\n`).join('')}\n`)
     if (response.fault) {
       yield* process.errors.write(`psql:${path}:${response.line}: ERROR:  ${response.statement}\n`)

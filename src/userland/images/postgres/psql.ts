@@ -7,6 +7,7 @@ import type { Process } from '../../shell/process'
 import { newLineReader } from '../servers/lines'
 import { promptForPassword } from '../servers/password-prompt'
 import type { SqlErrorReason } from '../sql/error'
+import { translateMetaCommands } from '../sql/meta-commands'
 import type { SqlRequest, SqlResponse } from '../sql/server'
 import { psqlTable } from '../sql/table-text'
 import type { Result } from '../sql/tables'
@@ -25,13 +26,14 @@ interface PsqlOptions {
   readonly commands: string[]
 }
 
-const flagsWithValue = 'hpUdcfFPRTvoL'
-
 /**
  * Parses psql's arguments and its `PG*` environment variables. Undefined for `--version`, after
  * printing the version.
  */
-function* parseOptions(process: Process): Task<PsqlOptions | undefined> {
+function* parseOptions(
+  process: Process,
+  flagsWithValue = 'hpUdcfFPRTvoL',
+): Task<PsqlOptions | undefined> {
   const { variables, args } = process
   const user = variables.get('PGUSER') ?? (process.files.user.uid === 0 ? 'root' : 'postgres')
   const options: PsqlOptions = {
@@ -55,6 +57,11 @@ function* parseOptions(process: Process): Task<PsqlOptions | undefined> {
     file: 'f',
     'tuples-only': 't',
     'no-align': 'A',
+    quiet: 'q',
+    set: 'v',
+    variable: 'v',
+    timeout: 't',
+    owner: 'O',
   }
   const positional: string[] = []
   const rest = args.slice(1).toReversed()
@@ -92,7 +99,7 @@ function* parseOptions(process: Process): Task<PsqlOptions | undefined> {
       if (flag === 'c') options.commands.push(flagValue)
       if (flag === 'f') {
         const read = process.files.read(flagValue)
-        options.commands.push(read.ok ? read.value : '')
+        options.commands.push(translateMetaCommands(read.ok ? read.value : ''))
       }
       break
     }
@@ -108,10 +115,28 @@ function* parseOptions(process: Process): Task<PsqlOptions | undefined> {
     options.host = url[3] || options.host
     options.port = Number(url[4] ?? options.port)
     options.database = url[5] ?? ''
-  } else if (database) options.database = database
+  } else if (database?.includes('=')) applyKeywords(options, database)
+  else if (database) options.database = database
   if (name) options.user = name
   options.database ||= options.user
   return options
+}
+
+/** Applies a connection string such as `host=db user=shop`. */
+function applyKeywords(options: PsqlOptions, text: string): void {
+  for (const [, key, value = ''] of text.matchAll(/(\w+)='?([^\s']*)/g)) {
+    if (key === 'host' || key === 'user' || key === 'password') options[key] = value
+    if (key === 'port') options.port = Number(value)
+    if (key === 'dbname') options.database = value
+  }
+}
+
+export function* createdb(process: Process): Task<number> {
+  const options = yield* parseOptions(process, 'hpUDElOT')
+  if (!options) return 0
+  const commands = [`create database "${options.database}"`]
+  const psql = new Psql(process, { ...options, database: 'postgres', isQuiet: true, commands })
+  return Math.min(yield* psql.run(), 1)
 }
 
 export function* psql(process: Process): Task<number> {
@@ -156,12 +181,14 @@ class Psql {
       const { database } = this.#options
       if (terminal) yield* this.#process.print(`${database}${pending === '' ? '=' : '-'}# `)
       const line = yield* readLine()
+      if (line === undefined && pending.trim() !== '') yield* this.#execute(pending)
       if (line === undefined || /^\s*(\\q|quit|exit)\s*;?\s*$/.test(line)) return 0
       if (/^\s*\\/.test(line)) yield* this.#execute(line.trim())
       else {
         pending += `${line}\n`
-        if (!/;\s*$/.test(pending)) continue
-        if ((yield* this.#execute(pending)) === 2) return 2
+        const isInBody = pending.split('$$').length % 2 === 0
+        if (isInBody || !/(;|\\gexec)\s*$/.test(pending)) continue
+        if ((yield* this.#execute(translateMetaCommands(pending))) === 2) return 2
       }
       pending = ''
     }
@@ -176,7 +203,8 @@ class Psql {
     const isLocal = host === '' || host.startsWith('/')
     const socket = `${host || '/var/run/postgresql'}/.s.PGSQL.${port}`
     const isLoopback = isLocal || /^(localhost$|127\.|::1$)/.test(host)
-    const request: SqlRequest = { user, database, password, sql, isLoopback }
+    const isSetup = this.#process.computer.declared?.isBatch
+    const request: SqlRequest = { user, database, password, sql, isLoopback, isSetup }
     const target = isLocal ? '127.0.0.1' : host
     const { network } = this.#process.computer
     const found = yield* wait(network.resolve(target, seconds(5)))
@@ -240,6 +268,7 @@ class Psql {
     const response = yield* this.#query(command)
     if (!response) return 2
     for (const result of response.results) yield* this.#printResult(result)
+    if (response.guess) yield* this.#process.errors.write(response.guess)
     if (!response.fault) return 0
     yield* this.#process.errors.write(formatError(response.fault, response.statement ?? ''))
     return 1
@@ -273,10 +302,10 @@ class Psql {
   }
 
   *#runMetaCommand(command: string): Task<number> {
-    const [name = '', arg] = command.trim().split(/\s+/)
+    const [name = '', arg] = command.replace(/;\s*$/, '').trim().split(/\s+/)
     const options = this.#options
     const { user, database, host, port } = options
-    if (name === '\\q') return 0
+    if (name === '\\q') return (yield* this.#query('')) ? 0 : 2
     if (name === '\\x') {
       options.isExpanded = !options.isExpanded
       yield* this.#process.print(`Expanded display is ${options.isExpanded ? 'on' : 'off'}.\n`)
@@ -453,18 +482,13 @@ function formatError(reason: SqlErrorReason, statement: string): string {
 }
 
 export function* pgIsReady(process: Process): Task<number> {
-  const args = process.args.slice(1)
-  const flagValue = (...names: readonly string[]) =>
-    args[args.findIndex((arg) => names.includes(arg)) + 1]
-  const hasFlag = (...names: readonly string[]) => args.some((arg) => names.includes(arg))
-  const host = hasFlag('-h', '--host') ? (flagValue('-h', '--host') ?? '') : ''
-  const port = Number(
-    hasFlag('-p', '--port') ? flagValue('-p', '--port') : (process.variables.get('PGPORT') ?? 5432),
-  )
+  const options = yield* parseOptions(process, 'hpUdt')
+  if (!options) return 0
+  const { host, port, isQuiet } = options
   const target = host === '' || host.startsWith('/') ? '127.0.0.1' : host
   const outcome = yield* wait(process.computer.network.connect(target, port, seconds(3)))
   const address = `${host || '/var/run/postgresql'}:${port}`
-  if (!hasFlag('-q'))
+  if (!isQuiet)
     yield* process.print(`${address} - ${outcome.ok ? 'accepting connections' : 'no response'}\n`)
   return outcome.ok ? 0 : 2
 }

@@ -32,13 +32,14 @@ export function* redisCli(process: Process): Task<number> {
     if (flag === '-h') options.host = args.shift() ?? ''
     else if (flag === '-p') options.port = Number(args.shift())
     else if (flag === '-a' || flag === '--pass') options.password = args.shift()
+    else if (flag === '-u') applyUri(options, args.shift() ?? '')
     else if (flag === '-n') options.database = args.shift()
     else if (flag === '--raw') options.isRaw = true
     else if (flag === '--no-auth-warning') warnsAboutPassword = false
     else if (flag === '-v' || flag === '--version') {
       yield* process.print('redis-cli 8.4.0\n')
       return 0
-    } else if (flag === '--user' || flag === '-i' || flag === '-r') args.shift()
+    } else if (/^(--user|-i|-r|-t)$/.test(flag)) args.shift()
   }
   if (options.password !== undefined && warnsAboutPassword)
     yield* process.errors.write(passwordWarning)
@@ -51,6 +52,16 @@ export function* redisCli(process: Process): Task<number> {
     return 0
   }
   return yield* client.runRepl()
+}
+
+/** Applies a URI such as `redis://user:password@host:6379/0`, where `user:` may be left out. */
+function applyUri(options: CliOptions, uri: string): void {
+  const [, password, host, port, database] =
+    /^\w+:\/\/(?:(?:[^:@]*:)?([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(uri) ?? []
+  options.host = host || options.host
+  options.port = Number(port ?? options.port)
+  options.password = password ?? options.password
+  options.database = database ?? options.database
 }
 
 class RedisClient {

@@ -46,6 +46,9 @@ function readSettings(process: Process, imageSettings: Settings): Map<string, st
   const settings = new Map(
     Object.entries({ ...defaultSettings, dir: process.files.cwd, ...imageSettings }),
   )
+  // Sentinel isn't simulated: an ordinary server on its port logs that the mode has no effect.
+  if (process.args.some((arg) => /^(--|(.*\/)?redis-)sentinel$/.test(arg)))
+    settings.set('port', '26379').set('sentinel', '')
   let savePoints = ''
   let error: string | undefined
   const loadedPaths = new Set<string>()

@@ -74,7 +74,7 @@ const handlers: { readonly [keyword: string]: StatementHandler } = {
     }
     const kind = parser.name()
     const ifExists = parser.take('if', 'exists')
-    const name = parser.name()
+    const name = kind === 'table' ? parser.name() : parser.databaseName()
     if (kind === 'database' || kind === 'schema') {
       if (!session.databases.delete(name) && !ifExists) throwSqlError({ kind: 'no database', name })
       return commandResult('DROP DATABASE')
@@ -115,7 +115,7 @@ const handlers: { readonly [keyword: string]: StatementHandler } = {
     return commandResult(`UPDATE ${matched.length}`, matched.length)
   },
   use: (session, parser) => {
-    const name = parser.name()
+    const name = parser.databaseName()
     if (!session.databases.has(name)) throwSqlError({ kind: 'no database', name })
     session.database = name
     return commandResult('Database changed')
@@ -133,13 +133,24 @@ function tables(session: SqlSession): Map<string, Table> {
 /** Splits a name such as `shop.orders` into the database's tables and the table's own name. */
 function locateTable(session: SqlSession, name: string): readonly [Map<string, Table>, string] {
   const [first = '', second] = name.split('.')
-  const named = second === undefined ? undefined : session.databases.get(first)
+  const isNamed = ([database]: readonly [string, unknown]) => database.toLowerCase() === first
+  const named = second === undefined ? undefined : [...session.databases].find(isNamed)?.[1]
   return [named ?? tables(session), second ?? first]
 }
 
 function findTable(session: SqlSession, qualifiedName: string, at: number): Table {
   const [all, name] = locateTable(session, qualifiedName)
-  return all.get(name) ?? throwSqlError({ kind: 'no table', name: qualifiedName, at })
+  const table = all.get(name) ?? catalogTable(session, name)
+  return table ?? throwSqlError({ kind: 'no table', name: qualifiedName, at })
+}
+
+/** Returns the names in a PostgreSQL catalog, which scripts query before they create one. */
+function catalogTable(session: SqlSession, name: string): Table | undefined {
+  if (session.isMysql || (name !== 'pg_database' && name !== 'pg_roles')) return undefined
+  const [column, names] =
+    name === 'pg_roles' ? ['rolname', session.accounts] : ['datname', session.databases]
+  const columns = [{ name: column, type: 'name', isKey: true, isNeeded: true, counts: false }]
+  return { name, columns, rows: [...names.keys()].map((key) => [key]), last: 0 }
 }
 
 function parseTableName(session: SqlSession, parser: SqlParser): Table {
@@ -171,7 +182,7 @@ function create(session: SqlSession, parser: SqlParser): Result {
   }
   const kind = parser.name()
   const ifNotExists = parser.take('if', 'not', 'exists')
-  const qualifiedName = parser.name()
+  const qualifiedName = kind === 'table' ? parser.name() : parser.databaseName()
   if (kind === 'database' || (kind === 'schema' && session.isMysql)) {
     if (!session.databases.has(qualifiedName)) session.databases.set(qualifiedName, newDatabase())
     else if (!ifNotExists) throwSqlError({ kind: 'database exists', name: qualifiedName })

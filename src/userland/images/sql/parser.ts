@@ -5,10 +5,12 @@ import { type Token, tokenizeSql } from './tokens'
 export class SqlParser {
   readonly sql: string
   readonly #tokens: readonly Token[]
+  readonly #isAnsi: boolean
   #position = 0
 
   constructor(sql: string, isAnsi: boolean) {
     this.sql = sql
+    this.#isAnsi = isAnsi
     this.#tokens = tokenizeSql(sql, isAnsi)
   }
 
@@ -41,6 +43,13 @@ export class SqlParser {
   name(): string {
     const token = this.next()
     return token.kind === 'word' ? token.text : this.throwSyntaxError(token)
+  }
+
+  /** Like `name`, but keeps the case for MySQL, whose databases are directories. */
+  databaseName(): string {
+    const { raw } = this.peek
+    const name = this.name()
+    return !this.#isAnsi && raw.toLowerCase() === name ? raw : name
   }
 
   list<T>(parseItem: () => T): readonly T[] {

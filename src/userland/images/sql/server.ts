@@ -1,6 +1,7 @@
 import { done, type FileResult } from '../../files/errno'
 import type { Process } from '../../shell/process'
 import { readText, replaceFile, tryDecode } from '../servers/data-files'
+import { guessNotice } from '../servers/guessed-service'
 import { plainTime } from '../servers/times'
 import { type Accounts, hashPassword } from './accounts'
 import { execute, parseDefault, type SqlSession } from './engine'
@@ -18,6 +19,11 @@ export interface SqlRequest {
   readonly sql: string
   /** Whether the client connected to the server's Unix socket or to a loopback address. */
   readonly isLoopback?: boolean
+  /**
+   * Whether the statements set up an app, in an init script, an init container or a Job. The engine
+   * knows only some SQL and none of an unknown program's tables, so it skips those that fail.
+   */
+  readonly isSetup?: boolean | undefined
 }
 
 /** A SQL server's response: the result of each statement, up to the first that fails. */
@@ -28,6 +34,8 @@ export interface SqlResponse {
   /** The text of the statement that failed. `line` is its line number in the request. */
   readonly statement?: string
   readonly line?: number
+  /** The line to print about the statements of a setup that were skipped. Undefined if none was. */
+  readonly guess?: string | undefined
   readonly database: string
   /**
    * The reason why the server rejected the connection, such as a wrong password. Undefined if it
@@ -48,6 +56,8 @@ interface Dialect {
   readonly variable?: SqlSession['variable']
 }
 
+/** The errors that the real server has too, unless an earlier statement was skipped. */
+const certainErrors: readonly SqlErrorReason['kind'][] = ['no database chosen', 'database exists']
 const readOnlyTag = /^(SELECT|SHOW|DESCRIBE|SET|Database changed)/
 
 /**
@@ -97,23 +107,31 @@ export class SqlData {
     return this.#contents.accounts.get(user) === hashPassword(password)
   }
 
-  run({ user, database, sql }: Omit<SqlRequest, 'password'>): SqlResponse {
+  run({ user, database, sql, isSetup }: Omit<SqlRequest, 'password'>): SqlResponse {
     const session = this.#newSession(user, database)
     const results: Result[] = []
     let failure: Pick<SqlResponse, 'fault' | 'statement' | 'line'> = {}
     let offset = 0
+    const skippedLines: number[] = []
     for (const statement of splitStatements(sql)) {
       offset = sql.indexOf(statement, offset)
       try {
         results.push(execute(session, statement))
       } catch (error) {
         if (!(error instanceof SqlError)) throw error
-        failure = { fault: error.reason, statement, line: sql.slice(0, offset).split('\n').length }
+        const line = sql.slice(0, offset).split('\n').length
+        if (isSetup && (skippedLines.length > 0 || !certainErrors.includes(error.reason.kind))) {
+          skippedLines.push(line)
+          continue
+        }
+        failure = { fault: error.reason, statement, line }
         break
       }
     }
+    const assumption = `the SQL at line ${skippedLines.join(', ')} succeeds. It has no effect here`
+    const guess = skippedLines.length > 0 ? guessNotice(assumption) : undefined
     const saved = results.every(({ tag }) => readOnlyTag.test(tag)) ? done : this.#save()
-    if (saved.ok) return { results, ...failure, database: session.database }
+    if (saved.ok) return { results, ...failure, guess, database: session.database }
     this.#contents = this.#decode(this.#saved)
     const fault = { kind: 'write', file: this.#file, errno: saved.error } as const
     return { results: [], fault, statement: sql, line: 1, database: session.database }

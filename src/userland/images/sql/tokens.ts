@@ -33,10 +33,13 @@ export function tokenizeSql(sql: string, isAnsi: boolean): readonly Token[] {
   return [...tokens, { kind: 'end', text: '', raw: '', at: sql.length }]
 }
 
+/** Matches a statement. Strings, comments and the bodies of routines may contain semicolons. */
+const statementPattern =
+  /(?:'[^']*'|"[^"]*"|(?:--|^#)[^\n]*|\/\*[\s\S]*?\*\/|(\$\w*\$)[\s\S]*?\1|^ *delimiter [\s\S]*?^ *delimiter |[^;'"])+/gim
+
 /** Splits a SQL script into its statements, without the separating semicolons. */
 export function splitStatements(sql: string): readonly string[] {
-  const parts = sql.match(/(?:'(?:[^']|'')*'|"[^"]*"|--[^\n]*|\$\$[\s\S]*?\$\$|[^;'"])+/g) ?? []
-  return parts
+  return (sql.match(statementPattern) ?? [])
     .map((part) => part.trim())
-    .filter((part) => part.replace(/--[^\n]*/g, '').trim() !== '')
+    .filter((part) => tokenizeSql(part, true).length > 1)
 }
