@@ -25,5 +25,6 @@ function* setUp(setup: Setup): Task<readonly string[] | undefined> {
     variables.set('MONGO_INITDB_ROOT_USERNAME', user)
     variables.set('MONGO_INITDB_ROOT_PASSWORD', password)
   }
-  return ['mongod', '--dbpath', dataDirectory, '--port', setup.get('PORT_NUMBER') || '27017']
+  const port = setup.get('PORT_NUMBER') || '27017'
+  return ['mongod', '--dbpath', dataDirectory, '--port', port, '--auth']
 }

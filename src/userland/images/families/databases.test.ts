@@ -1,17 +1,32 @@
 import { describe, expect, it } from 'vitest'
 import { seconds } from '../../../sim/time'
 import { ImageComputer } from '../../../testing/fixtures/image-computer'
-import type { LocalNetwork } from '../../../testing/fixtures/local-network'
+import { LocalNetwork } from '../../../testing/fixtures/local-network'
+import { root } from '../../files/user'
 import { networkPrograms } from '../../shell/programs/network'
+import { bash } from '../../shell/programs/shell/sh'
 import { findImage } from '../catalogue'
 
 function newComputer(name: string, tag: string, network?: LocalNetwork) {
   const found = findImage(`docker.io/library/${name}`, tag)
   if (!found.ok) throw new Error(found.missing)
-  return new ImageComputer(found.image, networkPrograms, network)
+  return new ImageComputer(found.image, { ...networkPrograms, bash }, network)
 }
 
 const slowStart = { timeout: seconds(20) }
+
+/** Starts a database whose `/docker-entrypoint-initdb.d` has the scripts. */
+function bootWithScripts(
+  image: string,
+  variables: { readonly [name: string]: string },
+  scripts: { readonly [name: string]: string },
+) {
+  const [name = '', tag = ''] = image.split(':')
+  const c = newComputer(name, tag)
+  for (const [file, text] of Object.entries(scripts))
+    c.computer.files.for(root).write(`/docker-entrypoint-initdb.d/${file}`, text)
+  return { c, server: c.boot(undefined, { ...slowStart, variables }) }
+}
 
 describe('redis', () => {
   it('runs commands, and keeps its data across a restart', () => {
@@ -58,10 +73,42 @@ describe('redis', () => {
     c.boot(['redis-server', '--requirepass', 'x'])
     expect(c.run(['redis-cli', 'get', 'a']).stdout).toBe('NOAUTH Authentication required.\n\n')
     expect(c.run(['redis-cli', '-a', 'x', 'set', 'a', '1']).stdout).toBe('OK\n')
+    expect(c.run(['redis-cli', '-u', 'redis://:x@localhost:6379', 'get', 'a']).stdout).toBe('1\n')
   })
 })
 
 describe('postgres', () => {
+  it('runs what it knows of init scripts, and skips the rest', () => {
+    const sql = `CREATE DATABASE shop;
+      \\c shop
+      DO $body$ BEGIN PERFORM 1; END $body$;
+      CREATE TABLE orders (id int);
+      SELECT 'CREATE DATABASE mail' WHERE NOT EXISTS (SELECT FROM pg_database)\\gexec`
+    const scripts = { 'a.sql': sql, 'b.sh': 'createdb --username postgres logs' }
+    const { c, server } = bootWithScripts('postgres:16', { POSTGRES_PASSWORD: 'p' }, scripts)
+    expect(server.stderr).toContain('guessing that the SQL at line 3 succeeds')
+    const query = (text: string) =>
+      c.run(['psql', 'user=postgres dbname=shop', '-tAc', text]).stdout
+    expect(query('select count(*) from orders')).toBe('0\n')
+    expect(query('select datname from pg_database')).toMatch(/shop\nmail\nlogs\n$/)
+  })
+
+  it('fails if an init script creates the database of POSTGRES_DB again', () => {
+    const variables = { POSTGRES_PASSWORD: 'p', POSTGRES_DB: 'shop' }
+    const { server } = bootWithScripts('postgres:16', variables, {
+      'a.sql': 'create database shop',
+    })
+    expect(server.code).toBe(3)
+  })
+
+  it.each([['-hdb'], ['--host=db'], ['-t', '1', '-d', 'postgres://app@db/shop']])(
+    'pg_isready finds the host in %s',
+    (...args) => {
+      const { stdout } = newComputer('postgres', '16').run(['pg_isready', ...args])
+      expect(stdout).toBe('db:5432 - no response\n')
+    },
+  )
+
   it('refuses to initialize without a password', () => {
     const server = newComputer('postgres', '16').boot()
     expect(server.code).toBe(1)
@@ -124,7 +171,60 @@ describe('postgres', () => {
   })
 })
 
+describe('mongo', () => {
+  it('accepts the ways in which probes and setup scripts call mongosh', () => {
+    const c = newComputer('mongo', '7')
+    c.boot(['--replSet', 'rs0'], slowStart)
+    const cases: readonly (readonly [readonly string[], string])[] = [
+      [['--eval=db.adminCommand("ping").ok'], '1\n'],
+      [['--host', 'rs0/localhost:27017,other', '--eval', 'rs.status().set'], 'rs0\n'],
+      [['localhost:27017/shop', '--eval', 'db'], 'shop\n'],
+      [['--eval', 'try { rs.status(); } catch (e) {\n rs.initiate() }'], ''],
+    ]
+    for (const [args, stdout] of cases)
+      expect(c.run(['mongosh', ...args]), args.join(' ')).toMatchObject({ code: 0, stdout })
+  })
+
+  it('accepts the users of an init script, but not a wrong password of root', () => {
+    const variables = { MONGO_INITDB_ROOT_USERNAME: 'boss', MONGO_INITDB_ROOT_PASSWORD: 'p' }
+    const { c } = bootWithScripts('mongo:7', variables, { 'users.js': 'db.createUser(app)' })
+    const codeOf = (...login: string[]) => c.run(['mongosh', ...login, '--eval', 'show dbs']).code
+    expect([codeOf('-u', 'app', '-p', 'x'), codeOf('-u', 'boss', '-p', 'x'), codeOf()]).toEqual([
+      0, 1, 1,
+    ])
+  })
+})
+
+it('mongo-express waits for the host in its URL, and then connects to the one in SERVER', () => {
+  const database = new LocalNetwork('10.0.0.2')
+  const login = { MONGO_INITDB_ROOT_USERNAME: 'boss', MONGO_INITDB_ROOT_PASSWORD: 'p' }
+  newComputer('mongo', '7', database).boot(undefined, { ...slowStart, variables: login })
+  const network = new LocalNetwork('10.0.0.1', { notes: database, mongo: 'name' })
+  const variables = {
+    ME_CONFIG_MONGODB_SERVER: 'notes',
+    ME_CONFIG_MONGODB_ADMINUSERNAME: 'boss',
+    ME_CONFIG_MONGODB_ADMINPASSWORD: 'p',
+  }
+  const app = newComputer('mongo-express', '1.0', network).boot(undefined, {
+    ...slowStart,
+    variables,
+  })
+  expect(app.stdout).toMatch(/retrying to connect to mongo:27017 \(10\/10\).*server listening/s)
+})
+
 describe('mysql', () => {
+  it("loads a dump's tables, and keeps the case of its database", () => {
+    const sql = `/*!40101 SET NAMES utf8 */;
+# It's a comment.
+CREATE DATABASE \`ToDo\`; USE ToDo;
+CREATE TABLE tasks (id int); LOCK TABLES tasks WRITE; INSERT INTO tasks VALUES (1);
+DELIMITER //
+CREATE PROCEDURE reset() BEGIN SELECT 1; DELETE FROM tasks; END //
+DELIMITER ;`
+    const { c } = bootWithScripts('mysql:8.4', { MYSQL_ROOT_PASSWORD: 'p' }, { 'dump.sql': sql })
+    expect(c.run(['mysql', '-pp', 'ToDo', '-Ne', 'select * from tasks']).stdout).toBe('1\n')
+  })
+
   it('runs statements from its client, and keeps its data across a restart', () => {
     const c = newComputer('mysql', '8.4')
     const variables = { MYSQL_ROOT_PASSWORD: 'p', MYSQL_DATABASE: 'shop' }

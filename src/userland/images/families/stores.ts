@@ -1,16 +1,20 @@
+import { wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
 import { newDirectory, newProgram } from '../../files/node'
 import type { Program } from '../../shell/process'
 import { emptyDirectories, programsIn } from '../bases/base'
 import { debian, ubuntu } from '../bases/debian'
 import { distroless } from '../bases/distroless'
 import { baseOf, derivedFrom, type ImageContents, type ImageTag, image, images } from '../define'
-import { mongoEntrypoint } from '../mongo/entrypoint'
+import { mongoEntrypoint, numactl } from '../mongo/entrypoint'
 import { mongod, mongosh } from '../mongo/programs'
 import { elasticsearchHandler } from '../servers/elasticsearch'
 import { entrypointOf } from '../servers/entrypoint'
 import { etcd, etcdctl, etcdutl } from '../servers/etcd'
 import { serveMux } from '../servers/go'
-import { jsonResponse, textResponse } from '../servers/http'
+import { gosu } from '../servers/gosu'
+import { runUnknownProgram } from '../servers/guess'
+import { goNotFound, jsonResponse, pathOf, textResponse } from '../servers/http'
 import { memcached } from '../servers/memcached'
 import { type PlainServerOptions, plainServer } from '../servers/plain'
 import { versionOnlyTool } from '../servers/version-only-tool'
@@ -58,7 +62,14 @@ function healthCheckTool(
   code = 1,
 ): Program {
   return function* (process) {
-    const isUp = process.computer.network.sockets.some((socket) => socket.port === port)
+    const { args, computer } = process
+    // The tools' own protocols, with which they reach other nodes, aren't simulated.
+    if (args.some((arg) => /^(-n|-h|--node|--host)\b/.test(arg)))
+      return yield* runUnknownProgram(process)
+    const isOpen = () => computer.network.sockets.some((socket) => socket.port === port)
+    const waits = args.some((arg) => /^(wait|await_\w+)$/.test(arg))
+    while (waits && !isOpen()) yield* wait(computer.sleep(seconds(1)))
+    const isUp = isOpen()
     if (isUp) yield* process.print(successMessage)
     else yield* process.errors.write(failureMessage)
     return isUp ? 0 : code
@@ -74,7 +85,8 @@ function mongo({ version }: ImageTag): ImageContents {
     on: ubuntu(),
     files: {
       'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint'),
-      ...programsIn('usr/bin', `mongod ${shells} ${tools}`),
+      ...programsIn('usr/bin', `mongod ${shells} ${tools} jq numactl openssl`),
+      ...programsIn('usr/local/bin', 'gosu'),
       'data/db': newDirectory({ uid: 999, gid: 999, mode: 0o1777 }),
       'docker-entrypoint-initdb.d': newDirectory(),
     },
@@ -84,7 +96,7 @@ function mongo({ version }: ImageTag): ImageContents {
     ports: [27_017],
     volumes: ['/data/db', '/data/configdb'],
     isComplete: true,
-    programs: { entrypoint: mongoEntrypoint, mongod, mongosh, mongo: mongosh },
+    programs: { entrypoint: mongoEntrypoint, mongod, mongosh, mongo: mongosh, gosu, numactl },
   }
 }
 
@@ -217,7 +229,10 @@ export const storeImages = [
       ports: [5601],
       startMillis: 8_000,
       memoryMiB: 400,
-      service: () => ({ http: () => textResponse('', 302, { Location: '/app/home' }) }),
+      service: () => ({
+        http: (request) =>
+          pathOf(request) === '/' ? textResponse('', 302, { Location: '/app/home' }) : goNotFound,
+      }),
     }),
   ),
   ...images(
@@ -244,8 +259,7 @@ export const storeImages = [
       service: () => ({
         http: serveMux({
           '/': () => textResponse('<Error><Code>AccessDenied</Code></Error>', 403),
-          '/minio/health/live': () => textResponse(''),
-          '/minio/health/ready': () => textResponse(''),
+          '/minio/health/': () => textResponse(''),
         }),
       }),
       contents: { cmd: ['minio'], files: emptyDirectories('data') },

@@ -3,11 +3,13 @@ import { applyUpdate, type Document, type Json, matches, parseShellValues } from
 
 export type Databases = { [name: string]: { [collection: string]: Document[] } }
 
-/** The result of a mongosh command: a value to format, a string to print verbatim, or an error. */
+/** The result of a mongosh command: a value to format, a string to print verbatim, or an error.
+ * `isUnknown` marks JavaScript that isn't simulated. */
 export type MongoResult =
   | { readonly value: Json }
   | { readonly text: string }
   | { readonly error: string }
+  | { readonly isUnknown: true }
 
 export interface MongoContext {
   readonly databases: Databases
@@ -22,12 +24,20 @@ export interface MongoContext {
 export const serverVersion = '8.0.15'
 
 const valueResult = (json: Json): MongoResult => ({ value: json })
+const unknownResult: MongoResult = { isUnknown: true }
 /** The number of documents that mongosh prints for a `find` without a limit. */
 const defaultBatchSize = 20
 
 /** Evaluates one line of mongosh input. */
 export function runMongoCommand(context: MongoContext, line: string): MongoResult {
   const text = line.trim().replace(/;$/, '')
+  const [, sibling, rest] = /^db\.getSiblingDB\(['"]([^'"]+)['"]\)(\..*)$/s.exec(text) ?? []
+  if (sibling) return runMongoCommand({ ...context, database: sibling }, `db${rest}`)
+  const assigned = /^db ?= ?db\.getSiblingDB\(['"]([^'"]+)['"]\)$/.exec(text)?.[1]
+  if (assigned) {
+    context.database = assigned
+    return { text: `${assigned}\n` }
+  }
   const use = /^use\s+(\S+)$/.exec(text)?.[1]
   if (use) {
     context.database = use
@@ -52,10 +62,10 @@ export function runMongoCommand(context: MongoContext, line: string): MongoResul
   if (/^db\.version\(\)$/.test(text)) return { text: `${serverVersion}\n` }
   const healthCheck = runHealthCheck(text)
   if (healthCheck) return healthCheck
+  const [, object, field] = /^((?:db|rs)\..*\))\.(\w+)$/s.exec(text) ?? []
+  if (object && field) return fieldOf(runMongoCommand(context, object), field)
   if (/^db\.(runCommand|adminCommand)\(/.test(text)) {
-    return /hello|isMaster/i.test(text)
-      ? valueResult({ isWritablePrimary: true, ok: 1 })
-      : valueResult({ ok: 1 })
+    return /hello|isMaster/i.test(text) ? valueResult(helloReply) : valueResult({ ok: 1 })
   }
   if (/^db\.(createUser|auth|grantRolesToUser|dropUser)\(/.test(text)) return valueResult({ ok: 1 })
   if (/^db\.dropDatabase\(\)$/.test(text)) {
@@ -76,10 +86,14 @@ export function runMongoCommand(context: MongoContext, line: string): MongoResul
   const printed = /^print\(\s*(['"])([\s\S]*)\1\s*\)$/.exec(text)?.[2]
   if (printed !== undefined) return { text: `${printed}\n` }
   if (/^[\d\s+*/().-]+$/.test(text)) return { error: 'simulated: sums are not worked out here' }
-  const name = /^[\w$]+/.exec(text)?.[0]
-  return {
-    error: name ? `ReferenceError: ${name} is not defined` : 'SyntaxError: Unexpected token',
-  }
+  return /^[\w$]+$/.test(text) ? { error: `ReferenceError: ${text} is not defined` } : unknownResult
+}
+
+function fieldOf(result: MongoResult, field: string): MongoResult {
+  if (!('value' in result)) return result
+  const value = Object.entries(result.value ?? {}).find(([name]) => name === field)?.[1]
+  if (typeof value === 'string') return { text: `${value}\n` }
+  return value === undefined ? unknownResult : valueResult(value as Json)
 }
 
 const helloReply: Document = { isWritablePrimary: true, ismaster: true, readOnly: false, ok: 1 }
@@ -109,6 +123,7 @@ function replicaSet({ replicaSet: name, hostname }: MongoContext, text: string):
   return valueResult({
     set: name,
     members: [{ _id: 0, name: `${hostname}:27017`, stateStr: 'PRIMARY' }],
+    myState: 1,
     ok: 1,
   })
 }
@@ -127,8 +142,9 @@ function runCollectionMethod(context: MongoContext, call: RegExpExecArray): Mong
   let args: readonly Json[]
   try {
     args = parseShellValues(argText)
-  } catch (error) {
-    return { error: `SyntaxError: ${(error as Error).message}` }
+  } catch {
+    // The arguments may be any JavaScript, such as `new Date()`.
+    return unknownResult
   }
   const [first = {}, second = {}] = args as readonly Document[]
   const findMatches = () =>
@@ -202,6 +218,6 @@ function runCollectionMethod(context: MongoContext, call: RegExpExecArray): Mong
     case 'createIndex':
       return { text: `${Object.keys(first).join('_')}_1\n` }
     default:
-      return { error: `TypeError: db.${name}.${verb} is not a function` }
+      return unknownResult
   }
 }

@@ -6,17 +6,34 @@ import type { Process } from '../../shell/process'
 import { jsonResponse, pathOf, textResponse } from '../servers/http'
 import { readEnvOrFile } from '../servers/secret'
 import { Server, simulateStartup } from '../servers/server'
+import { parseConnectionString } from './connection-string'
 import type { MongoReply, MongoRequest } from './programs'
 
 const port = 8081
 const queryTimeout = seconds(30)
 const connectTimeout = seconds(5)
 
-/** Parses the credentials and the first host of a MongoDB connection string. */
-function parseConnectionString(url: string) {
-  const [, user, password, host = 'mongo', portText = '27017'] =
-    /^mongodb(?:\+srv)?:\/\/(?:([^:@/]*):([^@/]*)@)?([^:/?,]+)(?::(\d+))?/.exec(url) ?? []
-  return { user, password, host, port: Number(portText) }
+/** Returns the app's connection string, as its `config.default.js` builds it. */
+function connectionStringOf(process: Process): string {
+  const setting = (name: string) => readEnvOrFile(process, `ME_CONFIG_MONGODB_${name}`)
+  if (setting('SERVER') === '') return setting('URL')
+  const user = setting('ADMINUSERNAME') || setting('AUTH_USERNAME')
+  const login = user && `${user}:${setting('ADMINPASSWORD') || setting('AUTH_PASSWORD')}@`
+  return `mongodb://${login}${setting('SERVER')}:${setting('PORT') || 27_017}/`
+}
+
+/** The image's entrypoint waits for the host in the URL, even if the app connects to another. */
+function* waitForServer(process: Process): Task<void> {
+  const { computer, variables } = process
+  const { host, port } = parseConnectionString(readEnvOrFile(process, 'ME_CONFIG_MONGODB_URL'))
+  yield* process.print(`Waiting for ${host}:${port}...\n`)
+  const triesMax = Number(variables.get('ME_CONFIG_CONNECT_RETRIES')) || 10
+  for (let tries = 1; ; ) {
+    const found = yield* wait(computer.network.connect(host, port, connectTimeout))
+    if (found.ok || tries >= triesMax) return
+    yield* wait(computer.sleep(seconds(1)))
+    yield* process.print(`retrying to connect to ${host}:${port} (${++tries}/${triesMax})\n`)
+  }
 }
 
 /**
@@ -24,18 +41,11 @@ function parseConnectionString(url: string) {
  * can't connect.
  */
 export function* mongoExpress(process: Process): Task<number> {
-  const { computer, variables } = process
-  const url = readEnvOrFile(process, 'ME_CONFIG_MONGODB_URL')
+  const { computer } = process
+  const url = connectionStringOf(process)
   const mongo = parseConnectionString(url)
   const address = `${mongo.host}:${mongo.port}`
-  yield* process.print(`Waiting for ${address}...\n`)
-  const triesMax = Number(variables.get('ME_CONFIG_CONNECT_RETRIES')) || 10
-  for (let tries = 1; ; ) {
-    const found = yield* wait(computer.network.connect(mongo.host, mongo.port, connectTimeout))
-    if (found.ok || tries >= triesMax) break
-    yield* wait(computer.sleep(seconds(1)))
-    yield* process.print(`retrying to connect to ${address} (${++tries}/${triesMax})\n`)
-  }
+  yield* waitForServer(process)
   yield* simulateStartup(process, 60, 800)
   yield* process.print(
     'No custom config.js found, loading config.default.js\nWelcome to mongo-express\n------------------------\n\n\n',

@@ -5,13 +5,15 @@ import { errorText } from '../../files/errno'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
-import { writeErrorOf } from '../servers/data-files'
+import { readText, writeErrorOf } from '../servers/data-files'
+import { guessNotice } from '../servers/guessed-service'
 import { newLineReader } from '../servers/lines'
 import { flagsOf, mongodSupport, unsimulatedNames } from '../servers/option-support'
 import { readEnvOrFile } from '../servers/secret'
 import { Server, simulateStartup } from '../servers/server'
 import { isoTime } from '../servers/times'
 import { type MongoResult, runMongoCommand, serverVersion } from './commands'
+import { parseConnectionString } from './connection-string'
 import { formatShellValue } from './documents'
 import { MongoStorage } from './storage'
 
@@ -26,12 +28,16 @@ export interface MongoRequest {
 export type MongoReply = MongoResult & { readonly database: string }
 
 /** Matches the input that needs no authentication. */
-const publicCommand = /^((if[\s(!]+)?db\.(runCommand|adminCommand|version|hello|isMaster)|$)/
+const publicCommand =
+  /\.(runCommand|adminCommand|version|hello|isMaster|auth)\(|^(quit|exit|print|try)\b|^$/
+
+/** Splits each `--flag=value` into two words. */
+const splitFlags = (args: readonly string[]) => args.flatMap((arg) => arg.split(/(?<=^--\w+)=/))
 
 /** The MongoDB server. It evaluates mongosh input itself. */
 export function* mongod(process: Process): Task<number> {
   const { computer, pid } = process
-  const args = process.args.flatMap((arg) => arg.split(/(?<=^--\w+)=/))
+  const args = splitFlags(process.args)
   const flagValue = (name: string) =>
     args.includes(name) ? args[args.indexOf(name) + 1] : undefined
   if (args.some((arg) => /^--?version$/.test(arg))) {
@@ -55,7 +61,8 @@ export function* mongod(process: Process): Task<number> {
     const attr = { lockFile: storage.lockFile }
     yield* process.print(logLine('Detected unclean shutdown - Lock file is not empty', attr))
   }
-  const isOpenToAll = readEnvOrFile(process, 'MONGO_INITDB_ROOT_USERNAME') === ''
+  const hasAuthFlag = args.some((arg) => /^(--auth|--keyFile|--config|-f)$/.test(arg))
+  const isOpenToAll = !hasAuthFlag || readEnvOrFile(process, 'MONGO_INITDB_ROOT_USERNAME') === ''
   let count = 0
   const newId = () => {
     const time = Math.floor(computer.now() / 1_000_000)
@@ -87,6 +94,7 @@ export function* mongod(process: Process): Task<number> {
         hostname: computer.hostname,
       }
       const result = runMongoCommand(context, request.line)
+      if (request.line.includes('.createUser(')) storage.allowOtherUsers()
       const failure = storage.save()
       const reply = failure ? { error: `MongoServerError: ${failure}` } : result
       return JSON.stringify({ ...reply, database: context.database })
@@ -111,9 +119,22 @@ export function* mongod(process: Process): Task<number> {
   return yield* server.run()
 }
 
+/** Splits JavaScript at the semicolons and line ends that are outside brackets and strings. */
+function splitStatements(code: string): readonly string[] {
+  const statements = ['']
+  let depth = 0
+  for (const [token] of code.matchAll(/"[^"\n]*"|'[^'\n]*'|\/\/.*|\n\s*\.|[\s\S]/g)) {
+    if ('([{'.includes(token)) depth++
+    if (')]}'.includes(token)) depth--
+    if (depth === 0 && ';\n'.includes(token)) statements.push('')
+    else if (!token.startsWith('//')) statements[statements.length - 1] += token
+  }
+  return statements.map((statement) => statement.trim()).filter(Boolean)
+}
+
 /** The MongoDB shell: sends each line to the server and prints the reply. */
 export function* mongosh(process: Process): Task<number> {
-  const args = process.args.slice(1)
+  const args = splitFlags(process.args.slice(1))
   const flagValue = (...names: readonly string[]) => {
     const index = args.findIndex((arg) => names.includes(arg))
     return index < 0 ? undefined : args[index + 1]
@@ -123,16 +144,17 @@ export function* mongosh(process: Process): Task<number> {
     return 0
   }
   const flags = /^(--host|--port|-u|--username|-p|--password|--eval|--authenticationDatabase)$/
-  const url = args.find((arg, i) => !arg.startsWith('-') && !flags.test(args[i - 1] ?? ''))
-  const [, urlUser, urlPassword, urlHost, urlPort, urlDatabase] =
-    /^(?:mongodb(?:\+srv)?:\/\/)(?:([^:@/]*):([^@/]*)@)?([^:/?]+)(?::(\d+))?(?:\/([^?]*))?/.exec(
-      url ?? '',
-    ) ?? []
-  const host = flagValue('--host') ?? urlHost ?? '127.0.0.1'
-  const port = Number(flagValue('--port') ?? urlPort ?? 27_017)
-  const user = flagValue('-u', '--username') ?? urlUser
-  const password = flagValue('-p', '--password') ?? urlPassword
-  let database = urlDatabase || (url && !url.includes(':') ? url : 'test')
+  const words = args.filter((arg, i) => !arg.startsWith('-') && !flags.test(args[i - 1] ?? ''))
+  const script = words.find((word) => word.endsWith('.js'))
+  const url = words.find((word) => word !== script) ?? ''
+  // A single word is a database, and `--host` may start with the name of a replica set.
+  const fromUrl = parseConnectionString(/[:/.]/.test(url) ? url : `/${url}`)
+  const fromFlag = parseConnectionString(flagValue('--host')?.replace(/^[\w-]+\//, '') ?? '')
+  const { host, port: hostPort } = flagValue('--host') === undefined ? fromUrl : fromFlag
+  const port = Number(flagValue('--port') ?? hostPort)
+  const user = flagValue('-u', '--username') ?? fromUrl.user
+  const password = flagValue('-p', '--password') ?? fromUrl.password
+  let database = fromUrl.database || 'test'
   const send = function* (line: string): Task<MongoReply | undefined> {
     const request: MongoRequest = { database, line, user, password }
     const protocolMessage = { protocol: 'mongodb', session: '', text: JSON.stringify(request) }
@@ -160,24 +182,29 @@ export function* mongosh(process: Process): Task<number> {
       yield* process.errors.write(`${reply.error}\n`)
       return false
     }
+    if ('isUnknown' in reply) {
+      yield* process.errors.write(guessNotice("this JavaScript succeeds. It isn't simulated"))
+      return true
+    }
     yield* process.print('text' in reply ? reply.text : `${formatShellValue(reply.value)}\n`)
     return true
   }
-  const code = flagValue('--eval')
+  const code = flagValue('--eval') ?? (script && readText(process.files, script))
   if (code !== undefined) {
     // With `--eval`, mongosh prints only the value of the last statement.
-    const statements = code.split(/;(?![^{(]*[)}])/).filter((item) => item.trim() !== '')
+    const statements = splitStatements(code)
     for (const [i, statement] of statements.entries()) {
       const reply = yield* send(statement)
       if (!reply) return 1
-      if ((i === statements.length - 1 || 'error' in reply) && !(yield* printReply(reply))) return 1
+      const isPrinted = i === statements.length - 1 || 'error' in reply || 'isUnknown' in reply
+      if (isPrinted && !(yield* printReply(reply))) return 1
     }
     return 0
   }
   if (!(yield* send(''))) return 1
   if (!process.terminal) {
-    for (const line of textOf(yield* readAll(process.input)).split('\n')) {
-      const reply = line.trim() === '' ? undefined : yield* send(line)
+    for (const statement of splitStatements(textOf(yield* readAll(process.input)))) {
+      const reply = yield* send(statement)
       if (reply) yield* printReply(reply)
     }
     return 0

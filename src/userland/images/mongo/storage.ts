@@ -10,11 +10,13 @@ interface Contents {
   readonly databases: Databases
   /** The user that the first start created. Undefined if the environment named none. */
   readonly root?: { readonly user: string; readonly hash: string }
+  /** Whether a script may have created more users. Their names and passwords are unknown. */
+  readonly hasOtherUsers?: boolean
 }
 
 const decode = (text: string): Contents => {
-  const { databases, root } = JSON.parse(text) as Contents
-  return { databases: { ...databases }, root }
+  const contents = JSON.parse(text) as Contents
+  return { ...contents, databases: { ...contents.databases } }
 }
 
 export class MongoStorage {
@@ -58,6 +60,8 @@ export class MongoStorage {
       const user = readEnvOrFile(process, 'MONGO_INITDB_ROOT_USERNAME')
       const hash = hashPassword(readEnvOrFile(process, 'MONGO_INITDB_ROOT_PASSWORD'))
       if (user !== '') this.#contents = { databases: {}, root: { user, hash } }
+      const scripts = files.list('/docker-entrypoint-initdb.d')
+      if (scripts.ok && scripts.value.length > 0) this.allowOtherUsers()
       return this.save()
     }
     const contents = tryDecode(text, decode)
@@ -67,8 +71,13 @@ export class MongoStorage {
     return undefined
   }
 
+  allowOtherUsers(): void {
+    this.#contents = { ...this.#contents, hasOtherUsers: true }
+  }
+
   authenticate(user: string | undefined, password = ''): boolean {
-    const { root } = this.#contents
+    const { root, hasOtherUsers = false } = this.#contents
+    if (user !== undefined && user !== root?.user) return hasOtherUsers
     return root !== undefined && root.user === user && root.hash === hashPassword(password)
   }
 

@@ -65,7 +65,7 @@ export const mysqlSupport: OptionSupport = {
 }
 
 export const mongodSupport: OptionSupport = {
-  simulated: '--dbpath --nounixsocket --port --replSet',
+  simulated: '--auth --dbpath --nounixsocket --port --replSet',
   redundant: '--bind_ip=0.0.0.0 --bind_ip_all',
 }
 
