@@ -122,7 +122,7 @@ describe('the requests of a shop', () => {
     ['curl db:3306', { 'client > db > db: refused': 1 }],
     ['curl -m 1 frontend:81', { 'client > frontend > ?: no route': 1 }],
     ['curl nowhere', { 'client > ? > ?: no name': 1 }],
-    ['curl api/wp-login.php', { 'client > api > api: error': 1, 'api > db > db: ok': 1 }],
+    ['curl api/wp-admin/index.php', { 'client > api > api: error': 1, 'api > db > db: ok': 1 }],
     ['sh -c "curl localhost; curl -k https://kubernetes; nslookup db; getent hosts x"', {}],
   ])('include those of `%s` in a pod', (line, legs) => {
     expect(legsOf(exec(line))).toEqual(legs)

@@ -1,13 +1,14 @@
 // Starts many images on one node: what partial descriptions guess, and where images fail to start.
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Container } from '../../../api/generated/core-v1'
-import { CONFIGMAPS } from '../../../api/resources'
+import { CONFIGMAPS, PODS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import {
   cluster,
   events,
   execIn,
   logOf,
+  nodeName,
   pod,
   run,
   state,
@@ -128,6 +129,44 @@ const becomeReady: readonly Row[] = [
     { ...mysql, image: 'mariadb:10.11', ...execProbe('mysqladmin', 'ping', '-pp') },
     'ready for connections',
   ],
+  [
+    "a probe that runs a placeholder server's program as a client",
+    { image: partial, args: ['server', '-dev'], ...execProbe('vault', 'status') },
+    'Vault server started',
+  ],
+  [
+    "a probe that searches a placeholder server's response",
+    {
+      image: 'zookeeper:3.8',
+      ...execProbe('sh', '-c', 'echo srvr | nc -w 1 localhost 2181 | grep Mode'),
+    },
+    "guessing that the container's probes",
+  ],
+  [
+    'a Java server with a limit below its usual memory use',
+    { image: 'cassandra:4.1', resources: { limits: { memory: '600Mi' } } },
+    'Startup complete',
+  ],
+  [
+    "a probe of Kibana's status",
+    { image: 'kibana:8.11.1', ...readyIf({ httpGet: { port: 5601, path: '/api/status' } }) },
+    'guessing that this image serves /api/status',
+  ],
+  [
+    'mongod behind numactl',
+    { image: 'mongo:4.4', command: ['numactl', '--interleave=all', 'mongod', '--bind_ip_all'] },
+    'Waiting for connections',
+  ],
+  [
+    "an old postgres without a password, probed with Alpine's bash",
+    { image: 'postgres:10.4-alpine', ...execProbe('bash', '-c', '/usr/local/bin/pg_isready') },
+    'WARNING: No password has been set',
+  ],
+  [
+    'Redis Sentinel on its own port',
+    { image: 'redis:7', args: ['--sentinel'], ...execProbe('redis-cli', '-p', '26379', 'ping') },
+    "doesn't simulate the setting sentinel",
+  ],
 ]
 
 const stayUnready: readonly Row[] = [
@@ -199,6 +238,12 @@ const failToStart: readonly Row[] = [
     'MySQL on a read-only volume',
     { ...mysql, ...mount('data', '/var/lib/mysql', true) },
     "chown: changing ownership of '/var/lib/mysql': Read-only file system",
+  ],
+  ['the first postgres that needs a password', { image: 'postgres:10.12' }, 'is not specified'],
+  [
+    'a Java server with less than half of its usual memory',
+    { image: 'cassandra:4.1', resources: { limits: { memory: '256Mi' } } },
+    '',
   ],
   ['postgres without capabilities', { ...postgres, ...dropAll }, 'failed switching to "postgres"'],
   [
@@ -288,6 +333,25 @@ it.each(failToStart)('fails: %s', (title, _, log) => {
 it('completes a task that copies a file of an unknown image', () => {
   expect(logFor(copyTask[0])).toContain('guessing that the command succeeds')
   expect(stateOf(copyTask[0])?.state?.terminated?.exitCode).toBe(0)
+})
+
+it('ends the work of a Job or an init container, but not the server of a bare pod', () => {
+  const { api } = cluster()
+  const server = { name: 'c', image: unknown, ports: [{ containerPort: 8000 }] }
+  const wait = script('until topics --list | grep -q orders; do sleep 1; done')
+  const initContainers = [
+    { ...server, name: 'migrate' },
+    { name: 'wait', image: unknown, ...wait },
+    { name: 'unseal', image: partial, command: ['vault', 'operator', 'unseal'] },
+  ]
+  run(api, 'bare', { restartPolicy: 'Never', initContainers, containers: [server] })
+  const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name: 'job', uid: '1' }]
+  const metadata = { name: 'job', namespace: 'default', ownerReferences }
+  const spec = { nodeName, restartPolicy: 'Never', containers: [server] }
+  api.runTask(api.client.create(PODS, { metadata, spec }))
+  api.advance(seconds(90))
+  expect(state(api, 'bare')).toMatchObject({ ready: true })
+  expect(pod(api, 'job')?.status?.phase).toBe('Succeeded')
 })
 
 it('reports an invalid image name with its reason', () => {

@@ -118,6 +118,12 @@ const adminPage = sitePage(
   () => errorPage("The dashboard isn't simulated.", 501),
 )
 
+/** Probes request this page, so it responds with 200. */
+const loginPage = sitePage(
+  () => siteQuery,
+  () => page('Log In', "<p>The login isn't simulated.</p>"),
+)
+
 const saveComment = sitePage(
   (request) => {
     const form = queryOf(request)
@@ -151,7 +157,7 @@ const install: PhpScript = (process, request) => {
 export const wordpressScripts: { readonly [path: string]: PhpScript } = {
   '/index.php': frontPage,
   '/wp-comments-post.php': postComment,
-  '/wp-login.php': adminPage,
+  '/wp-login.php': loginPage,
   '/wp-admin/index.php': adminPage,
   '/wp-admin/install.php': install,
 }
@@ -161,6 +167,9 @@ export const wordpressFiles: readonly string[] = [
   ...Object.keys(wordpressScripts),
   '/wp-config-sample.php',
   '/wp-content/index.php',
+  '/wp-includes/images/blank.gif',
+  '/license.txt',
+  '/readme.html',
 ]
 
 /** The image's `docker-entrypoint.sh`: copies WordPress into a document root that doesn't have it. */

@@ -139,7 +139,10 @@ export const webImages = [
     { version: '5.6.40' },
   ),
   image('wordpress', 255, (tag) => {
-    const sources = wordpressFiles.map((path) => [wordpressSourceDirectory + path, '<?php\n'])
+    const sources = wordpressFiles.map((path) => [
+      wordpressSourceDirectory + path,
+      path.endsWith('.php') ? '<?php\n' : '',
+    ])
     const entrypoint = { 'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint') }
     const base = php(tag, { ...Object.fromEntries(sources), ...entrypoint }, wordpressScripts)
     const programs = { ...base.programs, entrypoint: wordpressEntrypoint }

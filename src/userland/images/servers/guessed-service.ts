@@ -32,12 +32,14 @@ export function guessedResponse(
 ): HttpResponse {
   const { declared, hostname } = computer
   const image = declared?.image ?? 'a program'
+  // Scripts that wait for a Spring Boot server search this response for `UP`.
+  const health = request.path.includes('/actuator/health') ? '{"status":"UP"}\n' : ''
   return (
     respondAsExtension(request, image) ??
     withGuessedTls(
       computer,
       request,
-      textResponse(`${image}\n${hostname}, port ${port}\nsimulated as a generic server\n`),
+      textResponse(`${health}${image}\n${hostname}, port ${port}\nsimulated as a generic server\n`),
     )
   )
 }

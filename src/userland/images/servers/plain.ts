@@ -1,8 +1,11 @@
 import type { PortService } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { reportBindError } from './go'
+import { runUnknownProgram } from './guess'
 import { goNotFound } from './http'
 import { Server, simulateStartup, simulateWork } from './server'
+
+type Handlers = Omit<PortService, 'name'>
 
 export interface PlainServerOptions {
   readonly name: string
@@ -28,7 +31,38 @@ export interface PlainServerOptions {
    * Creates the handlers for the server's ports. By default the server accepts connections and
    * has no HTTP routes.
    */
-  readonly service?: (process: Process) => Omit<PortService, 'name'>
+  readonly service?: (process: Process) => Handlers
+}
+
+/** Whether a server's program is run with another subcommand, as in `vault status`. */
+function isClient({ args, computer, pid }: Process, ports: readonly number[]): boolean {
+  const isServing = computer.network.sockets.some(
+    (socket) => ports.includes(socket.port) && socket.pid !== pid,
+  )
+  const hasSubcommand = /^[a-z]/.test(args[1] ?? '')
+  return hasSubcommand && (isServing || computer.declared?.isBatch === true)
+}
+
+/** Returns a server's memory use, which a smaller heap can reduce to half of the usual amount. */
+function fitToLimit({ computer }: Process, usualMiB: number): number {
+  const limitMiB = (computer.hardware?.limits?.memoryBytes ?? Number.POSITIVE_INFINITY) / 2 ** 20
+  return Math.min(usualMiB, Math.ceil(Math.max(usualMiB / 2, limitMiB * 0.9)))
+}
+
+/** Wraps handlers, so that an exec probe doesn't fail for what their responses lack. */
+function asPlaceholder({ computer }: Process, service: Handlers): Handlers {
+  const noting =
+    <Args extends unknown[], Response>(handle: (...args: Args) => Response) =>
+    (...args: Args): Response => {
+      computer.fallback?.notePlaceholderResponse()
+      return handle(...args)
+    }
+  const { http, onMessage = () => '' } = service
+  return {
+    ...service,
+    ...(http && { http: noting(http) }),
+    onMessage: noting(onMessage),
+  }
 }
 
 /**
@@ -47,7 +81,8 @@ export function plainServer(options: PlainServerOptions): Program {
   } = options
   return function* (process) {
     const { files, variables } = process
-    yield* simulateStartup(process, memoryMiB, startMillis)
+    if (isClient(process, ports)) return yield* runUnknownProgram(process)
+    yield* simulateStartup(process, fitToLimit(process, memoryMiB), startMillis)
     yield* simulateWork(process, 0, options.startCpuMillis)
     const missing =
       requiredFiles.find(([path]) => !files.exists(path)) ??
@@ -59,10 +94,10 @@ export function plainServer(options: PlainServerOptions): Program {
       return 1
     }
     const server = new Server(process)
-    const service = options.service?.(process) ?? {
-      http: () => goNotFound,
-      onMessage: () => '',
-    }
+    const service = asPlaceholder(
+      process,
+      options.service?.(process) ?? { http: () => goNotFound, onMessage: () => '' },
+    )
     for (const port of ports) {
       // The arguments aren't simulated, and may have moved the port or turned it off.
       const isPreemptible = process.args.length > 1
