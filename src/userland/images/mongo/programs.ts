@@ -44,7 +44,8 @@ export function* mongod(process: Process): Task<number> {
     yield* process.print(`db version v${serverVersion}\n`)
     return 0
   }
-  const port = Number(flagValue('--port') ?? 27_017)
+  const rolePort = args.includes('--configsvr') ? 27_019 : args.includes('--shardsvr') && 27_018
+  const port = Number(flagValue('--port') ?? (rolePort || 27_017))
   const dbPath = flagValue('--dbpath') ?? '/data/db'
   const logLine = (text: string, attr: object = {}) =>
     `${JSON.stringify({ t: { $date: isoTime(computer.now()).replace('Z', '+00:00') }, s: 'I', c: 'NETWORK', id: 23_016, ctx: 'listener', msg: text, attr })}\n`

@@ -57,6 +57,7 @@ function parseOptions({
         : undefined
     if (flag === undefined) {
       if (!long) positional.push(arg)
+      else if (value === undefined && /^(protocol|socket|connect.timeout)$/.test(long)) rest.pop()
       continue
     }
     const attached = long ? value : arg.slice(2) || undefined
