@@ -100,11 +100,17 @@ export class ContainerComputer implements Computer {
   }
 
   get declared(): ContainerDeclaration {
-    const { image, ports, isTask = false, isBatch = false } = this.#config
+    const { image, ports, isTask = false, isBatch = false, servicePorts = [] } = this.#config
     // For an image that the user built, its EXPOSE ports are more reliable than the pod's `ports`.
     const { ports: exposed = [], built } = this.#options.image
     if (built && exposed.length > 0) return { image, ports: exposed, isTask, isBatch }
-    return { image, ports: ports.map(({ containerPort }) => containerPort), isTask, isBatch }
+    return {
+      image,
+      ports: ports.map(({ containerPort }) => containerPort),
+      isTask,
+      isBatch,
+      servicePorts,
+    }
   }
 
   get fallback(): ImageFallback {

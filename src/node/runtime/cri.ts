@@ -176,6 +176,8 @@ export interface ContainerConfig extends ContainerLimits {
   readonly isTask?: boolean
   /** Whether a pod or a Job waits for the exit: a regular init container, or a Job's container. */
   readonly isBatch?: boolean
+  /** The target ports of the pod's Services, if its only container declares no port. */
+  readonly servicePorts?: readonly number[]
   /**
    * The path of the termination log, whose contents the runtime keeps after the container exits.
    */

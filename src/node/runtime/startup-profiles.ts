@@ -86,6 +86,7 @@ const observableFieldSet: { readonly [field in ObservableField]: true } = {
   ports: true,
   isTask: true,
   isBatch: true,
+  servicePorts: true,
   terminationLog: true,
   stdin: true,
   stdinOnce: true,

@@ -28,7 +28,7 @@ function failsUnconditionally(args: readonly string[]): boolean {
 
 export interface FallbackContext {
   readonly image: Image
-  readonly computer: Pick<Computer, 'program'>
+  readonly computer: Pick<Computer, 'program' | 'declared'>
   /** The mount points of ConfigMaps and Secrets, whose files don't come from the image. */
   readonly configDirectories: readonly string[]
 }
@@ -103,7 +103,9 @@ export class ImageFallback implements Fallback {
     code: number,
     isTask = false,
   ): Program | undefined {
-    if (!this.isPartial || this.#isDescribed(program) || program === this.unknownProgram)
+    // Even in a complete image, a Job's script may need the output file of a guessed command.
+    const mayHaveGap = this.isPartial || this.#context.computer.declared?.isBatch
+    if (!mayHaveGap || this.#isDescribed(program) || program === this.unknownProgram)
       return undefined
     if (code > signalCodeBase || failsUnconditionally(args)) return undefined
     const isCausedByGap = code === 0 ? this.#hasScriptGuessed && !isTask : this.#hasGapSince(0)

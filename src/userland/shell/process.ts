@@ -151,6 +151,8 @@ export interface ContainerDeclaration {
   readonly isTask: boolean
   /** Whether a pod or a Job waits for the exit, so that declared ports don't indicate a server. */
   readonly isBatch?: boolean
+  /** The target ports of the pod's Services, if its only container declares no port. */
+  readonly servicePorts?: readonly number[]
 }
 
 /** The variant of a program. Busybox and GNU differ in their options and error messages. */

@@ -151,7 +151,8 @@ export function containerConfig(
     mounts,
     target,
     oomScoreAdj,
-  }: Pick<ContainerConfig, 'hosts' | 'mounts' | 'target' | 'oomScoreAdj'>,
+    servicePorts,
+  }: Pick<ContainerConfig, 'hosts' | 'mounts' | 'target' | 'oomScoreAdj' | 'servicePorts'>,
 ): ContainerConfig {
   const { command, args } = container
   const expandAll = (args: readonly string[]) => args.map((arg) => expandEnvReferences(arg, env))
@@ -177,6 +178,7 @@ export function containerConfig(
     ...rareFieldsOf(pod, container),
     ...effectiveSecurityContext(pod, container),
     ...(target && { target }),
+    ...(servicePorts?.length ? { servicePorts } : {}),
   }
   for (const _ in extra) return addFields(common, extra)
   return common

@@ -157,7 +157,16 @@ export class ContainerStarter {
     const running = cri.pod(pod.metadata.uid ?? '')
     const target = targetContainerName && latestContainer(running, targetContainerName)?.id
     const score = oomScoreAdj(pod, container, this.#context.options.capacity.memory)
-    const mounted = { hosts, mounts, oomScoreAdj: score, ...(target ? { target } : {}) }
+    // Without declared ports, a pod's Services are the only hint for a guessed server.
+    const needsHint = !container.ports && pod.spec?.containers.length === 1
+    const servicePorts = needsHint ? this.#context.serviceEnvironments.targetPortsOf(pod) : []
+    const mounted = {
+      hosts,
+      mounts,
+      oomScoreAdj: score,
+      servicePorts,
+      ...(target ? { target } : {}),
+    }
     const confined = seccompDefault ? withDefaultSeccomp(pod) : pod
     const config = withVolumeGroups(
       withUid(containerConfig(confined, container, attempt, env.env, mounted), guessedUid),

@@ -1,4 +1,4 @@
-import type { Service } from '../../../api/generated/core-v1'
+import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { Reflector } from '../../../client/reflector'
 
 export type Environment = { readonly [name: string]: string }
@@ -38,6 +38,18 @@ export class ServiceEnvironments {
       this.#byNamespace.set(key, environment)
     }
     return environment
+  }
+
+  /** Returns the numeric target ports of the Services that select a pod. */
+  targetPortsOf({ metadata: { namespace, labels } }: Pod): readonly number[] {
+    const ports: number[] = []
+    for (const { metadata, spec } of this.#services.values()) {
+      if (metadata.namespace !== namespace || !spec?.selector) continue
+      if (Object.entries(spec.selector).some(([key, value]) => labels?.[key] !== value)) continue
+      for (const { targetPort } of spec.ports ?? [])
+        if (typeof targetPort === 'number') ports.push(targetPort)
+    }
+    return ports
   }
 }
 

@@ -1,7 +1,7 @@
 // Starts many images on one node: what partial descriptions guess, and where images fail to start.
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Container } from '../../../api/generated/core-v1'
-import { CONFIGMAPS, PODS } from '../../../api/resources'
+import { CONFIGMAPS, PODS, SERVICES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import {
   cluster,
@@ -342,6 +342,7 @@ it('ends the work of a Job or an init container, but not the server of a bare po
   const initContainers = [
     { ...server, name: 'migrate' },
     { name: 'wait', image: unknown, ...wait },
+    { name: 'dump', image: 'postgres:17', ...script('pg_dump -f /tmp/dump && du /tmp/dump') },
     { name: 'unseal', image: partial, command: ['vault', 'operator', 'unseal'] },
   ]
   run(api, 'bare', { restartPolicy: 'Never', initContainers, containers: [server] })
@@ -352,6 +353,22 @@ it('ends the work of a Job or an init container, but not the server of a bare po
   api.advance(seconds(90))
   expect(state(api, 'bare')).toMatchObject({ ready: true })
   expect(pod(api, 'job')?.status?.phase).toBe('Succeeded')
+})
+
+it("opens the port of a guessed server's Service, unless the pod declares another", () => {
+  const node = cluster()
+  const { api } = node
+  const labels = { app: 'cart' }
+  const spec = { selector: labels, ports: [{ port: 80, targetPort: 8761 }] }
+  api.runTask(api.client.create(SERVICES, { metadata: { name: 'a', namespace: 'default' }, spec }))
+  const pods = { silent: {}, declaring: { ports: [{ containerPort: 8080 }] } }
+  for (const [name, fields] of Object.entries(pods)) {
+    const spec = { nodeName, containers: [{ name: 'c', image: unknown, ...fields }] }
+    api.runTask(api.client.create(PODS, { metadata: { name, namespace: 'default', labels }, spec }))
+  }
+  api.advance(seconds(30))
+  const codeIn = (name: string) => execIn(node, name, ['nc', '-z', 'localhost', '8761']).code
+  expect(Object.keys(pods).map(codeIn)).toEqual([0, 1])
 })
 
 it('reports an invalid image name with its reason', () => {

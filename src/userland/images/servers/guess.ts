@@ -54,7 +54,7 @@ export function* guess(process: Process): Task<number> {
   const envPort = Number(process.variables.get('PORT')) || 0
   const named = guessedPorts(computer, process.args)
   const candidates = named.length > 0 ? named : envPort > 0 ? [envPort] : commonPorts
-  for (const port of candidates) {
+  for (const port of new Set([...candidates, ...(computer.declared?.servicePorts ?? [])])) {
     server.listen(port, {
       name: process.args[0] ?? 'server',
       // Only the first declared port is certain enough to conflict with another container's.
