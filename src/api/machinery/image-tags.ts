@@ -1,4 +1,3 @@
-import { editDistance } from '../../std/closest-word'
 import officialImages from '../data/official-images.json'
 
 /**
@@ -38,16 +37,6 @@ const manyMajorVersions = 6
  */
 export function isOfficialImage(name: string): boolean {
   return Object.hasOwn(tagsByImage, name)
-}
-
-/** The names that people often type, so that a name one letter away from them is a typo. */
-const popularImages =
-  'alpine busybox httpd mariadb mongo mysql nginx postgres python redis ubuntu'.split(' ')
-
-/** Whether an image, such as `ngnix:1.27`, is a typo of a popular official image. */
-export function isOfficialImageTypo(image: string): boolean {
-  const [name = ''] = image.split(':')
-  return popularImages.some((popular) => editDistance(name, popular) === 1)
 }
 
 /**

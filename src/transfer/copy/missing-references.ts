@@ -3,9 +3,9 @@
 import type { PersistentVolumeClaim, PodSpec } from '../../api/generated/core-v1'
 import { type KubeObject, splitKey } from '../../api/object'
 import { groupKindOf } from '../manifests/group-kind'
+import { type ConfigReference, configReferences } from './config-references'
 import { guessedClaimSpec } from './missing-controllers'
 import type { Notes } from './notes'
-import { allContainersOf } from './pod-spec'
 import { dummyData } from './secrets'
 import type { Snapshot } from './snapshot'
 
@@ -19,38 +19,6 @@ export interface PodUse {
   readonly isReplicated?: boolean
   /** The claim templates of the pod's StatefulSet. Undefined for other workloads. */
   readonly claimTemplates?: readonly PersistentVolumeClaim[] | undefined
-}
-
-interface ConfigReference {
-  readonly kind: 'ConfigMap' | 'Secret'
-  readonly name: string
-  readonly keys: readonly string[]
-}
-
-interface ConfigSource {
-  readonly name?: string | undefined
-  readonly optional?: boolean | undefined
-  readonly key?: string
-  readonly items?: readonly { readonly key: string }[] | undefined
-}
-
-/** The ConfigMaps and Secrets without which a pod doesn't start, with the keys that it names. */
-export function configReferences(spec: PodSpec): readonly ConfigReference[] {
-  const references: ConfigReference[] = []
-  const add = (configMap: ConfigSource | undefined, secret: ConfigSource | undefined) => {
-    const { name, optional, key, items = [] } = configMap ?? secret ?? {}
-    const keys = key ? [key] : items.map((item) => item.key)
-    if (name && !optional) references.push({ kind: configMap ? 'ConfigMap' : 'Secret', name, keys })
-  }
-  for (const { configMap, secret, projected } of spec.volumes ?? []) {
-    add(configMap, secret && { ...secret, name: secret.secretName })
-    for (const source of projected?.sources ?? []) add(source.configMap, source.secret)
-  }
-  for (const { envFrom = [], env = [] } of allContainersOf(spec)) {
-    for (const { configMapRef, secretRef } of envFrom) add(configMapRef, secretRef)
-    for (const { valueFrom } of env) add(valueFrom?.configMapKeyRef, valueFrom?.secretKeyRef)
-  }
-  return references.filter(({ name }) => name !== 'kube-root-ca.crt')
 }
 
 /** The objects without which admission refuses a pod, as far as its spec describes them. */

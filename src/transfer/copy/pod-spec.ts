@@ -14,7 +14,7 @@ import { nonEmpty, without } from '../manifests/fields'
 /** Receives the text of a note about the pod. */
 type Report = (text: string) => void
 
-const simulatedVolumes = [
+export const simulatedVolumes = [
   'configMap',
   'downwardAPI',
   'emptyDir',

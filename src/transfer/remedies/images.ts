@@ -1,7 +1,7 @@
 // The images that exist only on their author's computer, in a private registry, or in the past.
 import type { Pod } from '../../api/generated/core-v1'
 import { isImageReference } from '../../api/machinery/image-reference'
-import { isOfficialImageTypo } from '../../api/machinery/image-tags'
+import { editDistance } from '../../std/closest-word'
 import { formatCommandLine } from '../../std/command-line'
 import { groupBy } from '../../std/group-by'
 import { allContainersOf } from '../copy/pod-spec'
@@ -21,6 +21,13 @@ import {
 const privateError =
   /pull access denied|access to the resource is denied|no such host|connection refused/
 
+const popularImages =
+  'alpine busybox httpd mariadb mongo mysql nginx postgres python redis ubuntu'.split(' ')
+
+/** Whether an image, such as `ngnix:1.27`, is one letter away from a popular one. */
+const isTypo = (image: string): boolean =>
+  popularImages.some((popular) => editDistance(image.split(':')[0] ?? '', popular) === 1)
+
 export function imageObstacles(app: App): readonly Obstacle[] {
   return [...pullObstacles(app), ...postgresObstacles(app)]
 }
@@ -34,7 +41,7 @@ function pullObstacles(app: App): readonly Obstacle[] {
         reason === 'ErrImageNeverPull' ||
         reason === 'InvalidImageName' ||
         privateError.test(message)
-      return isMissing && !isOfficialImageTypo(image) ? { pod, image, reason } : []
+      return isMissing && !isTypo(image) ? { pod, image, reason } : []
     }),
   )
   return [...groupBy(failures, ({ image }) => image)].map(([image, own]) => {

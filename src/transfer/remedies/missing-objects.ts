@@ -4,8 +4,7 @@ import type { ConfigMap, PodSpec } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
 import { editDistance } from '../../std/closest-word'
 import { groupBy } from '../../std/group-by'
-import { guessedClaimSpec } from '../copy/missing-controllers'
-import { configReferences } from '../copy/missing-references'
+import { configReferences } from '../copy/config-references'
 import { allContainersOf } from '../copy/pod-spec'
 import {
   type App,
@@ -18,6 +17,7 @@ import {
 } from './obstacle'
 
 const placeholder = 'placeholder'
+const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
 
 /** The variable without which a database doesn't start, for a Secret whose keys no manifest names. */
 const requiredVariables: readonly (readonly [image: RegExp, name: string])[] = [
@@ -108,7 +108,7 @@ function claimObstacles(app: App): readonly Obstacle[] {
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
       metadata,
-      spec: guessedClaimSpec,
+      spec: claimSpec,
     }
     return {
       id: `PersistentVolumeClaim ${key}`,

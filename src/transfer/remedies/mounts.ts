@@ -12,19 +12,22 @@ import { controllerOf, keyOf } from '../../api/object'
 import { claimKeysOf, claimNameOf } from '../../api/storage/claims'
 import { formatCommandLine } from '../../std/command-line'
 import { groupBy } from '../../std/group-by'
-import { allContainersOf } from '../copy/pod-spec'
+import { allContainersOf, simulatedVolumes } from '../copy/pod-spec'
 import {
   type App,
   hasCrashed,
+  kubectl,
   listWorkloads,
   type Obstacle,
   patchLine,
   replacePodLines,
   statusesOf,
+  workloadOf,
 } from './obstacle'
 
 export function mountObstacles(app: App): readonly Obstacle[] {
   return [
+    ...inlineVolumeObstacles(app),
     ...directoryObstacles(app),
     ...app.waitingPods().flatMap((pod) => newDiskObstacles(app, pod)),
     ...sharedDiskObstacles(app),
@@ -43,6 +46,53 @@ function diskOf(app: App, claimKey: string): PersistentVolume | undefined {
   const claim = app.find<PersistentVolumeClaim>('PersistentVolumeClaim', claimKey)
   const volume = app.find<PersistentVolume>('PersistentVolume', claim?.spec.volumeName ?? '')
   return volume?.spec.csi && volume
+}
+
+/** Finds the volumes in a pod's own spec that need a cloud or another driver. */
+function inlineVolumeObstacles(app: App): readonly Obstacle[] {
+  const uses = app.waitingPods().flatMap((pod) =>
+    (pod.spec.volumes ?? []).flatMap(({ name, ...source }, index) => {
+      const [type = ''] = Object.keys(source)
+      const isSimulated = [...simulatedVolumes, 'image', 'nfs'].includes(type)
+      return isSimulated ? [] : { pod, name, index, type: source.csi?.driver ?? type }
+    }),
+  )
+  const byVolume = groupBy(
+    uses,
+    ({ pod, name }) => `volume ${pod.metadata.namespace}/${workloadOf(pod).name}/${name}`,
+  )
+  return [...byVolume].map(([id, own]) => {
+    const { pod, name, index, type } = own[0] as (typeof own)[number]
+    const workload = workloadOf(pod)
+    const patch = [
+      {
+        op: 'replace',
+        path: `/spec/template/spec/volumes/${index}`,
+        value: { name, emptyDir: {} },
+      },
+    ]
+    const line = kubectl(
+      'patch',
+      workload.kind.toLowerCase(),
+      workload.name,
+      '-n',
+      pod.metadata.namespace ?? '',
+      '--type=json',
+      '-p',
+      JSON.stringify(patch),
+    )
+    // Other kinds have a fixed spec, or number their volumes differently.
+    const canPatch = workload.kind === 'Deployment' || workload.kind === 'DaemonSet'
+    const fix = canPatch
+      ? "An emptyDir can take its place, but doesn't outlive its pod."
+      : 'Use a claim in the manifest instead.'
+    return {
+      id,
+      title: `The volume ${name} of ${workload.name} needs ${type}.`,
+      detail: `It can't be mounted here. ${fix}`,
+      remedy: canPatch ? { label: 'Use an emptyDir', lines: [line] } : undefined,
+    }
+  })
 }
 
 const missingDirectory =

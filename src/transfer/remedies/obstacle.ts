@@ -139,5 +139,6 @@ export const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
 
 export const hasCrashed = (pod: Pod, container: string): boolean =>
   statusesOf(pod).some(
-    ({ name, lastState }) => name === container && lastState?.terminated?.exitCode,
+    ({ name, state, lastState }) =>
+      name === container && (state?.terminated ?? lastState?.terminated)?.exitCode,
   )

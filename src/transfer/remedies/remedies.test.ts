@@ -105,6 +105,10 @@ const foreignApp = [
       '/var/lib/postgresql/data',
     ),
   ),
+  deployment(
+    'vault',
+    `${nginx.replace('}]', ', volumeMounts: [{name: v, mountPath: /v}]}]')}, volumes: [{name: v, csi: {driver: secrets-store.csi.k8s.io}}]`,
+  ),
   deployment('front', `nodeSelector: {tier: front}, ${nginx}`),
   deployment('back', `nodeSelector: {tier: back}, ${nginx}`),
   object('cert-manager.io/v1', 'Certificate', 'name: web, namespace: shop', 'spec: {}'),
@@ -143,12 +147,13 @@ describe('an app that was written for other clusters', () => {
       'The disk of db has the directory lost+found.',
       "The disks here don't offer ReadWriteMany.",
       'The image postgres is now version 18.',
+      'The volume v of vault needs secrets-store.csi.k8s.io.',
       'Volume ebs needs awsElasticBlockStore.',
       'WORKER has no directory /tmp/kube.',
     ])
     const pods = lab.list(PODS, 'shop').filter(({ metadata }) => !metadata.deletionTimestamp)
     expect(pods.filter((pod) => !isReady(pod)).map(({ metadata }) => metadata.name)).toEqual([])
-    expect(pods).toHaveLength(12)
+    expect(pods).toHaveLength(13)
     expect(
       findObstacles(appStateOf(lab, lastApply)).map(({ title, remedy }) => [title, remedy]),
     ).toEqual([
