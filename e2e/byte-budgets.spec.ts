@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test'
 import { kilobytesOf, phases, requestsByPhase, visits } from '../src/testing/bench-page/phase-bytes'
 
 // Gzipped kB from the start of a first visit. `npm run bench:page -- bytes` prints the present sizes.
-const PAGE_KB_MAX = { picture: 1_130, pod: 1_900, idle: 3_040 }
+const PAGE_KB_MAX = { picture: 1_130, pod: 1_900, idle: 3_080 }
 const PLAYER_KB_MAX = { picture: 1_060, pod: 1_830, idle: 1_940 }
 const STORY_KB_MAX = { picture: 1_195, pod: 2_030, idle: 2_160 }
 

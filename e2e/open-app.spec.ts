@@ -17,6 +17,22 @@ kind: Service
 metadata: {name: site}
 spec: {selector: {app: site}, ports: [{port: 80}]}
 `
+const database = `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: db}
+spec:
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+  containers:
+    - name: db
+      image: postgres:16
+      env: [{name: POSTGRES_PASSWORD, value: example}]
+      volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
+`
 const repository = zipSync({
   'shop/README.md': strToU8('# Shop'),
   'shop/.github/workflows/ci.yml': strToU8('on: push'),
@@ -85,4 +101,36 @@ test("a link to a repository's zip becomes an app, which a link to the run keeps
     expect(requests).toEqual([url])
     await other.close()
   })
+})
+
+test('Fix all makes a dropped app for a cloud run, and its visitors succeed', async ({ page }) => {
+  const playground = new Playground(page)
+  const inShop = (text: string) => text.replace('{name: site}', '{name: site, namespace: shop}')
+  const archive = zipSync({
+    'k8s/deployment.yaml': strToU8(inShop(deployment).replace('nginx:1.27', 'notes:1.0')),
+    'k8s/db.yaml': strToU8(database),
+    'k8s/service.yaml': strToU8(inShop(service).replace('spec: {', 'spec: {type: LoadBalancer, ')),
+  })
+  await playground.open('/', { spec: { ...small.spec, storage: true } })
+  await expect(page.getByTestId('apply')).toBeVisible()
+  await page.evaluate(
+    (bytes) => {
+      const dataTransfer = new DataTransfer()
+      dataTransfer.items.add(new File([new Uint8Array(bytes)], 'notes.zip'))
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }))
+    },
+    [...archive],
+  )
+  await expect(page.getByTestId('app-target')).toBeVisible()
+  await page.getByTestId('apply').click()
+  await expect(page.getByTestId('obstacle')).toContainText("Namespace shop doesn't exist.")
+  expect(await axeViolations(page, '[data-testid="remedies"]')).toEqual([])
+
+  await page.getByTestId('fix-all').click()
+  await expect(page.getByTestId('remedies')).toHaveText('Fixed 4 things.', { timeout: 60_000 })
+  await expect(page.getByTestId('outcome')).toHaveCount(0)
+  await page.getByTestId('visitors-toggle').click()
+  await playground.until(page.getByTestId('visitors').getByText('All succeed'))
+  await page.getByTestId('terminal-toggle').click()
+  await expect(page.getByTestId('terminal-screen')).toContainText('lost+found')
 })

@@ -26,23 +26,26 @@ export const appStateOf = perSession((session) => {
   const tables = Object.values<unknown>(rest).filter((table) => table instanceof ObjectTable)
   const lastApply = lastApplyOf(session)
   /** The log of each container's latest crash, by the pod's UID and the container's name. */
-  const logs = new Map<string, { readonly restartCount: number; text?: string }>()
+  const logs = new Map<string, { readonly run: string; text?: string }>()
   const logCount = new MutableSource(0)
   reflectOtherKinds(session)
 
   const crashLog = (pod: Pod, container: string) => {
     const id = `${pod.metadata.uid} ${container}`
-    const { restartCount = 0 } = statusesOf(pod).find(({ name }) => name === container) ?? {}
+    const { restartCount, state } = statusesOf(pod).find(({ name }) => name === container) ?? {}
+    // Once a run has ended, the kubelet removes the log of the previous one.
+    const previous = `${state?.running !== undefined}`
+    const run = `${restartCount} ${previous}`
     const known = logs.get(id)
-    if (known?.restartCount === restartCount) return known.text
-    const entry = { ...known, restartCount }
+    if (known?.run === run) return known.text
+    const entry = { ...known, run }
     logs.set(id, entry)
     const path = `${resourcePath(PODS, pod.metadata)}/log`
-    const query = { container, previous: 'true', tailLines: `${LOG_LINES}` }
+    const query = { container, previous, tailLines: `${LOG_LINES}` }
     // The request fails only when the session has ended.
     engine.transport.send<string>({ method: 'GET', path, query }).then(
       ({ status, body }) => {
-        if (status === 200 && typeof body === 'string') entry.text = body
+        if (status === 200 && typeof body === 'string' && body !== '') entry.text = body
         logCount.set(logCount.get() + 1)
       },
       () => {},

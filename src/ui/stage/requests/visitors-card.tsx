@@ -38,7 +38,7 @@ export function VisitorsCard() {
   // The host is cut first, because addresses mostly differ by their paths.
   const [host = ''] = address.split(/(?<![:/])\//)
   const explanation = explainVisit(visit)
-  const pathCount = 1 + (visit.otherUrls?.length ?? 0)
+  const paths = visit.otherUrls?.length ? `${1 + visit.otherUrls.length} paths` : undefined
   return (
     <div className="visitors-frame nopan">
       <fieldset
@@ -56,11 +56,8 @@ export function VisitorsCard() {
             <Users size={15} aria-hidden />
           )}
           <b>{isInside ? 'From inside' : 'Visitors'}</b>
-          <span className="truncate text-muted">
-            {[stream && `${stream.perSecond}/s`, pathCount > 1 && `${pathCount} paths`]
-              .filter(Boolean)
-              .join(', ')}
-          </span>
+          {stream && <span className="text-muted">{stream.perSecond}/s</span>}
+          {paths && <span className="visitors-paths">{paths}</span>}
         </span>
         <MenuButton
           label={`${address}: change the address or rate`}
