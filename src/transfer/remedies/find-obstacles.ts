@@ -18,7 +18,8 @@ const rules = [
   entryObstacles,
 ]
 
+/** Returns the present obstacles. Those without a remedy come last. */
 export function findObstacles(state: AppState): readonly Obstacle[] {
   const app = new App(state)
-  return rules.flatMap((rule) => rule(app))
+  return rules.flatMap((rule) => rule(app)).sort((a, b) => Number(!a.remedy) - Number(!b.remedy))
 }

@@ -4,6 +4,7 @@ import { nameScore, proxiedPaths } from './front-door'
 it.each([
   ['store-front', 'store-admin'],
   ['vote', 'result'],
+  ['ui-svc', 'kafka-ui'],
   ['shop', 'shop-api'],
   ['orders-api', 'grafana'],
 ])('ranks the Service %s above %s', (first, second) => {

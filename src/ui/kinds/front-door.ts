@@ -7,8 +7,9 @@ const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 /** What a word in a Service's name adds to its rank. The first group that has one of its words counts. */
 const NAME_SCORES: readonly (readonly [ReadonlySet<string>, number])[] = [
   [
-    words(`admin adminer alertmanager debug exporter flower grafana jaeger kafdrop kibana mailhog
-    management metrics monitoring pgadmin pgadmin4 phpmyadmin prometheus swagger zipkin`),
+    words(`admin adminer alertmanager debug exporter flower grafana jaeger kafdrop kafka kibana
+    mailhog management metrics mongo monitoring pgadmin pgadmin4 phpmyadmin prometheus
+    rabbitmq redis swagger zipkin`),
     -4,
   ],
   [words('client front frontend site storefront ui web webapp webui website www'), 2],
