@@ -131,18 +131,18 @@ function locatePod(
  * kubelet is down.
  */
 function containersAt({ machine, uid }: PodLocation): readonly ContainerInspection[] {
-  const sources = runtimeOf(machine)?.sourcesOf(uid) ?? new Map()
+  const diagnoses = runtimeOf(machine)?.diagnosePod(uid)
   const fromKubelet = programOf<Kubelet>(machine, 'kubelet')?.containerSummaries(uid)
-  const containers = fromKubelet ?? [...sources.keys()].map((name) => ({ name, probes: [] }))
+  const containers =
+    fromKubelet ?? [...(diagnoses?.keys() ?? [])].map((name) => ({ name, probes: [] }))
   const stats = runtimeOf(machine)
     ?.stats()
     .pods.find((pod) => pod.uid === uid)
   return containers.map((container) => {
-    const source = sources.get(container.name)
+    const { source, lastOutput } = diagnoses?.get(container.name) ?? {}
     const { throttling } = stats?.containers.find(({ name }) => name === container.name) ?? {}
     const throttledPercent = Math.round(throttling?.recentPercent ?? 0)
     const running = runtimeOf(machine)?.runningContainer(uid, container.name)
-    const lastOutput = runtimeOf(machine)?.lastOutput(uid, container.name)
     return {
       ...container,
       ...(lastOutput && { lastOutput }),

@@ -7,9 +7,9 @@ import { serviceRulesOf } from './request-observer'
 
 /**
  * Returns the worker for the `turn`th request to `any-worker`, which stands for a load balancer. The
- * workers that pass its health check take turns. The check has no delay: a worker passes while `client` reaches it and its rules forward
- * the port. If none passes, all take turns, as in a load balancer that fails open. Undefined if the
- * cluster has no nodes.
+ * workers that pass its health check take turns. The check has no delay: a worker passes while `client`
+ * reaches it and its rules forward the port. If none passes, all take turns, as in a load balancer that
+ * fails open. Undefined if the cluster has no nodes.
  */
 export function chooseWorker(client: Machine, port: number, turn: number): Machine | undefined {
   const { machines, links } = client.sim

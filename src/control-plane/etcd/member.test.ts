@@ -195,7 +195,7 @@ describe('a cluster of three', () => {
     c.until(() => lagging.inspect()?.revision === last, seconds(5))
     c.advance(millis(100))
     expect(lagging.inspect()?.snapshotIndex).toBeGreaterThan(250)
-    expect(c.sim.trace(0, 1e6).some(({ detail }) => detail.startsWith('installed'))).toBe(true)
+    expect(c.sim.trace(0, 1e6).some(({ detail }) => detail.includes('applied snapshot'))).toBe(true)
     expect(lines.slice(1)).toEqual(Array.from({ length: 300 }, (_, i) => `put k${i} ${i + 2}`))
     expect(new Set(hashes(c)).size).toBe(1)
     lagging.machine.powerOff('abrupt')

@@ -2,15 +2,16 @@ import type { NodeStats } from '../../api/kubelet-stats'
 import { unknownCause } from '../../sim/causes'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
-import { type Micros, millis, seconds } from '../../sim/time'
+import { type Micros, millis } from '../../sim/time'
 import { machineFiles } from '../../userland/files/machine-files'
 import type { PortService } from '../../userland/net/network'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import { AttachedSandbox } from './attached-sandbox'
 import type { RunningContainer } from './container'
+import { type ContainerDiagnosis, diagnose } from './container-diagnosis'
 import type { ContainerLogs } from './container-logs'
 import { ContainerRecords } from './container-records'
-import type { BehaviorSource, ContainerExit } from './container-state'
+import type { ContainerExit } from './container-state'
 import { resolveContainerUser } from './container-user'
 import { type ContainerdOptions, defaultSpeed, nativePrograms } from './containerd-options'
 import {
@@ -203,35 +204,12 @@ export class Containerd implements Process, Cri {
     return this.#records.container(id)
   }
 
-  /**
-   * Returns, by container name, whether each container of a pod runs a described or a guessed
-   * program. Undefined for a simulated program.
-   */
-  sourcesOf(podUid: string): ReadonlyMap<string, BehaviorSource | undefined> {
+  /** Diagnoses the latest run of each container of a pod, by the container's name. */
+  diagnosePod(podUid: string): ReadonlyMap<string, ContainerDiagnosis> {
     const { containers } = this.#records.pod(podUid)
-    return new Map(containers.map((status) => [status.config.name, this.#sourceOf(status)]))
-  }
-
-  #sourceOf({ id, config, guessed }: ContainerStatus): BehaviorSource | undefined {
-    const running = this.#shim.container(id)
-    if (running) return running.source
-    if (this.#images.manifest(config.image)?.image.isUserDescribed) return 'described'
-    return guessed === 'program' ? 'guessed' : undefined
-  }
-
-  /** Returns the last log lines of a container whose latest run has failed. Otherwise undefined. */
-  lastOutput(podUid: string, name: string): string | undefined {
-    const status = this.#records
-      .pod(podUid)
-      .containers.findLast(({ config }) => config.name === name)
-    return status && this.#lastOutputOf(status)
-  }
-
-  /** Undefined unless a simulated program ended by itself with an error, and not by a signal. */
-  #lastOutputOf(status: ContainerStatus): string | undefined {
-    const { id, exitCode, finishedAt } = status
-    if (exitCode === 0 || exitCode >= 128 || this.#sourceOf(status)) return undefined
-    return this.#logs.tail(id, finishedAt - seconds(2))
+    return new Map(
+      containers.map((one) => [one.config.name, diagnose(one, this.#shim, this.#images)]),
+    )
   }
 
   runPodSandbox(config: SandboxConfig): Future<CriResult<SandboxStatus>> {
@@ -587,8 +565,8 @@ export class Containerd implements Process, Cri {
       `${sandbox?.namespace}/${sandbox?.name} ${status.config.name} ${exitCode}`,
     )
     const pod = { kind: 'Pod', namespace: sandbox?.namespace ?? '', name: sandbox?.name ?? '' }
-    const detail = { oom: exit.oom, lastOutput: this.#lastOutputOf(exited) }
-    this.#env.causes.current = recordExit(this.#env, pod, exited, detail)
+    const { lastOutput } = diagnose(exited, this.#shim, this.#images)
+    this.#env.causes.current = recordExit(this.#env, pod, exited, { oom: exit.oom, lastOutput })
     this.#listener?.({ podUid: status.podUid })
   }
 
