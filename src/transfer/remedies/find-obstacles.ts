@@ -21,5 +21,11 @@ const rules = [
 /** Returns the present obstacles. Those without a remedy come last. */
 export function findObstacles(state: AppState): readonly Obstacle[] {
   const app = new App(state)
-  return rules.flatMap((rule) => rule(app)).sort((a, b) => Number(!a.remedy) - Number(!b.remedy))
+  return rules
+    .flatMap((rule) => rule(app))
+    .map((obstacle) => (isTypable(obstacle) ? obstacle : { ...obstacle, remedy: undefined }))
+    .sort((a, b) => Number(!a.remedy) - Number(!b.remedy))
 }
+
+/** A terminal would take a control character from a manifest as a key, even inside quotes. */
+const isTypable = ({ remedy }: Obstacle): boolean => !/\p{Cc}/u.test(remedy?.lines.join(' ') ?? '')

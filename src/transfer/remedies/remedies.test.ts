@@ -201,6 +201,12 @@ describe('a mistake that fails on every cluster', () => {
     expect(titlesFor([pod({ image }, { reason: 'ErrImagePull', message })])).toHaveLength(count)
   })
 
+  it('gets no command that has a control character', () => {
+    const objects = [pod({ envFrom: [{ secretRef: { name: 'a\x15reboot\r' } }] })] as never
+    const found = findObstacles({ spec: defaultSpec, objects, crashLog: () => undefined })
+    expect(found.map(({ remedy }) => remedy)).toEqual([undefined])
+  })
+
   it('gets no placeholder for a misspelled Secret, and no operator for a misspelled kind', () => {
     const secret = { kind: 'Secret', metadata: { name: 'login', namespace: 'default' } }
     expect(titlesFor([secret, pod({ envFrom: [{ secretRef: { name: 'logn' } }] })])).toEqual([])
