@@ -189,8 +189,7 @@ export function visitorsMenu(session: Session): MenuGroups {
     [...urls].slice(0, MENU_URLS_MAX).map((url) => {
       const { from } = entrances.find((entrance) => entrance.urls.includes(url)) ?? visit
       const target = targets.find((one) => one.url === url) ?? { from, url }
-      const label = 'otherUrls' in target ? visitText(target) : addressText(url)
-      return choice(label, url === visit.url, target)
+      return { ...choice(addressText(url), url === visit.url, target), label: visitText(target) }
     }),
     atMachines.map(([name, target]) =>
       choice(`Only ${name} (${addressText(target.url)})`, target.url === visit.url, target),
