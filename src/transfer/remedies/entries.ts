@@ -1,4 +1,4 @@
-// The ways in that an app expects: Ingress classes, Gateway classes and load balancers.
+// Finds the Ingress classes, Gateway classes and load balancers that an app needs and the cluster lacks.
 import type { Service } from '../../api/generated/core-v1'
 import type { Gateway, GatewayClass } from '../../api/generated/gateway-v1'
 import type { Ingress, IngressClass } from '../../api/generated/networking-v1'

@@ -1,4 +1,4 @@
-// The images that exist only on their author's computer, in a private registry, or in the past.
+// Finds images that are local, private or invalid, and `postgres` tags that now refuse the app's data directory.
 import type { Pod } from '../../api/generated/core-v1'
 import { isImageReference } from '../../api/machinery/image-reference'
 import { editDistance } from '../../std/closest-word'

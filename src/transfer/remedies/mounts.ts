@@ -158,7 +158,7 @@ function newDiskObstacles(app: App, pod: Pod): readonly Obstacle[] {
         title: `The disk of ${claim} ${cause}.`,
         detail: `${listWorkloads([pod])} crashes on it, but not on minikube's plain directories. For real disks, ${fix} in the manifest.`,
         remedy: {
-          label: 'Make it plain',
+          label: 'Prepare disk',
           lines: [
             ssh(
               pod.spec.nodeName ?? '',

@@ -90,14 +90,18 @@ function gateEntrances(session: Session, isRanked: boolean): readonly Entrance[]
 /** What the path `/` adds to the `nameScore` of a rule's Service. */
 const HOME_SCORE = 3
 
+/** What an entrance adds to its `nameScore`. The halves break ties between names. */
+const ENTRANCE_SCORES = { exposed: 3.5, homeRule: 1.5, otherRule: 0.5 }
+
 /** Sorts entrances by how likely they are the front door. The app's author exposed it, and named it so. */
 function rankEntrances(entrances: readonly Entrance[], { cluster }: Session): readonly Entrance[] {
   const rank = ({ id, from, urls, service: key = '' }: Entrance) => {
     const service = cluster.services.get(key)
     if (service && id.startsWith('Service') && !isWebService(service)) return -Number.MAX_VALUE
     const isHomePage = /\/\/[^/]*\/$/.test(urls[0] ?? '')
-    const gateScore = id.startsWith('Service') ? 0 : isHomePage ? 1.5 : 0.5
-    return scoreOf(key) + (from === 'internet' ? 3.5 : 0) + gateScore
+    const { exposed, homeRule, otherRule } = ENTRANCE_SCORES
+    const ruleScore = id.startsWith('Service') ? 0 : isHomePage ? homeRule : otherRule
+    return scoreOf(key) + (from === 'internet' ? exposed : 0) + ruleScore
   }
   return entrances.toSorted((a, b) => rank(b) - rank(a))
 }
@@ -130,9 +134,9 @@ export const visitorsOf = perSession((session): Derived<Visitors | undefined> =>
     const ranked = isLesson ? all : rankEntrances(all, session)
     const entrances = ranked.flatMap((entrance, index) => {
       const service = cluster.services.get(entrance.key)
-      const isFrontDoor = index === 0 && !isLesson && service && isWebService(service)
+      const isDefaultEntrance = index === 0 && !isLesson && service && isWebService(service)
       const isBalanced = isAtAnyWorker(entrance.urls[0]) && !isPinned
-      if (entrance.from === 'internet' || isFrontDoor) return { ...entrance, isBalanced }
+      if (entrance.from === 'internet' || isDefaultEntrance) return { ...entrance, isBalanced }
       return streamed.includes(entrance.key) ? { ...entrance, urls: [] } : []
     })
     return entrances.length > 0 || hasStreams ? { entrances } : undefined

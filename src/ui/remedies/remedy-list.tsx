@@ -20,13 +20,14 @@ export default function RemedyList() {
   const isNew = ({ id }: Obstacle) => !closed.includes(id)
   const isShown = obstacles.some(isNew) || fixed.length > 0 || stop !== undefined
   const isDone = obstacles.length === 0 && !stop
-  const heading = stop ? `Fixing… ${fixed.length} done` : headingOf(obstacles, fixed.length)
+  const isPending = ({ id }: Obstacle) => obstacles.some((other) => other.id === id)
+  const gone = fixed.filter((obstacle) => !isPending(obstacle))
+  const heading = stop ? `Fixing… ${fixed.length} done` : headingOf(obstacles, gone.length)
   useEffect(() => void (isShown && !stop && announce(heading)), [isShown, stop, heading])
   if (!isShown) return null
   // The open list covers a part of the stage, so it opens by itself only while the app is stuck.
   const isStuck = fixed.length === 0 && obstacles.some(({ isMinor }) => !isMinor)
   const isOpen = !(isFolded ?? !isStuck)
-  const isPending = ({ id }: Obstacle) => obstacles.some((other) => other.id === id)
   const wasRun = ({ id }: Obstacle) => fixed.some((other) => other.id === id)
   const Icon = stop ? LoaderCircle : isDone ? CircleCheck : Wrench
   const Chevron = isOpen ? ChevronUp : ChevronDown
@@ -88,11 +89,9 @@ export default function RemedyList() {
               onFix={() => setFolded(false)}
             />
           ))}
-          {fixed
-            .filter((obstacle) => !isPending(obstacle))
-            .map((obstacle) => (
-              <Row key={obstacle.id} obstacle={obstacle} state="fixed" />
-            ))}
+          {gone.map((obstacle) => (
+            <Row key={obstacle.id} obstacle={obstacle} state="fixed" />
+          ))}
           <li className="text-muted">
             <p>Remedies change the cluster, not your files.</p>
             {fixed.length > 0 && (
