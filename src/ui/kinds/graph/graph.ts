@@ -1,4 +1,5 @@
 // The App view's model: the user's objects and their relations, as plain data.
+import type { Call } from '../../../lab/calls/call'
 import type { HelmRelease, HelmRevision } from '../../../lab/helm-release'
 import type { Subject } from '../../session/ui-state'
 
@@ -59,6 +60,8 @@ export interface GraphNode {
    * Undefined if the object's structure gives none.
    */
   readonly note?: string | undefined
+  /** Whether the node is a workload with a stand-in among its containers. */
+  readonly isStandIn?: boolean
 }
 
 export type Relation =
@@ -83,6 +86,8 @@ export interface GraphEdge {
   readonly isDraft: boolean
   /** Makes the edge a loose end. Its target may exist, but lack a key or a port. */
   readonly problem?: Problem | undefined
+  /** A stand-in's guessed or annotated call. Undefined if the call was only observed. */
+  readonly call?: Call | undefined
 }
 
 export interface Problem {

@@ -1,0 +1,21 @@
+// Well-known demo apps whose hosts are in their code, where no manifest shows them.
+import rows from './demos.json'
+
+export interface Demo {
+  /**
+   * The image's repositories, without tag or digest. `*` matches any text. A name on Docker Hub has
+   * no `docker.io/`.
+   */
+  readonly images: readonly string[]
+  /**
+   * The calls, in the annotation's syntax: `db:5432, cache optional`. Each is added to those that the
+   * configuration names, if such a Service exists, and decides whether that call is optional.
+   */
+  readonly calls: string
+  /** Services that the configuration names, but that the program never calls. */
+  readonly neverCalls?: readonly string[]
+  /** The address of the source code that shows the calls. */
+  readonly source: string
+}
+
+export const demos: readonly Demo[] = rows
