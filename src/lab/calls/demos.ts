@@ -1,5 +1,6 @@
 // Well-known demo apps whose hosts are in their code, where no manifest shows them.
 import rows from './demos.json'
+import { matchesImage, shortRepository } from './stand-in-images'
 
 export interface Demo {
   /**
@@ -18,4 +19,10 @@ export interface Demo {
   readonly source: string
 }
 
-export const demos: readonly Demo[] = rows
+const demos: readonly Demo[] = rows
+
+/** Returns the first row for an image reference. Undefined if there is none. */
+export function demoOf(image: string): Demo | undefined {
+  const repository = shortRepository(image)
+  return demos.find(({ images }) => matchesImage(images, repository))
+}

@@ -1,6 +1,7 @@
 // Generates docs/reference/known-images.md from the image catalogue. KUBARIUM_RECORD=1 rewrites the page.
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
+import { shortRepository } from '../../lab/calls/stand-in-images'
 import { nonReleaseImages } from '../../userland/images/families/all'
 import { releaseImages } from '../../userland/images/families/release'
 
@@ -49,4 +50,12 @@ it('docs/reference/known-images.md lists the images of the catalogue', () => {
   if (process.env.KUBARIUM_RECORD) fs.writeFileSync(page, expected)
   const hint = 'the page is stale: rerun this test with KUBARIUM_RECORD=1'
   expect(fs.readFileSync(page, 'utf8'), hint).toBe(expected)
+})
+
+it('the page has the list of known images, from which it recognizes stand-ins', () => {
+  const file = new URL('../../lab/calls/known-images.json', import.meta.url)
+  const expected = [...new Set(entries.map(({ repository }) => shortRepository(repository)))].sort()
+  if (process.env.KUBARIUM_RECORD) fs.writeFileSync(file, `${JSON.stringify(expected, null, 2)}\n`)
+  const hint = 'the list is stale: rerun this test with KUBARIUM_RECORD=1'
+  expect(JSON.parse(fs.readFileSync(file, 'utf8')), hint).toEqual(expected)
 })

@@ -1,0 +1,106 @@
+// What the name of a variable, a flag or a key says about its value.
+import { memoize } from '../../std/memoize'
+
+const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/))
+
+/** The last words of keys whose value is a host. */
+const hostWords = setOf(`addr address addresses addrs dsn endpoint endpoints host hostname hosts
+  server servers uri uris url urls`)
+/** The last words of keys whose value is sometimes a host, and sometimes a driver or a label. */
+const weakHostWords = setOf(`api backend broker brokers h ip master node nodes seeds service svc
+  target upstream`)
+/** Words of keys whose address is for browsers, for other programs, or on a list of allowed peers. */
+const notCalledWords = setOf(`advertise advertised allow allowed allowlist audience bind browser
+  callback cookie cors csrf ext external image listen listener listeners origin origins public
+  react redirect referer return self trusted vite vue whitelist`)
+/** The last words of keys whose value is never an address. */
+const otherValueWords = setOf(`description id issuer key label labels message pass passwd password
+  pwd secret tag title token user username version`)
+/** Words that name the app's own pages, to which a backend only links. */
+const siteWords = setOf(`app application base client front frontend home root site ui virtual web
+  webapp website`)
+/** Words for what a program reports to or registers with. A response doesn't depend on those. */
+const telemetryWords = setOf(`alertmanager apm collector datadog dd discovery eureka fluent fluentd
+  grafana jaeger log logging logs logstash loki metrics monitoring newrelic opentelemetry otel otlp
+  prometheus pushgateway pyroscope scrape sentry seq statsd telemetry tempo trace traces tracing
+  zipkin`)
+
+/** The default port of each protocol other than HTTP, by its URL scheme or its name in a key. */
+const databasePorts: ReadonlyMap<string, number> = new Map(
+  Object.entries({
+    cassandra: 9042,
+    mariadb: 3306,
+    memcached: 11211,
+    mongo: 27017,
+    mongodb: 27017,
+    mssql: 1433,
+    mysql: 3306,
+    oracle: 1521,
+    pg: 5432,
+    postgres: 5432,
+    postgresql: 5432,
+    redis: 6379,
+    rediss: 6379,
+    sqlserver: 1433,
+    valkey: 6379,
+  }),
+)
+const brokerPorts: ReadonlyMap<string, number> = new Map(
+  Object.entries({ amqp: 5672, kafka: 9092, mqtt: 1883, nats: 4222, rabbitmq: 5672, smtp: 25 }),
+)
+const databaseWords = setOf('database datasource db jdbc sql')
+
+/** Splits `DB_HOST`, `--db-host`, `db.host`, `dbHost` and `DBHOST` into `db` and `host`. */
+export const wordsOf = memoize((key: string): readonly string[] =>
+  key
+    .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .replace(/(?<=[a-z]{2})(host|port|url)$/, ' $1')
+    .replace(/\bhost.?name\b|host_name$/, 'hostname')
+    .split(/[^a-z0-9]+/)
+    .filter((word) => /[a-z]/.test(word)),
+)
+
+export interface KeyMeaning {
+  /** Whether a name alone is a host: always, only if a Service has that name, or never. */
+  readonly isHost: 'yes' | 'maybe' | 'no'
+  /** Whether the program doesn't connect to any address under the key. */
+  readonly isNotCalled: boolean
+  /** Whether the key names the app's own site, as `FRONTEND_URL` and `HOST` do. */
+  readonly isSite: boolean
+  /** The key without its last word if that means a host. `DB_HOST` shares it with `DB_PORT`. */
+  readonly stem: string
+}
+
+export const meaningOf = memoize((key: string): KeyMeaning => {
+  const all = wordsOf(key)
+  const isServiceName = all.length > 2 && all.slice(-2).join() === 'service,name'
+  const words = isServiceName ? all.slice(0, -1) : all
+  const last = words.at(-1) ?? ''
+  const isHost = hostWords.has(last) ? 'yes' : weakHostWords.has(last) ? 'maybe' : 'no'
+  const stem = isHost === 'no' ? words : words.slice(0, -1)
+  return {
+    isHost: isHost === 'maybe' && isTelemetry(words) ? 'no' : isHost,
+    isNotCalled:
+      otherValueWords.has(last) ||
+      words.some((word) => notCalledWords.has(word)) ||
+      words.join() === 'no,proxy',
+    isSite: isHost !== 'no' && stem.every((word) => siteWords.has(word) || hostWords.has(word)),
+    stem: stem.join(' '),
+  }
+})
+
+export const isTelemetry = (words: readonly string[]): boolean =>
+  words.some((word) => telemetryWords.has(word))
+
+/** Returns the default port of the database or the broker that the words name. Undefined if none. */
+export const usualPort = (words: readonly string[]): number | undefined =>
+  words.map((word) => databasePorts.get(word) ?? brokerPorts.get(word)).find(Boolean)
+
+export const isDatabase = (words: readonly string[], port: number | undefined): boolean =>
+  words.some((word) => databasePorts.has(word) || databaseWords.has(word)) ||
+  [...databasePorts.values()].includes(port ?? 0)
+
+/** Whether a port is that of a database or a broker, which doesn't speak HTTP. */
+export const isOtherProtocol = (port: number): boolean =>
+  [...databasePorts.values(), ...brokerPorts.values()].includes(port)

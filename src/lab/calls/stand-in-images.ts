@@ -1,0 +1,38 @@
+// Decides from its manifest whether a container is a stand-in, so that the page needs no catalogue.
+import type { Container } from '../../api/generated/core-v1'
+import knownImages from './known-images.json'
+
+/** Known images that run the user's own program, which isn't simulated. */
+const runtimes = `amazoncorretto eclipse-temurin golang gradle maven mcr.microsoft.com/dotnet/* node
+  openjdk perl python ruby rust`.split(/\s+/)
+/** Known images of applications, of which only the ports and a first page are simulated. */
+const applications = `adminer docker.elastic.co/kibana/kibana drupal ghost joomla kibana nextcloud
+  phpmyadmin quay.io/keycloak/keycloak sonarqube`.split(/\s+/)
+/** Matches a command that only waits, or that a simulated program runs completely. */
+const simulatedCommand =
+  /^(\S*\/)?((ba)?sh -c )?(sleep [\w.]+|tail -f \S+|while .*done|python3? -m http\.server.*)$/s
+
+/** Returns an image's repository as people write it: `nginx`, `acme/shop`, `quay.io/acme/shop`. */
+export const shortRepository = (image: string): string =>
+  image.replace(/@.*|:[^/@]*(@.*)?$/, '').replace(/^(docker\.io\/)?(library\/)?/, '')
+
+/** Whether a repository matches one of the patterns, in which one `*` matches any text. */
+export function matchesImage(patterns: readonly string[], repository: string): boolean {
+  return patterns.some((pattern) => {
+    const [start = '', end] = pattern.split('*')
+    if (end === undefined) return pattern === repository
+    return repository.startsWith(start) && repository.slice(start.length).endsWith(end)
+  })
+}
+
+/** Whether a container's main program is unknown, so that it makes the calls that are found for it. */
+export function isStandIn({ image, command = [], args = [] }: Container): boolean {
+  const repository = shortRepository(String(image ?? '')).replace(
+    /^(mirror\.gcr\.io|public\.ecr\.aws\/docker)\/library\//,
+    '',
+  )
+  const line = [command, args].flat().join(' ').trim()
+  if (repository === '' || simulatedCommand.test(line)) return false
+  if (matchesImage(runtimes, repository)) return line !== ''
+  return applications.includes(repository) || !matchesImage(knownImages, repository)
+}
