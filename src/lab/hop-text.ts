@@ -39,7 +39,9 @@ export function respondingPod({
 export function hopText(hop: Hop): string {
   switch (hop.type) {
     case 'call':
-      return `${shortName(hop.pod)} received the request, and called ${hop.host}.`
+      return hop.isOptional
+        ? `${shortName(hop.pod)} called ${hop.host} without waiting, because that call is optional.`
+        : `${shortName(hop.pod)} received the request, and called ${hop.host}.`
     case 'name':
       return nameText(hop)
     case 'service':

@@ -56,10 +56,12 @@ export interface HopSink {
    * nested one if the program is serving this request. Undefined if it has already responded.
    * A sink keeps the first `host` that it is opened with.
    */
-  open(host: string, purpose: 'forward' | 'dependency'): HopSink | undefined
+  open(host: string, purpose: 'forward' | 'dependency' | 'optional'): HopSink | undefined
   /** Returns the sink for the request's DNS queries, of which only a policy's drop is recorded. */
   openLookup(): HopSink
   recordLookupFailure(fault: 'unknown' | 'silent'): void
+  /** Records that the server's error is due to a call, which it may have sent for another leg. */
+  recordFailedCall(): void
   /** Records that the sender has stopped waiting. */
   recordTimeout(): void
   /** Removes a connection attempt that has just succeeded from the counts. */
@@ -79,6 +81,10 @@ export interface CallHop extends HopBase {
   readonly host: string
   /** Undefined if the host wasn't resolved. */
   readonly port?: number
+  /** The number of hops after this one that belong to the call. */
+  readonly length: number
+  /** Set if the pod didn't wait for the call, whose hops are then left out. */
+  readonly isOptional?: true
 }
 
 /** A DNS lookup of the request's host name. */

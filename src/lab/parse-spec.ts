@@ -107,6 +107,7 @@ const checks: Checks & { readonly [field in Exclude<keyof ClusterSpec, 'nodes'>]
   podCidr: network,
   dualStack: boolean,
   exam: optional(boolean),
+  calls: optional(boolean),
   etcdSnapshotCount: integerBetween(1, 1_000_000),
 }
 

@@ -196,6 +196,12 @@ export const presetGroups: readonly PresetGroup[] = [
 
 export const presets: readonly Preset[] = presetGroups.flatMap((group) => group.presets)
 
+/** Builds a lesson's spec, which has calls only if its `Start` asks for them. */
+export function lessonSpecOf(preset: Preset, seed: number, hasCalls: boolean): ClusterSpec {
+  const { calls, ...spec } = specOf(preset, seed)
+  return hasCalls ? { ...spec, calls } : spec
+}
+
 /**
  * Builds a complete spec from a preset and a seed, with defaults for the fields that the preset
  * omits.

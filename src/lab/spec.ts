@@ -121,6 +121,11 @@ export interface ClusterSpec {
    * with the terminal as root on the first master. See `isExam`.
    */
   readonly exam?: boolean
+  /**
+   * Whether stand-ins call the Services that their configuration names, and take a few seconds to
+   * listen. Undefined in the runs and lessons that were written without calls.
+   */
+  readonly calls?: boolean
 }
 
 /** Whether `exam` is in effect. It isn't where a provider names the machines or hides the masters. */
@@ -208,7 +213,12 @@ export const defaultSpec: ClusterSpec = {
  * Defaults that apply only to new clusters. They are not in `defaultSpec`, because that also fills
  * in stored specs that predate these fields.
  */
-export const newClusterDefaults = { ingress: true, storage: true, metrics: true } as const
+export const newClusterDefaults = {
+  ingress: true,
+  storage: true,
+  metrics: true,
+  calls: true,
+} as const
 
 /** The spec fields of a cluster that has only what kubeadm installs. */
 export const withoutAddOns = { ingress: false, storage: false, metrics: false } as const

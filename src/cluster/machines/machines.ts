@@ -22,6 +22,7 @@ import {
   serviceNetworksOf,
 } from '../../lab/spec'
 import type { MachineRole } from '../../lab/state'
+import { isSystemNamespace } from '../../lab/system-namespaces'
 import type { KubeletOptions } from '../../node/kubelet/options'
 import { datapath } from '../../node/network/datapath'
 import { kubeProxy } from '../../node/network/kube-proxy'
@@ -320,6 +321,11 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     ...(ip6 ? { secondIp: ip6 } : {}),
     capacity: { cpu: node.cpu, memory: node.memory },
     createVolumeManager: (host) => deps.extras().createVolumeManager(host),
+    ...(spec.calls && {
+      // The system's own pods may start before the extras have loaded.
+      isStandIn: (pod, container) =>
+        !isSystemNamespace(pod.metadata.namespace) && deps.extras().isStandIn(container),
+    }),
     ...(isCloudInstance
       ? cloudKubeletOptions(spec, node)
       : { zone: node.zone, region: node.isOwn ? onPremisesZone : spec.region }),

@@ -17,6 +17,13 @@ export interface Caller {
 /** The Services of all namespaces. The finder caches its index by the array's identity. */
 export type Services = readonly Service[]
 
+/** What a running container finds its calls with: its configuration at its start, and today's Services. */
+export interface CallScope {
+  readonly caller: Caller
+  /** Returns the same array until a Service changes. */
+  services(): Services
+}
+
 /** A key of a ConfigMap or a Secret. */
 export interface ConfigKey {
   readonly kind: 'ConfigMap' | 'Secret'

@@ -1,5 +1,6 @@
 // Decides from its manifest whether a container is a stand-in, so that the page needs no catalogue.
 import type { Container } from '../../api/generated/core-v1'
+import { memoize } from '../../std/memoize'
 import knownImages from './known-images.json'
 
 /** Known images that run the user's own program, which isn't simulated. */
@@ -25,6 +26,9 @@ export function matchesImage(patterns: readonly string[], repository: string): b
   })
 }
 
+/** The result by repository, because every pod of a workload asks. */
+const isKnown = memoize((repository: string) => matchesImage(knownImages, repository))
+
 /** Whether a container's main program is unknown, so that it makes the calls that are found for it. */
 export function isStandIn({ image, command = [], args = [] }: Container): boolean {
   const repository = shortRepository(String(image ?? '')).replace(
@@ -34,5 +38,5 @@ export function isStandIn({ image, command = [], args = [] }: Container): boolea
   const line = [command, args].flat().join(' ').trim()
   if (repository === '' || simulatedCommand.test(line)) return false
   if (matchesImage(runtimes, repository)) return line !== ''
-  return applications.includes(repository) || !matchesImage(knownImages, repository)
+  return applications.includes(repository) || !isKnown(repository)
 }

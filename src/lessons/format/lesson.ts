@@ -48,6 +48,8 @@ export interface CheckedItem {
 export interface Start {
   /** An id of `lab/presets.ts`. */
   readonly preset: string
+  /** Whether stand-ins make their calls: `### Start: default with calls`. */
+  readonly hasCalls?: boolean
   readonly moves: readonly Move[]
   readonly line: number
 }

@@ -46,9 +46,9 @@ function lessonParts({ start, steps, exam }: Lesson): readonly unknown[] {
   return [partsOf(start), parts, ...scoring]
 }
 
-function partsOf({ preset, moves }: Start): readonly unknown[] {
+function partsOf({ preset, hasCalls, moves }: Start): readonly unknown[] {
   return [
-    preset,
+    hasCalls ? `${preset} with calls` : preset,
     ...moves.map((move) => (move.type === 'file' ? [move.name, move.text] : move.text)),
   ]
 }

@@ -24,7 +24,8 @@ function reportListing(node: RootContent, { problems }: ParseContext): void {
 }
 
 export function parseStart({ title, line, nodes }: Section, context: ParseContext): Start {
-  const name = title.replace(/^start\s*:?\s*/i, '')
+  const heading = title.replace(/^start\s*:?\s*/i, '')
+  const name = heading.replace(/\swith calls$/i, '').trim()
   const preset = name.toLowerCase()
   const ids = presets.map(({ id }) => id)
   if (!ids.includes(preset)) {
@@ -36,7 +37,8 @@ export function parseStart({ title, line, nodes }: Section, context: ParseContex
         : `Unknown preset "${name}". ${advice}`
     context.problems.push({ line, message })
   }
-  return { preset, moves: parseMoves(nodes, context), line }
+  const calls = name === heading ? {} : { hasCalls: true }
+  return { preset, ...calls, moves: parseMoves(nodes, context), line }
 }
 
 /** The choices are the section's last list, and any other list with checks. */

@@ -1,6 +1,6 @@
 // Plays a lesson's `Start`.
 import type { LabChannel } from '../../lab/lab'
-import { presets, specOf } from '../../lab/presets'
+import { lessonSpecOf, presets } from '../../lab/presets'
 import type { ClusterSpec } from '../../lab/spec'
 import { minutes } from '../../sim/time'
 import type { Lesson, Problem, Start } from '../format/lesson'
@@ -34,7 +34,7 @@ export function originOf({ start, steps }: Lesson, step: number): StepOrigin {
 export function specForStart(start: Start, seed: number): ClusterSpec {
   const preset = presets.find(({ id }) => id === start.preset)
   if (!preset) throw new Error(`The parser accepted the unknown preset "${start.preset}".`)
-  return specOf(preset, seed)
+  return lessonSpecOf(preset, seed, start.hasCalls === true)
 }
 
 function planStart({ moves }: Start): readonly PlannedCommand[] {

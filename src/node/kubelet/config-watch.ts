@@ -68,6 +68,12 @@ export class ConfigWatch {
     return `failed to sync ${kind} cache: timed out waiting for the condition`
   }
 
+  /** Returns the cached copy of a watched object, without waiting. Undefined if there is none. */
+  peek<T extends ConfigMap | Secret>(source: ConfigSource): T | undefined {
+    const store = this.#watched.get(keyOfSource(source))?.informer.store
+    return store?.get(`${source.namespace}/${source.name}`) as T | undefined
+  }
+
   *#waitForSync(informer: Watched['informer'] | undefined): Task<void> {
     const done = new Future<void>()
     const timer = this.#env.clock.after(syncTimeout, () => done.resolve(), 'kubelet.sync')

@@ -1,4 +1,4 @@
-import type { Node, Taint } from '../../api/generated/core-v1'
+import type { Container, Node, Pod, Taint } from '../../api/generated/core-v1'
 import type { Certificate } from '../../api/pki/certificate'
 import type { FileContent } from '../../api/pki/files'
 import type { KubeconfigFields } from '../../api/pki/kubeconfig'
@@ -56,6 +56,8 @@ export interface KubeletOptions {
   readonly swapBytes?: number
   /** Creates the volume manager, whose code the engine loads lazily. */
   readonly createVolumeManager: (host: VolumeHost) => VolumeManager
+  /** Whether a container is a stand-in that makes calls. Undefined in a cluster without calls. */
+  readonly isStandIn?: (pod: Pod, container: Container) => boolean
   /** The cluster's CA certificate, with which pods verify the API server. */
   readonly rootCa?: string | undefined
   readonly zone?: string

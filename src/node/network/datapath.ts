@@ -161,10 +161,11 @@ export class Datapath implements Process, MachineHttp {
       trace?.recordTimeout()
       finish(failed(failureMessages.timeout))
     }
-    // A lab request times out at the connect timeout, unless its trace shows that a server has
-    // received it.
-    const firstTimeout =
-      labTrace && payload.http ? Math.min(effectiveTimeout, connectTimeout) : effectiveTimeout
+    // A lab request or a stand-in's call times out at its connect timeout, unless its trace shows
+    // that a server has received it.
+    const connectLimit =
+      labTrace && payload.http ? connectTimeout : payload.http?.call?.connectTimeout
+    const firstTimeout = Math.min(effectiveTimeout, connectLimit ?? effectiveTimeout)
     const check = () => {
       if (firstTimeout === effectiveTimeout || !trace?.isAwaitingResponse) onTimeout()
       else timer = this.#env.clock.after(effectiveTimeout - firstTimeout, onTimeout, 'http.timeout')

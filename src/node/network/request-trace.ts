@@ -8,6 +8,7 @@ import {
   type ServerHop,
 } from '../../lab/hops'
 import type { Micros } from '../../sim/time'
+import { jsonEqual } from '../../std/json-equal'
 import type { Target } from './request'
 
 /** One request from a client to a server, without the requests that the server sent for it. */
@@ -60,6 +61,7 @@ export class RequestTrace implements HopSink {
   /** The requested port. Undefined until a packet is sent. */
   #port: number | undefined
   #isDependency = false
+  #isOptional = false
   #hasResponded = false
   #hasEnded = false
 
@@ -85,20 +87,22 @@ export class RequestTrace implements HopSink {
     const all = [...this.#leg.hops]
     let later: readonly Hop[] | undefined
     for (const { position, trace } of this.#calls.toReversed()) {
-      const hops = [...this.#callHopOf(trace), ...trace.hops]
-      const isRepeated = later && JSON.stringify(hops) === JSON.stringify(later)
-      if (!isRepeated) all.splice(position, 0, ...hops)
+      const inner = trace.#isOptional ? [] : trace.hops
+      const hops = [...this.#callHopOf(trace, inner.length), ...inner]
+      if (!jsonEqual(hops, later)) all.splice(position, 0, ...hops)
       later = hops
     }
     return all
   }
 
   /** Empty for an ingress controller or a Gateway, which records its own hops. */
-  #callHopOf(call: RequestTrace): readonly Hop[] {
+  #callHopOf(call: RequestTrace, length: number): readonly Hop[] {
     const { host } = call.#leg
     const { machine = '', pod } = this.#server ?? {}
     if (!host || !pod || this.#leg.hops.some(({ type }) => type === 'rule')) return []
-    return [{ type: 'call', machine, pod, host, ...(call.#port ? { port: call.#port } : {}) }]
+    const port = call.#port ? { port: call.#port } : {}
+    const optional = call.#isOptional && ({ isOptional: true } as const)
+    return [{ type: 'call', machine, pod, host, length, ...port, ...optional }]
   }
 
   add(hop: Hop): void {
@@ -113,11 +117,12 @@ export class RequestTrace implements HopSink {
     return trace
   }
 
-  open(host: string, purpose: 'forward' | 'dependency'): RequestTrace | undefined {
+  open(host: string, purpose: 'forward' | 'dependency' | 'optional'): RequestTrace | undefined {
     if (this.#hasResponded) return undefined
     const trace = this.#server ? this.next() : this
     trace.#leg.host ??= host
-    trace.#isDependency ||= purpose === 'dependency'
+    trace.#isDependency ||= purpose !== 'forward'
+    trace.#isOptional ||= purpose === 'optional'
     return trace
   }
 
@@ -155,8 +160,12 @@ export class RequestTrace implements HopSink {
     // A pod's containers count as one server, so a failure between them is the pod's own.
     const isLocal = isLoopbackHost(leg.host ?? '')
     const hasFailed = (status === 0 || status >= 500) && (!isLocal || leg.hasFailedCall)
-    if (hasFailed && this.#parent) this.#parent.#leg.hasFailedCall = true
+    if (hasFailed && !this.#isOptional) this.#parent?.recordFailedCall()
     if (!isLocal) this.#observer.onEnd(leg)
+  }
+
+  recordFailedCall(): void {
+    this.#leg.hasFailedCall = true
   }
 
   discard(): void {
@@ -196,7 +205,8 @@ export class RequestTrace implements HopSink {
     if (this.#hasEnded) return
     const halfway = (this.#startedAt + this.#observer.now()) / 2
     for (const { trace } of this.#calls) {
-      if (trace.#startedAt <= halfway && !trace.#hasResponded) trace.recordTimeout()
+      const isAwaited = !trace.#isOptional && !trace.#hasResponded
+      if (isAwaited && trace.#startedAt <= halfway) trace.recordTimeout()
     }
     const server = this.#hasResponded ? undefined : this.#server
     const hop: Hop | undefined = server ? { ...server, fault: 'silent' } : this.#timeoutHop

@@ -13,7 +13,7 @@ import { machineProgramPrefix } from '../../userland/shell/execute'
 import type { Hardware } from '../../userland/shell/hardware'
 import type { ListedProcess } from '../../userland/shell/listed-process'
 import type { NamespaceIds } from '../../userland/shell/namespaces'
-import type { Computer, ContainerDeclaration, Program } from '../../userland/shell/process'
+import type { Computer, ContainerDeclaration, Program, StandIn } from '../../userland/shell/process'
 import { ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { capabilitiesOf } from './capabilities'
@@ -111,6 +111,11 @@ export class ContainerComputer implements Computer {
       isBatch,
       servicePorts,
     }
+  }
+
+  get standIn(): StandIn | undefined {
+    const scope = this.#config.callScope?.()
+    return scope && { ...scope, log: (line) => this.#owner.log(line) }
   }
 
   get fallback(): ImageFallback {

@@ -1,5 +1,6 @@
 import type { NodeStats } from '../../api/kubelet-stats'
 import type { Jwt } from '../../api/pki/jwt'
+import type { CallScope } from '../../lab/calls/call'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
@@ -178,6 +179,8 @@ export interface ContainerConfig extends ContainerLimits {
   readonly isBatch?: boolean
   /** The target ports of the pod's Services, if its only container declares no port. */
   readonly servicePorts?: readonly number[]
+  /** Returns what a stand-in finds its calls with. Undefined for any other container. */
+  readonly callScope?: () => CallScope
   /**
    * The path of the termination log, whose contents the runtime keeps after the container exits.
    */

@@ -87,6 +87,7 @@ const observableFieldSet: { readonly [field in ObservableField]: true } = {
   isTask: true,
   isBatch: true,
   servicePorts: true,
+  callScope: true,
   terminationLog: true,
   stdin: true,
   stdinOnce: true,

@@ -50,6 +50,7 @@ export function copySpec(source: SpecSource, notes: Notes): ClusterSpec {
     provider: isCloud ? 'cloud' : hasBalancers ? 'metallb' : 'none',
     region: region ?? defaultSpec.region,
     ingress,
+    calls: true,
     storage: objects.some(needsStorage),
     metrics: objects.some(({ kind }) => kind === 'HorizontalPodAutoscaler'),
   }

@@ -53,7 +53,8 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
     [session, present, open],
   )
   const restart = useCallback(
-    async (spec: ClusterSpec) => switchRun({ spec, id: await claimNewRunId() }),
+    async (spec: ClusterSpec) =>
+      switchRun({ spec: { ...spec, calls: true }, id: await claimNewRunId() }),
     [switchRun],
   )
   const skipHistory = useCallback(

@@ -83,7 +83,7 @@ export function useDraft(current: ClusterSpec): SetupForm {
 }
 
 const editable = (spec: ClusterSpec): ClusterSpec =>
-  spec.nodes ? { ...defaultSpec, ...newClusterDefaults } : spec
+  spec.nodes ? { ...defaultSpec, ...newClusterDefaults } : { ...spec, calls: true }
 
 function presetSpec(id: string | undefined, seed: number): ClusterSpec | undefined {
   const preset = presets.find((candidate) => candidate.id === id)

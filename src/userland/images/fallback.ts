@@ -3,6 +3,7 @@ import { type Task, wait } from '../../sim/task'
 import { millis } from '../../sim/time'
 import type { Computer, Fallback, Process, Program } from '../shell/process'
 import { type Image, isPartial } from './image'
+import { withCalls } from './servers/calls'
 import { guess } from './servers/guess'
 import { guessedPorts, guessedService, guessNotice } from './servers/guessed-service'
 
@@ -193,7 +194,7 @@ export class ImageFallback implements Fallback {
     computer.noteGuess?.()
     for (const port of guessedPorts(computer, args)) {
       const service = { ...guessedService(computer, port), isPreemptible: true }
-      computer.network.listen(port, this.initPid, service)
+      computer.network.listen(port, this.initPid, withCalls(computer, service))
     }
   }
 }

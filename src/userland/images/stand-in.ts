@@ -7,6 +7,7 @@ import { imageTree, once } from './bases/base'
 import { debian } from './bases/debian'
 import { guessedImage } from './guess'
 import type { Image } from './image'
+import { startCalls } from './servers/calls'
 import { guessedPorts, guessedService } from './servers/guessed-service'
 import { Server } from './servers/server'
 
@@ -42,8 +43,9 @@ function standInProgram({ ports, isServer, exitCode }: StandInBehavior): Program
     computer.chargeMemory(memoryBytes, process.pid)
     const server = new Server(process)
     for (const port of new Set([...guessedPorts(computer, []), ...ports])) {
-      server.listen(port, { ...guessedService(computer, port), isPreemptible: true })
+      server.listenWithCalls(port, { ...guessedService(computer, port), isPreemptible: true })
     }
+    startCalls(computer)
     yield* process.print(`${notice} A generic server stands in for it.\n`)
     server.exitOnSignal(['TERM', 'INT'], 0, 50)
     return yield* server.run()

@@ -39,6 +39,21 @@ export interface HttpRequest {
    * forwards asynchronously, from a task, must copy it from the incoming request.
    */
   readonly chain?: RequestChain | undefined
+  /** Set on a stand-in's call. A proxy doesn't forward it. */
+  readonly call?: CallOptions | undefined
+}
+
+/**
+ * Marks a request whose real protocol is unknown. Any server that doesn't take it as HTTP only
+ * accepts the connection, so a call never fails on a password or a schema.
+ */
+export interface CallOptions {
+  readonly isOptional: boolean
+  /** Whether a simulated server should handle it as HTTP. A stand-in always does. */
+  readonly isHttp: boolean
+  readonly connectTimeout: Micros
+  /** Calls with the same value reuse the address of their host, until one of them fails. */
+  readonly session: string
 }
 
 export interface HttpResponse {
@@ -117,6 +132,8 @@ export interface PortService {
   readonly isLoopbackOnly?: boolean
   /** Whether the port is only guessed, so that another program of the pod may take it. */
   readonly isPreemptible?: boolean
+  /** Whether the server makes a stand-in's calls for each request. */
+  readonly isStandIn?: boolean
   http?(request: HttpRequest, from: string): Future<HttpResponse> | HttpResponse
   /** Handles a message of a protocol other than HTTP, and returns the reply. */
   onMessage?(protocolMessage: ProtocolMessage, from: string): Future<string> | string

@@ -1,3 +1,4 @@
+import type { CallScope } from '../../lab/calls/call'
 import type { LazyModule } from '../../sim/lazy-module'
 import type { Future, Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
@@ -108,6 +109,8 @@ export interface Computer {
    * guessed. Undefined on a machine.
    */
   readonly declared?: ContainerDeclaration
+  /** Undefined unless this is a stand-in's container, in a cluster with calls. */
+  readonly standIn?: StandIn | undefined
   /**
    * Records that an unknown program has started, so that its simulated behavior from here on is a
    * guess.
@@ -115,6 +118,11 @@ export interface Computer {
   noteGuess?(): void
   /** The guesses for what the container's image doesn't describe. Undefined on a machine. */
   readonly fallback?: Fallback | undefined
+}
+
+export interface StandIn extends CallScope {
+  /** Writes a line to the container's log. */
+  log(line: string): void
 }
 
 /** The guesses of a container, for programs and files that its image's description lacks. */

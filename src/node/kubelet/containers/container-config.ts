@@ -152,7 +152,11 @@ export function containerConfig(
     target,
     oomScoreAdj,
     servicePorts,
-  }: Pick<ContainerConfig, 'hosts' | 'mounts' | 'target' | 'oomScoreAdj' | 'servicePorts'>,
+    callScope,
+  }: Pick<
+    ContainerConfig,
+    'hosts' | 'mounts' | 'target' | 'oomScoreAdj' | 'servicePorts' | 'callScope'
+  >,
 ): ContainerConfig {
   const { command, args } = container
   const expandAll = (args: readonly string[]) => args.map((arg) => expandEnvReferences(arg, env))
@@ -178,6 +182,7 @@ export function containerConfig(
     ...rareFieldsOf(pod, container),
     ...effectiveSecurityContext(pod, container),
     ...(target && { target }),
+    ...(callScope && { callScope }),
     ...(servicePorts?.length ? { servicePorts } : {}),
   }
   for (const _ in extra) return addFields(common, extra)

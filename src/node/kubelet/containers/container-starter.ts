@@ -34,6 +34,7 @@ import { withVolumeGroups } from '../volumes/managed-volumes'
 import { mountsOf } from '../volumes/pod-directories'
 import { expandSubPaths } from '../volumes/sub-paths'
 import type { ConfigVolumes } from '../volumes/volumes'
+import { callScopeOf, type FetchedConfigs } from './call-scope'
 import { configRefs, containerConfig, containerEnv, type EnvResult } from './container-config'
 import { readEnvFile } from './env-file'
 import { runHook } from './hooks'
@@ -130,7 +131,8 @@ export class ContainerStarter {
       recorder.event(pod, 'Warning', 'Failed', `Error: ${message}`, path)
       return { ok: false, waiting: { reason, message } }
     }
-    const env = yield* this.#environment(pod, container, sandbox)
+    const fetched: FetchedConfigs = { configMaps: new Map(), secrets: new Map() }
+    const env = yield* this.#environment(pod, container, { sandbox, fetched })
     if (!env.ok) return fail('CreateContainerConfigError', env.error)
     const { user: knownUser, isUserUnknown } = cri.image(container.image ?? '') ?? {}
     const guessedUid = isUserUnknown ? guessUid(pod, container) : undefined
@@ -165,6 +167,7 @@ export class ContainerStarter {
       mounts,
       oomScoreAdj: score,
       servicePorts,
+      callScope: callScopeOf(this.#context, { pod, container, fetched }),
       ...(target ? { target } : {}),
     }
     const confined = seccompDefault ? withDefaultSeccomp(pod) : pod
@@ -232,7 +235,12 @@ export class ContainerStarter {
     return { ok: false, waiting: { reason: 'CrashLoopBackOff', message }, backOff: remaining }
   }
 
-  *#environment(pod: Pod, container: Container, sandbox: SandboxStatus): Task<EnvResult> {
+  /** Resolves a container's variables, and leaves the objects that they come from in `fetched`. */
+  *#environment(
+    pod: Pod,
+    container: Container,
+    { sandbox, fetched }: { sandbox: SandboxStatus; fetched: FetchedConfigs },
+  ): Task<EnvResult> {
     const { options, serviceEnvironments, allocatable } = this.#context
     if (!serviceEnvironments.hasSynced && !isStatic(pod))
       return { ok: false, error: servicesNotSyncedMessage }
@@ -248,9 +256,9 @@ export class ContainerStarter {
       allocatable: allocatable(),
       readEnvFile: (ref: FileKeySelector) => readEnvFile(machineFiles(this.#context.env), pod, ref),
     }
-    const configMaps = yield* this.#fetch<ConfigMap>(CONFIGMAPS, pod, refs.configMaps)
-    const secrets = yield* this.#fetch<Secret>(SECRETS, pod, refs.secrets)
-    return containerEnv(pod, container, { configMaps, secrets }, context)
+    fetched.configMaps = yield* this.#fetch<ConfigMap>(CONFIGMAPS, pod, refs.configMaps)
+    fetched.secrets = yield* this.#fetch<Secret>(SECRETS, pod, refs.secrets)
+    return containerEnv(pod, container, fetched, context)
   }
 
   *#fetch<T extends ConfigMap | Secret>(

@@ -11,10 +11,14 @@ export type Environment = { readonly [name: string]: string }
 export class ServiceEnvironments {
   readonly #services: Reflector<Service>
   readonly #byNamespace = new Map<string, Environment>()
+  #list: readonly Service[] | undefined
 
   constructor(services: Reflector<Service>) {
     this.#services = services
-    const invalidate = () => this.#byNamespace.clear()
+    const invalidate = () => {
+      this.#byNamespace.clear()
+      this.#list = undefined
+    }
     services.addHandler({ onAdd: invalidate, onUpdate: invalidate, onDelete: invalidate })
   }
 
@@ -38,6 +42,12 @@ export class ServiceEnvironments {
       this.#byNamespace.set(key, environment)
     }
     return environment
+  }
+
+  /** Returns all Services, as the same array until one of them changes. */
+  list(): readonly Service[] {
+    this.#list ??= [...this.#services.values()]
+    return this.#list
   }
 
   /** Returns the numeric target ports of the Services that select a pod. */

@@ -43,12 +43,13 @@ export class CallTracer {
     const nested =
       http && 'trace' in http
         ? http.trace?.open(host, 'forward')
-        : this.#deps.servedTrace()?.open(host, 'dependency')
+        : this.#deps.servedTrace()?.open(host, http?.call?.isOptional ? 'optional' : 'dependency')
     return nested ?? this.#deps.startTrace()?.open(host, 'forward')
   }
 
   /** Returns a payload's trace, and the name that `host` was resolved from, or else `host`. */
   continue(host: string, port: number, payload: NetworkPayload): Pick<DialStep, 'host' | 'trace'> {
+    if (payload.http?.call) return { host, trace: this.open(host, payload) }
     if (infrastructurePorts.has(port)) return { host, trace: undefined }
     const step = this.#lastStep
     this.#lastStep = undefined

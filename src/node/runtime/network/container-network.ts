@@ -300,7 +300,8 @@ export class ContainerNetwork implements Network {
     const resolve = this.#resolveInContext(result)
     const { plugin, now } = this.#deps
     const until = now() + timeout
-    const session = transportOf(payload) === 'tcp' && payload.protocolMessage?.session
+    const { http, protocolMessage } = payload
+    const session = transportOf(payload) === 'tcp' && (protocolMessage ?? http?.call)?.session
     const connection = session ? `${session} ${host}` : undefined
     const sendTo = (address: string) => {
       const left = Math.max(0, until - now())
@@ -362,6 +363,9 @@ function classifyError(error: string): NetworkError {
 const notHttpResponse =
   'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request'
 
+const withoutCall = (request: HttpRequest): HttpRequest =>
+  request.call ? { ...request, call: undefined } : request
+
 /**
  * Passes a payload to a listening service and returns its response. Undefined if the service
  * doesn't speak the payload's protocol.
@@ -371,7 +375,8 @@ export function dispatchPayload(
   { http, protocolMessage }: NetworkPayload,
   from: string,
 ): Future<HttpResponse> | HttpResponse | undefined {
-  if (http) return service.http?.(http, from)
+  const isOnlyAccepted = http?.call && !service.isStandIn && !(http.call.isHttp && service.http)
+  if (http && !isOnlyAccepted) return service.http?.(withoutCall(http), from)
   if (!protocolMessage) return { status: 200, body: '' }
   const reply = service.onMessage?.(protocolMessage, from)
   const toResponse = (text: string): HttpResponse => {

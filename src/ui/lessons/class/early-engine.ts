@@ -1,6 +1,6 @@
 // Boots a lesson link's cluster before the page's code and the lesson parser have loaded.
 import { type EngineClient, startEngine } from '../../../hosts/engine/client'
-import { presets, specOf } from '../../../lab/presets'
+import { lessonSpecOf, presets } from '../../../lab/presets'
 import { type ClusterSpec, defaultSpec } from '../../../lab/spec'
 import { jsonEqual } from '../../../std/json-equal'
 import { decodeLessonHash } from './lesson-link'
@@ -31,12 +31,11 @@ export async function startEarlyEngine(
   const source =
     'id' in lesson ? await loadBuiltInLesson(lesson.id).catch(none) : ownLesson(lesson.text)
   if (!source || (step === undefined && hasAttempt?.(source.id))) return none
-  const ids = [...source.text.matchAll(/^### Start(?:: *(\S+))?/gim)].map(
-    ([, id = 'default']) => id,
-  )
-  const preset = presets.find(({ id }) => id === ids[0])
-  if (!preset || (step && new Set(ids).size > 1)) return none
-  const spec = specOf(preset, defaultSpec.seed)
+  const starts = [...source.text.matchAll(/^### Start: *(\S+)( with calls)?/gim)]
+  const [, presetId, calls] = starts[0] ?? []
+  const preset = presets.find(({ id }) => id === presetId)
+  if (!preset || (step && new Set(starts.map(([heading]) => heading)).size > 1)) return none
+  const spec = lessonSpecOf(preset, defaultSpec.seed, calls !== undefined)
   const engines = [startEngine(spec, { name, speed: 0, past: { inputs: [], time: 0 } })]
   return (wanted) => {
     const engine = engines.pop()

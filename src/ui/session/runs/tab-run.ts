@@ -70,6 +70,7 @@ export const ENGINE_VERSION = THIS_BUILD.engine
 const savedSpec = (): ClusterSpec => ({
   ...defaultSpec,
   ...readSetting<Partial<ClusterSpec>>('spec', newClusterDefaults),
+  calls: true,
 })
 
 /**

@@ -39,7 +39,7 @@ export function* serveScript(process: Process, code: string, explicitPort = 0): 
     .replace(/\$\{[^}]*hostname[^}]*\}|\{[^}]*hostname[^}]*\}/gi, hostname)
   yield* simulateStartup(process, 20, 300)
   const server = new Server(process)
-  if (!server.listen(port, { name: 'script', http: () => textResponse(body) })) {
+  if (!server.listenWithCalls(port, { name: 'script', http: () => textResponse(body) })) {
     yield* process.errors.write(`Error: listen EADDRINUSE: address already in use :::${port}\n`)
     return 1
   }

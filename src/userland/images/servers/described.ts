@@ -2,6 +2,7 @@ import { type Task, wait } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
+import { startCalls } from './calls'
 import { pathOf, textResponse } from './http'
 import { Server } from './server'
 
@@ -37,12 +38,19 @@ export function describedProgram(description: ProgramDescription): Program {
     const server = new Server(process)
     for (const port of ports) {
       const http = (request: HttpRequest) => respond(description, process, request, port)
-      if (server.listen(port, { name: process.args[0] ?? 'server', http, onMessage: () => '' }))
+      if (
+        server.listenWithCalls(port, {
+          name: process.args[0] ?? 'server',
+          http,
+          onMessage: () => '',
+        })
+      )
         continue
       server.close()
       yield* process.errors.write(`listen tcp :${port}: bind: address already in use\n`)
       return 1
     }
+    startCalls(computer)
     yield* printLines(process, expandVariables(description.logs, process))
     server.exitOnSignal(['TERM', 'INT'], 0, 50)
     if (runMicros !== undefined) {

@@ -1,11 +1,13 @@
 import { type Task, wait } from '../../../sim/task'
-import { seconds } from '../../../sim/time'
+import { millis, seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
+import { startCalls, startDelay } from './calls'
 import { describedProgramName, guessedPorts, guessedResponse } from './guessed-service'
 import { Server, simulateStartup, simulateWork } from './server'
 import { slashTime } from './times'
 
 const taskSeconds = 5
+const startMillis = 200
 /**
  * The ports that a guessed server tries if neither the pod nor `PORT` names one. Ports that are in
  * use are skipped.
@@ -43,19 +45,25 @@ export function* guess(process: Process): Task<number> {
   if (described) return yield* described(process)
   computer.noteGuess?.()
   const { image = 'a program', ports = [], isTask = false } = computer.declared ?? {}
-  yield* simulateStartup(process, 4, 200)
+  yield* simulateStartup(process, 4, startMillis)
   if (isJavaOrDatabase(process, image)) yield* simulateWork(process, 0, heavyStartCpuMillis)
   if (computer.declared?.isBatch || (isTask && ports.length === 0)) {
     yield* process.print(`simulated as work of ${taskSeconds} s for ${image}\n`)
+    startCalls(computer)
     yield* wait(computer.sleep(seconds(taskSeconds)))
     return 0
   }
   const server = new Server(process)
+  const delay = startDelay(computer) - millis(startMillis)
+  if (delay > 0) {
+    server.exitOnSignal(['TERM', 'INT'], 0, 50)
+    yield* wait(computer.sleep(delay))
+  }
   const envPort = Number(process.variables.get('PORT')) || 0
   const named = guessedPorts(computer, process.args)
   const candidates = named.length > 0 ? named : envPort > 0 ? [envPort] : commonPorts
   for (const port of new Set([...candidates, ...(computer.declared?.servicePorts ?? [])])) {
-    server.listen(port, {
+    server.listenWithCalls(port, {
       name: process.args[0] ?? 'server',
       // Only the first declared port is certain enough to conflict with another container's.
       isPreemptible: port !== ports[0],

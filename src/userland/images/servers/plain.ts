@@ -101,7 +101,8 @@ export function plainServer(options: PlainServerOptions): Program {
     for (const port of ports) {
       // The arguments aren't simulated, and may have moved the port or turned it off.
       const isPreemptible = process.args.length > 1
-      if (server.listen(port, { name, isPreemptible, ...service }) || isPreemptible) continue
+      if (server.listenWithCalls(port, { name, isPreemptible, ...service }) || isPreemptible)
+        continue
       server.close()
       return yield* reportBindError(process, port)
     }

@@ -4,6 +4,7 @@ import { type Bytes, bytesOf } from '../../../std/bytes'
 import type { PortService, Transport } from '../../net/network'
 import type { Process } from '../../shell/process'
 import type { Signal } from '../../shell/signals'
+import { withCalls } from './calls'
 import {
   describedProgramName,
   guessedPorts,
@@ -41,6 +42,14 @@ export class Server {
     return true
   }
 
+  /** Listens as `listen` does. In a stand-in, each response then depends on the container's calls. */
+  listenWithCalls(port: number, service: PortService): boolean {
+    const { computer } = this.process
+    if (!computer.standIn) return this.listen(port, service)
+    const own = computer.fallback?.isPartial ? this.#guessPaths(port, service) : service
+    return this.listen(port, withCalls(computer, own))
+  }
+
   /** Wraps a service, so that a path for which it has no route gets the guessed response. */
   #guessPaths(port: number, service: PortService): PortService {
     const { http } = service
@@ -66,7 +75,7 @@ export class Server {
     if (!fallback?.isPartial || computer.program(describedProgramName)) return
     for (const port of guessedPorts(computer, args)) {
       if (network.sockets.some((socket) => socket.port === port)) continue
-      this.listen(port, { ...guessedService(computer, port), isPreemptible: true })
+      this.listenWithCalls(port, { ...guessedService(computer, port), isPreemptible: true })
       this.printError(guessNotice(`this image listens on port ${port}`))
     }
   }
