@@ -23,7 +23,7 @@ const assignment =
 /** Matches the comma or the brace before each key of JSON on one line. */
 const jsonKeyStart = /[,{](?=\s{0,2}"[\w.-]{1,80}"\s{0,2}:)/
 /** Matches the text that can have an address or a port. Skipping other lines saves time. */
-const mayMatter = /:\/\/|:\d|host|addr|serv|endpoint|ur[il]|port|broker|node|\.svc/i
+const mayMatter = /:\/\/|:\d|host|addr|serv|endpoint|ur[il]|port|broker|node|_pass|\.svc/i
 
 /** Returns the settings that may be addresses or ports. A file with one word is its name's value. */
 export function fileSettings(name: string, text: string): readonly FileSetting[] {

@@ -7,7 +7,8 @@ const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/)
 const hostWords = setOf(`addr address addresses addrs dsn endpoint endpoints host hostname hosts
   server servers uri uris url urls`)
 /** The last words of keys whose value is sometimes a host, and sometimes a driver or a label. */
-const weakHostWords = setOf(`api backend broker brokers h ip master node nodes seeds service svc
+const weakHostWords =
+  setOf(`api backend broker brokers h ip location master node nodes seeds service svc
   target upstream`)
 /** Words of keys whose address is for browsers, for other programs, or on a list of allowed peers. */
 const notCalledWords = setOf(`advertise advertised allow allowed allowlist audience bind browser
@@ -56,6 +57,7 @@ export const wordsOf = memoize((key: string): readonly string[] =>
     .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
     .toLowerCase()
     .replace(/(?<=[a-z]{2})(host|port|url)$/, ' $1')
+    .replace(/(fastcgi|grpc|proxy|uwsgi)_pass$/, 'upstream')
     .replace(/\bhost.?name\b|host_name$/, 'hostname')
     .split(/[^a-z0-9]+/)
     .filter((word) => /[a-z]/.test(word)),
@@ -77,8 +79,9 @@ export const meaningOf = memoize((key: string): KeyMeaning => {
   const isServiceName = all.length > 2 && all.slice(-2).join() === 'service,name'
   const words = isServiceName ? all.slice(0, -1) : all
   const last = words.at(-1) ?? ''
-  const isHost = hostWords.has(last) ? 'yes' : weakHostWords.has(last) ? 'maybe' : 'no'
-  const stem = isHost === 'no' ? words : words.slice(0, -1)
+  const isWeak = weakHostWords.has(last) || usualPort([last]) !== undefined
+  const isHost = hostWords.has(last) ? 'yes' : isWeak ? 'maybe' : 'no'
+  const stem = hostWords.has(last) || weakHostWords.has(last) ? words.slice(0, -1) : words
   return {
     isHost: isHost === 'maybe' && isTelemetry(words) ? 'no' : isHost,
     isNotCalled:

@@ -1,0 +1,135 @@
+// Decides which addresses in a container's configuration are calls, and which of those are required.
+import { groupBy } from '../../std/group-by'
+import { type Address, addressesIn } from './addresses'
+import { isPort } from './annotation'
+import type { Call } from './call'
+import { isDatabase, isOtherProtocol, isTelemetry, meaningOf, usualPort, wordsOf } from './keys'
+import { locate, type Scope, selects, targetKey } from './locate'
+import { maskPasswords } from './mask'
+import { type Setting, settingsOf } from './settings'
+
+const lineLengthMax = 200
+/** A shared object that names this many Services of the app is a directory, not a list of calls. */
+const directorySizeMin = 4
+
+/** Matches the hosts of the pod itself, and the values that people and Kubarium use as blanks. */
+const noHost =
+  /^(localhost|127\.[\d.]+|0\.0\.0\.0|\d+|true|false|none|null|dummy|placeholder|todo|x+|(change|replace|your)-?[a-z-]*)$/
+/** Matches the names of programs that call the app's own site. */
+const siteCaller = /gateway|proxy|bff|load|traffic|bot\b|\btest|monitor/
+const frontEnd = /front|\bweb|\bui\b|portal/
+const podName = /^[^.]+-\d+\./
+const webPorts: ReadonlyMap<string, number> = new Map(
+  Object.entries({ http: 80, ws: 80, https: 443, wss: 443 }),
+)
+
+interface Mention {
+  readonly setting: Setting
+  readonly address: Address
+}
+
+export function guessCalls(scope: Scope): readonly Call[] {
+  const settings = settingsOf(scope.caller)
+  const ports = portsByStem(settings)
+  const mentions = settings
+    .filter(({ key }) => !meaningOf(key).isNotCalled)
+    .flatMap((setting) =>
+      addressesIn(setting.key, setting.value).map((address) => ({ setting, address })),
+    )
+    .filter(({ address }) => !noHost.test(address.host))
+  const bySource = groupBy(mentions, ({ setting }) => (setting.isBulk ? setting.path.join() : ''))
+  const calls = [...bySource].flatMap(([source, all]) => {
+    const others = all.filter(({ address }) => !isOwn(scope, address))
+    const found = others.flatMap((mention) => guessCall(scope, mention, ports) ?? [])
+    // An object that has the workload's own address is meant for other workloads too.
+    return source !== '' && others.length < all.length ? fromSharedObject(scope, found) : found
+  })
+  const merged = [...groupBy(calls, targetKey).values()].map(merge)
+  // A name that resembles a working call's is an alias, such as that of an nginx `upstream`.
+  const called = new Set(
+    merged.flatMap(({ target }) => (target.type === 'service' ? target.name : [])),
+  )
+  return merged.filter(
+    ({ target }) => target.type !== 'missing' || !called.has(target.nearMatch?.split('.')[0] ?? ''),
+  )
+}
+
+/** Returns the values of keys such as `DB_PORT`, by their stem. */
+function portsByStem(settings: readonly Setting[]): ReadonlyMap<string, number> {
+  const ports = new Map<string, number>()
+  for (const { key, value } of settings) {
+    const words = wordsOf(key)
+    const port = Number(value)
+    if (words.at(-1) === 'port' && isPort(port)) ports.set(words.slice(0, -1).join(' '), port)
+  }
+  return ports
+}
+
+function isOwn({ caller, index }: Scope, { host }: Address): boolean {
+  const service = index.resolve(host, caller.namespace)?.service
+  return service !== undefined && selects(service, caller)
+}
+
+const namesOf = ({ caller: { container, metadata } }: Scope): string =>
+  [container.name, ...Object.values(metadata.labels ?? {})].join()
+
+/** A front end calls the other services of a shared object. Any other workload calls few of them. */
+function fromSharedObject(scope: Scope, calls: readonly Call[]): readonly Call[] {
+  const { caller, index } = scope
+  const isExposed = index
+    .inNamespace(caller.namespace)
+    .some((service) => service.spec?.type === 'LoadBalancer' && selects(service, caller))
+  if (isExposed || siteCaller.test(namesOf(scope)) || frontEnd.test(namesOf(scope))) return calls
+  const isSibling = ({ target, port = 0, isOptional }: Call) =>
+    target.type === 'service' && !isOptional && !isOtherProtocol(port)
+  const isDirectory = new Set(calls.filter(isSibling).map(targetKey)).size + 1 >= directorySizeMin
+  return calls.flatMap((call) => {
+    if (!isSibling(call)) return call
+    return isDirectory ? [] : { ...call, isOptional: true }
+  })
+}
+
+/** Undefined if the address is no call. */
+function guessCall(
+  scope: Scope,
+  { setting, address }: Mention,
+  ports: ReadonlyMap<string, number>,
+): Call | undefined {
+  const { key, type, path, from } = setting
+  const { host, scheme, isCertain } = address
+  const { stem, isSite, isHost } = meaningOf(key)
+  const words = [...wordsOf(scheme), ...wordsOf(key)]
+  // `PORT` beside `HOST` is as often the program's own port.
+  const port = address.port ?? (stem ? ports.get(stem) : undefined) ?? webPorts.get(scheme)
+  const isData = isDatabase(words, port) && !webPorts.has(scheme)
+  const likelyPort = ports.get(stem) ?? usualPort(words)
+  const location = locate(scope, { host, port, likelyPort, mustExist: isData && isCertain })
+  const { target } = location
+  const isFound = target.type === 'service'
+  if (!isFound && !isCertain) return undefined
+  // Files and scripts are full of links that no program follows.
+  if (target.type === 'not simulated' && type !== 'variable' && isHost !== 'yes') return undefined
+  // Most programs use a key such as `FRONTEND_URL` only for links and redirects.
+  const isLink = !['', 'base', 'server'].includes(stem) && !siteCaller.test(namesOf(scope))
+  if (isSite && !isData && (!isFound || isLink)) return undefined
+  if (isFound && target.name === 'kubernetes') return undefined
+  const isReport = isTelemetry([...wordsOf(key), ...wordsOf(host.split('.')[0]!)]) && !isData
+  const line = setting.line && maskPasswords(setting.line).slice(0, lineLengthMax)
+  return {
+    host,
+    ...location,
+    isOptional: isReport || address.hasAlternatives,
+    source: { type, name: key, line, path, from },
+  }
+}
+
+/** Makes one call of the mentions of one target, from the mention that works and is required. */
+function merge(calls: readonly Call[]): Call {
+  const rank = ({ target, isOptional }: Call) =>
+    (target.type === 'service' ? 0 : 2) + Number(isOptional)
+  const best = calls.toSorted((a, b) => rank(a) - rank(b))[0]!
+  const pods = new Set(calls.flatMap(({ host }) => podName.exec(host) ?? []))
+  if (best.target.type !== 'service' || pods.size < 2) return best
+  // A client that lists the pods of a StatefulSet needs any one of them.
+  return { ...best, host: best.host.replace(podName, ''), isOptional: false }
+}
