@@ -14,3 +14,14 @@ export function fieldOf(value: unknown, name: string): unknown {
 export function omitUndefined(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 }
+
+/** Returns a copy of `parent` with a value at a path. Missing objects on the path are added. */
+export function withField(
+  parent: unknown,
+  [step, ...rest]: readonly (string | number)[],
+  value: unknown,
+): unknown {
+  if (step === undefined) return value
+  if (Array.isArray(parent)) return parent.with(+step, withField(parent[+step], rest, value))
+  return { ...(parent as object), [step]: withField(fieldOf(parent, `${step}`), rest, value) }
+}

@@ -53,6 +53,11 @@ export class ManifestClient {
     )
   }
 
+  /** Returns the text with one field set. Undefined if that would change another value too. */
+  setField(text: string, field: FieldRef, value: string): Promise<string | undefined> {
+    return this.#send<'setField'>({ type: 'setField', text, field, value })
+  }
+
   /**
    * Serializes each value as YAML. If the worker fails, each result is a YAML comment with an error
    * message.

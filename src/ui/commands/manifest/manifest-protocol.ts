@@ -13,6 +13,12 @@ export type ManifestQuery =
   | { readonly type: 'parse' | 'format'; readonly text: string }
   | { readonly type: 'notes'; readonly text: string; readonly hasProvider: boolean }
   | { readonly type: 'locate'; readonly fields: readonly FieldRef[] }
+  | {
+      readonly type: 'setField'
+      readonly text: string
+      readonly field: FieldRef
+      readonly value: string
+    }
   | { readonly type: 'yaml'; readonly values: readonly unknown[] }
 
 /** The notes and objects of a manifest, computed while the user types. */
@@ -26,6 +32,7 @@ export interface ManifestResults {
   readonly locate: readonly (TextRange | undefined)[]
   readonly format: FormatResult
   readonly notes: AnnotatedManifest
+  readonly setField: string | undefined
   readonly yaml: readonly string[]
 }
 

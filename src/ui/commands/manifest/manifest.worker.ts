@@ -8,6 +8,7 @@ import type {
   ManifestResults,
 } from './manifest-protocol'
 import { type Manifest, parseManifest } from './parse-manifest'
+import { setField } from './set-field'
 import { toYaml } from './to-yaml'
 
 let manifest: Manifest | undefined
@@ -28,6 +29,8 @@ function handleQuery(query: ManifestQuery): ManifestResults[ManifestQuery['type'
         objects: parsed.documents.map(({ value }) => value),
       }
     }
+    case 'setField':
+      return setField(query.text, query.field, query.value)
     case 'yaml':
       return query.values.map(toYaml)
   }
