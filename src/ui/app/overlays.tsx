@@ -2,6 +2,7 @@ import { Suspense, useCallback, useEffect, useState } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { useActionDialog } from '../commands/dialog-state'
 import {
+  registerCallEditor,
   registerEditHandler,
   registerEditorTexts,
   registerLessonTabs,
@@ -46,6 +47,7 @@ import { bindShortcuts } from './shortcuts'
 registerTextOpener(openInEditor)
 registerEditorTexts({ ...fileTexts, saveChartTabs })
 registerAuthorTools(async () => (await import('../lessons/test/author-tools')).authorTools)
+registerCallEditor(async () => (await import('../editor/calls/call-editor')).callEditor)
 registerEditHandler(showAwaited)
 registerLessonTabs({ provideFile, withdrawFile, showFile, closeStarter, restoreStarter })
 

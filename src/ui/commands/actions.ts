@@ -37,6 +37,7 @@ import { useShell } from './shell/shell-state'
 import { outOfServiceActions, storageActions } from './storage-actions'
 import { storyActions } from './story-actions'
 import { sendVisitorsAction } from './visitors'
+import { addCallActions, callActions } from './workloads/call-actions'
 import { openDescribeImageDialog } from './workloads/describe-image'
 import { crashContainer, evictPod } from './workloads/pod-commands'
 import { topOwnerOf, workloadAt, workloadOf } from './workloads/workload'
@@ -94,7 +95,7 @@ function kindActions(session: Session, subject: Subject): readonly ObjectAction[
       ]
     }
     case 'wire':
-      return linkActions(session, key)
+      return [...callActions(session, key), ...linkActions(session, key)]
     case 'provider':
       return needing('faults', providerActions(session))
     case 'graph':
@@ -142,7 +143,7 @@ function podActions(session: Session, subject: Subject): readonly ObjectAction[]
     editAction(session, subject, path),
   ]
   const owner = topOwnerOf(session, pod)
-  if (!owner) return actions
+  if (!owner) return [...actions, ...addCallActions(session, pod)]
   const ownerActions = workloadActions(session, owner).map((action) => ({
     ...action,
     owner: true,

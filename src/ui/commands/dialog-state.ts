@@ -11,6 +11,14 @@ export type ActionDialog =
   | { readonly kind: 'revisions'; readonly workload: Workload }
   | { readonly kind: 'set-image'; readonly workload: Workload }
   | { readonly kind: 'expand'; readonly claim: PersistentVolumeClaim }
+  /** `from` and `to` are the IDs of the workload and of the suggested Service in the app's graph. */
+  | { readonly kind: 'add-call'; readonly from: string; readonly to: string | undefined }
+  | {
+      readonly kind: 'annotation'
+      readonly name: string
+      readonly advice: string
+      readonly text: string
+    }
   | { readonly kind: 'add-worker' }
   | { readonly kind: 'split' }
   | { readonly kind: 'act-as' }

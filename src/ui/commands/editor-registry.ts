@@ -1,5 +1,7 @@
 // Lets other features use the editor without importing it. The app shell registers the
 // implementations.
+import type { CallEdit } from '../kinds/graph/call-edit'
+import type { CallOrigin } from '../kinds/graph/graph'
 import type { Session } from '../session/session'
 
 type Opener = (name: string, text: string) => unknown
@@ -109,4 +111,19 @@ export const lessonTabs = (): LessonTabs | undefined => registeredLessonTabs
 
 export function registerLessonTabs(tabs: LessonTabs): void {
   registeredLessonTabs = tabs
+}
+
+export interface CallEditor {
+  /** Writes a workload's calls into its manifest, or else shows the text to add. */
+  editCall(session: Session, edit: CallEdit): Promise<void>
+  /** Returns a function that moves the cursor to a field. Undefined if no open file has it. */
+  findOrigin(session: Session, origin: CallOrigin): Promise<(() => unknown) | undefined>
+}
+
+let callEditorLoader: () => Promise<CallEditor>
+
+export const loadCallEditor = (): Promise<CallEditor> => callEditorLoader()
+
+export function registerCallEditor(load: () => Promise<CallEditor>): void {
+  callEditorLoader = load
 }

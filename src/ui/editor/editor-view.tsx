@@ -3,6 +3,7 @@ import { useTypeScale } from '../base/presenter-mode'
 import { type Theme, useTheme } from '../base/theme/theme'
 import { useIsEngineLoaded } from '../session/engine-loaded'
 import { useEditorRequests } from './requests'
+import { useShownEditor } from './shown-editor'
 import { directoryOf } from './tabs/tab-storage'
 import { activeTab, useTabs } from './tabs/tabs'
 import { InterimText } from './text/interim-text'
@@ -93,6 +94,7 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
       },
     })
     editor.current = created
+    useShownEditor.setState({ shown: { editor: created, tab: tab.id } })
     const stopRepairing = repairPastes(element, created)
     handlers.current.onChecked(created.isChecked())
     handlers.current.onReady()
@@ -103,6 +105,7 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
       stopRepairing()
       removeEventListener('pagehide', persistNow)
       editor.current = undefined
+      useShownEditor.setState({ shown: undefined })
       created.dispose()
     }
   }, [loaded, editor])
@@ -114,6 +117,7 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
     persist(shownTabId.current)
     shownTabId.current = active
     current.show(activeTab(useTabs.getState()))
+    useShownEditor.setState({ shown: { editor: current, tab: active } })
     handlers.current.onChecked(current.isChecked())
     handlers.current.onSelect()
   }, [active, editor])

@@ -1,11 +1,15 @@
 import { useEffect } from 'react'
 import { capitalize } from '../base/words'
 import { type GraphEdge, type GraphNode, type Presence, problemText } from '../kinds/graph/graph'
+import { idOf } from '../kinds/graph/node-id'
+import { callSubject } from '../kinds/graph/relation-subject'
 import { graphOf } from '../kinds/graph/source'
 import { ToneIcon } from '../marks/tone-icon'
+import { editorLinkOf } from '../session/editor-link'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
+import { WorkloadCalls } from './calls/workload-calls'
 import { PanelFrame } from './panel-frame'
 import { Breakable, type Fact, Facts, StatusSummary, SubjectLink } from './parts'
 
@@ -15,9 +19,13 @@ const SENTENCES: { readonly [presence in Presence]?: string } = {
   unchecked: "The page hasn't loaded this object, so it may exist.",
 }
 
+const HOST_SENTENCE = 'No Service leads from this host to a pod of the cluster.'
+
 /** The inspector panel for a draft, or for the target of loose ends. */
 export default function GraphPanel({ subject: { key } }: { readonly subject: Subject }) {
-  const { nodes, edges } = useValue(graphOf(useSession()).graph)
+  const session = useSession()
+  const { nodes, edges } = useValue(graphOf(session).graph)
+  const draft = useValue(editorLinkOf(session).drafts).find(({ object }) => idOf(object) === key)
   const select = useUi((state) => state.select)
   const node = nodes.find(({ id }) => id === key)
   const isDraft = node?.presence === 'draft'
@@ -30,7 +38,7 @@ export default function GraphPanel({ subject: { key } }: { readonly subject: Sub
     if (isResolved) select(node?.subject)
   }, [isResolved, node, select])
   if (isResolved) return null
-  const sentence = SENTENCES[node.presence]
+  const sentence = node.kind === 'Host' ? HOST_SENTENCE : SENTENCES[node.presence]
   const content = () => (
     <>
       {sentence && (
@@ -45,6 +53,7 @@ export default function GraphPanel({ subject: { key } }: { readonly subject: Sub
       {looseEnds.map((edge) => (
         <LooseEnd key={edge.id} edge={edge} source={nodes.find(({ id }) => id === edge.from)!} />
       ))}
+      {isDraft && draft && <WorkloadCalls object={draft.object} />}
     </>
   )
   return (
@@ -70,8 +79,15 @@ function LooseEnd({ edge, source }: { readonly edge: GraphEdge; readonly source:
         {source.kind} {source.name}
       </SubjectLink>,
     ],
-    ['Field', <Breakable key="field" text={field} />],
   ]
+  if (edge.call)
+    facts.push([
+      'Call',
+      <SubjectLink key="call" subject={callSubject(edge)}>
+        {edge.call.host}
+      </SubjectLink>,
+    ])
+  else facts.push(['Field', <Breakable key="field" text={field} />])
   if (problem.line) facts.push(['Line', problem.line])
   if (edge.isDraft) facts.push(['State', 'Not applied'])
   return (

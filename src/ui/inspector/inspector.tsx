@@ -1,6 +1,7 @@
 import { ArrowLeft, ArrowRight, X } from 'lucide-react'
 import { Suspense, useEffect, useRef } from 'react'
 import { lazyComponent } from '../base/lazy-component'
+import { callEdgeId } from '../kinds/graph/relation-subject'
 import { useConnectionTest } from '../session/connection-test'
 import { kindTitle } from '../session/object-path'
 import { useSession } from '../session/session'
@@ -14,6 +15,7 @@ import { ProviderPanel } from './provider/provider-panel'
 import { focusIfLost } from './restore-focus'
 import { WireDetails } from './wire/wire-details'
 
+const CallPanel = lazyComponent(() => import('./calls/call-panel'))
 const GraphPanel = lazyComponent(() => import('./graph-panel'))
 
 /**
@@ -55,12 +57,13 @@ export default function Inspector() {
 function Panel({ subject }: { readonly subject: Subject }) {
   if (subject.kind === 'machine') return <MachinePanel subject={subject} />
   if (subject.kind === 'component') return <ComponentPanel subject={subject} />
-  if (subject.kind === 'wire') return <WireDetails wire={subject.key} />
+  const isCall = callEdgeId(subject.key) !== undefined
+  if (subject.kind === 'wire' && !isCall) return <WireDetails wire={subject.key} />
   if (subject.kind === 'provider') return <ProviderPanel subject={subject} />
-  if (subject.kind === 'graph') {
+  if (subject.kind === 'graph' || isCall) {
     return (
       <Suspense>
-        <GraphPanel subject={subject} />
+        {isCall ? <CallPanel subject={subject} /> : <GraphPanel subject={subject} />}
       </Suspense>
     )
   }

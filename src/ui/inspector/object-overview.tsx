@@ -15,6 +15,7 @@ import { useSession } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { ApiMismatch } from './api-mismatch'
 import { AutoscalerDetails } from './autoscaler/autoscaler-details'
+import { WorkloadCalls } from './calls/workload-calls'
 import { ComparisonTable } from './comparison-table'
 import { ConditionList } from './condition-list'
 import { DeletionHolds } from './deletion-holds'
@@ -80,6 +81,7 @@ export function ObjectOverview({ subject, object, isDeleted }: Props) {
       )}
       {!isDeleted && <NextList subject={subject} object={object} />}
       <ComparisonTable rows={rows} />
+      {!isDeleted && <WorkloadCalls object={object} />}
       <KindDetails object={object} pods={pods} />
       <Selector object={object} />
       <EventsAndOwners object={object} />

@@ -9,6 +9,8 @@ export interface Draft {
   readonly object: KubeObject
   /** Undefined if the object is in another file, or while its text has a syntax error. */
   readonly lines?: { readonly first: number; readonly last: number } | undefined
+  /** The index of its YAML document, and its path in a List. Undefined if `lines` is. */
+  readonly place?: { readonly document: number; readonly path: readonly (string | number)[] }
   /** The lines of the fields that refer to other objects, by their path joined with dots. */
   readonly fieldLines?: { readonly [path: string]: number | undefined }
 }

@@ -14,7 +14,7 @@ export interface MenuChoice {
  * - `object`: any other object's API path, from `subjectOfPath`:
  *   `/apis/apps/v1/namespaces/default/replicasets/web-1`
  * - `wire`: `kind:from>to`, such as `entrance:lb-1>master-2` or
- *   `endpoint:default/web>default/web-1`
+ *   `endpoint:default/web>default/web-1`; or `call:` and the ID of a call's edge
  * - `graph`: the ID of a draft, or of a loose end's target, such as `Secret default/token`
  */
 export interface Subject {

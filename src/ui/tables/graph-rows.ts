@@ -44,10 +44,14 @@ function titleOf({ kind, namespace, name }: GraphNode): string {
   return namespace === '' || namespace === 'default' ? title : `${title} in ${namespace}`
 }
 
-function edgeMark({ problem, isDraft }: GraphEdge, { presence, note = '' }: GraphNode): Mark {
+function edgeMark(
+  { problem, isDraft, afterApply }: GraphEdge,
+  { presence, note = '' }: GraphNode,
+): Mark {
   if (problem)
     return { sign: 'torn', tone: 'red', word: isDraft ? 'broken, not applied' : 'broken' }
   if (isDraft || presence === 'draft') return { sign: 'arc', tone: 'grey', word: 'not applied' }
+  if (afterApply) return { sign: 'arc', tone: 'grey', word: `${afterApply} after Apply` }
   return presence === 'live' ? FOUND : { sign: 'question', tone: 'grey', word: note }
 }
 

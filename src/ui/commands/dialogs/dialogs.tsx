@@ -13,6 +13,7 @@ import { scaleTo } from '../workloads/rollout'
 import { replicasOf, type Workload } from '../workloads/workload'
 import { AutoscaleDialog } from './autoscale-dialog'
 import { BuildImageDialog } from './build-image-dialog'
+import { AddCallDialog, AnnotationDialog } from './call-dialogs'
 import { DescribeImageDialog } from './describe-image-dialog'
 import { ExpandDialog } from './expand-dialog'
 import { PromptDialog } from './prompt-dialog'
@@ -41,6 +42,10 @@ export function ActionDialogs({ onReset }: { onReset(): void }) {
       return <DescribeImageDialog form={dialog.form} />
     case 'expand':
       return <ExpandDialog claim={dialog.claim} />
+    case 'add-call':
+      return <AddCallDialog {...dialog} />
+    case 'annotation':
+      return <AnnotationDialog {...dialog} />
     case 'add-worker':
       return <AddWorkerDialog />
     case 'split':

@@ -18,6 +18,7 @@ import type { Session } from '../../session/session'
 import type { ObjectAction } from '../action'
 import { useActionDialog } from '../dialog-state'
 import { autoscalerOf } from './autoscale'
+import { addCallActions } from './call-actions'
 import {
   restartRollout,
   rollBack,
@@ -34,12 +35,14 @@ const ROLLOUT_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet']
  * The actions for a workload: scale, rollout and pause. Edit and Delete are added by the caller.
  */
 export function workloadActions(session: Session, workload: Workload): readonly ObjectAction[] {
-  if (!objectOf(session, workload)) return []
+  const object = objectOf(session, workload)
+  if (!object) return []
   const replicas = replicasOf(session, workload)
   return [
     ...(replicas === undefined ? [] : scaleActions(session, workload, replicas)),
     ...(ROLLOUT_KINDS.includes(workload.kind) ? rolloutActions(session, workload) : []),
     ...pauseActions(session, workload),
+    ...addCallActions(session, object),
   ]
 }
 

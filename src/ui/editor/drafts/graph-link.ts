@@ -2,6 +2,7 @@ import { type RefObject, useEffect } from 'react'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { problemText } from '../../kinds/graph/graph'
 import { idOf } from '../../kinds/graph/node-id'
+import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { graphOf } from '../../kinds/graph/source'
 import { type Draft, editorLinkOf } from '../../session/editor-link'
 import { useValue } from '../../session/hooks'
@@ -104,8 +105,11 @@ function publishDrafts(session: Session, subject: string): () => void {
 function linesOf(session: Session, subject: Subject): LineSpan | undefined {
   const { declared, workloadOfPod } = graphOf(session)
   const { nodes, edges } = declared.get()
-  const line = edges.find(({ problem }) => problem?.line && sameSubject(problem.subject, subject))
-    ?.problem?.line
+  const call = callEdgeId(subject.key)
+  const line = call
+    ? edges.find(({ id }) => id === call)?.origin?.line
+    : edges.find(({ problem }) => problem?.line && sameSubject(problem.subject, subject))?.problem
+        ?.line
   if (line) return { first: line, last: line }
   const id =
     subject.kind === 'pod'

@@ -1,6 +1,7 @@
 // Turns the editor's text, which may be half typed, into objects that the graph can read safely.
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
 import type { KubeObject } from '../../../api/object'
+import { callsAnnotation } from '../../../lab/calls/annotation'
 import { type Fields, fieldOf, isPlainObject } from '../../../std/plain-object'
 import {
   definitionOf,
@@ -10,6 +11,7 @@ import {
   type SchemaNode,
 } from '../../commands/manifest/kubernetes-schema'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
+import { originPaths } from '../../kinds/graph/calls'
 import { idOf, typeOf } from '../../kinds/graph/node-id'
 import { referencesOf } from '../../kinds/graph/references'
 import type { Draft } from '../../session/editor-link'
@@ -53,19 +55,24 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
   const located = items.map(async (item, index): Promise<Draft[]> => {
     const object = objects[index]
     if (!object) return []
-    const paths = [...referencesOf(object)].flatMap(({ path, parts = [] }) => [
-      path,
-      ...parts.map((part) => part.path),
-    ])
+    const paths = [...referencesOf(object)]
+      .flatMap(({ path, parts = [] }) => [path, ...parts.map((part) => part.path)])
+      .concat(originPaths(object))
     const [first = item.lines.first, ...lines] = await linesOf(item, [[], ...paths])
     const next = items[index + 1]
     const [end = item.lines.last + 1] =
       next?.document === item.document ? await linesOf(next, [[]]) : []
     const { name, labels, namespace } = object.metadata
+    const calls = object.metadata.annotations?.[callsAnnotation]
+    const annotations = calls !== undefined && { annotations: { [callsAnnotation]: calls } }
     const scope = isNamespaced(object, definitions) && { namespace: namespace || defaultNamespace }
     return [
       {
-        object: { ...object, metadata: { name, ...scope, ...(labels && { labels }) } },
+        object: {
+          ...object,
+          metadata: { name, ...scope, ...(labels && { labels }), ...annotations },
+        },
+        place: { document: item.document, path: item.itemPath },
         lines: { first, last: Math.max(first, end - 1) },
         fieldLines: Object.fromEntries(paths.map((path, at) => [path.join('.'), lines[at]])),
       },

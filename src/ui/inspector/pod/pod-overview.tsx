@@ -17,6 +17,7 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { ApiMismatch } from '../api-mismatch'
+import { WorkloadCalls } from '../calls/workload-calls'
 import { ComparisonTable } from '../comparison-table'
 import { DeletionHolds } from '../deletion-holds'
 import { DiskList } from '../disk-details'
@@ -94,6 +95,7 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
       {!isDeleted && <PodUsage pod={pod} inspection={inspection} />}
       {!isDeleted && <DiskList pod={subject.key} />}
       <Containers pod={pod} inspection={isDeleted ? undefined : inspection} />
+      {!isDeleted && <WorkloadCalls object={pod} />}
       <EventsAndOwners object={pod} />
       <Folded>
         <ComparisonTable rows={podKind.comparison(pod)} />

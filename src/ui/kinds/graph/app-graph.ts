@@ -8,8 +8,8 @@ import { compareText } from '../../../std/go-text'
 import { groupBy } from '../../../std/group-by'
 import type { Draft } from '../../session/editor-link'
 import { isSystemNamespace } from '../system-namespaces'
-import type { AppGraph, GraphEdge, GraphNode } from './graph'
-import { callHints } from './hints'
+import { callLabel, callLinks, changeOf, standInsOf } from './calls'
+import type { AppGraph, CallOrigin, GraphEdge, GraphNode } from './graph'
 import { type Link, type LinkScope, linksOf } from './links'
 import { idOf, nodeId } from './node-id'
 import { nestNodes, nodeOf, roleOf } from './nodes'
@@ -28,6 +28,10 @@ export interface GraphOptions {
   readonly hidesLooseEnds?: boolean
   /** Whether `objects` has every object of a type in a namespace. The default is true. */
   readonly isLoaded?: LinkScope['isLoaded']
+  /** Whether to draw the calls that configuration names. */
+  readonly findsCalls?: boolean
+  /** Whether unknown images run as stand-ins. On a real cluster, they run their own programs. */
+  readonly isSimulated?: boolean
 }
 
 /** The most loose ends that get a near match, because each search visits every candidate. */
@@ -36,7 +40,7 @@ const NEAR_MATCHES_MAX = 30
 const byId = (a: { id: string }, b: { id: string }) => compareText(a.id, b.id)
 
 export function appGraph(objects: readonly KubeObject[], options: GraphOptions = {}): AppGraph {
-  const { drafts = [], showSystem = false, hidesLooseEnds = false, isLoaded = () => true } = options
+  const { drafts = [], showSystem = false, isSimulated = true, isLoaded = () => true } = options
   const draftsById = new Map(drafts.map((draft) => [idOf(draft.object), draft]))
   const live = new ObjectIndex(objects)
   const manifests = drafts.map(({ object }) => object)
@@ -46,13 +50,11 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
       draftsById.has(entry.id) || isShown(entry, showSystem) || options.focused?.includes(entry.id),
   )
   const shown = new Set(entries.map(({ id }) => id))
-  const liveLinks = resolve({ index: live, shown, isLoaded }, hidesLooseEnds)
+  const liveLinks = resolve({ index: live, shown, isLoaded }, options)
   const custom = entries.filter(({ id, type }) => type.includes('.') && !live.entries.has(id))
   const operated = new Set(custom.map(({ namespace }) => namespace))
   const plannedLinks =
-    planned === live
-      ? liveLinks
-      : resolve({ index: planned, shown, operated, isLoaded }, hidesLooseEnds)
+    planned === live ? liveLinks : resolve({ index: planned, shown, operated, isLoaded }, options)
 
   const ends: End[] = [
     ...entries.map((target) => ({ target })),
@@ -65,22 +67,28 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
     // One required reference makes an object missing, even if the others are optional.
     if (nodes.has(id) && end.absence !== 'missing') continue
     const [current, future] = [live.entries.get(id), planned.entries.get(id)]
-    if (current?.object) nodes.set(id, nodeOf(current, 'live'))
-    else nodes.set(id, future?.object ? nodeOf(future, 'draft') : absentNode(end, isLoaded))
+    const entry = current?.object ? current : future
+    const presence = entry === current ? 'live' : 'draft'
+    const node = entry?.object ? nodeOf(entry, presence) : absentNode(end, options)
+    const isStandIn = isSimulated && standInsOf(entry?.object).length > 0
+    nodes.set(id, isStandIn ? { ...node, isStandIn } : node)
   }
   nestNodes(nodes, live)
 
   const edges = edgesOf(liveLinks, plannedLinks, draftsById).sort(byId)
   assignReleases(nodes, edges, { index: live, isLoaded })
-  const hints = callHints(new Set([...nodes.keys()].sort()), edges, planned)
-  return { nodes: [...nodes.values()].sort(byId), edges, hints }
+  return { nodes: [...nodes.values()].sort(byId), edges, hints: [] }
 }
 
-/** Adds a `calls` edge for each pair of a workload and a Service that both have a node. */
-export function withCalls(graph: AppGraph, calls: AppGraph['hints']): AppGraph {
+/** Adds an edge for each observed call whose ends have nodes, unless the graph already has it. */
+export function withCalls(
+  graph: AppGraph,
+  calls: readonly (readonly [workload: string, service: string])[],
+): AppGraph {
   const ids = new Set(graph.nodes.map(({ id }) => id))
+  const known = new Set(graph.edges.map(({ id }) => id))
   const added = calls
-    .filter((ends) => ends.every((id) => ids.has(id)))
+    .filter(([from, to]) => ids.has(from) && ids.has(to) && !known.has(`${from} calls ${to}`))
     .map(
       ([from, to]): GraphEdge => ({
         id: `${from} calls ${to}`,
@@ -91,7 +99,7 @@ export function withCalls(graph: AppGraph, calls: AppGraph['hints']): AppGraph {
         isDraft: false,
       }),
     )
-  return { ...graph, edges: [...graph.edges, ...added].sort(byId) }
+  return added.length === 0 ? graph : { ...graph, edges: [...graph.edges, ...added].sort(byId) }
 }
 
 function isShown(entry: Entry, showSystem: boolean): boolean {
@@ -105,9 +113,12 @@ function isShown(entry: Entry, showSystem: boolean): boolean {
 type End = Pick<Link, 'target' | 'absence' | 'mistake'>
 
 /** Returns the node of a reference's target or, if `absence` is undefined, of some pods' owner. */
-function absentNode({ target, absence, mistake }: End, isLoaded: LinkScope['isLoaded']): GraphNode {
+function absentNode({ target, absence, mistake }: End, options: GraphOptions): GraphNode {
+  const { isLoaded = () => true, isSimulated = true } = options
   const presence = absence ?? (isLoaded(target.type, target.namespace) ? 'optional' : 'unchecked')
   const node = nodeOf(target, presence)
+  if (target.type === 'Host')
+    return { ...node, note: isSimulated ? 'not simulated' : 'not checked' }
   return {
     ...node,
     note: node.note ?? mistake?.brief ?? (absence ? 'optional, not found' : 'deleted'),
@@ -117,10 +128,13 @@ function absentNode({ target, absence, mistake }: End, isLoaded: LinkScope['isLo
 type LinksById = ReadonlyMap<string, Link>
 
 /** Returns one link for each source, relation and target, by the ID of its edge. */
-function resolve(scope: LinkScope, hidesLooseEnds: boolean): LinksById {
+function resolve(scope: LinkScope, { hidesLooseEnds, findsCalls }: GraphOptions): LinksById {
   const { index, shown } = scope
   const sources = [...shown].flatMap((id) => index.entries.get(id) ?? [])
-  const found = sources.flatMap((source) => [...linksOf(source, scope)])
+  const found = sources.flatMap((source) => [
+    ...linksOf(source, scope),
+    ...(findsCalls ? callLinks(source, scope) : []),
+  ])
   const links = hidesLooseEnds
     ? found.flatMap(({ mistake: _, ...link }): Link[] => (link.absence === 'missing' ? [] : [link]))
     : found
@@ -141,6 +155,7 @@ function resolve(scope: LinkScope, hidesLooseEnds: boolean): LinksById {
   return new Map(
     [...groups].map(([id, group]) => {
       const link = group.find(({ mistake }) => mistake) ?? group[0]!
+      if (link.call) return [id, link]
       const labels = new Set(group.flatMap(({ label }) => label || []))
       return [id, { ...link, label: fenceTexts.get(link) ?? [...labels].join(', ') }]
     }),
@@ -153,11 +168,28 @@ function edgesOf(
   drafts: ReadonlyMap<string, Draft>,
 ): GraphEdge[] {
   let searches = 0
+  const lineOf = ({ id, path }: CallOrigin) => drafts.get(id)?.fieldLines?.[path.join('.')]
+  const callFields = ({ call, origin }: Link, written: Link | undefined) =>
+    call && {
+      call,
+      label: callLabel(call),
+      origin: origin && { ...origin, line: lineOf(origin) },
+      afterApply: changeOf(call, written?.call),
+    }
   /** `written` is the same link in the editor's text. Undefined if the text doesn't have it. */
   const edgeOf = (id: string, link: Link, written: Link | undefined): GraphEdge => {
     const { source, target, relation, label = '', mistake } = link
     const [from, to] = [source.id, nodeId(target)]
-    const edge = { id, from, to, relation, label, isDraft: !live.has(id) }
+    const isDraft = !live.has(id)
+    const edge = {
+      id,
+      from,
+      to,
+      relation,
+      label,
+      isDraft,
+      ...callFields(link, isDraft ? link : planned.get(id)),
+    }
     // A route names its Gateway, but requests pass the other way.
     if (!mistake) return target.type === 'Gateway' ? { ...edge, from: to, to: from } : edge
     const { brief, text, path } = mistake
@@ -168,7 +200,7 @@ function edgesOf(
       text,
       path,
       nearMatch: isUnapplied || searches > NEAR_MATCHES_MAX ? undefined : mistake.suggest?.(),
-      line: written?.mistake && drafts.get(from)?.fieldLines?.[written.mistake.path.join('.')],
+      line: written?.mistake && lineOf(written.origin ?? { id: from, path: written.mistake.path }),
       subject: { kind: 'graph', key: to } as const,
     }
     return { ...edge, problem }

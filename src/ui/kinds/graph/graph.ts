@@ -88,6 +88,18 @@ export interface GraphEdge {
   readonly problem?: Problem | undefined
   /** A stand-in's guessed or annotated call. Undefined if the call was only observed. */
   readonly call?: Call | undefined
+  /** The field that `call` was found in. Undefined if there is no `call`. */
+  readonly origin?: CallOrigin | undefined
+  /** What Apply would make of a live `call`. Undefined if it would stay as it is. */
+  readonly afterApply?: 'removed' | 'optional' | 'required' | undefined
+}
+
+export interface CallOrigin {
+  /** The ID of the caller, or of one of its ConfigMaps. */
+  readonly id: string
+  readonly path: Problem['path']
+  /** The field's line in the editor. Undefined if the active tab doesn't have the field. */
+  readonly line?: number | undefined
 }
 
 export interface Problem {

@@ -1,7 +1,7 @@
 // Resolves references against a set of objects.
 import type { StatefulSet } from '../../../api/generated/apps-v1'
 import { selectorText } from '../relations'
-import type { Presence, Relation } from './graph'
+import type { GraphEdge, Presence, Relation } from './graph'
 import {
   type Mistake,
   missingObject,
@@ -16,7 +16,7 @@ import { referencesOf } from './references'
 import { WORKLOAD_TYPES } from './workloads'
 
 /** A resolved reference. */
-export interface Link {
+export interface Link extends Pick<GraphEdge, 'call' | 'origin'> {
   readonly source: Entry
   readonly target: ObjectName
   readonly relation: Relation

@@ -28,7 +28,8 @@ export function toMermaid({ nodes, edges }: Pick<AppGraph, 'nodes' | 'edges'>): 
   })
   edges.forEach(({ from, to, relation, label, problem, isDraft }, index) => {
     const arrow = problem ? '-.-x' : WIRES.includes(relation) ? '-->' : '-.->'
-    const text = quote(problem?.brief ?? (label || relation), isDraft && 'not applied')
+    const name = relation === 'calls' ? `calls ${label}`.trim() : label || relation
+    const text = quote(problem?.brief ?? name, isDraft && 'not applied')
     lines.push(`${ids.get(from)} ${arrow}|${text}| ${ids.get(to)}`)
     if (problem) lines.push(`linkStyle ${index} ${BROKEN_STYLE}`)
   })

@@ -76,7 +76,7 @@ function correctSelector(selector: Labels, labels: Labels): string | undefined {
 
 /** Returns the first key, port or listener that none of the targets has. Undefined if there is none. */
 export function missingPart(
-  { parts = [] }: Reference,
+  { parts = [] }: Pick<Reference, 'parts'>,
   targets: readonly Entry[],
 ): Mistake | undefined {
   for (const { noun, value, path } of parts) {

@@ -17,7 +17,7 @@ export function roleOf({ type, pods }: ObjectName & Partial<Entry>): NodeRole {
   if (type === '' || pods?.length || WORKLOAD_TYPES.includes(type)) return 'workload'
   if (type === 'Ingress' || type === 'Gateway') return 'entry'
   if (type === 'HTTPRoute' || type === 'GRPCRoute') return 'route'
-  if (type === 'Service') return 'service'
+  if (type === 'Service' || type === 'Host') return 'service'
   if (type === 'NetworkPolicy') return 'policy'
   return ATTACHMENTS.includes(type) ? 'attachment' : 'other'
 }

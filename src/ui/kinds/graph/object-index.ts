@@ -1,7 +1,8 @@
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { type Labels, matchesLabels, selectorRequirements } from '../../../api/machinery/selectors'
 import type { KubeObject } from '../../../api/object'
+import type { Services } from '../../../lab/calls/call'
 import { idOf, nodeId, type ObjectName } from './node-id'
 import { hostOf, type ObjectsByUid, predictLabels } from './workloads'
 
@@ -15,10 +16,23 @@ export interface Entry extends ObjectName {
   readonly podLabels: Labels[]
 }
 
+/** The latest lists of Services, live and planned. Calls are cached by such a list's identity. */
+let servicesCache: readonly Services[] = []
+
+function internServices(services: Services): Services {
+  const isEqual = (other: Services) =>
+    other.length === services.length && other.every((service, at) => service === services[at])
+  const interned = servicesCache.find(isEqual) ?? services
+  servicesCache = [interned, ...servicesCache.filter((other) => other !== interned)].slice(0, 2)
+  return interned
+}
+
 /** A set of objects, indexed by ID, by kind and by the labels of their pods. */
 export class ObjectIndex {
   readonly entries = new Map<string, Entry>()
   readonly byUid: ObjectsByUid
+  /** Keeps its identity from one index to the next, until a Service changes. */
+  readonly services: Services
   readonly #byType = new Map<string, Set<Entry>>()
   /** The workloads by `namespace`, and by `namespace key=value`. */
   readonly #workloads = new Map<string, Set<Entry>>()
@@ -40,6 +54,7 @@ export class ObjectIndex {
         this.#addLabels(entry, object.metadata.labels ?? {})
       }
     }
+    this.services = internServices(this.list('Service').map(({ object }) => object as Service))
   }
 
   /** Returns the objects of a type in a namespace, or in all if `namespace` is undefined. */

@@ -15,11 +15,22 @@ export function plannedIndex(
   for (const manifest of manifests) {
     const id = idOf(manifest)
     const live = byId.get(id)
-    const planned = live ? (merge(live, lastApplied(live), manifest) as KubeObject) : manifest
+    const planned = live ? plannedObject(live, manifest) : manifest
     if (live && selectableFields(live) !== selectableFields(planned)) replaced.add(id)
     byId.set(id, planned)
   }
   return new ObjectIndex([...byId.values()], replaced)
+}
+
+/** The latest merge of each manifest, so that an object that isn't edited keeps its identity. */
+const mergeCache = new WeakMap<KubeObject, { live: KubeObject; planned: KubeObject }>()
+
+function plannedObject(live: KubeObject, manifest: KubeObject): KubeObject {
+  const cached = mergeCache.get(manifest)
+  if (cached?.live === live) return cached.planned
+  const planned = merge(live, lastApplied(live), manifest) as KubeObject
+  mergeCache.set(manifest, { live, planned })
+  return planned
 }
 
 /** Serializes what a Service reads from a workload's pods: labels and the names of ports. */

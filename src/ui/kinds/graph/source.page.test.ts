@@ -39,22 +39,6 @@ it('follows a manifest from the editor into the cluster', async () => {
       "StatefulSet default/db uses Secret default/db-credentials (as variables)",
     ]
   `)
-  expect(declared.get().hints).toMatchInlineSnapshot(`
-    [
-      [
-        "CronJob default/report",
-        "Service default/db",
-      ],
-      [
-        "Deployment default/api",
-        "Service default/db",
-      ],
-      [
-        "Deployment default/frontend",
-        "Service default/api",
-      ],
-    ]
-  `)
 
   const before = declared.get()
   await page.apply(shop.replace('replicas: 3', 'replicas: 4'))

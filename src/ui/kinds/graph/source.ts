@@ -1,6 +1,7 @@
 // The graph of a session's cluster and editor.
 
 import { type KubeObject, keyOf } from '../../../api/object'
+import { supports } from '../../session/capabilities'
 import type { ClusterStore } from '../../session/cluster-store'
 import { type Derived, derive, deriveAsIs } from '../../session/derive'
 import { editorLinkOf } from '../../session/editor-link'
@@ -25,10 +26,14 @@ import { hostOf } from './workloads'
 export interface GraphSource {
   /** The editor publishes its drafts while this has a subscriber. */
   readonly graph: Derived<AppGraph>
-  /** The graph without calls. Subscribing to it has no effect on the editor. */
+  /** The same as `graph`, but subscribing to it has no effect on the editor. */
+  readonly observed: Derived<AppGraph>
+  /** The graph without observed calls. Subscribing to it has no effect on the editor. */
   readonly declared: Derived<AppGraph>
   /** The IDs of the nodes that show the objects in focus, and those that the focus names. */
   readonly focused: Derived<{ readonly [set in 'all' | 'named']: readonly string[] }>
+  /** The live objects that the graph is built from. Their statuses are stale. */
+  readonly objects: Derived<readonly KubeObject[]>
   readonly rows: Derived<RowsByWorkload>
   /** The ID of the object under the editor's cursor. Undefined if there is none. */
   readonly cursorNode: Derived<string | undefined>
@@ -78,6 +83,7 @@ export const graphOf = perSession((session): GraphSource => {
     const ids = Object.keys(objects)
     return { all: hostsOf(ids), named: hostsOf(ids.filter((id) => objects[id] === 'named')) }
   })
+  const isSimulated = supports(session, 'xray')
   const expired = expiredJobsOf(session)
   const declared = derive(
     [objects, focused, drafts, expired, showSystem, spoilers, cluster.access, cluster.listedKinds],
@@ -87,6 +93,8 @@ export const graphOf = perSession((session): GraphSource => {
         showSystem: showSystem.get(),
         focused: focused.get().all,
         hidesLooseEnds: hidesExplanations(),
+        findsCalls: !isSimulated || session.spec.calls === true,
+        isSimulated,
         isLoaded: (type, namespace) => isLoaded(cluster, type, namespace),
       }),
   )
@@ -112,8 +120,10 @@ export const graphOf = perSession((session): GraphSource => {
         }
       },
     },
+    observed: graph,
     declared,
     focused,
+    objects,
     rows: derive([cluster.pods, byUid], () => workloadRows(cluster.pods.all(), byUid.get())),
     cursorNode: derive([drafts, cursorLine], () => {
       const line = cursorLine.get() ?? 0

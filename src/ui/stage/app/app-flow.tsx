@@ -3,6 +3,7 @@
 import { Handle, type Node, type NodeProps, Position } from '@xyflow/react'
 import { memo, type ReactNode } from 'react'
 import type { Rect } from '../../base/rect'
+import { CallHandle } from '../calls/call-handle'
 import { VisitorsCard } from '../requests/visitors-card'
 import type { Flow } from '../surface/surface'
 import type { StageEdge } from '../surface/surface-geometry'
@@ -109,7 +110,12 @@ export function appFlow(
         <PolicySign link={sign} hasTitle={slots.cards.get(id)!.height === TITLED_SIGN_HEIGHT} />
       )
     const Card = card.podShare === undefined ? Small : Workload
-    return <Card card={card} slot={slots.cards.get(id)!} />
+    return (
+      <>
+        <Card card={card} slot={slots.cards.get(id)!} />
+        {card.node.isStandIn && <CallHandle node={card.node} />}
+      </>
+    )
   }
   const hasFrames = [...map.objects.keys()].some((id) => !framed.includes(id))
   const cards = [...layout.cards].map(([id, rect]) => ({

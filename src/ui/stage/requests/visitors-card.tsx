@@ -1,7 +1,8 @@
 import './visitors-card.css'
 import { ChevronDown, CircleX, Users } from 'lucide-react'
-import { useMemo } from 'react'
+import { Suspense, useMemo } from 'react'
 import type { TrafficState } from '../../../lab/state'
+import { lazyComponent } from '../../base/lazy-component'
 import { MenuButton } from '../../base/menu-button'
 import { formatList } from '../../base/words'
 import {
@@ -17,6 +18,8 @@ import { addressText, isAtAnyWorker, visitorsOf, visitSummary } from '../../kind
 import { deriveAsIs } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
+
+const UnsimulatedCalls = lazyComponent(() => import('../calls/unsimulated-calls'))
 
 /**
  * The card of the app's users: the rate and results of a traffic stream, and the button that starts
@@ -74,6 +77,9 @@ export function VisitorsCard() {
         <Strip seconds={stream?.seconds ?? []} />
         <span className="visitors-share">{summary?.share ?? 'No requests'}</span>
         <span className="visitors-detail">{summary?.detail}</span>
+        <Suspense>
+          {stream && session.spec.calls && <UnsimulatedCalls stream={stream.name} />}
+        </Suspense>
         <button
           type="button"
           className={`btn ${stream ? '' : 'btn-primary'}`}

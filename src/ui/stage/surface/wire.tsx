@@ -1,5 +1,6 @@
 import './wire.css'
 import type { KeyboardEvent } from 'react'
+import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { type Subject, useUi } from '../../session/ui-state'
 
 interface HitProps {
@@ -23,6 +24,12 @@ export function WireHit({ path, subject, title }: HitProps) {
       onClick={(event) => {
         event.stopPropagation()
         select(subject)
+      }}
+      onContextMenu={(event) => {
+        if (!callEdgeId(subject.key)) return
+        event.preventDefault()
+        event.stopPropagation()
+        useUi.getState().openMenu({ subject, x: event.clientX, y: event.clientY, opener: null })
       }}
       onKeyDown={(event: KeyboardEvent) => {
         if (event.key === 'Enter') select(subject)

@@ -1,6 +1,6 @@
 import { Check, Copy } from 'lucide-react'
 import { useState } from 'react'
-import { copyText } from '../base/clipboard'
+import { copyText } from './clipboard'
 
 interface Props {
   readonly label: string

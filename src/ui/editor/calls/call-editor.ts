@@ -1,0 +1,123 @@
+// Writes a workload's calls into its manifest, and finds the lines that calls came from.
+import type { KubeObject } from '../../../api/object'
+import { callsAnnotation } from '../../../lab/calls/annotation'
+import { useActionDialog } from '../../commands/dialog-state'
+import type { CallEditor } from '../../commands/editor-registry'
+import { ManifestClient } from '../../commands/manifest/manifest-client'
+import { notifyDone } from '../../commands/undo-history'
+import { annotationAfter, type CallEdit } from '../../kinds/graph/call-edit'
+import { annotationPath, standInsOf } from '../../kinds/graph/calls'
+import { plannedIndex } from '../../kinds/graph/planned-objects'
+import { graphOf } from '../../kinds/graph/source'
+import { editorLinkOf } from '../../session/editor-link'
+import type { Session } from '../../session/session'
+import { useUi } from '../../session/ui-state'
+import { findTab, useTabs } from '../tabs/tabs'
+import { draftsIn, type FoundManifest, findManifest, showFile } from './find-manifest'
+
+const client = new ManifestClient()
+let latest: Promise<unknown> = Promise.resolve()
+
+/** Runs one task at a time, because each edit builds on the last, and `client` holds one text. */
+function enqueue<T>(task: () => Promise<T>): Promise<T> {
+  const result = latest.then(task, task)
+  latest = result
+  return result
+}
+
+export const callEditor: CallEditor = {
+  editCall: (session, edit) => enqueue(() => editCall(session, edit)),
+  findOrigin: (session, { id, path }) =>
+    enqueue(async () => {
+      const { file, draft } = (await findManifest(session, client, id)) ?? {}
+      if (!file || !draft?.place) return undefined
+      const [range] = await client.locate([
+        { ...draft.place, path: [...draft.place.path, ...path] },
+      ])
+      return range && (async () => (await showFile(session, file.path))?.goTo(range))
+    }),
+}
+
+async function editCall(session: Session, edit: CallEdit): Promise<void> {
+  const { declared, objects } = graphOf(session)
+  const node = declared.get().nodes.find(({ id }) => id === edit.from)
+  const found = node?.release ? undefined : await findManifest(session, client, edit.from)
+  // Another tab may have a different workload of the same name.
+  const manifest = standInsOf(found?.draft.object).length > 0 ? found : undefined
+  const index = plannedIndex(objects.get(), await plannedObjects(session, manifest))
+  const workload = index.entries.get(edit.from)?.object
+  if (!workload) return
+  const result = annotationAfter(workload, edit, index)
+  if ('error' in result) return useUi.getState().notify(result.error, 'bad')
+  const { value } = result
+  const path = annotationPath(workload)
+  const { document = 0, path: item = [] } = manifest?.draft.place ?? {}
+  const field = { document, path: [...item, ...path] }
+  const after = manifest && (await client.setField(manifest.file.text, field, value))
+  if (!manifest || after === undefined) {
+    const advice = manifest ? ADVICE.shared : node?.release ? ADVICE.chart : ADVICE.other
+    const keys = path.map((key, depth) => `${'  '.repeat(depth)}${key}:`)
+    const text = `${keys.join('\n')} ${JSON.stringify(value)}\n`
+    const { name } = workload.metadata
+    return useActionDialog.getState().setDialog({ kind: 'annotation', name, advice, text })
+  }
+  const { path: file, text: before } = manifest.file
+  if (!(await replaceText(session, file, [before, after]))) return
+  const undo = async () => {
+    if (!(await enqueue(() => replaceText(session, file, [after, before])))) return
+    useUi.getState().notify(`Restored ${callsAnnotation} in ${file}.`)
+  }
+  const effect = node?.presence === 'live' ? effectOf(workload) : 'It takes effect at Apply.'
+  const text = `${summaryOf(edit, workload)} ${effect}`
+  notifyDone(session, { text, undo: { undoes: `restore ${file}`, undo } })
+}
+
+const ADVICE = {
+  chart: "A Helm chart renders this workload. Add this text to the chart's template, and upgrade.",
+  shared: 'The manifest shares this part through a YAML anchor. Add this text yourself, and apply.',
+  other:
+    "Kubarium edits only plain manifests that are open and valid. Add this text to the workload's manifest or to an overlay's patch, and apply.",
+}
+
+/** Returns the objects that Apply would send. Without a manifest, they are the editor's drafts. */
+async function plannedObjects(session: Session, manifest: FoundManifest | undefined) {
+  const drafts = manifest ? [] : [...editorLinkOf(session).drafts.get()]
+  for (const file of manifest?.files ?? []) drafts.push(...(await draftsIn(session, client, file)))
+  return drafts.map(({ object }) => object)
+}
+
+/** Replaces a file's text as one step of the editor's undo. Returns false if it isn't `before`. */
+async function replaceText(
+  session: Session,
+  file: string,
+  [before, after]: readonly [string, string],
+): Promise<boolean> {
+  const editor = await showFile(session, file)
+  if (editor?.text() !== before.replaceAll('\r\n', '\n')) {
+    useUi
+      .getState()
+      .notify(`${file} has changed meanwhile, so its annotation stays as it is.`, 'bad')
+    return false
+  }
+  editor.replace(after)
+  // The editor has turned any CRLF into LF.
+  useTabs.getState().edit(findTab(file)!.id, { text: after })
+  const lines = before.split('\n')
+  const line = after.split('\n').findIndex((text, at) => text !== lines[at]) + 1
+  if (line > 0) editor.reveal({ first: line, last: line })
+  return true
+}
+
+function summaryOf({ to, change }: CallEdit, { metadata }: KubeObject): string {
+  const call = `the call from ${metadata.name} to ${to.name}`
+  if (change === 'add') return `Added ${call}.`
+  return change === 'remove' ? `Removed ${call}.` : `Made ${call} ${change}.`
+}
+
+function effectOf({ kind }: KubeObject): string {
+  if (kind === 'Pod' || kind === 'Job')
+    return `It takes effect once you delete the ${kind} and apply.`
+  return ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind ?? '')
+    ? 'It takes effect at Apply, which replaces the pods.'
+    : 'It takes effect in the pods created after Apply.'
+}

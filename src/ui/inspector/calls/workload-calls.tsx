@@ -1,0 +1,79 @@
+import { Cable } from 'lucide-react'
+import type { KubeObject } from '../../../api/object'
+import { callsAnnotation } from '../../../lab/calls/annotation'
+import { canEditCalls, openAddCall } from '../../commands/workloads/call-actions'
+import { annotationErrors } from '../../kinds/graph/call-edit'
+import { standInsOf } from '../../kinds/graph/calls'
+import { idOf } from '../../kinds/graph/node-id'
+import { callSubject } from '../../kinds/graph/relation-subject'
+import { graphOf } from '../../kinds/graph/source'
+import { templateOf } from '../../kinds/graph/workloads'
+import { supports } from '../../session/capabilities'
+import { editorLinkOf } from '../../session/editor-link'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { ExpandableList, Hint, Section, StatusSummary, SubjectLink } from '../parts'
+
+const ERRORS_MAX = 3
+
+interface Props {
+  readonly object: KubeObject
+}
+
+/** The section Calls of a stand-in, or of another workload that has the annotation. */
+export function WorkloadCalls({ object }: Props) {
+  const session = useSession()
+  const hasCalls = session.spec.calls === true || !supports(session, 'xray')
+  const isStandIn = standInsOf(object).length > 0
+  if (isStandIn && hasCalls) return <CallList object={object} />
+  if (templateOf(object)?.metadata?.annotations?.[callsAnnotation] === undefined) return null
+  return (
+    <Section title="Calls">
+      <Hint>
+        The annotation {callsAnnotation} has no effect here.{' '}
+        {isStandIn
+          ? 'This cluster was created without calls.'
+          : "It applies only to stand-ins, whose programs Kubarium doesn't know."}
+      </Hint>
+    </Section>
+  )
+}
+
+function CallList({ object }: Props) {
+  const session = useSession()
+  const { nodes, edges } = useValue(graphOf(session).declared)
+  const drafts = useValue(editorLinkOf(session).drafts)
+  const id = idOf(object)
+  const node = nodes.find((each) => each.id === id)
+  // A workload's pods and ReplicaSets have no nodes.
+  if (!node) return null
+  const draft = drafts.find((each) => idOf(each.object) === id)?.object ?? object
+  const errors = new Set([object, draft].flatMap(annotationErrors))
+  const calls = edges.filter(({ from, call }) => from === id && call)
+  return (
+    <Section title="Calls">
+      {errors.size > 0 && (
+        <StatusSummary tone="tone-red" word={`Invalid ${callsAnnotation}`}>
+          {[...errors].slice(0, ERRORS_MAX).join(' ')}
+        </StatusSummary>
+      )}
+      {calls.length === 0 && <Hint>No calls.</Hint>}
+      <ExpandableList items={calls} what="calls">
+        {(edge) => (
+          <li key={edge.id} className="flex flex-wrap items-baseline justify-between gap-x-2">
+            <SubjectLink subject={callSubject(edge)}>{edge.call!.host}</SubjectLink>
+            <span className={`text-xs ${edge.problem ? 'text-red' : 'text-muted'}`}>
+              {edge.problem?.brief ?? edge.label}
+              {edge.isDraft && ', not applied'}
+            </span>
+          </li>
+        )}
+      </ExpandableList>
+      {canEditCalls(session) && !node.owner && (
+        <button type="button" className="btn mt-2" onClick={() => openAddCall(id)}>
+          <Cable size={14} aria-hidden /> Add a call…
+        </button>
+      )}
+    </Section>
+  )
+}

@@ -1,0 +1,160 @@
+// The calls of stand-in workloads, as links of the graph.
+import type { ConfigMap, Container, Secret } from '../../../api/generated/core-v1'
+import type { KubeObject } from '../../../api/object'
+import { callsAnnotation } from '../../../lab/calls/annotation'
+import type { Call, Services } from '../../../lab/calls/call'
+import { findCalls } from '../../../lab/calls/find-calls'
+import { isStandIn } from '../../../lab/calls/stand-in-images'
+import { groupBy } from '../../../std/group-by'
+import type { AppGraph, CallOrigin, GraphEdge } from './graph'
+import type { Link, LinkScope } from './links'
+import { missingObject, missingPart } from './mistakes'
+import { idOf, nodeId, type ObjectName, typeOf } from './node-id'
+import type { Entry, ObjectIndex } from './object-index'
+import { type FieldPath, itemsAt } from './reference'
+import { templateOf } from './workloads'
+
+const SOURCE_FIELDS = ['env', 'envFrom', 'command', 'args', 'volumeMounts'] as const
+
+export function annotationPath(workload: KubeObject): FieldPath {
+  return [...(templateOf(workload)?.path ?? []), 'metadata', 'annotations', callsAnnotation]
+}
+
+/** Returns a workload's stand-in containers with their paths. Empty for other kinds. */
+export function standInsOf(object: KubeObject | undefined): readonly [Container, FieldPath][] {
+  const { spec, path = [] } = (object && templateOf(object)) ?? {}
+  return itemsAt(spec?.containers, ...path, 'spec', 'containers').filter(([one]) => isStandIn(one))
+}
+
+/** Returns the fields of an object that can be a call's origin. */
+export function originPaths(object: KubeObject): readonly FieldPath[] {
+  if (typeOf(object) === 'ConfigMap') {
+    return Object.keys((object as ConfigMap).data ?? {}).map((key) => ['data', key])
+  }
+  return standInsOf(object).flatMap(([container, at]) => [
+    annotationPath(object),
+    [...at, 'image'],
+    ...SOURCE_FIELDS.flatMap((field) =>
+      itemsAt<unknown>(container[field], ...at, field).map(([, path]) => path),
+    ),
+  ])
+}
+
+export interface FoundCall {
+  readonly call: Call
+  readonly origin: CallOrigin
+  /** A Service, or a `Host` if the call isn't simulated. */
+  readonly target: ObjectName
+}
+
+interface Search {
+  /** The ConfigMaps and Secrets that the finder asked for. Undefined for one that is absent. */
+  readonly reads: readonly (readonly [ObjectName, KubeObject | undefined])[]
+  readonly calls: readonly FoundCall[]
+}
+
+/** The latest search for each list of Services and each workload, for as long as both exist. */
+const searchCache = new WeakMap<Services, WeakMap<KubeObject, Search>>()
+
+/** Finds the calls of all of a workload's stand-ins. */
+export function searchCalls(workload: KubeObject, index: ObjectIndex): Search {
+  const { services, entries } = index
+  const searches = searchCache.get(services) ?? new WeakMap<KubeObject, Search>()
+  searchCache.set(services, searches)
+  const cached = searches.get(workload)
+  if (cached?.reads.every(([name, object]) => entries.get(nodeId(name))?.object === object)) {
+    return cached
+  }
+  const { namespace = '' } = workload.metadata
+  const reads: Search['reads'][number][] = []
+  const read = (type: string) => (name: string) => {
+    const object = entries.get(nodeId({ type, namespace, name }))?.object
+    reads.push([{ type, namespace, name }, object])
+    return object as (ConfigMap & Secret) | undefined
+  }
+  const { metadata = {}, spec } = templateOf(workload) ?? {}
+  const pod = { namespace, metadata, configMap: read('ConfigMap'), secret: read('Secret') }
+  const calls = standInsOf(workload).flatMap(([container, at]) =>
+    findCalls({ ...pod, spec: spec!, container }, services).map((call) => ({
+      call,
+      origin: originOf(call, workload, at),
+      target:
+        call.target.type === 'not simulated'
+          ? { type: 'Host', namespace, name: call.host }
+          : { type: 'Service', namespace: call.target.namespace, name: call.target.name },
+    })),
+  )
+  searches.set(workload, { reads, calls })
+  return { reads, calls }
+}
+
+function originOf({ source }: Call, workload: KubeObject, container: FieldPath): CallOrigin {
+  const { namespace = '' } = workload.metadata
+  const id = idOf(workload)
+  if (source.type === 'demo') return { id, path: [...container, 'image'] }
+  if (source.type === 'annotation') return { id, path: annotationPath(workload) }
+  if (source.from?.kind !== 'ConfigMap') return { id, path: [...container, ...source.path] }
+  const { name, key } = source.from
+  return { id: nodeId({ type: 'ConfigMap', namespace, name }), path: ['data', key] }
+}
+
+/** Returns a link for each call of a workload, the required calls first. */
+export function callLinks(source: Entry, { index, isLoaded }: LinkScope): readonly Link[] {
+  if (!source.object || !templateOf(source.object)) return []
+  const { reads, calls } = searchCalls(source.object, index)
+  // Configuration that the page hasn't loaded may override what the finder saw.
+  const isSure = reads.every(([{ type, namespace }, object]) => object || isLoaded(type, namespace))
+  const links = calls.map(({ call, origin, target }): Link => {
+    const link = { source, target, relation: 'calls', call, origin } as const
+    const { type } = call.target
+    if (type === 'service') return link
+    if (type === 'not simulated') return { ...link, absence: 'optional' }
+    const { path } = origin
+    const service = index.entries.get(nodeId(target))
+    if (service) {
+      const parts = isSure && call.port ? [{ noun: 'port', value: call.port, path } as const] : []
+      return { ...link, mistake: missingPart({ parts }, [service]) }
+    }
+    if (!isSure || !isLoaded('Service', target.namespace)) return { ...link, absence: 'unchecked' }
+    const suggest = () => (call.target.type === 'missing' ? call.target.nearMatch : undefined)
+    return {
+      ...link,
+      absence: 'missing',
+      mistake: { ...missingObject(target, path, index), suggest },
+    }
+  })
+  return links.sort((a, b) => Number(a.call!.isOptional) - Number(b.call!.isOptional))
+}
+
+/** Describes a call in a few words, such as `:5432, optional, guessed`. */
+export function callLabel({ port, isOptional, source, target }: Call): string {
+  const basis = source.type === 'annotation' ? 'annotated' : 'guessed'
+  return [port && `:${port}`, isOptional && target.type !== 'not simulated' && 'optional', basis]
+    .filter(Boolean)
+    .join(', ')
+}
+
+/** Compares a live call with the same call after Apply, which is undefined if there is none. */
+export function changeOf(live: Call, planned: Call | undefined): GraphEdge['afterApply'] {
+  if (!planned) return 'removed'
+  if (planned.isOptional === live.isOptional) return undefined
+  return planned.isOptional ? 'optional' : 'required'
+}
+
+/** Returns the host of each gray call of the live workloads that requests to some Services reach. */
+export function unsimulatedCalls({ edges }: AppGraph, services: readonly string[]): string[] {
+  const carrying = edges.filter(
+    ({ relation, isDraft, problem }) =>
+      ['selects', 'calls'].includes(relation) && !isDraft && !problem,
+  )
+  const outgoing = groupBy(carrying, ({ from }) => from)
+  const reached = new Set(services)
+  const hosts: string[] = []
+  for (const id of reached) {
+    for (const { to, call } of outgoing.get(id) ?? []) {
+      if (call?.target.type === 'not simulated') hosts.push(call.host)
+      reached.add(to)
+    }
+  }
+  return hosts
+}
