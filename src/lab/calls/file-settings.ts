@@ -15,7 +15,7 @@ const settingsMax = 500
 const keyDepthMax = 4
 
 const otherFiles = /\.(html?|css|md|txt|csv|sql|crt|pem|key|svg)$/i
-const blockComment = /<!--[\s\S]{0,4000}?-->|^[ \t]{0,80}\/\*[\s\S]{0,4000}?\*\//gm
+const blockComment = /<!--(?:(?!<!--)[\s\S]){0,4000}?-->|^[ \t]{0,80}\/\*[\s\S]{0,4000}?\*\//gm
 const lineComment = /^\s*(#|\/\/|;|!|--\s)|\s(#|\/\/)/
 /** Matches `key: value`, `key = value`, `"key": "value"`, `<key>value` and `key value;`. */
 const assignment =
@@ -50,7 +50,7 @@ const parseCached = memoize((text: string): readonly FileSetting[] => {
     for (const part of trimmed.split(jsonKeyStart)) {
       const [, own, rest = part.replace(/^- /, '')] = assignment.exec(part.trim()) ?? []
       const key = [...path, ...(own ? [own] : [])].join('.')
-      const value = rest.replace(/<\/.*/, '').match(/[^\s"'`[\]{}(),;](.*[^\s"'`[\](),;])?/)?.[0]
+      const value = bareValue(rest)
       if (value && mayMatter.test(`${key} ${value}`))
         settings.push({ key, value, line: part.trim() })
     }
@@ -60,3 +60,9 @@ const parseCached = memoize((text: string): readonly FileSetting[] => {
   }
   return settings
 })
+
+/** Removes the quotes, brackets and closing tag around a value. Undefined if nothing is left. */
+function bareValue(text: string): string | undefined {
+  const unclosed = text.replace(/<\/.*|["']\s?[}\]]{1,9},?$/, '')
+  return /[^\s"'`[\]{}(),;](.*[^\s"'`[\](),;])?/.exec(unclosed)?.[0]
+}

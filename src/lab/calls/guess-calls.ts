@@ -7,6 +7,7 @@ import { isDatabase, isOtherProtocol, isTelemetry, meaningOf, usualPort, wordsOf
 import { locate, type Scope, selects, targetKey } from './locate'
 import { maskPasswords } from './mask'
 import { type Setting, settingsOf } from './settings'
+import { isTolerant, shortRepository } from './stand-in-images'
 
 const lineLengthMax = 200
 /** A shared object that names this many Services of the app is a directory, not a list of calls. */
@@ -42,7 +43,8 @@ export function guessCalls(scope: Scope): readonly Call[] {
     const others = all.filter(({ address }) => !isOwn(scope, address))
     const found = others.flatMap((mention) => guessCall(scope, mention, ports) ?? [])
     // An object that has the workload's own address is meant for other workloads too.
-    return source !== '' && others.length < all.length ? fromSharedObject(scope, found) : found
+    const isShared = others.length < all.length
+    return source === '' ? found : fromWholeObject(scope, found, isShared)
   })
   const merged = [...groupBy(calls, targetKey).values()].map(merge)
   // A name that resembles a working call's is an alias, such as that of an nginx `upstream`.
@@ -73,19 +75,22 @@ function isOwn({ caller, index }: Scope, { host }: Address): boolean {
 const namesOf = ({ caller: { container, metadata } }: Scope): string =>
   [container.name, ...Object.values(metadata.labels ?? {})].join()
 
-/** A front end calls the other services of a shared object. Any other workload calls few of them. */
-function fromSharedObject(scope: Scope, calls: readonly Call[]): readonly Call[] {
+/**
+ * Weighs the calls from an object that the container takes whole. A front end calls the services that
+ * a shared object lists. A backend or a queue's worker calls few of them.
+ */
+function fromWholeObject(scope: Scope, calls: readonly Call[], isShared: boolean): readonly Call[] {
   const { caller, index } = scope
-  const isExposed = index
-    .inNamespace(caller.namespace)
-    .some((service) => service.spec?.type === 'LoadBalancer' && selects(service, caller))
+  const own = index.inNamespace(caller.namespace).filter((service) => selects(service, caller))
+  if (!isShared && own.length > 0) return calls
+  const isExposed = own.some(({ spec }) => spec?.type === 'LoadBalancer')
   if (isExposed || siteCaller.test(namesOf(scope)) || frontEnd.test(namesOf(scope))) return calls
   const isSibling = ({ target, port = 0, isOptional }: Call) =>
     target.type === 'service' && !isOptional && !isOtherProtocol(port)
   const isDirectory = new Set(calls.filter(isSibling).map(targetKey)).size + 1 >= directorySizeMin
   return calls.flatMap((call) => {
     if (!isSibling(call)) return call
-    return isDirectory ? [] : { ...call, isOptional: true }
+    return isDirectory ? [] : { ...call, isOptional: isShared }
   })
 }
 
@@ -114,11 +119,12 @@ function guessCall(
   if (isSite && !isData && (!isFound || isLink)) return undefined
   if (isFound && target.name === 'kubernetes') return undefined
   const isReport = isTelemetry([...wordsOf(key), ...wordsOf(host.split('.')[0]!)]) && !isData
+  const repository = shortRepository(String(scope.caller.container.image))
   const line = setting.line && maskPasswords(setting.line).slice(0, lineLengthMax)
   return {
     host,
     ...location,
-    isOptional: isReport || address.hasAlternatives,
+    isOptional: isReport || address.hasAlternatives || isTolerant(repository),
     source: { type, name: key, line, path, from },
   }
 }

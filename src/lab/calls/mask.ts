@@ -17,7 +17,9 @@ export function maskPasswords(text: string): string {
     .replace(userAndPassword, `$1${mask}@`)
     .replace(userToken, `$1${mask}@`)
     .replace(secretSetting, (all: string, key: string, value: string) =>
-      // `keycloak:8080` and `tokens:***@db` are no settings.
-      key.endsWith(':') && /^(\d+(\/|$)|\*\*\*@)/.test(value) ? all : `${key}${mask}`,
+      // `keycloak:8080` and `TOKEN_URL=http://auth` have no secret.
+      /^\W?\w+:\/\//.test(value) || (key.endsWith(':') && /^(\d+(\/|$)|\*{3}@)/.test(value))
+        ? all
+        : `${key}${mask}`,
     )
 }

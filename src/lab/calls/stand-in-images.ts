@@ -9,6 +9,9 @@ const runtimes = `amazoncorretto eclipse-temurin golang gradle maven mcr.microso
 /** Known images of applications, of which only the ports and a first page are simulated. */
 const applications = `adminer docker.elastic.co/kibana/kibana drupal ghost joomla kibana nextcloud
   phpmyadmin quay.io/keycloak/keycloak sonarqube`.split(/\s+/)
+/** Known images that also lack their real work, and that keep serving when their peers are down. */
+const tolerant = `*/alertmanager */cp-kafka */kafka */prometheus grafana/grafana* grafana/promtail
+  otel/opentelemetry-collector*`.split(/\s+/)
 /** Matches a command that only waits, or that a simulated program runs completely. */
 const simulatedCommand =
   /^(\S*\/)?((ba)?sh -c )?(sleep [\w.]+|tail -f \S+|while .*done|python3? -m http\.server.*)$/s
@@ -29,6 +32,10 @@ export function matchesImage(patterns: readonly string[], repository: string): b
 /** The result by repository, because every pod of a workload asks. */
 const isKnown = memoize((repository: string) => matchesImage(knownImages, repository))
 
+/** Whether a repository's guessed calls are all optional. */
+export const isTolerant = (repository: string): boolean =>
+  isKnown(repository) && matchesImage(tolerant, repository)
+
 /** Whether a container's main program is unknown, so that it makes the calls that are found for it. */
 export function isStandIn({ image, command = [], args = [] }: Container): boolean {
   const repository = shortRepository(String(image ?? '')).replace(
@@ -38,5 +45,5 @@ export function isStandIn({ image, command = [], args = [] }: Container): boolea
   const line = [command, args].flat().join(' ').trim()
   if (repository === '' || simulatedCommand.test(line)) return false
   if (matchesImage(runtimes, repository)) return line !== ''
-  return applications.includes(repository) || !isKnown(repository)
+  return applications.includes(repository) || isTolerant(repository) || !isKnown(repository)
 }

@@ -127,7 +127,8 @@ class StandInCalls {
       ),
     )
     // An exec probe runs curl in the pod. A proxy in the pod passes on a longer chain.
-    const isExec = chain?.isFirst === true && from === this.#computer.network.address
+    const isExec =
+      chain?.isFirst === true && ['127.0.0.1', '::1', this.#computer.network.address].includes(from)
     return (
       isProbeAgent ||
       isExec ||

@@ -33,7 +33,8 @@ export function healthOnlyServer(options: HealthOnlyOptions): Program {
     process.computer.noteGuess?.()
     yield* simulateStartup(process, memoryMiB, startMillis)
     const server = new Server(process)
-    const listen = (port: number) => server.listen(port, { name, http, onMessage: () => '' })
+    const listen = (port: number) =>
+      server.listenWithCalls(port, { name, http, onMessage: () => '' })
     const portInUse = portsOf(process, options).find((port) => !listen(port))
     if (portInUse !== undefined) {
       server.close()
