@@ -89,6 +89,16 @@ describe('the results that 50d60180 saved', () => {
     expect(await check('crashes-at-once')).toMatchObject({ steps: ['done'], hintsUsed: 1 })
   })
 
+  it('play without calls, so a stand-in answers although its database is stopped', async () => {
+    const text = read('../50d60180/lesson-stopped-database.md')
+    const result = read('../50d60180/result-stopped-database.json')
+    const { status, scores } = await checkText(parseValidLesson(text), result)
+    expect([status, scores?.steps]).toEqual(['verified', ['done']])
+
+    const withCalls = parseValidLesson(text.replace('Start: single', '$& with calls'))
+    expect((await checkText(withCalls, result)).scores?.steps ?? []).not.toContain('done')
+  })
+
   it('score an exam', async () => {
     const exam = (await check('exam-ckad'))?.exam
     expect(exam).toMatchObject({ points: 23, pointsMax: 100 })
