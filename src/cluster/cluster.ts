@@ -52,6 +52,7 @@ import { Readiness } from './observe/readiness'
 import type { Outside } from './outside'
 import { podProgramsOf, scriptPrograms, storagePrograms } from './pod-programs'
 import { Storage } from './storage'
+import { findBrokenLink } from './traffic/broken-link'
 import { diagnose, storedObjects } from './traffic/diagnosis'
 import { IngressHostResolver } from './traffic/ingress-hosts'
 import { RequestObserver } from './traffic/request-observer'
@@ -157,6 +158,8 @@ export class Cluster {
       requests: this.#machineDeps.requests,
       ingressHosts: new IngressHostResolver(this.sim, spec, publicAddresses),
       diagnose: (response, url) => diagnose(response, url, storedObjects(this.sim, spec)),
+      findBrokenLink: (hops) =>
+        spec.calls ? findBrokenLink(hops, this.sim, storedObjects(this.sim, spec)) : undefined,
     }
     this.#traffic = new TrafficGenerator(this.#trafficDeps)
     this.#split = new NetworkSplit(this.sim)

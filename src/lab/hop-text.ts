@@ -130,7 +130,7 @@ function missingPortText(name: string, { address, ports = [] }: ServiceHop): str
   return `${name} has no ${protocol}port ${port}. It has ${ports.join(', ') || 'no ports'}.`
 }
 
-const policiesText = (keys: readonly string[]): string =>
+export const policiesText = (keys: readonly string[]): string =>
   `${keys.length === 1 ? 'NetworkPolicy' : 'NetworkPolicies'} ${keys.map(shortName).join(', ')}`
 
 function policyText({ direction, pod, policies, allowedBy, peer, port }: PolicyHop): string {

@@ -30,15 +30,23 @@ export function failedHopsOf(hops: readonly Hop[]): readonly Hop[] {
   return error ? [...faults, error] : faults
 }
 
+/** Returns the positions of the `CallHop`s whose calls include the hop at `index`, outermost first. */
+export function callsAround(hops: readonly Hop[], index: number): readonly number[] {
+  return hops.flatMap((hop, at) =>
+    hop.type === 'call' && at < index && at + hop.length >= index ? at : [],
+  )
+}
+
 /** Returns the hops that precede `index` in the same call, beginning with its `CallHop` if any. */
 export function hopsOfCall(hops: readonly Hop[], index: number): readonly Hop[] {
-  const before = hops.slice(0, index)
-  return before.slice(
-    Math.max(
-      0,
-      before.findLastIndex(({ type }) => type === 'call'),
-    ),
-  )
+  const start = callsAround(hops, index).at(-1)
+  const own = start === undefined ? [] : [hops[start] as Hop]
+  for (let at = (start ?? -1) + 1; at < index; at++) {
+    const hop = hops[at] as Hop
+    if (hop.type === 'call') at += hop.length
+    else own.push(hop)
+  }
+  return own
 }
 
 /**

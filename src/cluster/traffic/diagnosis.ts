@@ -3,7 +3,8 @@
 import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import { parseAddress, withPort } from '../../api/machinery/address-range'
 import { isReady } from '../../api/machinery/conditions'
-import { keyOf } from '../../api/object'
+import { selectorMatches } from '../../api/machinery/selectors'
+import { type KubeObject, keyOf } from '../../api/object'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { TrafficResponse } from '../../lab/commands'
 import { shortName } from '../../lab/hop-text'
@@ -14,22 +15,35 @@ import { parseUrl } from '../../node/network/url'
 import type { Simulation } from '../../sim/simulation'
 import { newestMember } from '../etcd-members'
 
-interface DiagnosisObjects {
+export interface DiagnosisObjects {
   services(): readonly Service[]
   pods(namespace: string): readonly Pod[]
+  policy(key: string): KubeObject | undefined
+  endpointSlice(service: Service): KubeObject | undefined
   /** The address of a node, for an example URL. Undefined if there is no node. */
   nodeIp(): string | undefined
 }
 
 /** Reads the objects directly from etcd, which doesn't affect the run. */
 export function storedObjects(sim: Simulation, spec: ClusterSpec): DiagnosisObjects {
-  const list = <T>(prefix: string) =>
-    (newestMember(sim, spec)?.peek(prefix) ?? []).map(({ value }) => value as T)
+  const list = <T extends KubeObject>(prefix: string) =>
+    (newestMember(sim, spec)?.peek(prefix) ?? []).map(({ value, modRevision }): T => {
+      const object = value as T
+      return { ...object, metadata: { ...object.metadata, resourceVersion: `${modRevision}` } }
+    })
   const runningAs = (role: string) =>
     sim.machines.find((one) => one.alive && one.spec.role === role)
   return {
     services: () => list<Service>(storagePrefix('', 'services')),
     pods: (namespace) => list<Pod>(`${storagePrefix('', 'pods')}${namespace}/`),
+    policy: (key) =>
+      list<KubeObject>(storagePrefix('networking.k8s.io', 'networkpolicies')).find(
+        (one) => keyOf(one) === key,
+      ),
+    endpointSlice: ({ metadata: { namespace, name } }) =>
+      list<KubeObject>(`${storagePrefix('discovery.k8s.io', 'endpointslices')}${namespace}/`).find(
+        ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name,
+      ),
     nodeIp: () => (runningAs('worker') ?? (spec.hosted ? undefined : runningAs('master')))?.ip,
   }
 }
@@ -218,15 +232,20 @@ function diagnoseTargetPort(
   }
 }
 
+/** Returns the pods that a Service selects. */
+export function podsOf({ metadata, spec }: Service, objects: DiagnosisObjects): readonly Pod[] {
+  const matchLabels = spec.selector
+  const pods = matchLabels ? objects.pods(metadata.namespace ?? '') : []
+  return pods.filter((pod) => selectorMatches({ matchLabels }, pod.metadata.labels))
+}
+
 /** Explains why a Service has no ready endpoints. */
 function diagnoseEndpoints(service: Service, objects: DiagnosisObjects): Diagnosis | undefined {
   const selector = Object.entries(service.spec.selector ?? {})
   const name = nameOf(service)
   if (selector.length === 0)
     return { mend: `${name} has no selector. Add one, or an EndpointSlice.` }
-  const pods = objects
-    .pods(service.metadata.namespace ?? '')
-    .filter(({ metadata }) => selector.every(([key, value]) => metadata.labels?.[key] === value))
+  const pods = podsOf(service, objects)
   if (pods.length === 0) {
     const text = selector.map(([key, value]) => `${key}=${value}`).join()
     return { mend: `Check the selector of ${name}. No pod has the labels ${text}.` }

@@ -11,7 +11,7 @@ import { findMachineOff } from './any-worker'
 import { type StreamPeriod, sendInterval } from './request-counts'
 import { type SendOptions, senderMachine, sendTraffic, type TrafficDeps } from './traffic'
 import { summarizeLatencies } from './traffic-latency'
-import { TrafficSteps } from './traffic-steps'
+import { type OutageLookups, TrafficSteps } from './traffic-steps'
 
 type StartCommand = Extract<LabCommand, { type: 'startTraffic' }>
 
@@ -64,6 +64,7 @@ export class TrafficGenerator {
         {
           send: (target, options) => sendTraffic(deps, from, target, options),
           diagnose: this.#deps.diagnose,
+          findBrokenLink: deps.findBrokenLink,
           findMachineOff: (target) => findMachineOff(deps.sim, target),
         },
       )
@@ -132,10 +133,8 @@ function addResponses(counts: Map<string, number>, key: string, count: number): 
   if (counts.has(key) || counts.size < keysMax) counts.set(key, (counts.get(key) ?? 0) + count)
 }
 
-interface StreamDeps {
+interface StreamDeps extends OutageLookups {
   send(url: string, options: SendOptions): Future<TrafficResponse> | string
-  diagnose(response: TrafficResponse, url: string): TrafficResponse
-  findMachineOff(url: string): string | undefined
 }
 
 const succeeded = ({ status }: TrafficResponse): boolean => status > 0 && status < 500
@@ -167,7 +166,7 @@ class RequestStream implements Process {
     this.#env = env
     this.#settings = { name, from, url, ...(otherUrls?.length && { otherUrls }), perSecond }
     this.#deps = deps
-    this.steps = new TrafficSteps(env, deps.findMachineOff)
+    this.steps = new TrafficSteps(env, deps)
   }
 
   start(): void {

@@ -1,15 +1,23 @@
 import { type RequestsDetail, trafficKey } from '../../client/causes'
 import type { TrafficResponse } from '../../lab/commands'
+import type { Hop } from '../../lab/hops'
 import { type Cause, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Micros, seconds } from '../../sim/time'
 import { settingKey } from '../../userland/linux/kernel'
+import { type BrokenLink, brokenHostOf } from './broken-link'
 
 /** A stream has recovered when a request succeeds this long after the last failure. */
 const recoveryPeriod = seconds(5)
 
 /** The most pods of one stream that are linked to the command that set its rate. */
 const linkedPodsMax = 1000
+
+export interface OutageLookups {
+  diagnose(response: TrafficResponse, url: string): TrafficResponse
+  findBrokenLink(hops: readonly Hop[]): BrokenLink | undefined
+  findMachineOff(url: string): string | undefined
+}
 
 interface Outage {
   readonly cause: Cause
@@ -19,6 +27,8 @@ interface Outage {
   readonly machineOff: string | undefined
   failedCount: number
   lastFailure: Micros
+  /** The host of the failed call that the step names, and when that last held. */
+  readonly link: { readonly host: string | undefined; checkedAt: Micros }
 }
 
 /**
@@ -27,16 +37,16 @@ interface Outage {
  */
 export class TrafficSteps {
   readonly #env: ProcessEnv
-  readonly #findMachineOff: (url: string) => string | undefined
+  readonly #lookups: OutageLookups
   /** Undefined while requests succeed. */
   #outage: Outage | undefined
   /** The command that last set the stream's rate. */
   #command: Cause
   readonly #pods = new Set<string>()
 
-  constructor(env: ProcessEnv, findMachineOff: (url: string) => string | undefined) {
+  constructor(env: ProcessEnv, lookups: OutageLookups) {
     this.#env = env
-    this.#findMachineOff = findMachineOff
+    this.#lookups = lookups
     this.#command = env.causes.current
   }
 
@@ -55,28 +65,46 @@ export class TrafficSteps {
   }
 
   record(url: string, response: TrafficResponse, isSuccess: boolean): void {
-    const { status, hops, error = `HTTP ${status}` } = response
     const now = this.#env.clock.monotonic()
     const outage = this.#outage
-    const machineOff = isSuccess ? undefined : this.#findMachineOff(url)
     if (isSuccess) {
       if (!outage || now - outage.lastFailure < recoveryPeriod) return
       const detail = { url: outage.url, error: outage.error, failedCount: outage.failedCount }
       const text = `received responses from ${outage.url} again`
       this.#add('requestsRecover', text, detail, outage.cause)
       this.#outage = undefined
-    } else if (outage && (outage.machineOff || !machineOff)) {
+      return
+    }
+    const machineOff = this.#lookups.findMachineOff(url)
+    if (outage && !this.#hasMoved(outage, response) && (outage.machineOff || !machineOff)) {
       outage.failedCount++
       outage.lastFailure = now
-    } else {
-      // Other hops don't identify the change in the cluster that made the request fail.
-      const hop = hops?.find((each) => each.type === 'kernel')
-      const change = hop ? this.#env.causes.find(settingKey(hop.machine, hop.sysctl)) : unknownCause
-      const detail = { url, error, failedCount: 1, ...(machineOff && { machineOff }) }
-      const cause = this.#add('requestsFail', `saw a request to ${url} fail`, detail, change)
-      const failedCount = (outage?.failedCount ?? 0) + 1
-      this.#outage = { cause, url, error, machineOff, failedCount, lastFailure: now }
-    }
+    } else this.#beginOutage(url, response, machineOff)
+  }
+
+  /** Whether requests have been failing at another call than the one that the outage's step names. */
+  #hasMoved({ link }: Outage, { hops = [] }: TrafficResponse): boolean {
+    const now = this.#env.clock.monotonic()
+    const isSame = link.host === brokenHostOf(hops)
+    if (!isSame && now - link.checkedAt < recoveryPeriod) return false
+    link.checkedAt = now
+    return !isSame && this.#lookups.findBrokenLink(hops) !== undefined
+  }
+
+  #beginOutage(url: string, response: TrafficResponse, machineOff: string | undefined): void {
+    const { causes, clock } = this.#env
+    const { hops = [] } = this.#lookups.diagnose(response, url)
+    const broken = this.#lookups.findBrokenLink(hops)
+    const error = broken?.text ?? response.error ?? `HTTP ${response.status}`
+    const hop = hops.find((each) => each.type === 'kernel')
+    const change = hop ? causes.find(settingKey(hop.machine, hop.sysctl)) : broken?.cause
+    const detail = { url, error, failedCount: 1, ...(machineOff && { machineOff }) }
+    const text = `saw a request to ${url} fail`
+    const cause = this.#add('requestsFail', text, detail, change ?? unknownCause)
+    const failedCount = (this.#outage?.failedCount ?? 0) + 1
+    const lastFailure = clock.monotonic()
+    const link = { host: brokenHostOf(hops), checkedAt: lastFailure }
+    this.#outage = { cause, url, error, machineOff, failedCount, lastFailure, link }
   }
 
   #add(verb: string, text: string, detail: RequestsDetail, because: Cause): Cause {

@@ -15,6 +15,7 @@ import { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { outsideIp, outsideKeyword } from '../addresses'
 import { chooseWorker } from './any-worker'
+import type { BrokenLink } from './broken-link'
 import type { IngressHost, IngressHostResolver } from './ingress-hosts'
 import type { StreamPeriod } from './request-counts'
 import type { RequestObserver } from './request-observer'
@@ -110,6 +111,8 @@ export interface TrafficDeps {
   readonly ingressHosts: IngressHostResolver
   /** Adds what the API objects explain to the response of a failed request. */
   diagnose(response: TrafficResponse, url: string): TrafficResponse
+  /** Explains a diagnosed failure for a caption. Undefined in a cluster without calls. */
+  findBrokenLink(hops: readonly Hop[]): BrokenLink | undefined
 }
 
 export interface SendOptions {

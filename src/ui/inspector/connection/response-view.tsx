@@ -1,10 +1,11 @@
 import { CircleAlert, CircleCheck, CircleX } from 'lucide-react'
 import type { TrafficResponse } from '../../../lab/commands'
 import { hopText } from '../../../lab/hop-text'
-import { failedHopsOf, type Hop } from '../../../lab/hops'
+import { callsAround, failedHopsOf, type Hop } from '../../../lab/hops'
 import { requestText } from '../../commands/service-request'
 import { Explanation } from '../../marks/explanation'
 import { StatusSummary } from '../parts'
+import { CallChain } from './call-chain'
 
 interface Props {
   readonly url: string
@@ -27,12 +28,23 @@ function verdictOf(status: number) {
   }
 }
 
+/** Leaves out the calls that don't lead to `cause`, with their hops. */
+function stepsTo(hops: readonly Hop[], cause: Hop | undefined): readonly Hop[] {
+  const path = cause ? callsAround(hops, hops.indexOf(cause)) : []
+  return hops.filter((hop, index) => {
+    const call = hop.type === 'call' ? index : callsAround(hops, index).at(-1)
+    return call === undefined || path.includes(call)
+  })
+}
+
 /** The result of a connection test: the response, a suggested fix, and each hop of the request. */
 export function ResponseView({ url, response }: Props) {
   const { hops = [], mend, status } = response
   const { word, tone, Icon } = verdictOf(status)
   const failedHops = failedHopsOf(hops)
   const [cause] = status === 0 || status >= 400 ? failedHops : []
+  const hasChain = hops.filter(({ type }) => type === 'call').length > 1
+  const steps = hasChain ? stepsTo(hops, cause) : hops
   const heading = (
     <>
       <Icon size={15} className="shrink-0" aria-hidden />
@@ -45,7 +57,7 @@ export function ResponseView({ url, response }: Props) {
         {requestText(url, response)}
       </StatusSummary>
       <Explanation>
-        {cause && hops.indexOf(cause) >= VISIBLE_STEPS && (
+        {cause && (hasChain || hops.indexOf(cause) >= VISIBLE_STEPS) && (
           <p className="mb-1 text-[13px] font-medium wrap-anywhere text-red">{hopText(cause)}</p>
         )}
         {mend && (
@@ -53,9 +65,10 @@ export function ResponseView({ url, response }: Props) {
             {mend}
           </p>
         )}
+        {hasChain && <CallChain hops={hops} />}
         {hops.length > 0 && (
           <ol className="space-y-1 text-[13px]" aria-label="Steps">
-            {hops.map((hop, index) => (
+            {steps.map((hop, index) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: a hop is identified by its position in the trace
               <Step key={index} hop={hop} number={index + 1} isFault={failedHops.includes(hop)} />
             ))}
