@@ -77,7 +77,7 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
 
   const edges = edgesOf(liveLinks, plannedLinks, draftsById).sort(byId)
   assignReleases(nodes, edges, { index: live, isLoaded })
-  return { nodes: [...nodes.values()].sort(byId), edges, hints: [] }
+  return { nodes: [...nodes.values()].sort(byId), edges }
 }
 
 /** Adds an edge for each observed call whose ends have nodes, unless the graph already has it. */

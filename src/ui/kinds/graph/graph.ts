@@ -9,8 +9,6 @@ export interface AppGraph {
   readonly nodes: readonly GraphNode[]
   /** Sorted by ID. Both ends of each edge are in `nodes`. */
   readonly edges: readonly GraphEdge[]
-  /** The Services that each workload's configuration mentions. A guess, only for ordering nodes. */
-  readonly hints: readonly (readonly [workload: string, service: string])[]
 }
 
 export type NodeRole =

@@ -2,7 +2,7 @@
 
 import { Handle, type Node, type NodeProps, Position } from '@xyflow/react'
 import { memo, type ReactNode } from 'react'
-import type { Rect } from '../../base/rect'
+import { overlaps, type Rect } from '../../base/rect'
 import { CallHandle } from '../calls/call-handle'
 import { VisitorsCard } from '../requests/visitors-card'
 import type { Flow } from '../surface/surface'
@@ -10,6 +10,7 @@ import type { StageEdge } from '../surface/surface-geometry'
 import type { Scene } from './app-geometry'
 import { VISITORS } from './app-map'
 import { AppWire, linkText, type WireEdge } from './app-wire'
+import { CompactCard } from './compact/compact-card'
 import { Fence, PolicySign } from './fence'
 import { GroupCard } from './group-card'
 import type { Group } from './groups'
@@ -38,6 +39,7 @@ const HANDLE_ELEMENTS = HANDLES.map(({ type, position }) => (
 // These are memoized, so that a card that only moves doesn't render again.
 const Workload = memo(WorkloadCard)
 const Small = memo(SmallCard)
+const Compact = memo(CompactCard)
 
 function CardNode({ data }: NodeProps<Node<{ content: ReactNode }>>) {
   return (
@@ -65,7 +67,15 @@ function nodeAt(id: string, { x, y, ...size }: Rect, content: ReactNode): Node {
 }
 
 function releaseNodes({ map, layout }: Pick<Scene, 'map' | 'layout'>): Node[] {
-  return [...releaseFrames(layout, map.cards)].map(([id, rect]) => {
+  // A compact map is ordered by its calls alone, so a release's cards may not be together.
+  const isExclusive = ([id, rect]: readonly [string, Rect]) =>
+    [...map.objects.values()].every(
+      (card) =>
+        card.release === map.objects.get(id)!.release ||
+        !overlaps(layout.cards.get(card.id)!, rect),
+    )
+  const frames = [...releaseFrames(layout, map.cards)]
+  return (map.isCompact ? frames.filter(isExclusive) : frames).map(([id, rect]) => {
     const { release, node } = map.objects.get(id)!
     const frame = <ReleaseFrame key={release} release={node.release!} />
     return { ...nodeAt(`release ${release}`, rect, frame), zIndex: -3 }
@@ -109,7 +119,7 @@ export function appFlow(
       return (
         <PolicySign link={sign} hasTitle={slots.cards.get(id)!.height === TITLED_SIGN_HEIGHT} />
       )
-    const Card = card.podShare === undefined ? Small : Workload
+    const Card = card.podShare === undefined ? Small : map.isCompact ? Compact : Workload
     return (
       <>
         <Card card={card} slot={slots.cards.get(id)!} />
@@ -126,7 +136,8 @@ export function appFlow(
     const { id, from: source, to: target } = link
     if (link.type === 'owner' && nests.has(source)) return []
     const wire = wires.get(id)
-    const data = wire && { link, wire, noteAt: layout.wires.get(id)?.noteAt }
+    const noteAt = layout.wires.get(id)?.noteAt
+    const data = wire && { link, wire, noteAt, isCompact: map.isCompact }
     return data ? [{ id, source, target, type: 'wire', ariaLabel: linkText(link), data }] : []
   })
   const onlyRenderVisibleElements = cards.length > MOUNTED_CARDS_MAX

@@ -2,8 +2,10 @@ import { groupBy } from '../../../std/group-by'
 import type { Rect } from '../../base/rect'
 import type { GraphSource } from '../../kinds/graph/source'
 import type { Hues } from '../../kinds/hues'
+import { type Subject, sameSubject } from '../../session/ui-state'
 import { type StageEdge, type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
-import { type AppLink, type DrawnMap, VISITORS } from './app-map'
+import { type AppLink, type DrawnMap, type ObjectCard, VISITORS } from './app-map'
+import { itemRects } from './compact/card-items'
 import type { AppLayout, Placement } from './layout/map'
 import { HEADER_HEIGHT, layOutRows } from './layout/pod-rows'
 import { routeLinks } from './route-links'
@@ -60,6 +62,12 @@ export function appGeometry(
       const object = map.objects.get(id)
       if (!object && id !== VISITORS) found.set(`button:${id}`, card)
       if (!object) continue
+      if (object.folded && object.podShare !== undefined) {
+        for (const [item, rect] of itemRects(object, rows.get()[id] ?? [], card)) {
+          found.set(item, { ...rect, x: card.x + rect.x, y: card.y + rect.y })
+        }
+        continue
+      }
       const { items } = layOutRows(rows.get()[id] ?? [], slots.cards.get(id)!)
       // The arrow keys treat a workload as its header, so that Down enters its rows.
       found.set(
@@ -74,12 +82,21 @@ export function appGeometry(
     }
     return found
   }
+  /** Returns the whole card of a workload, or of one of its ReplicaSets or Jobs, which have no row. */
+  const compactCardOf = (subject: Subject) => {
+    const shows = ({ id, node }: ObjectCard) =>
+      [node, ...(rows.get()[id] ?? []).flatMap(({ owner }) => owner ?? [])].some((one) =>
+        sameSubject(one.subject, subject),
+      )
+    return layout.cards.get([...map.objects.values()].find(shows)?.id ?? '')
+  }
   return {
     width: layout.width,
     height: layout.height,
     scale,
     rects,
     rectOf: (subject) =>
+      (map.isCompact ? compactCardOf(subject) : undefined) ??
       rects().get(subjectId(subject)) ??
       layout.cards.get((subject.kind === 'pod' && workloadOfPod(subject.key)) || subject.key),
     edges: () => edges,

@@ -45,7 +45,7 @@ const { links } = appMap(
       edge(nginx, 'calls', api),
     ],
   },
-  { groups: [], hints: [], visited: [gateway, web] },
+  { groups: [], pastCalls: [], visited: [gateway, web] },
 )
 
 it('labels routes by their paths if they share a host', () => {
@@ -85,7 +85,6 @@ it('folds more than 60 workloads by namespace and app, and unfolds an app with i
   const graph = {
     nodes: [web, api, ...shop, ...others],
     edges: [edge(web, 'selects', shop[0]!)],
-    hints: [],
   }
   const groups = groupsOf(graph)
   expect(groups.map(({ id }) => id)).toEqual(['group a/', 'group a/shop', 'group b/'])

@@ -6,9 +6,12 @@ import { releaseKey } from '../../kinds/graph/releases'
 import type { Entrance } from '../../kinds/visitors'
 import type { Group } from './groups'
 import type { AppMap, CardRole, MapCard, MapLink } from './layout/map'
+import { endsOf } from './layout/order'
 
 export const VISITORS = 'visitors'
 const NOTE_LENGTH_MAX = 18
+/** More wires than this would be unreadable, and slow to lay out and to draw. */
+export const CALLS_MAX = 120
 
 export interface ObjectCard extends MapCard {
   readonly node: GraphNode
@@ -18,8 +21,20 @@ export interface ObjectCard extends MapCard {
   readonly usage: string
   /** The first broken reference to the object. Undefined if there is none. */
   readonly problem: Problem | undefined
+  /** The objects that this card shows in place of their own cards. Only a compact map has it. */
+  readonly folded?: { readonly services: readonly Mark[]; readonly marks: readonly Mark[] }
 }
 
+/** A folded object on one workload's card. */
+export interface Mark {
+  readonly card: ObjectCard
+  /** The relations that have no wire because of this mark. */
+  readonly links: readonly AppLink[]
+  /** False for the further marks of an object that several workloads share. */
+  readonly isFirst: boolean
+}
+
+/** `from` and `to` are cards. In a compact map, `source` and `target` may be marks on them. */
 export interface AppLink extends MapLink {
   /** Undefined for a link from Visitors. */
   readonly source: GraphNode | undefined
@@ -31,11 +46,15 @@ export interface AppLink extends MapLink {
 export interface DrawnMap extends AppMap {
   readonly objects: ReadonlyMap<string, ObjectCard>
   readonly links: readonly AppLink[]
+  /** The number of calls beyond `CALLS_MAX`, which have no link. */
+  readonly omittedCalls: number
+  readonly isCompact: boolean
 }
 
 interface MapOptions {
   readonly groups: readonly Group[]
-  readonly hints: AppMap['hints']
+  /** The calls that were observed earlier. */
+  readonly pastCalls: AppMap['calls']
   /** The ids of the nodes that Visitors leads to. Undefined if there is no such card. */
   readonly visited: readonly Pick<Entrance, 'id' | 'isBalanced'>[] | undefined
 }
@@ -58,9 +77,10 @@ export const isDefined = ({ presence }: GraphNode) => presence === 'live' || pre
 
 /** Builds the map of `nodes`. Edges that lead to other nodes are left out. */
 export function appMap(
-  { nodes, edges }: Pick<AppGraph, 'nodes' | 'edges'>,
-  { groups, hints, visited }: MapOptions,
+  graph: Pick<AppGraph, 'nodes' | 'edges'>,
+  { groups, pastCalls, visited }: MapOptions,
 ): DrawnMap {
+  const { nodes, edges, omittedCalls } = limitCalls(graph)
   const byId = new Map(nodes.map((node) => [node.id, node]))
   const link = (from: string, to: string, type: MapLink['type'], edge?: GraphEdge): AppLink[] => {
     const [source, target] = [byId.get(from), byId.get(to)]
@@ -92,7 +112,33 @@ export function appMap(
     ],
     objects: new Map(objects.map((card) => [card.id, card])),
     links,
-    hints: hints.filter((pair) => pair.every((id) => byId.has(id))),
+    calls: [
+      ...pastCalls.filter((pair) => pair.every((id) => byId.has(id))).slice(0, CALLS_MAX),
+      ...links.filter(({ type }) => type === 'call').map(endsOf),
+    ],
+    omittedCalls,
+    isCompact: false,
+  }
+}
+
+/** Keeps `CALLS_MAX` of the calls among the nodes: the broken ones, then the first of each caller. */
+function limitCalls({ nodes, edges }: Pick<AppGraph, 'nodes' | 'edges'>) {
+  const ids = new Set(nodes.map(({ id }) => id))
+  const calls = edges.filter((e) => e.relation === 'calls' && ids.has(e.from) && ids.has(e.to))
+  if (calls.length <= CALLS_MAX) return { nodes, edges, omittedCalls: 0 }
+  const ranked = [...groupBy(calls, ({ from }) => from).values()]
+    .flatMap((own) => own.map((edge, index) => ({ edge, rank: edge.problem ? -1 : index })))
+    .sort((a, b) => a.rank - b.rank)
+  const kept = [
+    ...edges.filter(({ relation }) => relation !== 'calls'),
+    ...ranked.slice(0, CALLS_MAX).map(({ edge }) => edge),
+  ]
+  const targets = new Set(kept.map(({ to }) => to))
+  const called = new Set(calls.map(({ to }) => to))
+  return {
+    nodes: nodes.filter((node) => isDefined(node) || targets.has(node.id) || !called.has(node.id)),
+    edges: kept,
+    omittedCalls: calls.length - CALLS_MAX,
   }
 }
 

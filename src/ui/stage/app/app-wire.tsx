@@ -1,18 +1,27 @@
 import type { Edge, EdgeProps } from '@xyflow/react'
-import type { Point } from '../../base/rect'
+import { distance, type Point } from '../../base/rect'
 import { objectAttribute } from '../../kinds/graph/graph'
 import { relationSubject } from '../../kinds/graph/relation-subject'
 import { sameSubject, useUi } from '../../session/ui-state'
 import { roundedPath } from '../layout/wires'
+import { pointAt } from '../messages/message-path'
 import { FlowWire } from '../requests/flow-wire'
 import type { StageEdge } from '../surface/surface-geometry'
 import { WireHit } from '../surface/wire'
 import type { AppLink } from './app-map'
+import { sum } from './layout/columns'
 import { carriesRequests } from './layout/map'
 
-export type WireEdge = Edge<{ link: AppLink; wire: StageEdge; noteAt: Point | undefined }>
+export type WireEdge = Edge<{
+  link: AppLink
+  wire: StageEdge
+  noteAt: Point | undefined
+  isCompact: boolean
+}>
 
 const DASHED_RELATIONS: readonly unknown[] = ['scales', 'protects', 'isolates']
+
+const isGuess = ({ edge }: AppLink) => edge?.call && edge.call.source.type !== 'annotation'
 
 export function linkAttributes({ source, target, edge }: AppLink) {
   return {
@@ -23,37 +32,56 @@ export function linkAttributes({ source, target, edge }: AppLink) {
   }
 }
 
-export function linkText({ source, target, edge }: AppLink): string {
+export function linkText(link: AppLink): string {
+  const { source, target, edge } = link
   const to = `${target.kind} ${target.name}`
   if (!source) return `Visitors reach ${to}`
   const verb = edge?.relation === 'routes' ? 'routes to' : (edge?.relation ?? 'owns')
-  return [`${source.kind} ${source.name} ${verb} ${to}`, edge?.label, edge?.problem?.brief]
+  const traits = [isGuess(link) && 'guessed', edge?.call?.isOptional && 'optional']
+  return [
+    `${source.kind} ${source.name} ${verb} ${to}`,
+    edge?.label,
+    ...traits,
+    edge?.problem?.brief,
+  ]
     .filter(Boolean)
     .join(', ')
 }
 
 /** A relation: a wire if requests can pass it, or else a thin line. */
 export function AppWire({ data }: EdgeProps<WireEdge>) {
-  const { link, wire, noteAt } = data!
+  const { link, wire, noteAt, isCompact } = data!
   const { source, target, edge } = link
   const isLit = useUi(({ selection }) =>
     [source, target].some((end) => end && sameSubject(selection, end.subject)),
   )
   const isLive = target.presence === 'live' && !edge?.isDraft && !edge?.problem
   const path = roundedPath(wire.points)
+  const ends = (
+    <>
+      {edge?.call?.isOptional && <Ring points={wire.points} />}
+      {isCompact && carriesRequests(link) && <Arrowhead points={wire.points} />}
+    </>
+  )
   return (
-    <g {...linkAttributes(link)}>
+    <g
+      {...linkAttributes(link)}
+      className="app-wire"
+      data-guess={isGuess(link) || undefined}
+      data-compact={isCompact || undefined}
+      data-lit={isLit || undefined}
+    >
       <WireHit path={path} subject={relationSubject(link)} title={linkText(link)} />
       {isLive && carriesRequests(link) ? (
-        <FlowWire edge={wire} />
+        <FlowWire edge={wire}>{ends}</FlowWire>
       ) : (
-        <path
-          d={path}
-          className="app-line"
-          data-dashed={!isLive || DASHED_RELATIONS.includes(edge?.relation) || undefined}
-          data-draft={edge?.isDraft || undefined}
-          data-lit={isLit || undefined}
-        />
+        <g className="app-line" data-draft={edge?.isDraft || undefined}>
+          <path
+            d={path}
+            data-dashed={!isLive || DASHED_RELATIONS.includes(edge?.relation) || undefined}
+          />
+          {ends}
+        </g>
       )}
       {noteAt && (
         <text {...noteAt} className="app-note">
@@ -62,4 +90,21 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
       )}
     </g>
   )
+}
+
+/** How far before its end a wire has its ring, which is before it joins the other wires. */
+const RING_DISTANCE = 34
+
+/** The mark of an optional call. */
+function Ring({ points }: Pick<StageEdge, 'points'>) {
+  const length = sum(points.map((point, index) => distance(point, points[index - 1] ?? point)))
+  const { x, y } = pointAt({ points, curved: false }, Math.max(0.4, 1 - RING_DISTANCE / length))
+  return <circle className="app-ring" cx={x} cy={y} r={4} />
+}
+
+function Arrowhead({ points }: Pick<StageEdge, 'points'>) {
+  const [from, { x, y }] = [points.at(-2)!, points.at(-1)!]
+  const degrees = (Math.atan2(y - from.y, x - from.x) * 180) / Math.PI
+  const transform = `translate(${x} ${y}) rotate(${degrees})`
+  return <path className="app-arrowhead" d="M-1,0L-7,-3.5V3.5Z" transform={transform} />
 }

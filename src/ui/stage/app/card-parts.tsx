@@ -9,7 +9,7 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import type { ObjectCard } from './app-map'
 
-const TITLE_FONT_SIZE = 13
+export const TITLE_FONT_SIZE = 13
 const SHORT_KINDS: { readonly [kind: string]: string } = {
   '': 'Selector',
   HorizontalPodAutoscaler: 'Autoscaler',

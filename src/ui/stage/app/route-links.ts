@@ -1,15 +1,18 @@
 import type { RequestRoute } from '../../../lab/requests'
 import { groupBy } from '../../../std/group-by'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
-import { VISITORS } from './app-map'
-import { carriesRequests, type MapLink } from './layout/map'
+import { type AppLink, VISITORS } from './app-map'
+import { carriesRequests } from './layout/map'
 
 /** Returns a function from a leg of a request to the ids of the links that it passes, in order. */
 export function routeLinks(
-  links: readonly MapLink[],
+  links: readonly AppLink[],
   workloadOfPod: (key: string) => string | undefined,
 ): (route: RequestRoute) => readonly string[] {
-  const outgoing = groupBy(links.filter(carriesRequests), ({ from }) => from)
+  const relations = links
+    .filter(carriesRequests)
+    .map(({ id, source, target }) => ({ id, from: source?.id ?? VISITORS, to: target.id }))
+  const outgoing = groupBy(relations, ({ from }) => from)
   const between = (from: string | undefined, to: string | undefined) => {
     const link = outgoing.get(from ?? '')?.find((candidate) => candidate.to === to)
     return link ? [link.id] : []

@@ -23,13 +23,9 @@ const WIDTH_WITH_ICON_MIN = 150
 /** The card of an object without pods, or of a reference's missing target. */
 export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
   const { node, problem } = card
-  const object = useLiveObject(node.id)
-  const warning = useWarning(node, object)
+  const { detail, warning } = useDetail(card)
   const hasIcon = slot.width >= WIDTH_WITH_ICON_MIN || slot.height < TWO_LINES
   const textWidth = slot.width - PADDING - (hasIcon ? ICON_WIDTH : 0)
-  const detail = problem
-    ? `${problem.brief}${problem.line ? `, line\u00a0${problem.line}` : ''}`
-    : (warning ?? detailOf(card, object))
   const suggestion = problem?.nearMatch && `Did you mean ${problem.nearMatch}?`
   const description = [`${node.kind} ${card.title}`, problem?.text ?? detail, suggestion]
   const hasKind =
@@ -57,6 +53,17 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
       </span>
     </StageItem>
   )
+}
+
+/** Returns the card's second line: its problem, or else its warning, or else what it is. */
+export function useDetail(card: ObjectCard) {
+  const { node, problem } = card
+  const object = useLiveObject(node.id)
+  const warning = useWarning(node, object)
+  const detail = problem
+    ? `${problem.brief}${problem.line ? `, line\u00a0${problem.line}` : ''}`
+    : (warning ?? detailOf(card, object))
+  return { detail, warning }
 }
 
 function detailOf({ node, usage }: ObjectCard, object: KubeObject | undefined): string | undefined {

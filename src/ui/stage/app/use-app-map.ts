@@ -16,18 +16,16 @@ import { perSession } from '../../session/per-session'
 import { type Session, useSession } from '../../session/session'
 import { appMap, isDefined } from './app-map'
 import { groupsOf, unfoldedNodes, useOpenGroups } from './groups'
-import { endsOf } from './layout/order'
+import { endsOf, type Pair } from './layout/order'
 
-/** The graph's hints and every call so far, so that cards stay in place when requests stop. */
-const hintsOf = perSession((session) => {
+/** The calls that only requests have shown so far, so that cards stay in place when those stop. */
+const pastCallsOf = perSession((session) => {
   const { graph } = graphOf(session)
-  return derive<AppGraph['hints']>([graph], (previous = []) => {
-    const { nodes, edges, hints } = graph.get()
+  return derive<readonly Pair[]>([graph], (previous = []) => {
+    const { nodes, edges } = graph.get()
     const ids = new Set(nodes.map(({ id }) => id))
-    const calls = edges.filter(({ relation }) => relation === 'calls').map(endsOf)
-    const pairs = [...previous, ...hints, ...calls].filter((pair) =>
-      pair.every((id) => ids.has(id)),
-    )
+    const calls = edges.filter(({ relation, call }) => relation === 'calls' && !call).map(endsOf)
+    const pairs = [...previous, ...calls].filter((pair) => pair.every((id) => ids.has(id)))
     return [...new Map(pairs.map((pair) => [pair.join(), pair])).values()]
   })
 })
@@ -91,7 +89,7 @@ export function useAppMap() {
   )
   const has = (type: StageTarget['type']) => targets.some((target) => target.type === type)
   const hasVisitors = has('visitors') || !has('objects')
-  const hints = useValue(hintsOf(session))
+  const pastCalls = useValue(pastCallsOf(session))
   const visitors = useVisitors()
   const isOpen = useOpenGroups()
   return useMemo(() => {
@@ -99,6 +97,6 @@ export function useAppMap() {
     const open = groups.filter(({ id }) => isOpen[id])
     const nodes = groups.length > 0 ? unfoldedNodes(graph, open) : graph.nodes
     const visited = hasVisitors ? visitors?.entrances : undefined
-    return { groups, map: appMap({ nodes, edges: graph.edges }, { groups, hints, visited }) }
-  }, [graph, hints, visitors, hasVisitors, isOpen])
+    return { groups, map: appMap({ nodes, edges: graph.edges }, { groups, pastCalls, visited }) }
+  }, [graph, pastCalls, visitors, hasVisitors, isOpen])
 }

@@ -1,18 +1,15 @@
-import { memo, useMemo, useSyncExternalStore } from 'react'
+import { memo, useMemo } from 'react'
 import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { KubeObject } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import { widthOf } from '../../base/text-width'
 import { statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
-import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
-import { type CardState, replicasText, workloadState } from '../../kinds/graph/card-state'
+import { replicasText } from '../../kinds/graph/card-state'
 import { objectAttribute, type WorkloadRow } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
 import { podMatcher } from '../../kinds/matcher'
 import { imagesOf } from '../../kinds/pod/names'
-import { offMachinesOf, offView } from '../../kinds/pod/off'
-import { podView } from '../../kinds/pod/state'
 import { revisionOf } from '../../kinds/revisions'
 import { KindIcon } from '../../marks/kind-icon'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
@@ -25,43 +22,41 @@ import { usePodView } from '../pods/pod-hooks'
 import { podAttributes, podTitle } from '../pods/pod-label'
 import { PodRow } from '../pods/pod-row'
 import { usePodRate } from '../requests/pod-rate'
-import { StageGroup, StageItem } from '../stage-item'
+import { StageItem } from '../stage-item'
 import type { ObjectCard } from './app-map'
-import { CardTitle, useCardAttributes, useLiveObject } from './card-parts'
+import { CardTitle, useLiveObject, useNodeHue } from './card-parts'
 import type { Size } from './layout/map'
 import { HEADER_HEIGHT, layOutRows, NAMED_WIDTH_MIN, type RowItem } from './layout/pod-rows'
+import { useWorkload } from './use-workload'
+import { StandInMark, WorkloadFrame } from './workload-frame'
 
-const NO_ROWS: readonly WorkloadRow[] = []
 /** The width of the header's icon, gaps and padding. */
 const CHROME_WIDTH = 52
+const STAND_IN_WIDTH = 20
 /** A narrower pod shows its rate in place of its node. */
 const NODE_AND_RATE_WIDTH = 230
 
 /** A workload, with its ReplicaSets or Jobs and their pods. */
 export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
-  const { node, problem } = card
-  const source = graphOf(useSession()).rows
-  const rows = useSyncExternalStore(source.subscribe, () => source.get()[node.id] ?? NO_ROWS)
-  const object = useLiveObject(node.id)
-  const ownState: CardState = useWorkloadState(object, rows) ?? {
-    text: node.note ?? 'not applied',
-    tone: 'grey',
-  }
-  const state: CardState = problem ? { text: problem.brief, tone: 'red' } : ownState
+  const { node } = card
+  const { object, rows, state, trouble, label } = useWorkload(card)
   const { items } = useMemo(() => layOutRows(rows, slot), [rows, slot])
-  const { subject, ...attributes } = useCardAttributes(node)
+  const hue = useNodeHue(node)
   const gap = useGap(PODS)
-  const titleWidth = slot.width - CHROME_WIDTH - widthOf(state.text, 600) * 12
-  const label = `${node.kind} ${card.title}, ${state.text}`
+  const titleWidth =
+    slot.width -
+    CHROME_WIDTH -
+    (node.isStandIn ? STAND_IN_WIDTH : 0) -
+    widthOf(state.text, 600) * 12
   const emptyText = object
     ? [gap ?? 'No pods', summaryOf(object)]
     : [node.presence === 'draft' && 'Apply the manifest to create it']
   const oldPods = useOldPods(object, rows)
-  const content = (
-    <>
+  return (
+    <WorkloadFrame node={node} label={label} trouble={trouble} hasPodItem={items.length > 0}>
       <p className="app-header" title={label}>
         <KindIcon kind={node.kind} />
-        <CardTitle card={card} width={titleWidth} />{' '}
+        <CardTitle card={card} width={titleWidth} /> {node.isStandIn && <StandInMark />}
         <span className={`app-state ${toneTextClass[state.tone]}`}>{state.text}</span>
       </p>
       {items.length === 0 && slot.height > HEADER_HEIGHT && (
@@ -78,23 +73,11 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
           >
             {item.type === 'owner' && <OwnerRow {...item} />}
             {item.type === 'rest' && <span title={`${item.count} more pods`}>+{item.count}</span>}
-            {item.type === 'pod' && (
-              <AppPod podKey={item.key} width={width} hue={attributes['data-hue']} />
-            )}
+            {item.type === 'pod' && <AppPod podKey={item.key} width={width} hue={hue} />}
           </div>
         )
       })}
-    </>
-  )
-  // A bare pod's row is already the item with this subject.
-  return subject.kind === 'pod' && items.length > 0 ? (
-    <div {...attributes} className="app-card">
-      {content}
-    </div>
-  ) : (
-    <StageGroup {...attributes} subject={subject} className="app-card" aria-label={label}>
-      {content}
-    </StageGroup>
+    </WorkloadFrame>
   )
 }
 
@@ -103,7 +86,7 @@ function keyOfItem(item: RowItem): string | number {
 }
 
 /** Returns the pods of a Deployment's earlier revisions, and none for another kind. */
-function useOldPods(object: KubeObject | undefined, rows: readonly WorkloadRow[]) {
+export function useOldPods(object: KubeObject | undefined, rows: readonly WorkloadRow[]) {
   const { objectOf } = graphOf(useSession())
   return useMemo(() => {
     const isOld = ({ owner }: WorkloadRow) => {
@@ -112,30 +95,6 @@ function useOldPods(object: KubeObject | undefined, rows: readonly WorkloadRow[]
     }
     return new Set(rows.filter(isOld).flatMap(({ pods }) => pods))
   }, [objectOf, object, rows])
-}
-
-/** Undefined unless the workload is in the cluster. */
-function useWorkloadState(object: KubeObject | undefined, rows: readonly WorkloadRow[]) {
-  const session = useSession()
-  const state = useMemo(() => {
-    const { pods } = session.cluster
-    const off = offMachinesOf(session)
-    const { nodeReady } = viewsOf(session)
-    return derive([pods, off, nodeReady], () => {
-      if (!object) return undefined
-      const views = rows
-        .flatMap((row) => row.pods.flatMap((key) => pods.get(key) ?? []))
-        .filter(({ metadata }) => !metadata.deletionTimestamp)
-        .map((pod) => {
-          const view = podView(pod, { nodeReady: 'True' })
-          const node = pod.spec?.nodeName ?? ''
-          return { state: (off.get().includes(node) ? offView(view) : view).state, node }
-        })
-      const epochMs = session.lab.get()?.epochMs ?? 0
-      return workloadState(object, views, { epochMs, nodeReady: nodeReady.get() })
-    })
-  }, [session, object, rows])
-  return useValue(state)
 }
 
 /** The label above the pods of a ReplicaSet or a Job. */
@@ -181,7 +140,7 @@ interface PodProps {
 }
 
 /** A pod as a row or a tile, dimmed if it doesn't match the filter. */
-const AppPod = memo(function AppPod({ podKey, width, hue }: PodProps) {
+export const AppPod = memo(function AppPod({ podKey, width, hue }: PodProps) {
   const found = usePodView(podKey)
   const rate = usePodRate(podKey)
   const filter = useFilter()

@@ -3,7 +3,7 @@ import { type SVGProps, useMemo } from 'react'
 import { roundedPath } from '../layout/wires'
 import type { StageEdge } from '../surface/surface-geometry'
 import { useFlows } from './flow-context'
-import { type Flow, isBroken, perSecondText } from './flows'
+import { type Flow, failsLater, isBroken, perSecondText } from './flows'
 
 interface Props extends SVGProps<SVGGElement> {
   readonly edge: StageEdge
@@ -24,6 +24,7 @@ export function FlowWire({ edge, className = '', children, ...rest }: Props) {
       data-edge={id}
       data-hue={hue}
       data-flow={flow ? (isBroken(flow) ? 'failing' : 'active') : 'idle'}
+      data-upstream={(flow && failsLater(flow)) || undefined}
       data-rate={hundredths(flow?.perSecond)}
       data-failed={hundredths(flow?.failedPerSecond)}
     >

@@ -91,6 +91,10 @@ const BROKEN_SHARE = 0.8
 export const isBroken = (flow: Flow): boolean =>
   flow.failedHerePerSecond >= BROKEN_SHARE * flow.perSecond
 
+/** Whether nearly all of an edge's requests fail, but mostly on a later edge. */
+export const failsLater = (flow: Flow): boolean =>
+  !isBroken(flow) && flow.failedPerSecond >= BROKEN_SHARE * flow.perSecond
+
 /** The outcomes of the legs that a pod's server received. */
 const SERVED: readonly RequestOutcome[] = ['ok', 'error', 'upstream error']
 

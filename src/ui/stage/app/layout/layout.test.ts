@@ -64,7 +64,7 @@ function mapOf(chains: readonly string[]): AppMap {
       .sort()
       .map((id) => ({ id, role: ROLES[id[0]!]!, podShare: id[0] === 'w' ? 1 : undefined })),
     links: [...new Map(links.map((link) => [link.id, link])).values()],
-    hints: [],
+    calls: [],
   }
 }
 
@@ -112,7 +112,7 @@ describe('the layout of App', () => {
 
   it('keeps every card in place when hinted calls begin', () => {
     const calls = shop.links.filter(({ type }) => type === 'call')
-    const busy = { ...shop, hints: calls.map(({ from, to }) => [from, to] as const) }
+    const busy = { ...shop, calls: calls.map(({ from, to }) => [from, to] as const) }
     const idle = { ...busy, links: shop.links.filter((link) => !calls.includes(link)) }
     expect(layOut(idle, LAPTOP).cards).toEqual(layOut(busy, LAPTOP).cards)
   })

@@ -11,6 +11,8 @@ export interface MapCard {
   /** The card's room for pods, relative to a Deployment's. Undefined if it can't have pods. */
   readonly podShare?: number | undefined
   readonly hasThirdLine?: boolean
+  /** The width at which the card's name is whole. Only a compact map has it. */
+  readonly width?: number
   /** The key of the card's Helm release. Undefined if it has none. */
   readonly release?: string | undefined
 }
@@ -33,8 +35,8 @@ export interface MapLink {
 export interface AppMap {
   readonly cards: readonly MapCard[]
   readonly links: readonly MapLink[]
-  /** Pairs of a workload and a Service that it is likely to call. They affect only the order. */
-  readonly hints: readonly (readonly [string, string])[]
+  /** Each call's caller and target, also if it has stopped, so that the cards stay in place. */
+  readonly calls: readonly (readonly [string, string])[]
 }
 
 export interface Size {

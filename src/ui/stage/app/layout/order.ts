@@ -1,12 +1,12 @@
 import { groupBy } from '../../../../std/group-by'
 import { type AppMap, type CardRole, carriesRequests, type MapCard } from './map'
 
-type Pair = readonly [string, string]
+export type Pair = readonly [string, string]
 export type Neighbors = (id: string) => readonly string[]
 
 const ROOT_ORDER: readonly CardRole[] = ['visitors', 'entry', 'service', 'workload', 'attachment']
 
-function successorsIn(pairs: readonly Pair[]): Neighbors {
+export function successorsIn(pairs: readonly Pair[]): Neighbors {
   const byStart = groupBy(pairs, ([from]) => from)
   return (id) => byStart.get(id)?.map(([, to]) => to) ?? []
 }
@@ -21,9 +21,9 @@ export const endsOf = ({ from, to }: { from: string; to: string }): Pair => [fro
  * Sorts the cards from the entry to the data: a card follows those through which requests reach it,
  * and connected cards are adjacent. Ties keep the input's order.
  */
-export function orderCards({ cards, links, hints }: AppMap): readonly MapCard[] {
+export function orderCards({ cards, links, calls }: AppMap): readonly MapCard[] {
   const directed = links.filter((link) => carriesRequests(link) || link.type === 'owner')
-  const pairs = [...hints, ...directed.map(endsOf)]
+  const pairs = [...calls, ...directed.map(endsOf)]
   const targets = new Set(pairs.map(([, to]) => to))
   const rank = ({ id, role }: MapCard) =>
     ROOT_ORDER.indexOf(role) + (targets.has(id) ? ROOT_ORDER.length : 0)
@@ -31,13 +31,13 @@ export function orderCards({ cards, links, hints }: AppMap): readonly MapCard[] 
   const sorted = traverse(roots, successorsIn(pairs)).flat()
   const position = new Map(sorted.map((id, index) => [id, index]))
   const byId = new Map(cards.map((card) => [card.id, card]))
-  return traverse(sorted, neighborsIn([...hints, ...links.map(endsOf)]))
+  return traverse(sorted, neighborsIn([...calls, ...links.map(endsOf)]))
     .flatMap((component) => component.sort((a, b) => position.get(a)! - position.get(b)!))
     .flatMap((id) => byId.get(id) ?? [])
 }
 
 /** Returns, for each root, the ids that no earlier root reaches, in reverse postorder. */
-function traverse(roots: readonly string[], next: Neighbors): string[][] {
+export function traverse(roots: readonly string[], next: Neighbors): string[][] {
   const visited = new Set<string>()
   const visit = (id: string, postorder: string[]) => {
     if (visited.has(id)) return postorder

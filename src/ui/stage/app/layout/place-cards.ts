@@ -47,12 +47,12 @@ const BOTTOM = 16
 export const THREE_LINES = 58
 export const TWO_LINES = 44
 const ONE_LINE = 24
-const VISITORS_HEIGHT = 96
+export const VISITORS_HEIGHT = 96
 const FLAT_VISITORS_WIDTH_MIN = 250
 const SIGN_HEIGHT = 20
 /** The height of a sign that has its policy's name on a line of its own. */
 export const TITLED_SIGN_HEIGHT = 35
-const SHELF_HEADING = 26
+export const SHELF_HEADING = 26
 const GRID_GAP = 10
 /** With more unrelated workloads than this, they move from the spine to the shelf. */
 const LONE_WORKLOADS_MAX = 3
@@ -104,7 +104,7 @@ export function placeCards(map: AppMap, frame: Frame): Placement {
 }
 
 function planMap(map: AppMap, width: number): Plan {
-  const related = neighborsIn([...map.links.map(endsOf), ...map.hints])
+  const related = neighborsIn([...map.links.map(endsOf), ...map.calls])
   const releases = new Map(map.cards.map(({ id, release }) => [id, release]))
   const canBeSign = ({ from, to }: MapLink) =>
     related(from).length === 1 && releases.get(from) === releases.get(to)
@@ -125,7 +125,7 @@ function planMap(map: AppMap, width: number): Plan {
   const main = cards.filter((card) => !shelved.has(card))
   const columns = planColumns(new Set(main.map(({ role }) => role)), width)
   const groups = map.cards.filter(({ role }) => role === 'group')
-  const called = new Set(map.hints.map(([, service]) => service))
+  const called = new Set(map.calls.map(([, service]) => service))
   const plan = { called, columns, groups, shelved: [...shelved], fenced }
   const bands = splitIntoBands(main, map.links, columns)
   return { ...plan, bands: bands.map((band) => planBand(band, map.links, plan)) }
@@ -155,7 +155,7 @@ function planBand(
   return { fenced, called, columns, spine, insets: bandInsets(cards), neighbors, paths }
 }
 
-const hasPods = (card: MapCard) => card.podShare !== undefined
+export const hasPods = (card: MapCard) => card.podShare !== undefined
 
 function heightOf({ role, podShare, hasThirdLine }: MapCard, body: number): number {
   if (role === 'visitors') return VISITORS_HEIGHT
@@ -166,7 +166,7 @@ function heightOf({ role, podShare, hasThirdLine }: MapCard, body: number): numb
 }
 
 function placeAt(plan: Plan, density: Density, { width, height, margin = TOP }: Frame): Placement {
-  const groups = grid(plan.groups, width, SCROLLING)
+  const groups = grid(plan.groups, width)
   const workloads = grid(plan.shelved.filter(hasPods), width, density)
   const others = grid(
     plan.shelved.filter((card) => !hasPods(card)),
@@ -198,11 +198,11 @@ function placeAt(plan: Plan, density: Density, { width, height, margin = TOP }: 
   }
 }
 
-function moveDown(rects: Iterable<readonly [string, Rect]>, by: number) {
+export function moveDown(rects: Iterable<readonly [string, Rect]>, by: number) {
   return [...rects].map(([id, rect]) => [id, { ...rect, y: rect.y + by }] as const)
 }
 
-function grid(items: readonly MapCard[], frameWidth: number, { body }: Density) {
+export function grid(items: readonly MapCard[], frameWidth: number, { body } = SCROLLING) {
   const room = frameWidth - 2 * MARGIN + GRID_GAP
   const count = Math.max(1, Math.floor(room / (items.some(hasPods) ? 280 : 210)))
   const pitchX = Math.floor(room / count)

@@ -10,7 +10,7 @@ import {
 } from './map'
 
 export const RATE_WIDTH = 36
-const FAILURE_WIDTH = 88
+export const FAILURE_WIDTH = 88
 const NOTE_CHARACTER_WIDTH = 6.6
 const HEIGHT = 16
 /** The distance between a label and its wire, which leaves room for the dots. */

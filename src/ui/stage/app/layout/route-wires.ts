@@ -72,7 +72,7 @@ export function routeWires(placement: Placement, links: readonly MapLink[]): App
 }
 
 /** Builds a path from a start and alternating coordinates: an x, a y, an x and so on. */
-function orthogonal(start: Point, ...turns: readonly number[]): Path {
+export function orthogonal(start: Point, ...turns: readonly number[]): Path {
   const path = [start]
   for (const [index, value] of turns.entries()) {
     const axis = index % 2 === 0 ? 'x' : 'y'
@@ -82,7 +82,7 @@ function orthogonal(start: Point, ...turns: readonly number[]): Path {
 }
 
 /** Samples an S-shaped cubic Bézier curve that starts and ends horizontally. */
-function curve(from: Point, to: Point): Path {
+export function curve(from: Point, to: Point): Path {
   if (from.y === to.y) return [from, to]
   return Array.from({ length: CURVE_SEGMENTS + 1 }, (_, index) => {
     const t = index / CURVE_SEGMENTS

@@ -1,0 +1,138 @@
+import './compact.css'
+import { useMemo } from 'react'
+import type { Rect } from '../../../base/rect'
+import { widthOf } from '../../../base/text-width'
+import { KindIcon } from '../../../marks/kind-icon'
+import { toneTextClass } from '../../../marks/tone-icon'
+import { sameSubject, useUi } from '../../../session/ui-state'
+import { StageButton, StageItem } from '../../stage-item'
+import type { Mark, ObjectCard } from '../app-map'
+import { linkAttributes } from '../app-wire'
+import { CardTitle, kindLabel, useCardAttributes, useNodeHue } from '../card-parts'
+import type { Size } from '../layout/map'
+import { useDetail } from '../small-card'
+import { useWorkload } from '../use-workload'
+import { AppPod, useOldPods } from '../workload-card'
+import { StandInMark, WorkloadFrame } from '../workload-frame'
+import { cardItems, repeatedMarkId } from './card-items'
+
+const styleOf = ({ x, y, width, height }: Rect) => ({ left: x, top: y, width, height })
+
+/** A workload with its Services at its left end, its pods as tiles, and marks for what it uses. */
+export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
+  const { node } = card
+  const { object, rows, state, trouble, machine, label } = useWorkload(card)
+  const items = useMemo(() => cardItems(card, rows, slot), [card, rows, slot])
+  const { services, marks, pods, layout } = items
+  const hue = useNodeHue(node)
+  const oldPods = useOldPods(object, rows)
+  const fits = (text = '') => text !== '' && widthOf(text, 600) * 12 <= layout.state.width
+  const isCalm = state.tone === 'green' || state.tone === 'grey'
+  // One ready tile needs no count. Bad news takes the room of the marks if it has to.
+  const text = isCalm ? [state.tone === 'green' ? machine : '', state.text].find(fits) : state.text
+  const coversMarks = !isCalm && !layout.kind && !fits(text)
+  const stateRect = coversMarks
+    ? { ...layout.state, width: slot.width - 4 - layout.state.x }
+    : layout.state
+  const markAt = (rects: readonly Rect[], offset: number) => (mark: Mark, index: number) => (
+    <FoldedMark key={mark.card.id} host={card.id} mark={mark} rect={rects[offset + index]!} />
+  )
+  return (
+    <WorkloadFrame
+      node={node}
+      label={label}
+      trouble={trouble}
+      hasPodItem={pods.length > 0}
+      className="app-compact"
+    >
+      <div className="app-services">{services.map(markAt(layout.services, 0))}</div>
+      {layout.kind && (
+        <p className="app-text app-detail" style={styleOf(layout.kind)}>
+          {kindLabel(node)}
+        </p>
+      )}{' '}
+      <p className="app-text" style={styleOf(layout.name)} title={label}>
+        <CardTitle card={card} width={layout.name.width} hasKind={false} />
+      </p>{' '}
+      {pods.map((key, index) => (
+        <div
+          key={key}
+          className="app-item"
+          data-old={oldPods.has(key) || undefined}
+          style={styleOf(layout.tiles[index]!)}
+        >
+          <AppPod podKey={key} width={layout.tiles[index]!.width} hue={hue} />
+        </div>
+      ))}
+      <p
+        className={`app-text ${isCalm ? 'text-muted' : `font-semibold ${toneTextClass[state.tone]}`}`}
+        style={styleOf(stateRect)}
+      >
+        {text}
+      </p>{' '}
+      <div className="app-marks" data-covered={coversMarks || undefined}>
+        {marks.slice(0, layout.shownMarks).map(markAt(layout.marks, 0))}
+        {layout.standIn && <StandInMark style={styleOf(layout.standIn)} />}
+        {layout.more && (
+          <div className="app-more" style={styleOf(layout.more)}>
+            +{marks.length - layout.shownMarks}
+            <div style={{ left: -layout.more.x, top: -layout.more.y }}>
+              {marks.slice(layout.shownMarks).map(markAt(layout.marks, layout.shownMarks))}
+            </div>
+          </div>
+        )}
+      </div>
+    </WorkloadFrame>
+  )
+}
+
+interface MarkProps {
+  readonly host: string
+  readonly mark: Mark
+  readonly rect: Rect
+}
+
+/** An object's icon, which opens to its name and detail while it is selected or focused. */
+function FoldedMark({ host, mark, rect }: MarkProps) {
+  const { node, title } = mark.card
+  const { subject, ...attributes } = useCardAttributes(node)
+  const { detail, warning } = useDetail(mark.card)
+  const isSelected = useUi(({ selection }) => sameSubject(selection, subject))
+  const props = {
+    ...attributes,
+    className: 'app-mark',
+    style: styleOf(rect),
+    title: [`${node.kind} ${title}`, detail].filter(Boolean).join('\n'),
+    'data-tone': warning && 'amber',
+  }
+  const content = (
+    <>
+      <KindIcon kind={node.kind} />
+      <span className="app-mark-label">
+        {kindLabel(node)} <b translate="no">{title}</b>
+        {detail && ` · ${detail}`}
+      </span>
+      {mark.links.map((link) => (
+        <span key={link.id} {...linkAttributes(link)} />
+      ))}
+    </>
+  )
+  // Only one element may stand for a subject, because it is the subject's tab stop.
+  return mark.isFirst ? (
+    <StageItem {...props} subject={subject}>
+      {content}
+    </StageItem>
+  ) : (
+    <StageButton
+      {...props}
+      id={repeatedMarkId(host, mark)}
+      aria-pressed={isSelected}
+      onClick={(event) => {
+        event.stopPropagation()
+        useUi.getState().select(subject)
+      }}
+    >
+      {content}
+    </StageButton>
+  )
+}

@@ -1,0 +1,30 @@
+import type { DrawnMap } from '../app-map'
+import type { Size } from '../layout/map'
+import { hasPods, placeCards } from '../layout/place-cards'
+import { HEADER_HEIGHT } from '../layout/pod-rows'
+
+/** An app with at most this many workloads is small. */
+const SMALL_WORKLOADS_MAX = 4
+/** More workloads than this never fit in full detail. */
+const DETAILED_WORKLOADS_MAX = 24
+/** In a narrower frame, a small app scrolls and keeps its detail. */
+const PHONE_WIDTH_MAX = 600
+
+/**
+ * Whether a map must drop detail. The answer depends on the manifests and the frame, but on no pod
+ * and no request.
+ */
+export function needsCompact(map: DrawnMap, frame: Size, hasFocus: boolean): boolean {
+  const workloads = map.cards.filter(hasPods)
+  if (workloads.length > DETAILED_WORKLOADS_MAX) return true
+  const isSmall = workloads.length <= SMALL_WORKLOADS_MAX
+  if (isSmall && (workloads.length < 2 || hasFocus || frame.width <= PHONE_WIDTH_MAX)) return false
+  const links = map.links.filter(({ type, edge }) => type !== 'call' || edge?.call)
+  // In one column of workloads, so many calls would be a knot.
+  const calls = links.filter(({ type }) => type === 'call')
+  if (!isSmall && calls.length >= SMALL_WORKLOADS_MAX) return true
+  const { cards, height, shelf } = placeCards({ cards: map.cards, links, calls: [] }, frame)
+  const rects = workloads.map(({ id }) => cards.get(id)!)
+  const bottom = Math.max(shelf?.y ?? height, ...rects.map((rect) => rect.y + rect.height))
+  return bottom > frame.height || (!isSmall && rects.some((rect) => rect.height <= HEADER_HEIGHT))
+}

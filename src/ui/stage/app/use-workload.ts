@@ -1,0 +1,63 @@
+import { useMemo, useSyncExternalStore } from 'react'
+import { viewsOf } from '../../kinds/cluster/views'
+import { type CardState, workloadState } from '../../kinds/graph/card-state'
+import type { WorkloadRow } from '../../kinds/graph/graph'
+import { graphOf } from '../../kinds/graph/source'
+import { offMachinesOf, offView } from '../../kinds/pod/off'
+import { podView } from '../../kinds/pod/state'
+import { derive, deriveAsIs } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { perSession } from '../../session/per-session'
+import { useSession } from '../../session/session'
+import { requestCounts } from '../requests/flow-context'
+import type { ObjectCard } from './app-map'
+import { useLiveObject } from './card-parts'
+import { failuresIn, relationsOf, TROUBLE_WORDS, troubleOf } from './trouble'
+
+const NO_ROWS: readonly WorkloadRow[] = []
+
+const failuresOf = perSession((session) => {
+  const { declared, workloadOfPod } = graphOf(session)
+  const counts = requestCounts(session)
+  const relations = deriveAsIs([declared], () => relationsOf(declared.get().edges))
+  return derive([counts, relations], () => failuresIn(counts.get(), relations.get(), workloadOfPod))
+})
+
+/** Returns what a workload's card shows. `object` is undefined unless it is in the cluster. */
+export function useWorkload({ id, node, title, problem }: ObjectCard) {
+  const session = useSession()
+  const source = graphOf(session).rows
+  const rows = useSyncExternalStore(source.subscribe, () => source.get()[id] ?? NO_ROWS)
+  const object = useLiveObject(id)
+  const live = useValue(
+    useMemo(() => {
+      const { pods } = session.cluster
+      const off = offMachinesOf(session)
+      const failures = failuresOf(session)
+      const { nodeReady } = viewsOf(session)
+      return derive([pods, off, nodeReady, failures], () => {
+        if (!object) return undefined
+        const views = rows
+          .flatMap((row) => row.pods.flatMap((key) => pods.get(key) ?? []))
+          .filter(({ metadata }) => !metadata.deletionTimestamp)
+          .map((pod) => {
+            const view = podView(pod, { nodeReady: 'True' })
+            const node = pod.spec?.nodeName ?? ''
+            return { state: (off.get().includes(node) ? offView(view) : view).state, node }
+          })
+        const epochMs = session.lab.get()?.epochMs ?? 0
+        const states = views.map(({ state }) => state)
+        return {
+          state: workloadState(object, views, { epochMs, nodeReady: nodeReady.get() }),
+          trouble: troubleOf(id, states, failures.get()),
+          machine: views.length === 1 ? views[0]!.node : undefined,
+        }
+      })
+    }, [session, id, object, rows]),
+  )
+  const ownState: CardState = live?.state ?? { text: node.note ?? 'not applied', tone: 'grey' }
+  const state: CardState = problem ? { text: problem.brief, tone: 'red' } : ownState
+  const { trouble, machine } = live ?? {}
+  const label = [`${node.kind} ${title}`, trouble && TROUBLE_WORDS[trouble], state.text]
+  return { object, rows, state, trouble, machine, label: label.filter(Boolean).join(', ') }
+}

@@ -1,0 +1,63 @@
+// What a workload's card has at every level of detail.
+import { CircleX, Drama, TriangleAlert } from 'lucide-react'
+import type { CSSProperties, ReactNode } from 'react'
+import type { GraphNode } from '../../kinds/graph/graph'
+import { StageGroup } from '../stage-item'
+import { useCardAttributes } from './card-parts'
+import { TROUBLE_WORDS, type Trouble } from './trouble'
+
+const TROUBLES = {
+  down: { Icon: CircleX, title: 'No pod of this workload can serve requests.' },
+  suffering: { Icon: TriangleAlert, title: 'A required call of this workload fails.' },
+}
+
+interface Props {
+  readonly node: GraphNode
+  readonly label: string
+  readonly trouble: Trouble | undefined
+  /** Whether the content has an item for a pod. A bare pod's item then stands for the card. */
+  readonly hasPodItem: boolean
+  readonly className?: string
+  readonly children: ReactNode
+}
+
+export function WorkloadFrame({ node, label, trouble, hasPodItem, className, children }: Props) {
+  const { subject, ...attributes } = useCardAttributes(node)
+  const props = { ...attributes, className: `app-card ${className ?? ''}`, 'data-trouble': trouble }
+  return (
+    <>
+      {subject.kind === 'pod' && hasPodItem ? (
+        <div {...props}>{children}</div>
+      ) : (
+        <StageGroup {...props} subject={subject} aria-label={label}>
+          {children}
+        </StageGroup>
+      )}
+      {trouble && <TroubleBadge trouble={trouble} />}
+    </>
+  )
+}
+
+function TroubleBadge({ trouble }: { readonly trouble: Trouble }) {
+  const { Icon, title } = TROUBLES[trouble]
+  return (
+    <span className="app-trouble" data-trouble={trouble} title={title}>
+      <Icon size={12} strokeWidth={2.75} aria-hidden />
+      {TROUBLE_WORDS[trouble]}
+    </span>
+  )
+}
+
+export function StandInMark({ style }: { readonly style?: CSSProperties }) {
+  return (
+    <span
+      className="app-stand-in"
+      style={style}
+      role="img"
+      aria-label="Stand-in"
+      title="A stand-in runs in place of this workload's program."
+    >
+      <Drama size={13} aria-hidden />
+    </span>
+  )
+}
