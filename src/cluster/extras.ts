@@ -16,7 +16,7 @@ import { systemProcesses } from '../cli/login/system-processes'
 import { CommandLog } from '../cli/workstation/command-log'
 import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
-import { isStandIn } from '../lab/calls/stand-in-images'
+import { callsInCopy, isStandIn } from '../lab/calls/stand-in-images'
 import { VolumeManager } from '../node/kubelet/volume-manager/volume-manager'
 import type { VolumeHost } from '../node/kubelet/volume-manager/volume-plugin'
 import { userland } from '../node/runtime/userland'
@@ -38,6 +38,7 @@ export const extras = {
   // The programs that run in containers, and the image builder.
   userland,
   isStandIn,
+  callsInCopy,
   buildOwnImage,
   // The part of the kubelet that mounts claims and network volumes, and the site's NFS server.
   createVolumeManager: (host: VolumeHost) =>

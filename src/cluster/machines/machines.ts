@@ -324,7 +324,8 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     ...(spec.calls && {
       // The system's own pods may start before the extras have loaded.
       isStandIn: (pod, container) =>
-        !isSystemNamespace(pod.metadata.namespace) && deps.extras().isStandIn(container),
+        !isSystemNamespace(pod.metadata.namespace) &&
+        deps.extras()[spec.nodes ? 'callsInCopy' : 'isStandIn'](container),
     }),
     ...(isCloudInstance
       ? cloudKubeletOptions(spec, node)

@@ -125,3 +125,37 @@ describe('the copy of a cloud cluster', () => {
     expect(await applyCopy(plan, { transport: lab.transport, lab }, options)).toBeUndefined()
   })
 })
+
+it("makes a copied web server's calls, except to the dummy host of a Secret", async () => {
+  const app = (name: string, image: string, env: object[] = []) => [
+    {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name, namespace: 'shop', labels: { app: name } },
+      spec: { containers: [{ name, image, env }] },
+      status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+    },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name, namespace: 'shop' },
+      spec: { selector: { app: name }, ports: [{ port: 80, targetPort: 80 }] },
+    },
+  ]
+  const secret = {
+    name: 'CACHE_DB_HOST',
+    valueFrom: { secretKeyRef: { name: 'cache', key: 'host' } },
+  }
+  const blog = app('blog', 'wordpress:6', [{ name: 'WORDPRESS_DB_HOST', value: 'db' }, secret])
+  const small = planCopy([...blog, ...app('db', 'mysql:8')] as KubeObject[])
+  const copy = new Session({ spec: small.spec, speed: 0, onFailure: (text) => expect.fail(text) })
+  open.push(copy)
+  await applyCopy(small, { transport: copy.transport, lab: copy })
+  const visit = { type: 'request', from: 'outside', url: 'http://blog.shop' } as const
+  const stop = { type: 'typeLine', session: 'main', line: 'kubectl delete pod -n shop db' } as const
+  const [before, , after] = await copy.command([visit, stop, visit])
+  expect([before, after]).toMatchObject([
+    { response: { status: 200 } },
+    { response: { status: 500 } },
+  ])
+})

@@ -12,6 +12,10 @@ const applications = `adminer docker.elastic.co/kibana/kibana drupal ghost jooml
 /** Known images that also lack their real work, and that keep serving when their peers are down. */
 const tolerant = `*/alertmanager */cp-kafka */kafka */prometheus grafana/grafana* grafana/promtail
   otel/opentelemetry-collector*`.split(/\s+/)
+/** Known images whose simulated programs call others. In the copy of a real cluster, those don't run. */
+const webServers =
+  `*/nginx */nginx-unprivileged */podinfo */wordpress caddy envoyproxy/envoy haproxy
+  httpd mongo-express nginx php tomcat wordpress`.split(/\s+/)
 /** Matches a command that only waits, or that a simulated program runs completely. */
 const simulatedCommand =
   /^(\S*\/)?((ba)?sh -c )?(sleep [\w.]+|tail -f \S+|while .*done|python3? -m http\.server.*)$/s
@@ -47,3 +51,7 @@ export function isStandIn({ image, command = [], args = [] }: Container): boolea
   if (matchesImage(runtimes, repository)) return line !== ''
   return applications.includes(repository) || isTolerant(repository) || !isKnown(repository)
 }
+
+/** Whether a container of a copied cluster makes calls. Its databases don't. */
+export const callsInCopy = (container: Container): boolean =>
+  isStandIn(container) || matchesImage(webServers, shortRepository(container.image ?? ''))
