@@ -233,3 +233,15 @@ it('restores the copy of a real cluster, with its stand-ins and disks', async ()
   expect(await new User(session).output('kubectl logs -n shop db-0')).toContain('stands in for it')
   session.close()
 })
+
+it('restores a run with calls, in which an app fails without its database', async () => {
+  const session = await restore(
+    parse(fs.readFileSync(path.join(testdata, 'run-calls.json'), 'utf8')),
+  )
+  expect(await problemsOf(session)).toEqual([])
+  const [visit] = await session.command([
+    { type: 'request', from: 'outside', url: 'http://notes.default:8080' },
+  ])
+  expect(visit).toMatchObject({ response: { status: 500 } })
+  session.close()
+})
