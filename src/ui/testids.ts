@@ -34,7 +34,7 @@
  * | `app-card`, `app-row`, `app-wire` | in App: a card, and a ReplicaSet or Job in it, have `data-object` (`Kind/name`), a card also `data-presence`; a relation has `data-from`, `data-to`, `data-broken`; `app-group` opens a folded group; `app-stale` appears while the API is silent |
  * | `dns` | the cluster's name servers, beside the Services: `data-ready` (how many), `data-state` |
  * | `gate` | an Ingress or a Gateway: `data-kind`, `data-name`, `data-state` (`open` once it has an address, `closed`) |
- * | `wire-details` | the inspector's explanation of a wire |
+ * | `wire-details` | the inspector's explanation of a wire; `call-details` for a call, and `call-drag` is the line while one is dragged |
  * | `search`, `found` | the name search and its results |
  * | `filter`, `filter-panel`, `filter-label`, `filter-error`, `filter-clear` | the filter; `filter-chips` with `filter-count` while a filter is set |
  * | `manifest`, `editor` | the panel, and the text editor with `data-state`: `loading`, `ready` |

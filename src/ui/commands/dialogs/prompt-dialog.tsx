@@ -55,7 +55,7 @@ export function PromptDialog({
     >
       <Modal className="max-h-[92vh] w-[min(440px,94vw)] overflow-auto rounded-2xl border border-line bg-surface shadow-xl">
         <Dialog role={danger ? 'alertdialog' : 'dialog'} className="enlarged p-5 outline-none">
-          <form onSubmit={submit} onKeyDown={submitOnRadioEnter} data-testid="action-dialog">
+          <form onSubmit={submit} onKeyDown={submitOnChoiceEnter} data-testid="action-dialog">
             <Heading slot="title" className="mb-3 text-lg font-semibold">
               {title}
             </Heading>
@@ -89,11 +89,11 @@ export function PromptDialog({
   )
 }
 
-/** Submits the form on Enter in a radio group. A text field does this natively. */
-function submitOnRadioEnter(event: KeyboardEvent<HTMLFormElement>): void {
+/** Submits the form on Enter in a radio group or a select. A text field does this natively. */
+function submitOnChoiceEnter(event: KeyboardEvent<HTMLFormElement>): void {
   const { target } = event
-  if (event.key !== 'Enter' || !(target instanceof HTMLInputElement) || target.type !== 'radio')
-    return
+  const isChoice = target instanceof Element && target.matches('select, [type="radio"]')
+  if (event.key !== 'Enter' || !isChoice) return
   event.preventDefault()
   event.currentTarget.requestSubmit()
 }

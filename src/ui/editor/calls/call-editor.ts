@@ -93,7 +93,8 @@ async function replaceText(
   [before, after]: readonly [string, string],
 ): Promise<boolean> {
   const editor = await showFile(session, file)
-  if (editor?.text() !== before.replaceAll('\r\n', '\n')) {
+  if (!editor) return false
+  if (withLf(editor.text()) !== withLf(before)) {
     useUi
       .getState()
       .notify(`${file} has changed meanwhile, so its annotation stays as it is.`, 'bad')
@@ -107,6 +108,8 @@ async function replaceText(
   if (line > 0) editor.reveal({ first: line, last: line })
   return true
 }
+
+const withLf = (text: string) => text.replaceAll('\r\n', '\n')
 
 function summaryOf({ to, change }: CallEdit, { metadata }: KubeObject): string {
   const call = `the call from ${metadata.name} to ${to.name}`

@@ -20,6 +20,13 @@ const BASES: { readonly [type in Call['source']['type']]: string } = {
   file: 'This call is a guess from a mounted file.',
 }
 
+const PLANS = {
+  new: 'This call is only in the editor. Apply adds it.',
+  removed: 'Apply removes this call.',
+  optional: 'Apply makes this call optional.',
+  required: 'Apply makes this call required.',
+}
+
 /** The inspector panel for a call's wire. It closes when the graph no longer has the call. */
 export default function CallPanel({ subject }: { readonly subject: Subject }) {
   const { nodes, edges } = useValue(graphOf(useSession()).graph)
@@ -44,8 +51,7 @@ export default function CallPanel({ subject }: { readonly subject: Subject }) {
     ['To', link(to)],
   ]
   if (call?.port) facts.push(['Port', call.port])
-  if (edge.isDraft) facts.push(['State', 'Not applied'])
-  if (edge.afterApply) facts.push(['After Apply', edge.afterApply])
+  const plan = edge.isDraft ? 'new' : edge.afterApply
   const content = () => (
     <div data-testid="call-details">
       {problem && (
@@ -64,6 +70,11 @@ export default function CallPanel({ subject }: { readonly subject: Subject }) {
         {call ? BASES[call.source.type] : `${from.name} sent these requests in the last minute.`}{' '}
         {call && isSimulated && effectOf(call, from.name)}
       </StatusSummary>
+      {plan && (
+        <StatusSummary tone="tone-blue" word="Not applied" isObserved>
+          {PLANS[plan]}
+        </StatusSummary>
+      )}
       <Actions subject={subject} />
       <Section title="Overview">
         <Facts facts={facts} />

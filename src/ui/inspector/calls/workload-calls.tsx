@@ -65,6 +65,7 @@ function CallList({ object }: Props) {
             <span className={`text-xs ${edge.problem ? 'text-red' : 'text-muted'}`}>
               {edge.problem?.brief ?? edge.label}
               {edge.isDraft && ', not applied'}
+              {edge.afterApply && `, ${edge.afterApply} after Apply`}
             </span>
           </li>
         )}
