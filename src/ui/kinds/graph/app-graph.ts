@@ -8,7 +8,7 @@ import { compareText } from '../../../std/go-text'
 import { groupBy } from '../../../std/group-by'
 import type { Draft } from '../../session/editor-link'
 import { isSystemNamespace } from '../system-namespaces'
-import { callLabel, callLinks, changeOf, standInsOf } from './calls'
+import { callLabel, callLinks, changeOf, type searchCalls, standInsOf } from './calls'
 import type { AppGraph, CallOrigin, GraphEdge, GraphNode } from './graph'
 import { type Link, type LinkScope, linksOf } from './links'
 import { idOf, nodeId } from './node-id'
@@ -28,8 +28,8 @@ export interface GraphOptions {
   readonly hidesLooseEnds?: boolean
   /** Whether `objects` has every object of a type in a namespace. The default is true. */
   readonly isLoaded?: LinkScope['isLoaded']
-  /** Whether to draw the calls that configuration names. */
-  readonly findsCalls?: boolean
+  /** Finds a workload's calls. Undefined if the cluster's stand-ins make none. */
+  readonly searchCalls?: typeof searchCalls | undefined
   /** Whether unknown images run as stand-ins. On a real cluster, they run their own programs. */
   readonly isSimulated?: boolean
 }
@@ -128,12 +128,15 @@ function absentNode({ target, absence, mistake }: End, options: GraphOptions): G
 type LinksById = ReadonlyMap<string, Link>
 
 /** Returns one link for each source, relation and target, by the ID of its edge. */
-function resolve(scope: LinkScope, { hidesLooseEnds, findsCalls }: GraphOptions): LinksById {
+function resolve(
+  scope: LinkScope,
+  { hidesLooseEnds, searchCalls: search }: GraphOptions,
+): LinksById {
   const { index, shown } = scope
   const sources = [...shown].flatMap((id) => index.entries.get(id) ?? [])
   const found = sources.flatMap((source) => [
     ...linksOf(source, scope),
-    ...(findsCalls ? callLinks(source, scope) : []),
+    ...(search ? callLinks(source, scope, search) : []),
   ])
   const links = hidesLooseEnds
     ? found.flatMap(({ mistake: _, ...link }): Link[] => (link.absence === 'missing' ? [] : [link]))

@@ -1,8 +1,9 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { parse } from 'yaml'
 import type { KubeObject } from '../../../api/object'
 import { appGraph, type GraphOptions, withCalls } from './app-graph'
 import { annotationAfter, type CallEdit, callableServices } from './call-edit'
+import { CallSearches } from './call-searches'
 import { searchCalls, unsimulatedCalls } from './calls'
 import { toMermaid } from './mermaid'
 import { ObjectIndex } from './object-index'
@@ -40,7 +41,7 @@ const backends = [
   workload('cache', ''),
 ]
 const graphOf = (objects: KubeObject[], options?: GraphOptions) =>
-  appGraph([...backends, ...objects], { findsCalls: true, ...options })
+  appGraph([...backends, ...objects], { searchCalls, ...options })
 
 function calls(objects: KubeObject[], options?: GraphOptions): string[] {
   const { nodes, edges } = graphOf(objects, options)
@@ -65,7 +66,7 @@ describe('edges', () => {
 
   it('leave out known programs, and clusters without calls', () => {
     expect(calls([workload('web', '{image: nginx}', 'postgres')])).toEqual([])
-    expect(calls([workload('web', app(), 'postgres')], { findsCalls: false })).toEqual([])
+    expect(calls([workload('web', app(), 'postgres')], { searchCalls: undefined })).toEqual([])
   })
 
   it("aren't red in a challenge, or if the page lacks a list", () => {
@@ -126,7 +127,24 @@ it('searches again only after a workload, its configuration or a Service has cha
   const first = search()
   expect(search(workload('other', app()))).toBe(first)
   expect(search(config('cache'))).toMatchObject([{ call: { host: 'cache' } }])
+  expect(search()).toBe(first)
   expect(search(service('postgres', 1))).toMatchObject([{ call: { port: 1 } }])
+})
+
+it('finishes a slow search in later tasks', () => {
+  vi.useFakeTimers()
+  let nowMs = 0
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 30))
+  onTestFinished(() => {
+    clock.mockRestore()
+    vi.useRealTimers()
+  })
+  const callers = ['a', 'b', 'c'].map((name) => workload(name, app(), 'cache'))
+  const searches = new CallSearches()
+  expect(calls(callers, { searchCalls: searches.begin() }).length).toBeLessThan(3)
+  vi.runAllTimers()
+  expect(searches.version).toBe(1)
+  expect(calls(callers, { searchCalls: searches.begin() })).toHaveLength(3)
 })
 
 describe('edits', () => {

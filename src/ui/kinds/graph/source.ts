@@ -16,6 +16,7 @@ import { ObjectTable } from '../../session/table'
 import { useView } from '../../session/view-settings'
 import { focusOf } from '../cluster/focus'
 import { appGraph, withCalls } from './app-graph'
+import { CallSearches } from './call-searches'
 import { expiredJobsOf } from './expired-jobs'
 import type { AppGraph } from './graph'
 import { idOf, nodeId } from './node-id'
@@ -84,16 +85,27 @@ export const graphOf = perSession((session): GraphSource => {
     return { all: hostsOf(ids), named: hostsOf(ids.filter((id) => objects[id] === 'named')) }
   })
   const isSimulated = supports(session, 'xray')
+  const searches = new CallSearches()
   const expired = expiredJobsOf(session)
   const declared = derive(
-    [objects, focused, drafts, expired, showSystem, spoilers, cluster.access, cluster.listedKinds],
+    [
+      objects,
+      focused,
+      drafts,
+      expired,
+      searches,
+      showSystem,
+      spoilers,
+      cluster.access,
+      cluster.listedKinds,
+    ],
     () =>
       appGraph(objects.get(), {
         drafts: drafts.get().filter(({ object }) => !expired.get().includes(idOf(object))),
         showSystem: showSystem.get(),
         focused: focused.get().all,
         hidesLooseEnds: hidesExplanations(),
-        findsCalls: !isSimulated || session.spec.calls === true,
+        searchCalls: !isSimulated || session.spec.calls ? searches.begin() : undefined,
         isSimulated,
         isLoaded: (type, namespace) => isLoaded(cluster, type, namespace),
       }),
