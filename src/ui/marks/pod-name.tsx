@@ -5,9 +5,10 @@ import { REVISION_TAG_EM } from './revision-tag'
 /**
  * The size of a pod's cell on the stage: the fewer pods, the larger their cells. `large` has two
  * lines, and `small` fits only short names. `tall` is for stacked pods, where a few cells fill the
- * card and show an icon per pod. `narrow` breaks the name into two lines.
+ * card and show an icon per pod. `narrow` breaks the name into two lines. `long` is low, and
+ * leaves room for a long workload name.
  */
-export type CellSize = 'tall' | 'large' | 'medium' | 'narrow' | 'slim' | 'small'
+export type CellSize = 'tall' | 'large' | 'medium' | 'long' | 'narrow' | 'slim' | 'small'
 
 /** The font metrics of a pod name. They must match pod-cell.css. */
 export interface NameMetrics {
@@ -30,6 +31,7 @@ export const CELL_METRICS: { readonly [size in CellSize]: CellMetrics } = {
   tall: { size: 14, weight: 550, spacing: -0.02, iconSize: 15, reservedWidth: 30 },
   large: { size: 14, weight: 550, spacing: -0.02, iconSize: 16, reservedWidth: 46 },
   medium: { size: 13, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 39 },
+  long: { size: 12, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
   slim: { size: 12, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
   narrow: { size: 12, weight: 550, spacing: -0.02, iconSize: 12, reservedWidth: 27 },
   small: { size: 12, weight: 550, spacing: -0.02, iconSize: 12, reservedWidth: 27 },
@@ -60,8 +62,10 @@ interface NameParts {
   readonly head: string
   /** The part that is cut first, such as a ReplicaSet's hash. */
   readonly middle?: string
-  /** The suffix that distinguishes the pods of one owner. It is never cut. */
+  /** The suffix that distinguishes the pods of one owner. */
   readonly tail: string
+  /** True if the tail is random, and so is cut before the head. Other tails are never cut. */
+  readonly isTailRandom?: boolean
 }
 
 interface Props extends NameParts {
@@ -88,14 +92,16 @@ export function textWidth(text: string, { size, weight, spacing }: NameMetrics):
  * omission, so that no form looks like the name of another pod.
  */
 export function fitName(
-  { head, middle = '', tail }: NameParts,
+  { head, middle = '', tail, isTailRandom }: NameParts,
   maxWidth: number,
   metrics: NameMetrics,
 ): string {
   const fits = (text: string) => textWidth(text, metrics) <= maxWidth
   if (fits(head + middle + tail)) return head + middle + tail
   if (middle && fits(`${head}-…${tail}`)) return `${head}-…${tail}`
-  const end = `…${tail.replace(/^-/, '')}`
+  const suffix = tail.replace(/^-/, '')
+  const ends = isTailRandom ? [suffix, suffix.slice(-2), ''] : [suffix]
+  const end = `…${ends.find((one) => fits(`${head}…${one}`)) ?? ends.at(-1)}`
   const rest = maxWidth - textWidth(end, metrics)
   let length = head.length
   while (length > 0 && textWidth(head.slice(0, length), metrics) > rest) length -= 1

@@ -136,3 +136,22 @@ it("a network split by keyboard draws one line with each side's votes, and can b
   await page.press('{Control>}z{/Control}')
   expect(page.all('split-line')).toHaveLength(1)
 })
+
+it("folds a large app's Services, except the entry, the selected one and those that are down", async () => {
+  page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const names = ['web', ...Array.from({ length: 11 }, (_, index) => `part-${index + 1}`)]
+  const shown = () => page.all('service').map(({ dataset }) => dataset.name)
+  const manifestOf = (name: string, replicas = 1) =>
+    web(replicas, 'nginx:1.27').replaceAll('web', name)
+  await page.apply(names.map((name) => manifestOf(name)).join('\n---\n'))
+  await page.settle()
+  expect(page.pods()).toHaveLength(12)
+  expect(shown()).toEqual(['web'])
+  expect(page.text('folded-services')).toBe('+11 Services')
+
+  await page.apply(manifestOf('part-5', 0))
+  await page.settle()
+  await page.click(page.get('folded-services'))
+  await page.click(page.role('menuitem', 'Service part-2'))
+  expect(shown().sort()).toEqual(['part-2', 'part-5', 'web'])
+})

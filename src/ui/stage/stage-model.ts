@@ -1,5 +1,5 @@
 import type { Pod } from '../../api/generated/core-v1'
-import { type KubeObject, keyOf } from '../../api/object'
+import { type KubeObject, keyOf, splitKey } from '../../api/object'
 import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import type { MachineRole, MachineState } from '../../lab/state'
 import { compareNaturally } from '../../std/natural-order'
@@ -20,9 +20,11 @@ import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { byAge } from './by-age'
 import { workerOf } from './layout/disk-row'
+import { appCellsOf } from './layout/large-app'
 import type { TrafficInput } from './layout/service-row'
 import type { ChainOutline } from './layout/workload-row'
 import { workerLoad } from './load/worker-load'
+import { type NotableServices, notableServicesOf } from './notable-services'
 import { CellAllocator } from './pods/cell-allocator'
 import { type PodIndexSource, podIndexSource, type StagePod, WAITING } from './pods/pod-index'
 import { podTroubles } from './pods/pod-troubles'
@@ -66,6 +68,7 @@ interface LayoutNeeds {
   /** The number of pod rows that master cards need. */
   readonly masterLines: number
   readonly chains: readonly ChainOutline[]
+  readonly appCells: number | undefined
   readonly hasWaitingReason: boolean
   readonly hasWorkerNotes: boolean
   readonly hasMeters: boolean
@@ -81,6 +84,7 @@ export interface StageViews {
   readonly cellAllocator: CellAllocator
   readonly needs: Derived<LayoutNeeds>
   readonly chains: Derived<readonly Chain[]>
+  readonly notableServices: Derived<NotableServices>
   readonly disks: Derived<readonly Disk[]>
   readonly workers: Derived<ReadonlySet<string>>
   /** True if any of the user's pods requests CPU or memory, or if any worker is busy. */
@@ -189,9 +193,10 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   const hasWorkerFaults = workerFaults(session)
   const { disks, workers, diskNeeds } = diskViews(session, machines, visible)
   const sources = [lab, diskNeeds, podIndex, masterLines, outlines, hasMeters, hasWorkerFaults]
-  const needs = derive<LayoutNeeds>(sources, () => ({
+  const needs = derive<LayoutNeeds>([...sources, chains], () => ({
     masterLines: masterLines.get(),
     chains: outlines.get(),
+    appCells: appCellsOf(chains.get().flatMap(appReplicasOf), workers.get().size),
     hasWaitingReason: podIndex.get().locations.get(WAITING)?.pods.some(hasReason) ?? false,
     hasWorkerNotes: hasWorkerFaults.get(),
     hasMeters: hasMeters.get(),
@@ -199,8 +204,18 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     ...diskNeeds.get(),
     isSplit: lab.get()?.split !== undefined,
   }))
-  const cellAllocator = new CellAllocator()
-  return { model, podIndex, needs, chains, disks, workers, hasMeters, waiting, cellAllocator }
+  const views = { model, podIndex, needs, chains, disks, workers, hasMeters, waiting }
+  return {
+    ...views,
+    notableServices: notableServicesOf(session),
+    cellAllocator: new CellAllocator(),
+  }
+}
+
+/** Returns the desired pods of a chain, if it is one of the user's long-running workloads. */
+function appReplicasOf({ root: { key, progress } }: Chain): readonly number[] {
+  const isApp = progress?.label === 'ready' && !isSystemNamespace(splitKey(key).namespace)
+  return isApp ? [progress.desired] : []
 }
 
 /** A cloud load balancer gets a card if it leads to a visible Service, an Ingress or a Gateway. */

@@ -8,7 +8,7 @@ import type { Disk } from '../kinds/storage/disks'
 import type { Subject } from '../session/ui-state'
 import { placedDisksOf } from './disks/placed-disks'
 import { masterSlots, powerButtonId, powerRect, workerSlots } from './layout/component-slots'
-import { balancerKey } from './layout/service-row'
+import { balancerKey, FOLDED_SERVICES } from './layout/service-row'
 import { MORE_BUTTON } from './layout/workload-row'
 import { overviewGrids } from './overview/overview-scene'
 import { cellsOf, machineRect, type StageContextValue } from './stage-context'
@@ -72,8 +72,9 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
     if (line) rects.set(`button:folded:${role}`, line)
   if (layout.curtain) rects.set('button:curtain', layout.curtain)
   for (const [key, rect] of layout.services) rects.set(subjectId(serviceRowSubject(key)), rect)
-  for (const key of model.cloudBalancers?.map(balancerKey) ?? []) {
-    rects.set(`button:${key}`, layout.trafficCards.get(key)!)
+  for (const key of [...(model.cloudBalancers?.map(balancerKey) ?? []), FOLDED_SERVICES]) {
+    const rect = layout.trafficCards.get(key)
+    if (rect) rects.set(`button:${key}`, rect)
   }
   for (const [id, { rect }] of layout.chips) rects.set(id, rect)
   for (const [id, { rect }] of placedDisksOf(stage)) rects.set(id, rect)
@@ -108,7 +109,10 @@ export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | 
       return (
         layout.services.get(subject.key) ??
         layout.chips.get(subjectId(subject))?.rect ??
-        diskRectOf(stage, subject.key)
+        diskRectOf(stage, subject.key) ??
+        (model.services.includes(subject.key)
+          ? layout.trafficCards.get(FOLDED_SERVICES)
+          : undefined)
       )
     case 'pod': {
       const cells = cellsOf(stage)

@@ -9,10 +9,12 @@ import { useDirection } from '../session/direction-state'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { useStory } from '../session/story-state'
+import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { type FocusRequest, focusInput } from './focus/focus-input'
 import { layOutFocus } from './focus/focus-layout'
 import { faultsOf } from './focus/machine-faults'
+import { reduceForApp } from './layout/large-app'
 import { balancerKey, VISITORS } from './layout/service-row'
 import { LOW_HEIGHT } from './layout/sizes'
 import { layOutStage, type StageInput, type StageLayout } from './layout/stage-layout'
@@ -40,33 +42,40 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
   const all = useValue(views.model)
   const needs = useValue(views.needs)
   const split = useSplit()
-  const [isLow, isPhone] = [height < LOW_HEIGHT, width < FOLD_WIDTH]
-  const request = useFocusRequest(views, isLow || isPhone)
+  const isLargeApp = needs.appCells !== undefined
+  const request = useFocusRequest(views, height < LOW_HEIGHT || width < FOLD_WIDTH || isLargeApp)
+  const notableServices = useNotableServices(views, isLargeApp)
   const hasStory = useStory((state) => state.request !== undefined)
   const isOpen = useCurtain((state) => state.isOpen)
   return useMemo(() => {
     const { hosted, provider } = session.spec
     const ordered = orderBySide(all, split)
-    const inputWith = (hasCurtain: boolean): StageInput => ({
+    const curtain = { hasCurtain: true, masters: isOpen ? ordered.masters : [] }
+    const whole: StageInput = {
       ...ordered,
       ...needs,
-      masters: hasCurtain && !isOpen ? [] : ordered.masters,
+      ...(hosted && curtain),
+      notableServices,
       zones: new Map(ordered.zones),
       width: width / typeScale,
       height: (height - FOOTER_HEIGHT) / typeScale,
       presenterScaleMin: typeScale > 1 ? TYPE_SCALE_MIN / typeScale : undefined,
       hasProvider: provider === 'cloud',
-      hasCurtain,
-      isFolded: hasCurtain && !hosted && !isOpen,
-    })
+    }
     const isHealthy =
       request !== undefined && [...all.masters, ...all.etcd].every((id) => !request.faults[id])
     const canFold =
-      isPhone && isHealthy && all.masters.length > 1 && needs.masterLines === 0 && !hasStory
-    let layout = layOutStage(inputWith(hosted || canFold))
+      !hosted && isHealthy && all.masters.length > 1 && needs.masterLines === 0 && !hasStory
+    const folded = canFold ? { ...curtain, isFolded: !isOpen } : undefined
+    let layout = layOutStage(
+      reduceForApp(width < FOLD_WIDTH ? { ...whole, ...folded } : whole, folded),
+    )
     const fits = (one: StageLayout) => one.height * one.scale * typeScale <= height
-    if (request && (request.targets.length > 0 || (isLow && !fits(layout)))) {
-      const input = focusInput(inputWith(hosted), request)
+    if (request && (request.targets.length > 0 || (height < LOW_HEIGHT && !fits(layout)))) {
+      const input = focusInput(
+        { ...whole, foldsServices: isLargeApp && request.targets.length === 0 },
+        request,
+      )
       const { form, marked, ids } = input.worker
       // Many workers' cards need the overview, which only the usual layout has.
       const isSmall = (form === 'all' ? ids : marked).length <= SMALL_WORKERS_MAX
@@ -85,22 +94,39 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     needs,
     split,
     request,
+    notableServices,
     width,
     height,
     typeScale,
-    isLow,
-    isPhone,
+    isLargeApp,
     hasStory,
     isOpen,
   ])
 }
 
-/** Undefined for a real cluster, and for a stage that has no focus and isn't small. */
-function useFocusRequest({ podIndex }: StageViews, isSmall: boolean): FocusRequest | undefined {
+/** Undefined for a small app, whose Services are never folded. */
+function useNotableServices(views: StageViews, isLargeApp: boolean): readonly string[] | undefined {
+  const selected = useUi(({ selection }) =>
+    isLargeApp && selection?.kind === 'service' ? selection.key : '',
+  )
+  const source = useMemo(
+    () =>
+      derive(isLargeApp ? [views.notableServices] : [], () => {
+        if (!isLargeApp) return undefined
+        const { entries, unready } = views.notableServices.get()
+        return [selected, ...entries.slice(0, 1), ...unready, ...entries]
+      }),
+    [views, isLargeApp, selected],
+  )
+  return useValue(source)
+}
+
+/** Undefined for a real cluster, and for a stage that has no focus and nothing to fold. */
+function useFocusRequest({ podIndex }: StageViews, mayFold: boolean): FocusRequest | undefined {
   const session = useSession()
   const opened = useDirection(({ shown }) => shown.open?.kind)
   const isNeeded =
-    useDirection(({ shown }) => shown.focus.length > 0) || opened !== undefined || isSmall
+    useDirection(({ shown }) => shown.focus.length > 0) || opened !== undefined || mayFold
   const source = useMemo(() => {
     const [focus, faults] = [focusOf(session), faultsOf(session)]
     return derive(isNeeded ? [focus, faults, podIndex] : [], () => {

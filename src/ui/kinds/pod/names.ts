@@ -7,16 +7,18 @@ export { imagesOf, workloadNameOf }
 const SUFFIX_LENGTH = 5
 
 /**
- * Splits a pod's name into `web`, `-5d8f7c9b6` and `-x2x9k`. The tail distinguishes replicas, so it
- * must never be cut. The middle is empty unless the name has a ReplicaSet's hash.
+ * Splits a pod's name into `web`, `-5d8f7c9b6` and `-x2x9k`. The tail distinguishes replicas. The
+ * middle is empty unless the name has a ReplicaSet's hash.
  */
-export function nameParts(pod: Pod): { head: string; middle: string; tail: string } {
+export function nameParts(pod: Pod) {
   const { name, generateName } = pod.metadata
   const tail = /-[^-]{1,5}$/.exec(name)?.[0] ?? (generateName ? name.slice(-SUFFIX_LENGTH) : '')
   const rest = name.slice(0, name.length - tail.length)
   const workload = workloadNameOf(pod)
   const head = rest.startsWith(`${workload}-`) ? workload : rest
-  return { head, middle: rest.slice(head.length), tail }
+  // A StatefulSet's pods have a `generateName` too, but end in their ordinals.
+  const isTailRandom = generateName !== undefined && tail.length >= SUFFIX_LENGTH
+  return { head, middle: rest.slice(head.length), tail, isTailRandom }
 }
 
 /**

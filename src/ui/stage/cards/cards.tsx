@@ -2,6 +2,7 @@ import './cards.css'
 import { useSession } from '../../session/session'
 import { DiskCards } from '../disks/disk-cards'
 import { FoldedTiers } from '../focus/folded-tiers'
+import { FOLDED_SERVICES } from '../layout/service-row'
 import { useStageContext } from '../stage-context'
 import { WorkloadChips } from '../workloads/workload-chips'
 import { Card } from './card'
@@ -11,6 +12,7 @@ import { DnsCard } from './dns-card'
 import { BalancerCard, ClientCard } from './entrance-cards'
 import { EtcdCard } from './etcd-card'
 import { FoldedMasters } from './folded-masters'
+import { FoldedServices } from './folded-services'
 import { GateCard } from './gate-card'
 import { MasterCard } from './master-card'
 import type { MountedParts } from './mounted-parts'
@@ -67,6 +69,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
         ) : null,
       )}
       <DiskCards mounted={mounted} />
+      {layout.trafficCards.has(FOLDED_SERVICES) && <FoldedServices />}
       {[...services].map(([key, rect]) =>
         mounted.has(`service:${key}`) ? (
           <Card key={`service:${key}`} rect={rect}>

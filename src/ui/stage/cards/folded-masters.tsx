@@ -1,4 +1,4 @@
-// On a phone, healthy masters share one card until the user opens it.
+// On a phone, or beside a large app, healthy masters share one card until the user opens it.
 import './machine.css'
 import { ChevronDown, ChevronUp, Circle, Crown } from 'lucide-react'
 import { useMemo } from 'react'
@@ -12,9 +12,13 @@ import { useSession } from '../../session/session'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 
+/** A narrower card has no room for the name of etcd's leader. */
+const WITH_LEADER_WIDTH = 246
+
 export function FoldedMasters() {
   const { lab } = useSession()
-  const { masters, hiddenMasters = masters, etcd } = useStageContext().model
+  const { model, layout } = useStageContext()
+  const { masters, hiddenMasters = masters, etcd } = model
   const { isOpen, toggle } = useCurtain()
   const source = useMemo(() => derive([lab], () => quorumView(lab.get()!).leader?.machine), [lab])
   const leader = useValue(source)
@@ -30,11 +34,15 @@ export function FoldedMasters() {
     >
       <span>
         <b className="mr-auto font-semibold">{hiddenMasters.length} masters, healthy</b>
-        <Crown size={13} role="img" aria-label="etcd leader" className="text-amber" />
-        <span className="text-xs text-muted">{leader}</span>
+        {(layout.curtain?.width ?? 0) >= WITH_LEADER_WIDTH && (
+          <>
+            <Crown size={13} role="img" aria-label="etcd leader" className="text-amber" />
+            <span className="text-xs text-muted">{leader}</span>
+          </>
+        )}
         <Chevron size={16} aria-hidden />
       </span>
-      <span hidden={isOpen}>
+      <span hidden={isOpen || layout.hasLongCells}>
         {names.map((name) => (
           <span key={name} translate="no" className="component grow" data-state="running">
             <Circle aria-hidden className="component-state" />

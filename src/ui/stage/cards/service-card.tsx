@@ -3,6 +3,7 @@ import { memo, useMemo } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { splitKey } from '../../../api/object'
 import { ENDPOINTSLICES, PODS } from '../../../api/resources'
+import { widthOf } from '../../base/text-width'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
 import { useHue } from '../../kinds/hues'
@@ -25,6 +26,9 @@ import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
 import { Magnified } from './magnified'
 
+/** The size of a card's text, and the width of its icon and padding. They must match service.css. */
+const PILL_TEXT_SIZE = 13
+const PILL_SPACING = 40
 const NO_ENDPOINTS: readonly ServiceEndpoint[] = []
 
 /**
@@ -53,6 +57,8 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
   const ports = portsText(service)
+  const nameRoom = (rect?.width ?? 0) / layout.magnification - PILL_SPACING
+  const hasRoomForKind = widthOf(`Service ${name}`, 500) * PILL_TEXT_SIZE <= nameRoom
   const showsAddress = layout.tiers && service.spec?.type === 'LoadBalancer'
   const address = showsAddress ? (balancerAddresses(service)[0] ?? '<pending>') : ports
   return (
@@ -78,7 +84,8 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
           <span className="pill-words">
             <span className="pill-words">
               <span>
-                Service <b>{name}</b>
+                {hasRoomForKind && 'Service '}
+                <b>{name}</b>
               </span>{' '}
               <span className="font-mono text-xs text-muted">{address}</span>
             </span>{' '}

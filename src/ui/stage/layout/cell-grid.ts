@@ -34,11 +34,13 @@ export type RowSize = Exclude<CellSize, 'tall'>
 const RULES: { readonly [size in RowSize]: SizeRule } = {
   large: { height: 44, widthMin: 240 },
   medium: { height: 24, widthMin: 220 },
+  long: { height: 20, widthMin: 170 },
   narrow: { height: 34, widthMin: 86 },
   slim: { height: 24, widthMin: 112 },
   small: { height: 24, widthMin: 86 },
 }
 const CELL_SIZES: readonly RowSize[] = ['large', 'medium', 'slim', 'small']
+const APP_CELL_SIZES: readonly RowSize[] = ['medium', 'long', 'slim', 'small']
 /** The minimum size of a tall cell: one line of text and one row of pod icons. */
 const TALL: SizeRule = { height: 62, widthMin: 124 }
 
@@ -72,13 +74,13 @@ export function workerBody(layout: StageLayout, id: string): Rect {
   }
 }
 
-/** Returns the height that `pods` slim cells need on a worker's card. */
-export function bodyHeightFor(pods: number, cardWidth: number): number {
+/** Returns the height that `pods` cells need on a worker's card. */
+export function bodyHeightFor(pods: number, cardWidth: number, size: RowSize = 'slim'): number {
   const { columns } = maxCells(
     { width: cardWidth - gutterOf(cardWidth) - CARD_PADDING, height: 0 },
-    RULES.slim,
+    RULES[size],
   )
-  return Math.ceil(pods / columns) * (RULES.slim.height + CELL_ROW_GAP) - CELL_ROW_GAP
+  return Math.ceil(pods / columns) * (RULES[size].height + CELL_ROW_GAP) - CELL_ROW_GAP
 }
 
 export function gridCapacity(grid: CellGrid): number {
@@ -220,11 +222,12 @@ const SPARE_CELLS = 1
  * Returns the cell sizes for a worker's card, largest first. Cells of two lines are for a stage that
  * is enlarged, or that is so reduced that a single line would be too low for a label.
  */
-export function cellSizesFor(body: Rect, { scale, tiers }: StageLayout): readonly RowSize[] {
+export function cellSizesFor(body: Rect, layout: StageLayout): readonly RowSize[] {
+  const { scale, tiers, hasLongCells } = layout
+  const usual = CELL_SIZES.slice(body.width < NARROW_CARD ? 2 : scale === 1 ? 1 : 0)
+  const forApp = APP_CELL_SIZES.filter((size) => RULES[size].widthMin <= body.width)
   const sizes: readonly RowSize[] =
-    tiers && body.width < RULES.slim.widthMin
-      ? ['narrow', 'small']
-      : CELL_SIZES.slice(body.width < NARROW_CARD ? 2 : scale === 1 ? 1 : 0)
+    tiers && body.width < RULES.slim.widthMin ? ['narrow', 'small'] : hasLongCells ? forApp : usual
   return sizes.filter((size) => RULES[size].height <= body.height)
 }
 

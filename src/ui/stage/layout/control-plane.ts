@@ -12,7 +12,7 @@ import {
   SPACING,
 } from './sizes'
 import type { StageInput } from './stage-layout'
-import { placeTopRow, type TopRow } from './top-row'
+import { placeTopRow, type TopRow, WIRE_LENGTH } from './top-row'
 
 interface ControlPlane extends TopRow {
   readonly curtain?: Rect
@@ -28,6 +28,8 @@ const ETCD_WIDTH_MIN = 104
 const ETCD_SECOND_LINE = 24
 /** The height that a card of folded masters adds for the names of their components. */
 const FOLDED_COMPONENTS = 24
+/** The width of the folded masters' count, without their leader. */
+const CURTAIN_WIDTH_MIN = 176
 
 export function placeControlPlane(
   input: StageInput,
@@ -52,12 +54,8 @@ export function placeControlPlane(
   }
   const widthAt = (columns: number) => Math.min(CARD_WIDTH_MAX * m, (inner + GAP) / columns - GAP)
 
-  let curtain: Rect | undefined
-  if (input.hasCurtain) {
-    const height = (line + (input.isFolded ? FOLDED_COMPONENTS : 0)) * m
-    curtain = { x: MARGIN, y: bottom + wireRow * m, width: inner, height }
-    bottom = curtain.y + height
-  }
+  const curtain = input.hasCurtain ? placeCurtain(input, row, top) : undefined
+  if (curtain) bottom = curtain.y + curtain.height
   const masterWidth = widthAt(masterColumns)
   const masterHead = head + masterRows(masterWidth / m, density).length * componentRow + padding - 2
   placeGrid(masters, masterColumns, {
@@ -72,5 +70,19 @@ export function placeControlPlane(
     height: (line + (widthAt(columns) / m < NARROW_CARD ? ETCD_SECOND_LINE : 0)) * m,
   })
   bottom += (padding + (input.isSplit ? SPLIT_GAP : 0)) * m
-  return { ...top, machines, curtain, masterHead, bottom }
+  const { y, height } = top.controlLabel
+  const controlLabel = { ...top.controlLabel, height: Math.min(height, bottom - y - 2 * padding) }
+  return { ...top, controlLabel, machines, curtain, masterHead, bottom }
+}
+
+/** Places the card of hosted or folded masters: below the top row, or for a large app at its end. */
+function placeCurtain(input: StageInput, { width, m, density }: RowGeometry, top: TopRow): Rect {
+  const { line, wireRow } = SPACING[density]
+  const isBrief = input.appCells !== undefined
+  const x = Math.max(...[...top.machines.values()].map((one) => one.x + one.width)) + WIRE_LENGTH
+  const room = width - MARGIN - x
+  if (input.isFolded && isBrief && !top.provider && room >= CURTAIN_WIDTH_MIN)
+    return { x, y: top.bottom - line, width: room, height: line }
+  const height = (line + (input.isFolded && !isBrief ? FOLDED_COMPONENTS : 0)) * m
+  return { x: MARGIN, y: top.bottom + wireRow * m, width: width - 2 * MARGIN, height }
 }

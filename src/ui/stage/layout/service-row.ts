@@ -9,6 +9,10 @@ export interface TrafficInput {
   readonly dns?: string
   /** The keys of the Services, in display order. */
   readonly services: readonly string[]
+  /** True if the Services get one row. Unless all fit, one card stands for all but the notable ones. */
+  readonly foldsServices?: boolean
+  /** The Services that keep their cards as far as the row has room, the most important first. */
+  readonly notableServices?: readonly string[]
   /** The API paths of the Ingresses and Gateways. */
   readonly gates?: readonly string[]
   /** The keys of the Services whose cloud load balancers have a card. */
@@ -21,7 +25,7 @@ export interface TrafficInput {
 export interface TrafficLayout {
   /** The cards of API objects, keyed by Service key or by the path of an Ingress or Gateway. */
   readonly services: ReadonlyMap<string, Rect>
-  /** All cards of the plane, from top to bottom: also `VISITORS`, `balancerKey`s and the disks. */
+  /** All cards of the plane, from top to bottom: also those that aren't API objects. */
   readonly trafficCards: ReadonlyMap<string, Rect>
   /** The room for the disks that no single worker has. Undefined if there are none. */
   readonly unattachedDisks: Rect | undefined
@@ -29,6 +33,7 @@ export interface TrafficLayout {
 
 export const VISITORS = 'visitors'
 export const balancerKey = (service: string): string => `balancer:${service}`
+export const FOLDED_SERVICES = 'folded-services'
 const DISKS = 'disks'
 
 /** The plane's padding, the heights of its cards, and the gap between its rows. */
@@ -38,6 +43,7 @@ export const PLANE_SIZES = {
   tight: { padding: 3, service: 23, entry: 24, rowGap: 10 },
 } as const
 
+const SERVICE_WIDTH_MIN = 148
 const SHORT_LABEL_WIDTH = 70
 /** The gap between cards that a straight wire joins. */
 const WIRE_GAP = 26
@@ -80,17 +86,35 @@ function wrap(items: readonly Item[], width: number): Row[] {
   return rows.map((row) => ({ items: row, gap: GAP }))
 }
 
-function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
-  const { dns, diskColumns = 0, cloudBalancers = [] } = input
-  const { service, entry } = PLANE_SIZES[geometry.density]
-  const { full, label } = roomOf(input, geometry)
-  const sized = (keys: readonly string[], size: Omit<Item, 'key'>) =>
-    keys.map((key) => ({ key, ...size }))
-  const services = [
-    ...sized(dns ? [dns] : [], { min: 70, max: 80, height: service }),
-    ...sized(input.services, { min: 148, max: input.isBare ? 310 : 280, height: service }),
+const sized = (keys: readonly string[], size: Omit<Item, 'key'>): readonly Item[] =>
+  keys.map((key) => ({ key, ...size }))
+
+function serviceRows(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
+  const { dns, services, diskColumns = 0, notableServices = [] } = input
+  const height = PLANE_SIZES[geometry.density].service
+  const { full } = roomOf(input, geometry)
+  const itemsWith = (keys: readonly string[]) => [
+    ...sized(dns ? [dns] : [], { min: 70, max: 80, height }),
+    ...sized(keys, { min: SERVICE_WIDTH_MIN, max: input.isBare ? 310 : 280, height }),
+    ...sized(keys === services ? [] : [FOLDED_SERVICES], { min: 120, max: 160, height }),
     ...sized(diskColumns ? [DISKS] : [], { min: 170, max: 230 * diskColumns, height: DISK_HEIGHT }),
   ]
+  const rows = wrap(itemsWith(services), full)
+  if (!input.foldsServices || rows.length === 1) return rows
+  const free = full - widthOf({ items: itemsWith([]), gap: GAP }, 'min')
+  const notable = [...new Set(notableServices)].filter((key) => services.includes(key))
+  const kept = notable.slice(0, Math.max(1, Math.floor(free / (SERVICE_WIDTH_MIN + GAP))))
+  if (kept.length === services.length) return rows
+  return wrap(itemsWith(services.filter((key) => kept.includes(key))), full)
+}
+
+export const serviceRowCount = (input: TrafficInput, geometry: RowGeometry): number =>
+  serviceRows(input, geometry).length
+
+function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
+  const { cloudBalancers = [] } = input
+  const { service, entry } = PLANE_SIZES[geometry.density]
+  const { full, label } = roomOf(input, geometry)
   const gates = sized(input.gates ?? [], { min: 124, max: 250, height: service })
   const balancers = sized(cloudBalancers.map(balancerKey), {
     min: 130,
@@ -103,7 +127,7 @@ function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
   const entries = isOneLine
     ? [line]
     : [gates, balancers, visitors].flatMap((one) => wrap(one, full))
-  const rows = [...wrap(services, full), ...entries]
+  const rows = [...serviceRows(input, geometry), ...entries]
   const last = rows.at(-1)
   if (!last || widthOf(last, 'min') <= full - label) return rows
   return [...rows.slice(0, -1), ...wrap(last.items, full - label)]

@@ -31,6 +31,9 @@ export interface StageInput extends TrafficInput {
   readonly masterLines: number
   /** The chains of the workload row, oldest first. */
   readonly chains?: readonly ChainOutline[]
+  readonly hasOneChipLine?: boolean
+  /** The cells that each worker needs for a large app. Undefined for other apps. */
+  readonly appCells?: number | undefined
   /** True if the waiting area needs room for the reason why a pod can't be scheduled. */
   readonly hasWaitingReason?: boolean
   /** True if any worker needs a line for the badges of a fault. */
@@ -48,11 +51,11 @@ export interface StageInput extends TrafficInput {
   /** True if the cluster runs in a cloud, which adds the provider's card. */
   readonly hasProvider?: boolean
   /**
-   * True if a provider hosts the masters, or a phone can fold them. One card (the curtain) then
+   * True if a provider hosts the masters, or the stage folds them. One card (the curtain) then
    * represents them, and their own cards may be hidden.
    */
   readonly hasCurtain?: boolean
-  /** True if the masters are folded into the curtain, which then names their components. */
+  /** True if the masters are folded into the curtain. */
   readonly isFolded?: boolean
   /** The visible components of each master of a real cluster. Undefined in the simulator. */
   readonly components?: { readonly [master: string]: readonly ComponentId[] } | undefined
@@ -105,6 +108,8 @@ export interface StageLayout extends TrafficLayout {
   readonly waiting: Rect
   readonly hasWaitingReason: boolean
   readonly hasDisks: boolean
+  /** True if the workers have room for a large app's pods in `long` cells. */
+  readonly hasLongCells?: boolean
   readonly density: Density
   /** The two planes, and the room for the upper one's name. */
   readonly control: Rect
@@ -180,6 +185,7 @@ export function layOutStage(input: StageInput): StageLayout {
     meterLines,
     hasSlimWorkers,
     hasDisks: input.hasDisks ?? false,
+    hasLongCells: input.appCells !== undefined,
     channelTop: workers.bottom,
     ...placeTraffic(input, serviceRow),
   }

@@ -49,7 +49,7 @@ const DETAILS: readonly Detail[] = [
   { ...TIGHT, hasRoomForMeters: true },
   TIGHT,
 ]
-/** Presenter mode, and a phone while it folds the masters, finally drop the workers' components. */
+/** Presenter mode, and a stage that folds the masters, finally drop the workers' components. */
 const BARE: Detail = { ...NARROW, hasWorkerComponents: false }
 const FOLDED_DETAILS: readonly Detail[] = [
   ...DETAILS,
@@ -204,7 +204,8 @@ export function workerSizes(input: StageInput, plan: StagePlan) {
 function workersHeight(input: StageInput, plan: StagePlan): number {
   const { width, head, diskRow, meterLines } = workerSizes(input, plan)
   const foot = SPACING[plan.density].padding + meterLines * NOTE_LINE
-  const row = head + bodyHeightFor(plan.pods, width) + foot + diskRow
+  const appHeight = input.appCells ? bodyHeightFor(input.appCells, width, 'long') : 0
+  const row = head + Math.max(bodyHeightFor(plan.pods, width), appHeight) + foot + diskRow
   return plan.workers.rows * row + workerGaps(plan.workers, plan.magnification)
 }
 

@@ -20,7 +20,7 @@ export interface TopRow {
 }
 
 /** The length of the wire from the client to the first load balancer. */
-const WIRE_LENGTH = 22
+export const WIRE_LENGTH = 22
 const LABEL_WIDTH_MIN = 136
 /** The height of the label on a phone, where it has its own line. */
 const LABEL_LINE = 20

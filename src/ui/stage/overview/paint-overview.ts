@@ -322,8 +322,9 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
 
 /** Returns a pod's name and its visibly shortened forms, after its revision during a rollout. */
 function labelOf({ pod, revision }: StagePod): CellLabel {
-  const { head, tail } = nameParts(pod)
-  const names = [pod.metadata.name, `${head}…${tail.slice(1)}`, `…${tail.slice(1) || head}`]
+  const { head, tail, isTailRandom } = nameParts(pod)
+  const cut = [`${head}…${tail.slice(1)}`, ...(isTailRandom ? [`${head}…`] : [])]
+  const names = [pod.metadata.name, ...cut, `…${tail.slice(1) || head}`]
   return revision ? [...names.map((name) => `${revision.text} ${name}`), revision.text] : names
 }
 

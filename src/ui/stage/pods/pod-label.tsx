@@ -80,7 +80,7 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
     restarts: view.restarts,
     revision: revision !== undefined,
   })
-  const parts = nameParts(pod)
+  const parts = { ...nameParts(pod), ...(prefersNote && { isTailRandom: false }) }
   const showsState = view.state !== 'ready' && !hasTwoLines
   const word = view.word === 'Running' ? 'Not ready' : view.word
   const end = showsState ? word : note
@@ -89,7 +89,9 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
     ? widthOf(end.replace(/\d/g, '0'), STATUS_FONT.weight) * STATUS_FONT.size + NOTE_GAP
     : 0
   const prefix = prefersNote && parts.tail ? '' : parts.head.slice(0, RECOGNIZABLE_LENGTH)
-  const shortestName = `${prefix}…${parts.tail}`
+  const keepsHead =
+    parts.isTailRandom && parts.head.length > RECOGNIZABLE_LENGTH + parts.tail.length
+  const shortestName = keepsHead && !showsState ? `${parts.head}…` : `${prefix}…${parts.tail}`
   const endFits = textWidth(shortestName, metrics) + endWidth <= room
   const nameWidth = endFits ? room - endWidth : room
   const restarts = formatCount(view.restarts, 'restart')

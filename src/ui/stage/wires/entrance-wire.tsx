@@ -52,13 +52,14 @@ function ControlPlaneWire() {
   return <path d={`M${from.x + from.width},${to.y + to.height / 2}H${to.x}`} className="wire" />
 }
 
-/** The wire from a load balancer to the card that represents a hosted control plane. */
+/** The wire from a load balancer to the card that represents hosted or folded masters. */
 function CurtainWire({ source }: { readonly source: string }) {
   const { machines, tiers, curtain = tiers?.[0]?.line } = useStageContext().layout
   const from = machines.get(source)
   if (!from || !curtain) return null
-  const x = from.x + from.width / 2
-  return <path d={`M${x},${from.y + from.height}V${curtain.y}`} className="wire" />
+  const across = `M${from.x + from.width},${from.y + from.height / 2}H${curtain.x}`
+  const down = `M${from.x + from.width / 2},${from.y + from.height}V${curtain.y}`
+  return <path d={curtain.y < from.y + from.height ? across : down} className="wire" />
 }
 
 const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {

@@ -115,7 +115,7 @@ const Wire = memo(
         data-service={pod && edge.from}
       >
         {wire.isAtAnyWorker && (
-          <text {...edge.points.at(-1)} dx={8} dy={9} className="wire-note">
+          <text {...edge.points.at(-1)} dx={8} dy={5} className="wire-note">
             any worker
           </text>
         )}

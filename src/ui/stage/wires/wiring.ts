@@ -6,7 +6,7 @@ import type { ServiceEndpoint } from '../../kinds/service/endpoints'
 import { derive, deriveAsIs } from '../../session/derive'
 import type { Session } from '../../session/session'
 import { hidesExplanations, spoilers } from '../../session/spoilers'
-import { VISITORS } from '../layout/service-row'
+import { FOLDED_SERVICES, VISITORS } from '../layout/service-row'
 import type { StageLayout } from '../layout/stage-layout'
 import { trafficWire, type WireEnd } from '../layout/traffic-wires'
 import type { Cells } from '../pods/cell-allocator'
@@ -49,12 +49,16 @@ export class Wiring {
 
   /** Returns the wires along some stops, and skips the stops that the stage doesn't show. */
   along(keys: readonly string[]): readonly TrafficEdge[] {
-    const { endpoints } = this.input
+    const { endpoints, services, layout } = this.input
     const isBundled = keys.some((key) => (endpoints.get(key)?.length ?? 0) > SINGLE_WIRES_MAX)
-    const stops = keys.flatMap((key) => this.#stopOf(key, isBundled) ?? [])
+    const service = keys.find((key) => services.includes(key))
+    // A request that ends at a folded Service ends at the card that stands for it.
+    const endsFolded = service && keys.at(-1) === service && !layout.services.has(service)
+    const shown = endsFolded ? [...keys, FOLDED_SERVICES] : keys
+    const stops = shown.flatMap((key) => this.#stopOf(key, isBundled) ?? [])
     return stops.flatMap((to, index) => {
       const from = stops[index - 1]
-      return from && from.id !== to.id ? this.#edgeOf(from, to) : []
+      return from && from.id !== to.id ? this.#edgeOf(from, to, service) : []
     })
   }
 
@@ -83,15 +87,17 @@ export class Wiring {
     }
   }
 
-  #edgeOf(from: Stop, to: Stop): TrafficEdge {
+  /** A wire that skips a folded Service has the hue and the track of that Service. */
+  #edgeOf(from: Stop, to: Stop, service = ''): TrafficEdge {
     const id = `${from.id}>${to.id}`
     let edge = this.#edges.get(id)
     if (!edge) {
       const { layout, services, hues } = this.input
-      const index = Math.max(services.indexOf(from.id), services.indexOf(to.id))
+      const folded = layout.services.has(service) ? '' : service
+      const index = Math.max(...[from.id, to.id, folded].map((key) => services.indexOf(key)))
       // A wire without a Service runs between the tracks of the Services.
       const track = { index: index < 0 ? -0.4 : index, count: services.length }
-      const hue = hues[from.id] ?? hues[to.id]
+      const hue = hues[from.id] ?? hues[to.id] ?? hues[folded]
       edge = { id, from: from.id, to: to.id, hue, ...trafficWire(layout, [from, to], track) }
       this.#edges.set(id, edge)
     }

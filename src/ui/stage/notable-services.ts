@@ -1,0 +1,32 @@
+import { keyOf } from '../../api/object'
+import { ENDPOINTSLICES } from '../../api/resources'
+import { viewsOf } from '../kinds/cluster/views'
+import { gapOf } from '../kinds/cluster/visibility'
+import { visitorsOf } from '../kinds/visitors'
+import { type Derived, derive } from '../session/derive'
+import type { Session } from '../session/session'
+
+/** The keys of the Services that keep their cards when the others are folded. */
+export interface NotableServices {
+  /** The Services that visitors, Ingresses or Gateways send requests to. */
+  readonly entries: readonly string[]
+  /** The Services that have a selector, but no ready endpoints. */
+  readonly unready: readonly string[]
+}
+
+export function notableServicesOf(session: Session): Derived<NotableServices> {
+  const { services, access } = session.cluster
+  const [visitors, { gates, endpoints }] = [visitorsOf(session), viewsOf(session)]
+  return derive([visitors, gates, endpoints, services, access], () => {
+    const entered = visitors.get()?.entrances.flatMap(({ service }) => service ?? []) ?? []
+    const backends = [...gates.get().values()].flatMap((gate) => gate.backends)
+    const unready = services
+      .all()
+      .filter(
+        (one) => one.spec?.selector && !gapOf(session, ENDPOINTSLICES, one.metadata.namespace),
+      )
+      .map(keyOf)
+      .filter((key) => !(endpoints.get().get(key) ?? []).some(({ ready }) => ready))
+    return { entries: [...entered, ...backends.map(({ service }) => service)], unready }
+  })
+}
