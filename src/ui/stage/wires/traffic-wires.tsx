@@ -50,7 +50,7 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
       className="wires"
       width={layout.width}
       height={layout.height}
-      data-streaming={isStreaming}
+      data-busy={isStreaming || layout.hasLongCells}
       aria-hidden
     >
       {listWires(wiring, { entrances, used, selection, isInView })
