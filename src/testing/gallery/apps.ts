@@ -3,6 +3,19 @@ import { seconds } from '../../sim/time'
 import type { ExampleChecks } from './example-checks'
 
 export const apps: ExampleChecks = {
+  async cinema(learner) {
+    const status = () => learner.fetch('http://web.default:8080/').status
+    const stop = async (name: string) => {
+      await learner.editManifest(`${name}\nspec:\n  replicas: 1`, `${name}\nspec:\n  replicas: 0`)
+      learner.until(`${name} is gone`, () => learner.pods(name).length === 0)
+    }
+    learner.until('the visits succeed', () => status() === 200, seconds(90))
+    for (const name of ['traces', 'mailer']) await stop(name)
+    expect(status()).toBe(200)
+    await stop('db')
+    expect(status()).toBe(500)
+  },
+
   wordpress(learner) {
     learner.waitForEndpoints('wordpress', 2)
     expect(learner.fetch('http://wordpress.default/')).toMatchObject({

@@ -23,6 +23,7 @@ describe("the editor's examples", () => {
     const learner = new Learner({
       metrics: yaml.includes('HorizontalPodAutoscaler'),
       storage: yaml.includes('ReadWriteOnce'),
+      calls: yaml.includes('acme/'),
     })
     expect(await learner.apply(yaml)).toEqual([])
     const written = parseManifest(yaml).documents.map(({ value }) => value)

@@ -1,5 +1,6 @@
 import { apps } from './apps'
 import { autoscaling } from './autoscaling'
+import { cinema } from './cinema'
 import { configuration } from './configuration'
 import { containers } from './containers'
 import { cpu } from './cpu'
@@ -46,5 +47,6 @@ export const examples: readonly Example[] = [
   ...customResources,
   ...operator,
   ...ownControllers,
+  cinema,
   ...apps,
 ]
