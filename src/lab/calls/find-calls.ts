@@ -4,11 +4,12 @@ import type { Call, Caller, Services } from './call'
 import { demoOf } from './demos'
 import { guessCalls } from './guess-calls'
 import { isDatabase } from './keys'
-import { isMetricsPort, locate, type Scope, selects, targetKey } from './locate'
+import { isMetricsPort, locate, namesOf, type Scope, selects, targetKey } from './locate'
 import { ServiceIndex } from './service-index'
 
 /** The most calls of one container. */
 const callsMax = 50
+const workerName = /\b(worker|consumer|load-?gen(erator)?)\b/
 
 /**
  * Returns a container's calls, in the order of its configuration, with those that aren't simulated
@@ -25,9 +26,10 @@ export function findCalls(caller: Caller, services: Services): readonly Call[] {
   return [...calls.filter(isMade), ...calls.filter((call) => !isMade(call))].slice(0, callsMax)
 }
 
-/** Whether a Service leads to the caller's pod. Without one, no request arrives to cause its calls. */
-export const hasService = (caller: Caller, services: Services): boolean =>
-  ServiceIndex.of(services)
+/** Whether no request is expected to cause the caller's calls: it has no Service, or is a worker. */
+export const callsByItself = (caller: Caller, services: Services): boolean =>
+  workerName.test(namesOf(caller)) ||
+  !ServiceIndex.of(services)
     .inNamespace(caller.namespace)
     .some((service) => selects(service, caller) && !service.spec?.ports?.every(isMetricsPort))
 

@@ -4,7 +4,7 @@ import { type Address, addressesIn } from './addresses'
 import { isPort } from './annotation'
 import type { Call } from './call'
 import { isDatabase, isOtherProtocol, isTelemetry, meaningOf, usualPort, wordsOf } from './keys'
-import { locate, type Scope, selects, targetKey } from './locate'
+import { locate, namesOf, type Scope, selects, targetKey } from './locate'
 import { maskPasswords } from './mask'
 import { type Setting, settingsOf } from './settings'
 import { isTolerant, shortRepository } from './stand-in-images'
@@ -18,7 +18,7 @@ const noHost =
   /^(localhost|127\.[\d.]+|0\.0\.0\.0|\d+|true|false|none|null|dummy|placeholder|todo|x+|(change|replace|your)-?[a-z-]*)$/
 /** Matches the names of programs that call the app's own site. */
 const siteCaller = /gateway|proxy|bff|load|traffic|bot\b|\btest|monitor/
-const frontEnd = /front|\bweb|\bui\b|portal/
+const frontEnd = /front|\bweb|\bui\b|portal|(^|,)(shop|site|store)(,|$)/
 const podName = /^[^.]+-\d+\./
 const webPorts: ReadonlyMap<string, number> = new Map(
   Object.entries({ http: 80, ws: 80, https: 443, wss: 443 }),
@@ -72,19 +72,19 @@ function isOwn({ caller, index }: Scope, { host }: Address): boolean {
   return service !== undefined && selects(service, caller)
 }
 
-const namesOf = ({ caller: { container, metadata } }: Scope): string =>
-  [container.name, ...Object.values(metadata.labels ?? {})].join()
-
 /**
  * Weighs the calls from an object that the container takes whole. A front end calls the services that
  * a shared object lists. A backend or a queue's worker calls few of them.
  */
 function fromWholeObject(scope: Scope, calls: readonly Call[], isShared: boolean): readonly Call[] {
   const { caller, index } = scope
-  const own = index.inNamespace(caller.namespace).filter((service) => selects(service, caller))
+  const all = index.inNamespace(caller.namespace)
+  const own = all.filter((service) => selects(service, caller))
   if (!isShared && own.length > 0) return calls
-  const isExposed = own.some(({ spec }) => spec?.type === 'LoadBalancer')
-  if (isExposed || siteCaller.test(namesOf(scope)) || frontEnd.test(namesOf(scope))) return calls
+  const exposed = all.filter(({ spec }) => ['NodePort', 'LoadBalancer'].includes(spec?.type ?? ''))
+  const isExposed = exposed.length > 0 && exposed.every((service) => own.includes(service))
+  if (isExposed || siteCaller.test(namesOf(scope.caller)) || frontEnd.test(namesOf(scope.caller)))
+    return calls
   const isSibling = ({ target, port = 0, isOptional }: Call) =>
     target.type === 'service' && !isOptional && !isOtherProtocol(port)
   const isDirectory = new Set(calls.filter(isSibling).map(targetKey)).size + 1 >= directorySizeMin
@@ -115,7 +115,7 @@ function guessCall(
   // Files and scripts are full of links that no program follows.
   if (target.type === 'not simulated' && type !== 'variable' && isHost !== 'yes') return undefined
   // Most programs use a key such as `FRONTEND_URL` only for links and redirects.
-  const isLink = !['', 'base', 'server'].includes(stem) && !siteCaller.test(namesOf(scope))
+  const isLink = !['', 'base', 'server'].includes(stem) && !siteCaller.test(namesOf(scope.caller))
   if (isSite && !isData && (!isFound || isLink)) return undefined
   if (isFound && target.name === 'kubernetes') return undefined
   const isReport = isTelemetry([...wordsOf(key), ...wordsOf(host.split('.')[0]!)]) && !isData

@@ -8,18 +8,17 @@ const hostWords = setOf(`addr address addresses addrs dsn endpoint endpoints hos
   server servers uri uris url urls`)
 /** The last words of keys whose value is sometimes a host, and sometimes a driver or a label. */
 const weakHostWords =
-  setOf(`api backend broker brokers h ip location master node nodes seeds service svc
+  setOf(`api backend broker brokers connect h ip location master node nodes seeds service svc
   target upstream`)
 /** Words of keys whose address is for browsers, for other programs, or on a list of allowed peers. */
 const notCalledWords = setOf(`advertise advertised allow allowed allowlist audience bind browser
-  callback cookie cors csrf ext external image listen listener listeners origin origins public
+  callback cookie cors csrf listen listener listeners origin origins public
   react redirect referer return self trusted vite vue whitelist`)
 /** The last words of keys whose value is never an address. */
-const otherValueWords = setOf(`description id issuer key label labels message pass passwd password
-  pwd secret tag title token user username version`)
+const otherValueWords = setOf('description issuer key pass passwd password pwd secret title token')
 /** Words that name the app's own pages, to which a backend only links. */
-const siteWords = setOf(`app application base client front frontend home root site ui virtual web
-  webapp website`)
+const siteWords = setOf(`app application base client ext external front frontend home root site ui
+  virtual web webapp website`)
 /** Words for what a program reports to or registers with. A response doesn't depend on those. */
 const telemetryWords = setOf(`alertmanager apm collector datadog dd discovery eureka fluent fluentd
   grafana jaeger log logging logs logstash loki metrics monitoring newrelic opentelemetry otel otlp
@@ -79,14 +78,15 @@ export const meaningOf = memoize((key: string): KeyMeaning => {
   const isServiceName = all.length > 2 && all.slice(-2).join() === 'service,name'
   const words = isServiceName ? all.slice(0, -1) : all
   const last = words.at(-1) ?? ''
-  const isWeak = weakHostWords.has(last) || usualPort([last]) !== undefined
+  const hasHostBefore = words.includes('host') && !['header', 'name', 'path', 'type'].includes(last)
+  const isWeak = weakHostWords.has(last) || hasHostBefore || usualPort([last]) !== undefined
   const isHost = hostWords.has(last) ? 'yes' : isWeak ? 'maybe' : 'no'
   const stem = hostWords.has(last) || weakHostWords.has(last) ? words.slice(0, -1) : words
   return {
     isHost: isHost === 'maybe' && isTelemetry(words) ? 'no' : isHost,
     isNotCalled:
       otherValueWords.has(last) ||
-      words.some((word) => notCalledWords.has(word)) ||
+      words.some((word, at) => notCalledWords.has(word) && words[at + 1] !== 'service') ||
       words.join() === 'no,proxy',
     isSite: isHost !== 'no' && stem.every((word) => siteWords.has(word) || hostWords.has(word)),
     stem: stem.join(' '),

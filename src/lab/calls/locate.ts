@@ -25,6 +25,10 @@ export const targetKey = ({ target, host }: Call): string =>
 
 export const isMetricsPort = ({ name = '' }: ServicePort): boolean => isTelemetry(wordsOf(name))
 
+/** Returns the container's name and the pod's label values, which hint at what the program does. */
+export const namesOf = ({ container, metadata }: Caller): string =>
+  [container.name, ...Object.values(metadata.labels ?? {})].join()
+
 export function selects(service: Service, { namespace, metadata }: Caller): boolean {
   const selector = Object.entries(service.spec?.selector ?? {})
   return (

@@ -17,7 +17,7 @@ export interface ServiceName {
 const serviceSuffix = /\.svc(\.cluster\.local\.?)?$/
 /** Matches the last label of a name outside the cluster. */
 const topLevelDomain =
-  /^(\d+|[a-z]{2,3}|cloud|example|info|internal|local|localhost|online|site|test)$/
+  /^(\d+|[a-z]{2,3}|cloud|corp|example|home|info|internal|intranet|local|localhost|online|site|test)$/
 /** Names of at least this length may have two typos. Shorter ones may have one. */
 const longNameLength = 10
 const nearMatchLengthMin = 4

@@ -113,6 +113,12 @@ describe('an app with a diamond, an optional call and a worker', () => {
     expect(visit('shop').status).toBe(200)
   })
 
+  it('notices an outage of DNS within a minute', () => {
+    user.type('kubectl scale -n kube-system deployment coredns --replicas=0; sleep 70')
+    expect(lastFailure().text).toContain('because no name server answers')
+    user.type('kubectl scale -n kube-system deployment coredns --replicas=2; sleep 30')
+  })
+
   it('names a NetworkPolicy', () => {
     c.apply(`apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

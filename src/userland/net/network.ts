@@ -52,8 +52,8 @@ export interface CallOptions {
   /** Whether a simulated server should handle it as HTTP. A stand-in always does. */
   readonly isHttp: boolean
   readonly connectTimeout: Micros
-  /** Calls with the same value reuse the address of their host, until one of them fails. */
-  readonly session: string
+  /** The host's address. Undefined if it must be resolved first. */
+  readonly address: string | undefined
 }
 
 export interface HttpResponse {

@@ -300,8 +300,7 @@ export class ContainerNetwork implements Network {
     const resolve = this.#resolveInContext(result)
     const { plugin, now } = this.#deps
     const until = now() + timeout
-    const { http, protocolMessage } = payload
-    const session = transportOf(payload) === 'tcp' && (protocolMessage ?? http?.call)?.session
+    const session = transportOf(payload) === 'tcp' && payload.protocolMessage?.session
     const connection = session ? `${session} ${host}` : undefined
     const sendTo = (address: string) => {
       const left = Math.max(0, until - now())
@@ -312,7 +311,8 @@ export class ContainerNetwork implements Network {
       })
     }
     const isAddress = host === 'localhost' || host.includes(':') || parseIpv4(host) !== undefined
-    const peer = isAddress ? host : connection && this.#peers?.get(connection)
+    const known = connection ? this.#peers?.get(connection) : payload.http?.call?.address
+    const peer = isAddress ? host : known
     if (peer) sendTo(peer)
     else {
       this.#resolve(host, timeout, payload).onDone((found) => {

@@ -1,6 +1,6 @@
 // Makes the calls that `findCalls` finds for a stand-in: for each request, or else every few seconds.
 import type { Call, Services } from '../../../lab/calls/call'
-import { findCalls, hasService } from '../../../lab/calls/find-calls'
+import { callsByItself, findCalls } from '../../../lab/calls/find-calls'
 import { isOtherProtocol } from '../../../lab/calls/keys'
 import { Future } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
@@ -8,6 +8,7 @@ import type { HttpRequest, HttpResponse, NetworkError, PortService } from '../..
 import { RequestChain } from '../../net/request-chain'
 import { Stop } from '../../net/visit'
 import type { Computer, StandIn } from '../../shell/process'
+import { AddressCache } from './address-cache'
 import { withGuessedTls } from './guessed-service'
 import { pathOf, textResponse } from './http'
 import { slashTime } from './times'
@@ -15,8 +16,6 @@ import { slashTime } from './times'
 const ownCallsPeriod = seconds(5)
 const connectTimeout = seconds(2)
 const responseTimeout = seconds(10)
-/** How long a stand-in reuses a host's address. It is the TTL of CoreDNS's records. */
-const addressLifetime = seconds(30)
 const startTime = seconds(3)
 /** How long before a probe could kill it a stand-in listens. */
 const probeMargin = millis(500)
@@ -49,9 +48,12 @@ export function startCalls(computer: Computer): StandInCalls | undefined {
 export const withCalls = (computer: Computer, service: PortService): PortService =>
   startCalls(computer)?.wrap(service) ?? service
 
-/** Returns how long a stand-in takes to listen: less than usual if its probes would kill it. */
-export function startDelay({ standIn }: Computer): Micros {
-  if (!standIn) return 0
+/**
+ * Returns how long a stand-in takes to listen, which is less than usual if its probes would kill it.
+ * Undefined for other containers.
+ */
+export function startDelay({ standIn }: Computer): Micros | undefined {
+  if (!standIn) return undefined
   const { startupProbe, livenessProbe, lifecycle } = standIn.caller.container
   if (lifecycle?.postStart) return 0
   const probe = startupProbe ?? livenessProbe
@@ -64,20 +66,22 @@ export function startDelay({ standIn }: Computer): Micros {
 class StandInCalls {
   readonly #computer: Computer
   readonly #standIn: StandIn
+  readonly #addresses: AddressCache
   /** The calls for the latest list of Services. */
   #found: { readonly services: Services; readonly calls: readonly Call[] } | undefined
 
   constructor(computer: Computer, standIn: StandIn) {
     this.#computer = computer
     this.#standIn = standIn
-    if (!this.#hasService && findCalls(standIn.caller, standIn.services()).length > 0) {
+    this.#addresses = new AddressCache(computer)
+    if (this.#callsByItself && findCalls(standIn.caller, standIn.services()).length > 0) {
       // A container that is woken replays its start, in which it must send nothing.
-      computer.sleep(millis(1)).onDone(() => this.#callByItself())
+      computer.sleep(millis(1)).onDone(() => this.#repeatCalls())
     }
   }
 
-  get #hasService(): boolean {
-    return hasService(this.#standIn.caller, this.#standIn.services())
+  get #callsByItself(): boolean {
+    return callsByItself(this.#standIn.caller, this.#standIn.services())
   }
 
   get #calls(): readonly Call[] {
@@ -89,9 +93,9 @@ class StandInCalls {
     return this.#found.calls
   }
 
-  #callByItself(): void {
-    if (!this.#hasService) this.#callAll(new Stop(this), new RequestChain())
-    this.#computer.sleep(ownCallsPeriod).onDone(() => this.#callByItself())
+  #repeatCalls(): void {
+    if (this.#callsByItself) this.#callAll(new Stop(this), new RequestChain())
+    this.#computer.sleep(ownCallsPeriod).onDone(() => this.#repeatCalls())
   }
 
   wrap(service: PortService): PortService {
@@ -179,11 +183,12 @@ class StandInCalls {
         isOptional,
         isHttp: !isOtherProtocol(port),
         connectTimeout,
-        session: `call ${Math.floor(this.#computer.now() / addressLifetime)}`,
+        address: this.#addresses.get(host),
       },
     }
     this.#computer.network.http(host, port, request, responseTimeout).onDone((result) => {
       if (result.ok && result.value.status < 500) return onEnd(undefined)
+      if (!result.ok) this.#addresses.refresh(host)
       const error = result.ok ? `status ${result.value.status}` : errorTexts[result.fault]
       const kind = `${source.type === 'annotation' ? '' : 'guessed '}${isOptional ? 'optional ' : ''}`
       const address = call.port === undefined ? host : `${host}:${port}`

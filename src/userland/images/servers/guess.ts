@@ -1,5 +1,5 @@
 import { type Task, wait } from '../../../sim/task'
-import { millis, seconds } from '../../../sim/time'
+import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
 import { startCalls, startDelay } from './calls'
 import { describedProgramName, guessedPorts, guessedResponse } from './guessed-service'
@@ -45,7 +45,9 @@ export function* guess(process: Process): Task<number> {
   if (described) return yield* described(process)
   computer.noteGuess?.()
   const { image = 'a program', ports = [], isTask = false } = computer.declared ?? {}
-  yield* simulateStartup(process, 4, startMillis)
+  const delay = startDelay(computer)
+  const listensAt = computer.now() + (delay ?? 0)
+  yield* simulateStartup(process, 4, delay === 0 ? 0 : startMillis)
   if (isJavaOrDatabase(process, image)) yield* simulateWork(process, 0, heavyStartCpuMillis)
   if (computer.declared?.isBatch || (isTask && ports.length === 0)) {
     yield* process.print(`simulated as work of ${taskSeconds} s for ${image}\n`)
@@ -54,10 +56,9 @@ export function* guess(process: Process): Task<number> {
     return 0
   }
   const server = new Server(process)
-  const delay = startDelay(computer) - millis(startMillis)
-  if (delay > 0) {
+  if (delay && listensAt > computer.now()) {
     server.exitOnSignal(['TERM', 'INT'], 0, 50)
-    yield* wait(computer.sleep(delay))
+    yield* wait(computer.sleep(listensAt - computer.now()))
   }
   const envPort = Number(process.variables.get('PORT')) || 0
   const named = guessedPorts(computer, process.args)
