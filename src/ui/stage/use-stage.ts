@@ -72,10 +72,9 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     )
     const fits = (one: StageLayout) => one.height * one.scale * typeScale <= height
     if (request && (request.targets.length > 0 || (height < LOW_HEIGHT && !fits(layout)))) {
-      const input = focusInput(
-        { ...whole, foldsServices: isLargeApp && request.targets.length === 0 },
-        request,
-      )
+      const isBrief = isLargeApp && request.targets.length === 0
+      const brief = { foldsServices: isBrief, hasOneChipLine: isBrief }
+      const input = focusInput({ ...whole, ...brief }, request)
       const { form, marked, ids } = input.worker
       // Many workers' cards need the overview, which only the usual layout has.
       const isSmall = (form === 'all' ? ids : marked).length <= SMALL_WORKERS_MAX

@@ -59,7 +59,7 @@ export function placeControlPlane(
   const masterWidth = widthAt(masterColumns)
   const masterHead = head + masterRows(masterWidth / m, density).length * componentRow + padding - 2
   placeGrid(masters, masterColumns, {
-    y: bottom + (curtain ? GAP : wireRow) * m,
+    y: bottom + (bottom > top.bottom ? GAP : wireRow) * m,
     width: masterWidth,
     height: (masterHead + input.masterLines * MASTER_LINE) * m,
   })
@@ -81,7 +81,7 @@ function placeCurtain(input: StageInput, { width, m, density }: RowGeometry, top
   const isBrief = input.appCells !== undefined
   const x = Math.max(...[...top.machines.values()].map((one) => one.x + one.width)) + WIRE_LENGTH
   const room = width - MARGIN - x
-  if (input.isFolded && isBrief && !top.provider && room >= CURTAIN_WIDTH_MIN)
+  if (isBrief && !top.provider && room >= CURTAIN_WIDTH_MIN)
     return { x, y: top.bottom - line, width: room, height: line }
   const height = (line + (input.isFolded && !isBrief ? FOLDED_COMPONENTS : 0)) * m
   return { x: MARGIN, y: top.bottom + wireRow * m, width: width - 2 * MARGIN, height }

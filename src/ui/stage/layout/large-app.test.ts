@@ -37,6 +37,7 @@ it.each([
   { replicas: [1, 1, 1, 1, 1], workers: 30, cells: undefined },
   { replicas: [1, 1, 1, 1, 1], workers: 1, cells: 5 },
   { replicas: [1, 1, 1, 1, 1], workers: 3, cells: 3 },
+  { replicas: [0, 0, 1, 1, 1], workers: 3, cells: 3 },
   { replicas: [50, 1, 1, 1, 1], workers: 3, cells: 3 },
 ])('needs $cells cells for $replicas on $workers workers', ({ replicas, workers, cells }) => {
   expect(appCellsOf(replicas, workers)).toBe(cells)

@@ -14,7 +14,8 @@ const SERVICE_ROWS_MAX = 2
 export function appCellsOf(replicas: readonly number[], workers: number): number | undefined {
   if (replicas.length < LARGE_APP_WORKLOADS_MIN || workers > SMALL_WORKERS_MAX) return undefined
   const remaining = Math.max(1, workers - 1)
-  const cells = replicas.reduce((sum, count) => sum + Math.min(count, remaining), 0)
+  // A stopped workload keeps its cell, so that stopping it moves no card.
+  const cells = replicas.reduce((sum, count) => sum + Math.min(count || 1, remaining), 0)
   return Math.ceil(cells / remaining)
 }
 

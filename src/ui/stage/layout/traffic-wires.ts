@@ -28,6 +28,8 @@ const GUTTER_TRACKS = 3
 const CHANNEL_PITCH_MIN = 4
 /** The distance from a card or wire to the middle of the left edge of a caption beside it. */
 const CAPTION_OFFSET = 9
+/** The width of the caption “no endpoints”, with its offset. */
+const CAPTION_WIDTH = 98
 
 const bottomOf = ({ y, height }: Rect) => y + height
 const rightOf = ({ x, width }: Rect) => x + width
@@ -65,7 +67,8 @@ function captionStart(layout: StageLayout, at: WireEnd, points: readonly Point[]
   const end = points.at(-1)!
   if (!machine) {
     const y = end.y >= bottomOf(rect) ? end.y + CAPTION_OFFSET : rect.y - CAPTION_OFFSET
-    return { x: end.x + CAPTION_OFFSET, y }
+    const hasRoom = end.x + CAPTION_WIDTH <= layout.width
+    return { x: hasRoom ? end.x + CAPTION_OFFSET : end.x - CAPTION_WIDTH, y }
   }
   const isLastPod = bottomOf(rect) >= podsBottom
   if (isLastPod && podsBottom + 2 * CAPTION_OFFSET <= bottomOf(machine) - layout.workerFoot) {

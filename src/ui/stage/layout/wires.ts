@@ -75,7 +75,8 @@ export function entranceWire(
   other: Rect,
 ): readonly Point[] {
   if (Math.abs(balancer.y - other.y) < 2) return acrossWire(other, balancer)
-  if (!curtain) return downWire(balancer, other, SPACING[density].wireRow * magnification)
+  if (!curtain || curtain.y < balancer.y + balancer.height)
+    return downWire(balancer, other, SPACING[density].wireRow * magnification)
   const below = { ...curtain, x: balancer.x, width: balancer.width }
   return downWire(below, other, GAP * magnification)
 }
