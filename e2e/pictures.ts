@@ -2,6 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { type Browser, expect, type Page, test } from '@playwright/test'
+import { cinema } from '../src/ui/editor/examples/cinema'
 import { Playground } from './page'
 import { recordGif } from './record-gif'
 
@@ -42,7 +43,10 @@ async function powerOff(playground: Playground, machine: string): Promise<void> 
 async function deployShop(playground: Playground): Promise<void> {
   await playground.apply(shop.slice(shop.indexOf('apiVersion')))
   await playground.advance('2m')
-  const url = 'http://shop.example.com/api/'
+  await visit(playground, 'http://shop.example.com/api/')
+}
+
+async function visit(playground: Playground, url: string): Promise<void> {
   await playground.command({ type: 'startTraffic', from: 'internet', url, perSecond: 6 })
   await playground.advance('1m')
 }
@@ -82,7 +86,9 @@ test('Machines, in light', async ({ browser }) => {
 test('App, in light', async ({ browser }) => {
   const playground = await open(browser, 'light')
   await playground.page.keyboard.press('a')
-  await deployShop(playground)
+  await playground.apply(cinema.yaml)
+  await playground.advance('2m')
+  await visit(playground, 'http://cinema.example.com/')
   await saveScreenshot(playground.page, 'app-light')
 })
 
