@@ -136,8 +136,7 @@ export function appFlow(
     const { id, from: source, to: target } = link
     if (link.type === 'owner' && nests.has(source)) return []
     const wire = wires.get(id)
-    const noteAt = layout.wires.get(id)?.noteAt
-    const data = wire && { link, wire, noteAt, isCompact: map.isCompact }
+    const data = wire && { link, wire, noteAt: layout.wires.get(id)?.noteAt }
     return data ? [{ id, source, target, type: 'wire', ariaLabel: linkText(link), data }] : []
   })
   const onlyRenderVisibleElements = cards.length > MOUNTED_CARDS_MAX

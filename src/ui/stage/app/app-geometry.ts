@@ -1,5 +1,6 @@
 import { groupBy } from '../../../std/group-by'
 import type { Rect } from '../../base/rect'
+import { relationSubject } from '../../kinds/graph/relation-subject'
 import type { GraphSource } from '../../kinds/graph/source'
 import type { Hues } from '../../kinds/hues'
 import { type Subject, sameSubject } from '../../session/ui-state'
@@ -37,6 +38,10 @@ export function stageEdges({ map, layout, hues }: Scene): ReadonlyMap<string, St
     )
     return others.length > 0 ? 0 : only
   }
+  const subjectsOf = (link: AppLink) =>
+    [link.source, link.target, map.objects.get(link.from)?.node, map.objects.get(link.to)?.node]
+      .flatMap((node) => node?.subject ?? [])
+      .concat(relationSubject(link))
   const edges = new Map<string, StageEdge>()
   for (const link of map.links) {
     const wire = layout.wires.get(link.id)
@@ -45,7 +50,8 @@ export function stageEdges({ map, layout, hues }: Scene): ReadonlyMap<string, St
     const fence = layout.fences.get(link.to)
     const deniedAt =
       fence && end.x < fence.x + fence.width / 4 ? { x: fence.x, y: end.y } : undefined
-    edges.set(link.id, { id: link.id, ...wire, hue: hueOf(link), deniedAt })
+    const crowded = map.isCompact ? { ends: subjectsOf(link) } : undefined
+    edges.set(link.id, { id: link.id, ...wire, hue: hueOf(link), deniedAt, crowded })
   }
   return edges
 }

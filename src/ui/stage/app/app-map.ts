@@ -89,7 +89,8 @@ export function appMap(
     const isFenceless = type === 'fence' && !isDefined(target)
     const isPlanned = edge?.isDraft && source?.presence === 'live' && target.presence === 'live'
     const label = type === 'owner' ? 'owned' : edge && routeNote(edge, edges)
-    const note = isPlanned ? 'connects after Apply' : label
+    const change = isPlanned ? 'connects' : edge?.afterApply
+    const note = change ? `${change} after Apply` : label
     return [{ id, from, to, type: isFenceless ? 'reference' : type, source, target, edge, note }]
   }
   const visits = (visited ?? []).flatMap(({ id, isBalanced }) =>

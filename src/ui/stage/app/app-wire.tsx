@@ -12,12 +12,7 @@ import type { AppLink } from './app-map'
 import { sum } from './layout/columns'
 import { carriesRequests } from './layout/map'
 
-export type WireEdge = Edge<{
-  link: AppLink
-  wire: StageEdge
-  noteAt: Point | undefined
-  isCompact: boolean
-}>
+export type WireEdge = Edge<{ link: AppLink; wire: StageEdge; noteAt: Point | undefined }>
 
 const DASHED_RELATIONS: readonly unknown[] = ['scales', 'protects', 'isolates']
 
@@ -50,17 +45,16 @@ export function linkText(link: AppLink): string {
 
 /** A relation: a wire if requests can pass it, or else a thin line. */
 export function AppWire({ data }: EdgeProps<WireEdge>) {
-  const { link, wire, noteAt, isCompact } = data!
+  const { link, wire, noteAt } = data!
   const { source, target, edge } = link
-  const isLit = useUi(({ selection }) =>
-    [source, target].some((end) => end && sameSubject(selection, end.subject)),
-  )
+  const ends = wire.crowded?.ends ?? [source?.subject, target.subject]
+  const isLit = useUi(({ selection }) => ends.some((end) => end && sameSubject(selection, end)))
   const isLive = target.presence === 'live' && !edge?.isDraft && !edge?.problem
   const path = roundedPath(wire.points)
-  const ends = (
+  const marks = (
     <>
       {edge?.call?.isOptional && <Ring points={wire.points} />}
-      {isCompact && carriesRequests(link) && <Arrowhead points={wire.points} />}
+      {wire.crowded && carriesRequests(link) && <Arrowhead points={wire.points} />}
     </>
   )
   return (
@@ -68,19 +62,19 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
       {...linkAttributes(link)}
       className="app-wire"
       data-guess={isGuess(link) || undefined}
-      data-compact={isCompact || undefined}
+      data-compact={wire.crowded && true}
       data-lit={isLit || undefined}
     >
       <WireHit path={path} subject={relationSubject(link)} title={linkText(link)} />
       {isLive && carriesRequests(link) ? (
-        <FlowWire edge={wire}>{ends}</FlowWire>
+        <FlowWire edge={wire}>{marks}</FlowWire>
       ) : (
         <g className="app-line" data-draft={edge?.isDraft || undefined}>
           <path
             d={path}
             data-dashed={!isLive || DASHED_RELATIONS.includes(edge?.relation) || undefined}
           />
-          {ends}
+          {marks}
         </g>
       )}
       {noteAt && (

@@ -2,6 +2,7 @@
 import type { RequestCount } from '../../../lab/requests'
 import type { GraphEdge } from '../../kinds/graph/graph'
 import type { PodState } from '../../kinds/pod/state'
+import { UNANSWERED } from '../requests/flows'
 
 /** A failure begins at a workload that is `down`, and spreads to those that are `suffering`. */
 export type Trouble = 'down' | 'suffering'
@@ -32,8 +33,6 @@ export function relationsOf(edges: readonly GraphEdge[]): Relations {
   }
   return { required, selected }
 }
-
-const UNANSWERED: readonly RequestCount['outcome'][] = ['timeout', 'refused', 'no endpoints']
 
 export function failuresIn(
   counts: readonly RequestCount[],

@@ -50,14 +50,14 @@ export function useWorkload({ id, node, title, problem }: ObjectCard) {
         return {
           state: workloadState(object, views, { epochMs, nodeReady: nodeReady.get() }),
           trouble: troubleOf(id, states, failures.get()),
-          machine: views.length === 1 ? views[0]!.node : undefined,
+          onlyPod: views.length === 1 ? views[0] : undefined,
         }
       })
     }, [session, id, object, rows]),
   )
   const ownState: CardState = live?.state ?? { text: node.note ?? 'not applied', tone: 'grey' }
   const state: CardState = problem ? { text: problem.brief, tone: 'red' } : ownState
-  const { trouble, machine } = live ?? {}
+  const { trouble, onlyPod } = live ?? {}
   const label = [`${node.kind} ${title}`, trouble && TROUBLE_WORDS[trouble], state.text]
-  return { object, rows, state, trouble, machine, label: label.filter(Boolean).join(', ') }
+  return { object, rows, state, trouble, onlyPod, label: label.filter(Boolean).join(', ') }
 }

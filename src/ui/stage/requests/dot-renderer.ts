@@ -7,9 +7,10 @@ import { resizeCanvas, STEP_MAX_MS } from '../messages/animation-canvas'
 import { pointAt } from '../messages/message-path'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { Dots, TRAVEL_MS } from './dots'
-import { legPath } from './flows'
+import { failurePlace, legPath } from './flows'
 
 const RADIUS = 4.5
+const CROWDED_RADIUS = 3.25
 /** A dot on a shorter path moves as fast as on one of this length, so that dots don't pile up. */
 const PACED_LENGTH_MIN = 180
 
@@ -33,6 +34,7 @@ interface Stretch {
   readonly points: readonly Point[]
   readonly length: number
   readonly color: string
+  readonly radius: number
 }
 
 /** Draws the dots on a canvas above the stage. The animation loop runs only while a dot moves. */
@@ -107,7 +109,7 @@ export class DotRenderer {
       const dot = locate(path, ageMs / TRAVEL_MS)
       if (!dot) continue
       ctx.beginPath()
-      ctx.arc(dot.x * zoom + left, dot.y * zoom + top, RADIUS * zoom, 0, Math.PI * 2)
+      ctx.arc(dot.x * zoom + left, dot.y * zoom + top, dot.radius * zoom, 0, Math.PI * 2)
       ctx.fillStyle = dot.color
       ctx.fill()
       ctx.stroke()
@@ -126,6 +128,7 @@ function stretchesOf(leg: RequestResult, scene: DotScene): readonly Stretch[] {
     const edge = scene.geometry.edges?.().get(id)
     if (!edge) return []
     const isFailing = failure !== undefined && id === edges.at(-1)
+    if (isFailing && failurePlace(failure, edge) === 'start') return []
     const fence = isFailing && failure.at === 'fence' ? edge.deniedAt : undefined
     const points = fence ? cutAt(edge.points, fence) : edge.points
     const length = points.reduce(
@@ -134,7 +137,8 @@ function stretchesOf(leg: RequestResult, scene: DotScene): readonly Stretch[] {
     )
     const { palette } = scene
     const color = hueColors(palette, edge.hue).strong
-    return { points, length, color: isFailing ? palette.red : color }
+    const radius = edge.crowded ? CROWDED_RADIUS : RADIUS
+    return { points, length, radius, color: isFailing ? palette.red : color }
   })
 }
 
@@ -144,12 +148,12 @@ function cutAt(points: readonly Point[], cut: Point): readonly Point[] {
   return [...points.filter((point) => distance(point, end) > distance(cut, end)), cut]
 }
 
-/** Returns the position and color at `progress` (0 to 1). Undefined once the dot has arrived. */
+/** Returns the position and look at `progress` (0 to 1). Undefined once the dot has arrived. */
 function locate(stretches: readonly Stretch[], progress: number) {
   const total = stretches.reduce((sum, { length }) => sum + length, 0)
   let rest = progress * Math.max(PACED_LENGTH_MIN, total)
-  for (const { points, length, color } of stretches) {
-    if (rest < length) return { ...pointAt({ points, curved: false }, rest / length), color }
+  for (const { points, length, ...look } of stretches) {
+    if (rest < length) return { ...pointAt({ points, curved: false }, rest / length), ...look }
     rest -= length
   }
   return undefined

@@ -1,18 +1,21 @@
 // Places the crosses and captions of failed requests.
 import { overlaps, type Point, type Rect } from '../../base/rect'
 import { widthOf } from '../../base/text-width'
+import { type Subject, sameSubject } from '../../session/ui-state'
 import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
 import type { StageEdge } from '../surface/surface-geometry'
-import { type Flows, isBroken, perSecondText } from './flows'
+import { type Flows, failurePlace, isBroken, perSecondText, UNANSWERED } from './flows'
 
 export interface FailureMark {
   readonly edge: string
   readonly word: string
   /** True if other requests pass the edge. */
   readonly isPartial: boolean
+  /** True for a partial failure on one of many wires. */
+  readonly isFaint: boolean
   readonly cross: Rect
   readonly text: string
-  /** The rectangle of `text`. Undefined if it would cover another caption. */
+  /** The rectangle of `text`. Undefined if it would cover another caption, or add clutter. */
   readonly caption?: Rect
 }
 
@@ -31,13 +34,14 @@ function beforeEnd(points: readonly Point[]): Point {
 export function placeFailureMarks(
   flows: Flows,
   edges: ReadonlyMap<string, StageEdge> | undefined,
-  stageWidth: number,
+  { stageWidth, selection }: { stageWidth: number; selection: Subject | undefined },
 ): readonly FailureMark[] {
   const marks: FailureMark[] = []
   for (const id of Object.keys(flows).sort()) {
     const [flow, edge] = [flows[id]!, edges?.get(id)]
     if (!flow.failure || !edge) continue
-    const { word, phrase = word, at } = flow.failure
+    const { word, phrase = word, outcome } = flow.failure
+    const at = failurePlace(flow.failure, edge)
     const end = beforeEnd(edge.points)
     const point = { start: edge.points[0]!, fence: edge.deniedAt ?? end, end }[at]
     const isPartial = !isBroken(flow)
@@ -45,7 +49,7 @@ export function placeFailureMarks(
     const room = edge.captionsAt?.[at === 'start' ? 'start' : 'end']
     const text = rate + (room ? phrase : word)
     const width = widthOf(text, 600) * DEFAULT_TEXT_SIZE + 2 * CAPTION_PADDING
-    const center = edge.failureAt ??
+    const center = (edge.crowded && at === 'start' ? edge.labelAt : edge.failureAt) ??
       edge.labelAt ?? { ...point, x: point.x - (width + CROSS_SIZE) / 2 }
     const { x, y } = room ?? { ...center, x: center.x - width / 2 }
     const left = Math.max(0, Math.min(x, stageWidth - width))
@@ -53,7 +57,20 @@ export function placeFailureMarks(
     const isCovering = marks.some(({ caption }) => caption && overlaps(caption, rect))
     const corner = { x: point.x - CROSS_SIZE / 2, y: point.y - CROSS_SIZE / 2 }
     const cross = { ...corner, width: CROSS_SIZE, height: CROSS_SIZE }
-    marks.push({ edge: id, word, isPartial, cross, text, caption: isCovering ? undefined : rect })
+    // A card that is down says so itself.
+    const isQuiet = edge.crowded?.ends.every((end) => !sameSubject(selection, end)) ?? false
+    const isHidden = isCovering || (isQuiet && (isPartial || UNANSWERED.includes(outcome)))
+    const isFaint = isQuiet && isPartial
+    if (isFaint && marks.some((mark) => overlaps(mark.cross, cross))) continue
+    marks.push({
+      edge: id,
+      word,
+      isPartial,
+      isFaint,
+      cross,
+      text,
+      caption: isHidden ? undefined : rect,
+    })
   }
   return marks
 }

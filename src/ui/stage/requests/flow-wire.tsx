@@ -28,7 +28,11 @@ export function FlowWire({ edge, className = '', children, ...rest }: Props) {
       data-rate={hundredths(flow?.perSecond)}
       data-failed={hundredths(flow?.failedPerSecond)}
     >
-      <path d={path} className="flow-line" strokeWidth={strokeWidthOf(flow)} />
+      <path
+        d={path}
+        className="flow-line"
+        strokeWidth={strokeWidthOf(flow) * (edge.crowded ? CROWDED_WIDTH_SHARE : 1)}
+      />
       {flow && labelAt && !flow.failure && (
         <text {...labelAt} className="flow-rate">
           {perSecondText(flow.perSecond)}
@@ -43,6 +47,7 @@ const hundredths = (value = 0) => Math.round(value * 100) / 100
 
 const IDLE_WIDTH = 1.25
 const WIDTH_MAX = 4
+const CROWDED_WIDTH_SHARE = 0.75
 
 /** The width grows in steps of half a pixel, so that a fluctuating rate rarely repaints the wire. */
 function strokeWidthOf(flow: Flow | undefined): number {

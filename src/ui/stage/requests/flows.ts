@@ -1,6 +1,6 @@
 // Sums the engine's request counts for each wire of the stage.
 import type { RequestCount, RequestOutcome, RequestResult } from '../../../lab/requests'
-import type { SurfaceGeometry } from '../surface/surface-geometry'
+import type { StageEdge, SurfaceGeometry } from '../surface/surface-geometry'
 
 /** A failure that a leg caused itself, and its position on the leg's last edge. */
 export interface Failure {
@@ -9,6 +9,8 @@ export interface Failure {
   readonly phrase?: string
   /** `fence` is the edge's `deniedAt`, or else its end. */
   readonly at: 'start' | 'fence' | 'end'
+  /** Undefined if the stage must not reveal the cause. */
+  readonly outcome?: RequestOutcome
 }
 
 /** A leg of a request as the stage draws it. */
@@ -46,6 +48,9 @@ const FAILURE_WORDS: { readonly [outcome in RequestOutcome]: string | undefined 
   'no bridge netfilter': 'br_netfilter off',
 }
 
+/** The outcomes of a leg to a Service whose pods don't respond. */
+export const UNANSWERED: readonly unknown[] = ['timeout', 'refused', 'no endpoints']
+
 /** Maps a leg to its edges. With `hidesCause`, all kinds of failure are drawn the same. */
 export function legPath(
   { route, outcome, direction }: RequestResult,
@@ -59,9 +64,13 @@ export function legPath(
   const phrase = direction && `${word} by NetworkPolicy`
   // An egress policy drops the packet as it leaves the caller.
   if (direction === 'egress')
-    return { edges: edges.slice(0, 1), failure: { word, phrase, at: 'start' } }
-  return { edges, failure: { word, phrase, at: outcome === 'denied' ? 'fence' : 'end' } }
+    return { edges: edges.slice(0, 1), failure: { word, phrase, outcome, at: 'start' } }
+  return { edges, failure: { word, phrase, outcome, at: outcome === 'denied' ? 'fence' : 'end' } }
 }
+
+/** Among many wires, a cross beside a card blames it, so a failed lookup is drawn at its caller. */
+export const failurePlace = ({ at, outcome }: Failure, { crowded }: StageEdge): Failure['at'] =>
+  crowded && outcome === 'no name' ? 'start' : at
 
 export function sumFlows(
   counts: readonly RequestCount[],

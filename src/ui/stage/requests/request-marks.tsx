@@ -6,6 +6,7 @@ import type { Rect } from '../../base/rect'
 import { usePalette } from '../../base/theme/palette'
 import { useSession } from '../../session/session'
 import { hidesExplanations, useSpoilers } from '../../session/spoilers'
+import { useUi } from '../../session/ui-state'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { DotRenderer, type DotScene } from './dot-renderer'
 import { type FailureMark, placeFailureMarks } from './failure-marks'
@@ -17,7 +18,11 @@ interface Props {
 
 export default function RequestMarks({ geometry }: Props) {
   const flows = useFlows((all) => all)
-  const marks = placeFailureMarks(flows, useEdges(geometry), geometry.width)
+  const selection = useUi((state) => state.selection)
+  const marks = placeFailureMarks(flows, useEdges(geometry), {
+    stageWidth: geometry.width,
+    selection,
+  })
   const covered = marks.flatMap(({ cross, caption }) => (caption ? [cross, caption] : cross))
   return (
     <>
@@ -60,7 +65,7 @@ function DotCanvas({ geometry, covered }: Pick<DotScene, 'geometry' | 'covered'>
 
 const styleOf = ({ x, y, width, height }: Rect) => ({ left: x, top: y, width, height })
 
-function Mark({ edge, word, isPartial, cross, text, caption }: FailureMark) {
+function Mark({ edge, word, isPartial, isFaint, cross, text, caption }: FailureMark) {
   return (
     <>
       <span
@@ -69,6 +74,7 @@ function Mark({ edge, word, isPartial, cross, text, caption }: FailureMark) {
         data-testid="failure-mark"
         data-edge={edge}
         data-word={word}
+        data-faint={isFaint || undefined}
       >
         <X size={11} strokeWidth={3.5} aria-hidden />
       </span>

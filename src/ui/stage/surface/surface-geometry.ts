@@ -47,6 +47,8 @@ export interface StageEdge {
   readonly captionsAt?: { readonly start: Point; readonly end: Point }
   /** Where a NetworkPolicy drops requests. Defaults to the wire's end. */
   readonly deniedAt?: Point
+  /** Defined for one of many wires, which shows its details only while one of `ends` is selected. */
+  readonly crowded?: { readonly ends: readonly Subject[] }
 }
 
 /** The size of the stage's frame on the page, in screen pixels. */

@@ -2,6 +2,7 @@ import './compact.css'
 import { useMemo } from 'react'
 import type { Rect } from '../../../base/rect'
 import { widthOf } from '../../../base/text-width'
+import type { CardState } from '../../../kinds/graph/card-state'
 import { KindIcon } from '../../../marks/kind-icon'
 import { toneTextClass } from '../../../marks/tone-icon'
 import { sameSubject, useUi } from '../../../session/ui-state'
@@ -21,15 +22,20 @@ const styleOf = ({ x, y, width, height }: Rect) => ({ left: x, top: y, width, he
 /** A workload with its Services at its left end, its pods as tiles, and marks for what it uses. */
 export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
   const { node } = card
-  const { object, rows, state, trouble, machine, label } = useWorkload(card)
+  const { object, rows, trouble, onlyPod, label, ...workload } = useWorkload(card)
+  const state: CardState =
+    onlyPod?.state === 'off' ? { text: `${onlyPod.node} off`, tone: 'red' } : workload.state
   const items = useMemo(() => cardItems(card, rows, slot), [card, rows, slot])
   const { services, marks, pods, layout } = items
   const hue = useNodeHue(node)
   const oldPods = useOldPods(object, rows)
-  const fits = (text = '') => text !== '' && widthOf(text, 600) * 12 <= layout.state.width
   const isCalm = state.tone === 'green' || state.tone === 'grey'
-  // One ready tile needs no count. Bad news takes the room of the marks if it has to.
-  const text = isCalm ? [state.tone === 'green' ? machine : '', state.text].find(fits) : state.text
+  const fits = (text = '') =>
+    text !== '' && widthOf(text, isCalm ? 400 : 600) * 12 <= layout.state.width
+  // A single ready pod shows its node in place of a count. Bad news takes the room of the marks if it has to.
+  const text = isCalm
+    ? [state.tone === 'green' ? onlyPod?.node : '', state.text].find(fits)
+    : state.text
   const coversMarks = !isCalm && !layout.kind && !fits(text)
   const stateRect = coversMarks
     ? { ...layout.state, width: slot.width - 4 - layout.state.x }

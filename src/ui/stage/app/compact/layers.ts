@@ -35,15 +35,24 @@ export function layersOf(ids: readonly string[], pairs: readonly Pair[]): Column
     .map(([, layer]) => layer)
 }
 
-/** Returns exactly `count` columns, by merging the smallest neighbors or by adding empty ones. */
-export function mergeLayers(layers: Columns, count: number): Columns {
-  const columns = [...layers]
-  while (columns.length > count) {
-    const sizes = columns.slice(1).map((column, index) => column.length + columns[index]!.length)
-    const index = sizes.indexOf(Math.min(...sizes))
-    columns.splice(index, 2, [...columns[index]!, ...columns[index + 1]!])
-  }
-  return Array.from({ length: count }, (_, index) => columns[index] ?? [])
+/**
+ * Returns two ways to get exactly `count` columns, by adding empty ones or by merging neighbors:
+ * those with the fewest cards, or those with the fewest wires between them.
+ */
+export function mergeLayers(layers: Columns, count: number, pairs: readonly Pair[]): Columns[] {
+  const next = successorsIn(pairs)
+  const cards = (a: readonly string[], b: readonly string[]) => a.length + b.length
+  const wires = (a: readonly string[], b: readonly string[]) =>
+    a.flatMap(next).filter((id) => b.includes(id)).length + cards(a, b) / 10
+  return (layers.length > count ? [cards, wires] : [cards]).map((costOf) => {
+    const columns = [...layers]
+    while (columns.length > count) {
+      const costs = columns.slice(1).map((column, index) => costOf(columns[index]!, column))
+      const index = costs.indexOf(Math.min(...costs))
+      columns.splice(index, 2, [...columns[index]!, ...columns[index + 1]!])
+    }
+    return Array.from({ length: count }, (_, index) => columns[index] ?? [])
+  })
 }
 
 export function columnIndexes(columns: Columns): ReadonlyMap<string, number> {

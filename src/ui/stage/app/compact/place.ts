@@ -111,15 +111,17 @@ function bestPlan(cards: readonly MapCard[], pairs: readonly Pair[], room: Size)
     pairs,
   )
   const countMax = (room.width - 2 * MARGIN + GUTTER.min) / (CARD_WIDTH_MIN + GUTTER.min)
+  const starts = Array.from({ length: Math.max(1, countMax) }, (_, index) =>
+    mergeLayers(layers, index + 1, pairs),
+  ).flat()
   const plans: Plan[] = []
   for (const [level, { width: widthMin, height: cardHeight }] of CARD_SIZES.entries()) {
     const widthOf = (some: readonly string[]) =>
       Math.max(widthMin, ...some.map((id) => byId.get(id)!.width ?? 0))
     const stacking = { pairs, heightOf: (id: string) => heightOf(byId.get(id)!, cardHeight) }
-    for (let count = Math.max(1, Math.floor(countMax)); count > 0; count -= 1) {
-      const merged = mergeLayers(layers, count)
+    for (const merged of starts) {
       // A map that has to scroll anyway gets columns of about the same height.
-      const even = sum(columnHeights(merged, stacking)) / count + cardHeight
+      const even = sum(columnHeights(merged, stacking)) / merged.length + cardHeight
       const spilled = spill(merged, stacking, Math.max(room.height, even))
       for (const shelved of lone.length > 0 ? [lone, []] : [lone]) {
         const filled = shelved === lone ? spilled : fillUp(spilled, lone, stacking)

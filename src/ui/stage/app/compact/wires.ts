@@ -1,17 +1,21 @@
 // Draws the wires of a compact map. They curve in the gutters, and pass columns in their lanes.
 import { groupBy } from '../../../../std/group-by'
 import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
-import { MARGIN, sum } from '../layout/columns'
+import { sum } from '../layout/columns'
 import type { MapLink, MapWire, Path, Placement } from '../layout/map'
-import { FAILURE_WIDTH, labelBox, placeLabels } from '../layout/place-labels'
+import { FAILURE_WIDTH, labelBox, NOTE_CHARACTER_WIDTH } from '../layout/place-labels'
 import { curve, orthogonal } from '../layout/route-wires'
 import type { Untangled } from './untangle'
 
 /** The straight end of a wire, which has the arrowhead. */
 const TIP = 8
+/** How far a wire within a column may swing out. */
+const REACH_MAX = 38
 const PORT_PITCH = 7
 /** The space between the outermost port and the corner of its card. */
 const PORT_INSET = 11
+/** A vertical wire is near the left end of its cards, because a badge may be on the right. */
+const VERTICAL_INSET = 34
 
 type Route = readonly string[]
 type Side = 1 | -1
@@ -30,8 +34,6 @@ export function drawWires(
 ): ReadonlyMap<string, MapWire> {
   const paths = pathsOf(placement, stops)
   const pathOf = ({ from, to }: MapLink) => paths.get([from, to].join())!
-  const noted = links.filter(({ note }) => note).map((link) => [link, pathOf(link)] as const)
-  const notes = placeLabels(placement, new Map(noted))
   const cards = [...placement.cards.values()]
   return new Map(
     links.map((link) => {
@@ -42,13 +44,14 @@ export function drawWires(
         y: (points[before]!.y + points[after]!.y) / 2,
       }
       const failureAt = failureSpot(placement.cards.get(link.to)!, points.at(-1)!, cards)
-      return [link.id, { points, labelAt, failureAt, noteAt: notes.get(link.id)?.noteAt }]
+      const noteAt = link.note ? noteSpot(link.note, points, cards) : undefined
+      return [link.id, { points, labelAt, failureAt, noteAt }]
     }),
   )
 }
 
 /** Returns each route's path, by its joined ends. */
-function pathsOf({ cards, columns }: Placement, { routes, stops }: Stops) {
+function pathsOf({ cards, columns, width }: Placement, { routes, stops }: Stops) {
   const at = (id: string) => stops.get(id)!
   const byColumn = groupBy(cards.values(), ({ x }) => x)
   const cardsBetween = (a: Rect, b: Rect) =>
@@ -70,14 +73,17 @@ function pathsOf({ cards, columns }: Placement, { routes, stops }: Stops) {
     const [a, b] = [at(route[0]!), at(route.at(-1)!)]
     if (isVertical(route)) {
       const down = b.y > a.y ? 1 : -1
-      const x = centre(a).x + (joined.has(route.toReversed().join()) ? down * PORT_PITCH : 0)
+      const x =
+        a.x + VERTICAL_INSET + (joined.has(route.toReversed().join()) ? down * PORT_PITCH : 0)
       const [from, to] = down > 0 ? [a.y + a.height, b.y] : [a.y, b.y + b.height]
       return orthogonal({ x, y: from }, x, to)
     }
     const side = sideOf(route[0]!, route[1]!)
     const [start, end] = [portOf(route, 'start'), portOf(route, 'end')]
     if (a.x === b.x) {
-      const reach = Math.min(MARGIN - 1, TIP + 3 * cardsBetween(a, b))
+      const next = columns.find(({ x }) => x > a.x)?.x ?? width
+      const room = side < 0 ? a.x : next - start.x
+      const reach = Math.min(room - 2, TIP + 6 * cardsBetween(a, b), REACH_MAX)
       return orthogonal(start, start.x + side * reach, end.y, end.x)
     }
     const lanes = route.slice(1, -1).map(at)
@@ -108,7 +114,12 @@ function portsOf(
   for (const all of groupBy(ends, ({ card, next }) => `${card} ${sideOf(card, next)}`).values()) {
     const { card, next } = all[0]!
     const ports = [...groupBy(all, ({ route, end }) => (end === 'end' ? end : route)).values()]
-    const meanY = (port: typeof all) => sum(port.map((one) => centre(at(one.next)).y)) / port.length
+    const slopeTo = (id: string) => {
+      const dy = centre(at(id)).y - centre(at(card)).y
+      // Of the wires that stay in the column, the shortest is innermost.
+      return at(id).x === at(card).x ? 1e6 / dy : dy
+    }
+    const meanY = (port: typeof all) => sum(port.map(({ next }) => slopeTo(next))) / port.length
     const pitch = Math.min(PORT_PITCH, (at(card).height - 2 * PORT_INSET) / (ports.length - 1))
     for (const [rank, port] of ports.sort((a, b) => meanY(a) - meanY(b)).entries()) {
       const y = centre(at(card)).y + (rank - (ports.length - 1) / 2) * pitch
@@ -119,11 +130,27 @@ function portsOf(
   return (route, end) => points.get(`${end} ${route}`)!
 }
 
+function firstFree(spots: readonly Point[], width: number, cards: readonly Rect[]) {
+  return spots.find((spot) => !cards.some((card) => overlaps(card, labelBox(spot, width))))
+}
+
+/** Returns a place beside a vertical wire, or before another's end. Undefined if there is none. */
+function noteSpot(note: string, points: Path, cards: readonly Rect[]): Point | undefined {
+  const width = note.length * NOTE_CHARACTER_WIDTH
+  const [start, end] = [points[0]!, points.at(-1)!]
+  if (start.x === end.x) {
+    const y = Math.min(start.y, end.y) + 9
+    return firstFree([{ x: start.x + 6 + width / 2, y }], width, cards)
+  }
+  const away = Math.sign(end.y - start.y) || -1
+  const spots = [away, -away].map((side) => ({ x: end.x - 3 - width / 2, y: end.y + side * 13 }))
+  return firstFree(spots, width, cards)
+}
+
 /** Returns a place for a failure's word near a wire's end, or else on the target's lower edge. */
 function failureSpot(target: Rect, end: Point, cards: readonly Rect[]): Point {
   const x = end.x + (end.x > target.x ? 1 : -1) * (FAILURE_WIDTH / 2)
+  const spots = [17, -17].map((dy) => ({ x, y: end.y + dy }))
   const below = { x: target.x + FAILURE_WIDTH / 2 - 12, y: target.y + target.height + 4 }
-  const isFree = (spot: Point) =>
-    !cards.some((card) => overlaps(card, labelBox(spot, FAILURE_WIDTH)))
-  return [17, -17].map((dy) => ({ x, y: end.y + dy })).find(isFree) ?? below
+  return firstFree(spots, FAILURE_WIDTH, cards) ?? below
 }

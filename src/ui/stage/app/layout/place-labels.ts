@@ -11,7 +11,7 @@ import {
 
 export const RATE_WIDTH = 36
 export const FAILURE_WIDTH = 88
-const NOTE_CHARACTER_WIDTH = 6.6
+export const NOTE_CHARACTER_WIDTH = 6.6
 const HEIGHT = 16
 /** The distance between a label and its wire, which leaves room for the dots. */
 const CLEARANCE = 4
