@@ -1,5 +1,5 @@
 import type { Edge, EdgeProps } from '@xyflow/react'
-import { distance, type Point } from '../../base/rect'
+import type { Point } from '../../base/rect'
 import { objectAttribute } from '../../kinds/graph/graph'
 import { relationSubject } from '../../kinds/graph/relation-subject'
 import { sameSubject, useUi } from '../../session/ui-state'
@@ -9,7 +9,6 @@ import { FlowWire } from '../requests/flow-wire'
 import type { StageEdge } from '../surface/surface-geometry'
 import { WireHit } from '../surface/wire'
 import type { AppLink } from './app-map'
-import { sum } from './layout/columns'
 import { carriesRequests } from './layout/map'
 
 export type WireEdge = Edge<{ link: AppLink; wire: StageEdge; noteAt: Point | undefined }>
@@ -86,13 +85,9 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
   )
 }
 
-/** How far before its end a wire has its ring, which is before it joins the other wires. */
-const RING_DISTANCE = 34
-
 /** The mark of an optional call. */
 function Ring({ points }: Pick<StageEdge, 'points'>) {
-  const length = sum(points.map((point, index) => distance(point, points[index - 1] ?? point)))
-  const { x, y } = pointAt({ points, curved: false }, Math.max(0.4, 1 - RING_DISTANCE / length))
+  const { x, y } = pointAt({ points, curved: false }, 0.5)
   return <circle className="app-ring" cx={x} cy={y} r={4} />
 }
 

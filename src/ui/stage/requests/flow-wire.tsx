@@ -31,7 +31,7 @@ export function FlowWire({ edge, className = '', children, ...rest }: Props) {
       <path
         d={path}
         className="flow-line"
-        strokeWidth={strokeWidthOf(flow) * (edge.crowded ? CROWDED_WIDTH_SHARE : 1)}
+        strokeWidth={strokeWidthOf(flow) * (flow && edge.crowded ? CROWDED_WIDTH_SHARE : 1)}
       />
       {flow && labelAt && !flow.failure && (
         <text {...labelAt} className="flow-rate">

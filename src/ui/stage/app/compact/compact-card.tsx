@@ -2,6 +2,7 @@ import './compact.css'
 import { useMemo } from 'react'
 import type { Rect } from '../../../base/rect'
 import { widthOf } from '../../../base/text-width'
+import { formatCount } from '../../../base/words'
 import type { CardState } from '../../../kinds/graph/card-state'
 import { KindIcon } from '../../../marks/kind-icon'
 import { toneTextClass } from '../../../marks/tone-icon'
@@ -27,6 +28,7 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
     onlyPod?.state === 'off' ? { text: `${onlyPod.node} off`, tone: 'red' } : workload.state
   const items = useMemo(() => cardItems(card, rows, slot), [card, rows, slot])
   const { services, marks, pods, layout } = items
+  const kind = kindLabel(node)
   const hue = useNodeHue(node)
   const oldPods = useOldPods(object, rows)
   const isCalm = state.tone === 'green' || state.tone === 'grey'
@@ -40,9 +42,11 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
   const stateRect = coversMarks
     ? { ...layout.state, width: slot.width - 4 - layout.state.x }
     : layout.state
-  const markAt = (rects: readonly Rect[], offset: number) => (mark: Mark, index: number) => (
-    <FoldedMark key={mark.card.id} host={card.id} mark={mark} rect={rects[offset + index]!} />
-  )
+  const draw = (all: readonly Mark[], rects: readonly Rect[]) =>
+    all.map((mark, i) => (
+      <FoldedMark key={mark.card.id} host={card.id} mark={mark} rect={rects[i]!} />
+    ))
+  const drawn = draw(marks, layout.marks)
   return (
     <WorkloadFrame
       node={node}
@@ -51,10 +55,10 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
       hasPodItem={pods.length > 0}
       className="app-compact"
     >
-      <div className="app-services">{services.map(markAt(layout.services, 0))}</div>
+      <div className="app-services">{draw(services, layout.services)}</div>
       {layout.kind && (
         <p className="app-text app-detail" style={styleOf(layout.kind)}>
-          {kindLabel(node)}
+          {widthOf(kind, 400) * 12 < layout.kind.width ? kind : <KindIcon kind={node.kind} />}
         </p>
       )}{' '}
       <p className="app-text" style={styleOf(layout.name)} title={label}>
@@ -77,18 +81,34 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
         {text}
       </p>{' '}
       <div className="app-marks" data-covered={coversMarks || undefined}>
-        {marks.slice(0, layout.shownMarks).map(markAt(layout.marks, 0))}
+        {drawn.slice(0, layout.shownMarks)}
         {layout.standIn && <StandInMark style={styleOf(layout.standIn)} />}
         {layout.more && (
-          <div className="app-more" style={styleOf(layout.more)}>
-            +{marks.length - layout.shownMarks}
-            <div style={{ left: -layout.more.x, top: -layout.more.y }}>
-              {marks.slice(layout.shownMarks).map(markAt(layout.marks, layout.shownMarks))}
-            </div>
+          <div className="app-more">
+            <MoreButton count={marks.length - layout.shownMarks} rect={layout.more} />
+            <div>{drawn.slice(layout.shownMarks)}</div>
           </div>
         )}
       </div>
     </WorkloadFrame>
+  )
+}
+
+/** Opens the list of further marks by taking the focus. The arrow keys go straight into the list. */
+function MoreButton({ count, rect }: { readonly count: number; readonly rect: Rect }) {
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      style={styleOf(rect)}
+      title={`Show ${formatCount(count, 'more object')}`}
+      onClick={(event) => {
+        event.stopPropagation()
+        event.currentTarget.focus()
+      }}
+    >
+      +{count}
+    </button>
   )
 }
 

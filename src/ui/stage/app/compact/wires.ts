@@ -1,6 +1,7 @@
 // Draws the wires of a compact map. They curve in the gutters, and pass columns in their lanes.
 import { groupBy } from '../../../../std/group-by'
 import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
+import { pointAt } from '../../messages/message-path'
 import { sum } from '../layout/columns'
 import type { MapLink, MapWire, Path, Placement } from '../layout/map'
 import { FAILURE_WIDTH, labelBox, NOTE_CHARACTER_WIDTH } from '../layout/place-labels'
@@ -38,11 +39,8 @@ export function drawWires(
   return new Map(
     links.map((link) => {
       const points = pathOf(link)
-      const [before, after] = [(points.length - 1) >> 1, points.length >> 1]
-      const labelAt = {
-        x: (points[before]!.x + points[after]!.x) / 2,
-        y: (points[before]!.y + points[after]!.y) / 2,
-      }
+      const { x, y } = pointAt({ points, curved: false }, 0.7)
+      const labelAt = { x, y }
       const failureAt = failureSpot(placement.cards.get(link.to)!, points.at(-1)!, cards)
       const noteAt = link.note ? noteSpot(link.note, points, cards) : undefined
       return [link.id, { points, labelAt, failureAt, noteAt }]
@@ -139,7 +137,7 @@ function noteSpot(note: string, points: Path, cards: readonly Rect[]): Point | u
   const width = note.length * NOTE_CHARACTER_WIDTH
   const [start, end] = [points[0]!, points.at(-1)!]
   if (start.x === end.x) {
-    const y = Math.min(start.y, end.y) + 9
+    const y = (start.y + end.y) / 2
     return firstFree([{ x: start.x + 6 + width / 2, y }], width, cards)
   }
   const away = Math.sign(end.y - start.y) || -1
