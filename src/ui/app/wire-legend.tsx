@@ -35,6 +35,24 @@ const ROWS: readonly Row[] = [
     needs: 'traffic',
   },
   {
+    sample: <path d={LINE} strokeWidth={2} strokeDasharray="8 2.5" />,
+    meaning: "in App, a call that is guessed from a stand-in's configuration",
+  },
+  {
+    sample: (
+      <>
+        <path d={LINE} />
+        <circle cx={44} cy={10} r={4} fill="var(--surface)" strokeWidth={1.5} />
+      </>
+    ),
+    meaning: "in App, an optional call, whose failure doesn't fail its caller",
+  },
+  {
+    sample: <path d={LINE} stroke="var(--amber-bright)" strokeWidth={2.5} />,
+    meaning: 'in a compact App, requests that fail further on',
+    needs: 'traffic',
+  },
+  {
     sample: <path d="M32,0V20" stroke="var(--wire)" strokeDasharray="3 3" />,
     meaning: "a worker's heartbeat; red and broken when it stops",
     needs: 'xray',

@@ -20,6 +20,23 @@ metadata: { name: tool }
 spec: { containers: [{ name: tool, image: 'nginx:1.28' }] }
 `
 
+/** A Deployment of an unknown image, and its Service. Only `store` runs on worker-2. */
+const standIn = ([name, calls]: [string, string]) => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${name} }
+spec:
+  selector: { matchLabels: { app: ${name} } }
+  template:
+    metadata: { labels: { app: ${name} }, annotations: { kubarium.io/calls: '${calls}' } }
+    spec:
+      nodeName: worker-${name === 'store' ? 2 : 1}
+      containers: [{ name: app, image: 'acme/${name}:1', ports: [{ containerPort: 80 }] }]
+---
+apiVersion: v1
+kind: Service
+metadata: { name: ${name} }
+spec: { selector: { app: ${name} }, ports: [{ port: 80 }] }`
+
 let page: Page
 
 const card = (object: string) => page.get('app-card', { object })
@@ -96,4 +113,28 @@ it('can be searched, navigated and filtered by keyboard', async () => {
   await page.moveFocus('{Tab}', page.select('[data-chip="label"]'))
   await page.press('{Enter}')
   expect(page.pods()).toHaveLength(5)
+})
+
+it('folds a wired app, and shows which workload is down and which ones suffer', async () => {
+  const calls = { front: 'api', api: 'store, ads optional', store: '', ads: '', idle: 'store' }
+  await page.apply(Object.entries(calls).map(standIn).join('\n---\n'))
+  await page.advance('30s')
+  expect(card('Deployment/api').contains(card('Service/api'))).toBe(true)
+  expect(page.get('app-wire', { from: 'Service/api' }).dataset.to).toBe('Deployment/api')
+  expect(page.get('app-wire', { from: 'Deployment/front' }).dataset.to).toBe('Service/api')
+  await page.click(card('Deployment/front'))
+  await page.moveFocus('{ArrowLeft}', card('Service/front'))
+
+  await page.command({ type: 'powerOff', machine: 'worker-2' })
+  const troubles = () =>
+    Object.keys(calls).map((name) => card(`Deployment/${name}`).dataset.trouble)
+  expect(troubles()).toEqual([undefined, undefined, 'down', undefined, undefined])
+  await page.command({
+    type: 'startTraffic',
+    from: 'worker-1',
+    url: 'http://front.default/',
+    perSecond: 1,
+  })
+  await page.advance('1m')
+  expect(troubles()).toEqual(['suffering', 'suffering', 'down', undefined, undefined])
 })

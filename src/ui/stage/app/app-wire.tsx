@@ -87,7 +87,7 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
 
 /** The mark of an optional call. */
 function Ring({ points }: Pick<StageEdge, 'points'>) {
-  const { x, y } = pointAt({ points, curved: false }, 0.5)
+  const { x, y } = pointAt({ points, curved: false }, 0.7)
   return <circle className="app-ring" cx={x} cy={y} r={4} />
 }
 

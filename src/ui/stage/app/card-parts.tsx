@@ -17,6 +17,10 @@ const SHORT_KINDS: { readonly [kind: string]: string } = {
   PodDisruptionBudget: 'Disruption budget',
 }
 
+/** Returns the width to reserve for a text. It has some slack, because hinting widens small text. */
+export const roomFor = (text: string, weight: number, fontSize: number): number =>
+  widthOf(text, weight) * fontSize * 1.05
+
 export const kindLabel = ({ kind }: GraphNode): string => SHORT_KINDS[kind] ?? kind
 
 /** Returns the object of a node or a row. Undefined unless it is in the cluster. */

@@ -1,5 +1,4 @@
 import { useMemo } from 'react'
-import { widthOf } from '../../base/text-width'
 import { graphOf } from '../../kinds/graph/source'
 import { huesOf } from '../../kinds/hues'
 import { derive } from '../../session/derive'
@@ -8,7 +7,7 @@ import { useSession } from '../../session/session'
 import type { FrameSize } from '../surface/surface-geometry'
 import type { Scene } from './app-geometry'
 import type { DrawnMap } from './app-map'
-import { TITLE_FONT_SIZE } from './card-parts'
+import { roomFor, TITLE_FONT_SIZE } from './card-parts'
 import { needsCompact } from './compact/detail'
 import { foldMap } from './compact/fold'
 import { layOutCompact } from './compact/place'
@@ -26,8 +25,7 @@ const COMPACT = { width: 960, height: 520 }
 const ENLARGED_CARDS_MAX = 24
 const SCALE_MAX = 1.5
 
-/** Includes some slack, because hinting widens small text. */
-const titleWidth = (title: string) => widthOf(title, 600) * TITLE_FONT_SIZE * 1.04
+const titleWidth = (title: string) => roomFor(title, 600, TITLE_FONT_SIZE)
 
 /** `named` has the ids that a lesson's focus names. It is undefined if there is no focus. */
 export function useScene(

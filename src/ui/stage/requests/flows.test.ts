@@ -28,7 +28,7 @@ describe('flows', () => {
         perSecond: 3,
         failedPerSecond: 3,
         failedHerePerSecond: 3,
-        failure: { word: 'timed out', at: 'end' },
+        failure: { word: 'timed out', outcome: 'timeout', at: 'end' },
       },
     })
     expect(sumPodRates(counts)).toEqual({ a: 5 })

@@ -4,7 +4,7 @@ import type { Size } from '../layout/map'
 
 /** The heights, each with its least width. The first has a line for the kind and the marks. */
 export const CARD_SIZES = [
-  { width: 144, height: 66 },
+  { width: 146, height: 66 },
   { width: 128, height: 46 },
   { width: 128, height: 42 },
 ] as const

@@ -1,7 +1,6 @@
 import './compact.css'
 import { useMemo } from 'react'
 import type { Rect } from '../../../base/rect'
-import { widthOf } from '../../../base/text-width'
 import { formatCount } from '../../../base/words'
 import type { CardState } from '../../../kinds/graph/card-state'
 import { KindIcon } from '../../../marks/kind-icon'
@@ -10,7 +9,7 @@ import { sameSubject, useUi } from '../../../session/ui-state'
 import { StageButton, StageItem } from '../../stage-item'
 import type { Mark, ObjectCard } from '../app-map'
 import { linkAttributes } from '../app-wire'
-import { CardTitle, kindLabel, useCardAttributes, useNodeHue } from '../card-parts'
+import { CardTitle, kindLabel, roomFor, useCardAttributes, useNodeHue } from '../card-parts'
 import type { Size } from '../layout/map'
 import { useDetail } from '../small-card'
 import { useWorkload } from '../use-workload'
@@ -33,7 +32,7 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
   const oldPods = useOldPods(object, rows)
   const isCalm = state.tone === 'green' || state.tone === 'grey'
   const fits = (text = '') =>
-    text !== '' && widthOf(text, isCalm ? 400 : 600) * 12 <= layout.state.width
+    text !== '' && roomFor(text, isCalm ? 400 : 600, 12) <= layout.state.width
   // A single ready pod shows its node in place of a count. Bad news takes the room of the marks if it has to.
   const text = isCalm
     ? [state.tone === 'green' ? onlyPod?.node : '', state.text].find(fits)
@@ -58,7 +57,7 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
       <div className="app-services">{draw(services, layout.services)}</div>
       {layout.kind && (
         <p className="app-text app-detail" style={styleOf(layout.kind)}>
-          {widthOf(kind, 400) * 12 < layout.kind.width ? kind : <KindIcon kind={node.kind} />}
+          {roomFor(kind, 400, 12) <= layout.kind.width ? kind : <KindIcon kind={node.kind} />}
         </p>
       )}{' '}
       <p className="app-text" style={styleOf(layout.name)} title={label}>
@@ -135,8 +134,7 @@ function FoldedMark({ host, mark, rect }: MarkProps) {
     <>
       <KindIcon kind={node.kind} />
       <span className="app-mark-label">
-        {kindLabel(node)} <b translate="no">{title}</b>
-        {detail && ` · ${detail}`}
+        <b translate="no">{title}</b> {[kindLabel(node), detail].filter(Boolean).join(', ')}
       </span>
       {mark.links.map((link) => (
         <span key={link.id} {...linkAttributes(link)} />

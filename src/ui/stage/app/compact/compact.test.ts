@@ -16,7 +16,11 @@ const LAPTOP = { width: 940, height: 556 }
 const PHONE = { width: 390, height: 580 }
 const FRAMES = [PRESENTER, PLAYER, LAPTOP, PHONE]
 
-const ROLES: Record<string, NodeRole> = { Deployment: 'workload', Service: 'service' }
+const ROLES: Record<string, NodeRole> = {
+  Deployment: 'workload',
+  Pod: 'workload',
+  Service: 'service',
+}
 
 function node(id: string): GraphNode {
   const [kind = '', name = ''] = id.split(' ')
@@ -184,12 +188,14 @@ describe('folding', () => {
 })
 
 describe('the choice of detail', () => {
+  const barePod = edge('Pod test', 'calls', 'Service s0', annotated)
   const chain = (length: number) => times(length - 1, (index) => `s${index}>s${index + 1}`)
   it.each<[string, DrawnMap, Size, boolean]>([
     ['three tiers on a projector', appOf(chain(3)), PRESENTER, false],
     ['three tiers on a phone', appOf(chain(3)), PHONE, false],
     ['five workloads without calls', appOf(times(5, String)), LAPTOP, false],
     ['five workloads with observed calls', appOf(chain(5), [], {}), LAPTOP, false],
+    ['four workloads and a bare pod', appOf(chain(4), [barePod]), LAPTOP, false],
     ['five workloads with annotated calls', appOf(chain(5)), LAPTOP, true],
     ['twelve workloads without calls', appOf(APPS['no calls']), LAPTOP, true],
   ])('for %s', (_, map, frame, isCompact) => {

@@ -1,5 +1,5 @@
 import type { DrawnMap } from '../app-map'
-import type { Size } from '../layout/map'
+import type { MapCard, Size } from '../layout/map'
 import { hasPods, placeCards } from '../layout/place-cards'
 import { HEADER_HEIGHT } from '../layout/pod-rows'
 
@@ -7,6 +7,8 @@ import { HEADER_HEIGHT } from '../layout/pod-rows'
 const SMALL_WORKLOADS_MAX = 4
 /** More workloads than this never fit in full detail. */
 const DETAILED_WORKLOADS_MAX = 24
+/** So many bare pods don't count, because one from `kubectl run` is soon gone. */
+const PASSING_PODS_MAX = 2
 /** In a narrower frame, a small app scrolls and keeps its detail. */
 const PHONE_WIDTH_MAX = 600
 
@@ -15,15 +17,21 @@ const PHONE_WIDTH_MAX = 600
  * and no request.
  */
 export function needsCompact(map: DrawnMap, frame: Size, hasFocus: boolean): boolean {
-  const workloads = map.cards.filter(hasPods)
+  const isBarePod = ({ id }: MapCard) => map.objects.get(id)?.node.kind === 'Pod'
+  const hasFewBarePods = map.cards.filter(isBarePod).length <= PASSING_PODS_MAX
+  const lasting = map.cards.filter((card) => !(hasFewBarePods && isBarePod(card)))
+  const workloads = lasting.filter(hasPods)
   if (workloads.length > DETAILED_WORKLOADS_MAX) return true
   const isSmall = workloads.length <= SMALL_WORKLOADS_MAX
   if (isSmall && (workloads.length < 2 || hasFocus || frame.width <= PHONE_WIDTH_MAX)) return false
-  const links = map.links.filter(({ type, edge }) => type !== 'call' || edge?.call)
+  const ids = new Set(lasting.map(({ id }) => id))
+  const links = map.links.filter(
+    ({ from, to, type, edge }) => ids.has(from) && ids.has(to) && (type !== 'call' || edge?.call),
+  )
   // In one column of workloads, so many calls would be a knot.
   const calls = links.filter(({ type }) => type === 'call')
   if (!isSmall && calls.length >= SMALL_WORKLOADS_MAX) return true
-  const { cards, height, shelf } = placeCards({ cards: map.cards, links, calls: [] }, frame)
+  const { cards, height, shelf } = placeCards({ cards: lasting, links, calls: [] }, frame)
   const rects = workloads.map(({ id }) => cards.get(id)!)
   const bottom = Math.max(shelf?.y ?? height, ...rects.map((rect) => rect.y + rect.height))
   return bottom > frame.height || (!isSmall && rects.some((rect) => rect.height <= HEADER_HEIGHT))

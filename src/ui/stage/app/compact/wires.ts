@@ -39,7 +39,7 @@ export function drawWires(
   return new Map(
     links.map((link) => {
       const points = pathOf(link)
-      const { x, y } = pointAt({ points, curved: false }, 0.7)
+      const { x, y } = pointAt({ points, curved: false }, 0.5)
       const labelAt = { x, y }
       const failureAt = failureSpot(placement.cards.get(link.to)!, points.at(-1)!, cards)
       const noteAt = link.note ? noteSpot(link.note, points, cards) : undefined
