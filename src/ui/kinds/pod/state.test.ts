@@ -256,10 +256,11 @@ describe('countdowns', () => {
 })
 
 describe('names', () => {
-  it('keeps the suffix of a pod name, which distinguishes replicas', () => {
+  it('splits off the suffix of a pod name, which is random or an ordinal', () => {
     const owned = (name: string, owner: string, hash?: string): Pod => ({
       metadata: {
         name,
+        generateName: `${owner}-`,
         labels: hash ? { 'pod-template-hash': hash } : {},
         ownerReferences: [
           { apiVersion: 'v1', kind: 'ReplicaSet', name: owner, uid: '', controller: true },
@@ -272,9 +273,11 @@ describe('names', () => {
       head: 'web',
       middle: '-5d8f',
       tail: '-x2x9k',
+      isTailRandom: true,
     })
-    expect(nameParts(owned('db-0', 'db'))).toEqual({ head: 'db', middle: '', tail: '-0' })
-    expect(nameParts(pod({}))).toEqual({ head: 'web', middle: '', tail: '' })
+    const plain = { middle: '', isTailRandom: false }
+    expect(nameParts(owned('db-0', 'db'))).toEqual({ ...plain, head: 'db', tail: '-0' })
+    expect(nameParts(pod({}))).toEqual({ ...plain, head: 'web', tail: '' })
   })
 
   it("shortens a pod's images by dropping the registry", () => {

@@ -114,8 +114,11 @@ export class CellAllocator {
   arrange(podIndex: PodIndex, layout: StageLayout, masters: readonly string[]): Cells {
     if (this.#cells && podIndex === this.#podIndex && layout === this.#layout) return this.#cells
     const isNewLayout = layout !== this.#layout
-    // The hysteresis of the cell sizes is for pods that come and go, not for a resized stage.
-    const isResized = layout.width !== this.#layout?.width || layout.height !== this.#layout.height
+    // The hysteresis of the cell sizes is for pods that come and go, not for resized cards.
+    const isResized =
+      layout.width !== this.#layout?.width ||
+      layout.height !== this.#layout.height ||
+      layout.machines.size !== this.#layout.machines.size
     if (isResized) {
       this.#size = this.#crowdedSize = undefined
     }
