@@ -20,6 +20,8 @@ interface Selection {
   ready: number
   /** Whether the latest caption about the Service reports that it has no pods. */
   isReported: boolean
+  /** Whether the present selector has ever matched a pod, and so is no typo. */
+  hasMatched: boolean
 }
 
 /** Narrates Services whose selector matches no pod, and traffic streams whose requests fail. */
@@ -71,7 +73,7 @@ export class ServiceNarrator implements Narrator {
       return
     }
     const isReported = this.#selections.get(key)?.isReported ?? false
-    const selection = { service, pods: 0, ready: 0, isReported }
+    const selection = { service, pods: 0, ready: 0, isReported, hasMatched: false }
     for (const pod of this.#context.index.pods.values()) count(selection, pod, 1)
     this.#selections.set(key, selection)
     this.#check(selection)
@@ -94,7 +96,9 @@ export class ServiceNarrator implements Narrator {
     selection.isReported = !selection.isReported
     if (selection.isReported) {
       const labels = Object.entries(service.spec.selector ?? {}).map((label) => label.join('='))
-      const text = `No pod has the labels that Service ${name} selects (${labels}), so requests to it fail.`
+      const text = selection.hasMatched
+        ? `Service ${name} has no pods left, so requests to it fail.`
+        : `No pod has the labels that Service ${name} selects (${labels}), so requests to it fail.`
       this.#context.add({ ...base, tone: 'bad', reason: 'No pods', mark: 'failure', text })
     } else {
       const text = `Service ${name} now finds ${formatCount(ready, 'ready pod')} to send requests to.`
@@ -112,6 +116,7 @@ function count(selection: Selection, pod: Pod | undefined, sign: 1 | -1): boolea
   if (!Object.entries(spec.selector ?? {}).every(([key, value]) => labels[key] === value))
     return false
   selection.pods += sign
+  selection.hasMatched = true
   if (isReady(pod)) selection.ready += sign
   return true
 }

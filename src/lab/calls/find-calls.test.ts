@@ -11,7 +11,7 @@ import { isStandIn } from './stand-in-images'
 function service(key: string, port: number, spec: object = {}): Service {
   const [name = '', namespace = 'default'] = key.split('.')
   const all = { selector: { app: name }, ports: [{ port }], ...spec }
-  return { metadata: { name, namespace }, spec: all } as Service
+  return { metadata: { name, namespace }, spec: all, status: {} } as Service
 }
 
 const services = [
