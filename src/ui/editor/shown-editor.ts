@@ -8,16 +8,16 @@ export const useShownEditor = pageStore<{
   readonly shown?: { readonly editor: TextEditor; readonly tab: string } | undefined
 }>(() => ({}))
 
-/** Opens the editor at a tab, and resolves once it shows that tab's text. */
-export function editorAt(tab: string): Promise<TextEditor> {
+/** Opens the editor at a tab, and waits for its text. Undefined if the user shows another tab first. */
+export function editorAt(tab: string): Promise<TextEditor | undefined> {
   showManifest()
   useTabs.getState().show(tab)
   return new Promise((resolve) => {
     const check = () => {
       const { shown } = useShownEditor.getState()
-      if (shown?.tab !== tab) return
+      if (shown?.tab !== useTabs.getState().active) return
       unsubscribe()
-      resolve(shown.editor)
+      resolve(shown.tab === tab ? shown.editor : undefined)
     }
     const unsubscribe = useShownEditor.subscribe(check)
     check()

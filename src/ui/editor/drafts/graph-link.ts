@@ -1,5 +1,7 @@
 import { type RefObject, useEffect } from 'react'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
+import { annotationErrors } from '../../kinds/graph/call-edit'
+import { annotationPath } from '../../kinds/graph/calls'
 import { problemText } from '../../kinds/graph/graph'
 import { idOf } from '../../kinds/graph/node-id'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
@@ -7,6 +9,7 @@ import { graphOf } from '../../kinds/graph/source'
 import { type Draft, editorLinkOf } from '../../session/editor-link'
 import { useValue } from '../../session/hooks'
 import { type Session, useSession } from '../../session/session'
+import { hidesExplanations } from '../../session/spoilers'
 import { type Subject, sameSubject, useUi } from '../../session/ui-state'
 import { useCharts } from '../chart/charts'
 import { kubectlNamespace } from '../run/kubectl-namespace'
@@ -40,6 +43,11 @@ export default function GraphLink({
     const looseEnds = graph.edges.flatMap(({ problem }) =>
       problem?.line ? { line: problem.line, message: problemText(problem) } : [],
     )
+    for (const { object, fieldLines } of drafts) {
+      const line = fieldLines?.[annotationPath(object).join('.')]
+      const [message] = line && !hidesExplanations() ? annotationErrors(object) : []
+      if (line && message) looseEnds.push({ line, message })
+    }
     current.markLines({ looseEnds, selected: selection && linesOf(session, selection) })
     return () => editor.current?.markLines({ looseEnds: [] })
   }, [session, editor, graph, drafts, selection])

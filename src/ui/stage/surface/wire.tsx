@@ -1,5 +1,6 @@
 import './wire.css'
 import type { KeyboardEvent } from 'react'
+import { isEmbedded } from '../../base/embedded'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { type Subject, useUi } from '../../session/ui-state'
 
@@ -26,7 +27,7 @@ export function WireHit({ path, subject, title }: HitProps) {
         select(subject)
       }}
       onContextMenu={(event) => {
-        if (!callEdgeId(subject.key)) return
+        if (isEmbedded || !callEdgeId(subject.key)) return
         event.preventDefault()
         event.stopPropagation()
         useUi.getState().openMenu({ subject, x: event.clientX, y: event.clientY, opener: null })
