@@ -12,7 +12,7 @@ import { graphOf } from '../../kinds/graph/source'
 import { editorLinkOf } from '../../session/editor-link'
 import type { Session } from '../../session/session'
 import { useUi } from '../../session/ui-state'
-import { findTab, useTabs } from '../tabs/tabs'
+import { activeTab, findTab, useTabs } from '../tabs/tabs'
 import { draftsIn, type FoundManifest, findManifest, showFile } from './find-manifest'
 
 const client = new ManifestClient()
@@ -55,7 +55,9 @@ async function editCall(session: Session, edit: CallEdit): Promise<void> {
   const field = { document, path: [...item, ...path] }
   const after = manifest && (await client.setField(manifest.file.text, field, value))
   if (!manifest || after === undefined) {
-    const advice = manifest ? ADVICE.shared : node?.release ? ADVICE.chart : ADVICE.other
+    const isChart =
+      node?.release || (node?.presence === 'draft' && activeTab(useTabs.getState()).chart)
+    const advice = manifest ? ADVICE.shared : isChart ? ADVICE.chart : ADVICE.other
     const keys = path.map((key, depth) => `${'  '.repeat(depth)}${key}:`)
     const text = `${keys.join('\n')} ${JSON.stringify(value)}\n`
     const { name } = workload.metadata
@@ -73,7 +75,8 @@ async function editCall(session: Session, edit: CallEdit): Promise<void> {
 }
 
 const ADVICE = {
-  chart: "A Helm chart renders this workload. Add this text to the chart's template, and upgrade.",
+  chart:
+    "A Helm chart renders this workload. Add this text to the chart's template, then install or upgrade.",
   shared: 'The manifest shares this part through a YAML anchor. Add this text yourself, and apply.',
   other:
     "Kubarium edits only plain manifests that are open and valid. Add this text to the workload's manifest or to an overlay's patch, and apply.",

@@ -1,7 +1,7 @@
 // Finds the file that has an object, among the editor's tabs and the files of their apps.
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
-import type { Draft } from '../../session/editor-link'
+import { type Draft, editorLinkOf } from '../../session/editor-link'
 import type { Session } from '../../session/session'
 import { awaitedIn } from '../awaited/awaited'
 import { sourceOf } from '../chart/chart-actions'
@@ -42,7 +42,11 @@ export async function findManifest(
 ): Promise<FoundManifest | undefined> {
   const state = useTabs.getState()
   const name = id.slice(id.indexOf('/') + 1)
-  const tabs = [activeTab(state), ...state.tabs]
+  // The picture shows the active tab's drafts, even if another tab has an object of the same name.
+  const isDrawn = editorLinkOf(session)
+    .drafts.get()
+    .some(({ object }) => idOf(object) === id)
+  const tabs = [activeTab(state), ...(isDrawn ? [] : state.tabs)]
   const units = new Set(tabs.map((tab) => tab.app ?? tab))
   for (const unit of units) {
     const files = await filesOf(session, unit)
