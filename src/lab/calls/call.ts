@@ -65,7 +65,10 @@ export type CallTarget =
   | { readonly type: 'not simulated' }
 
 export interface Call {
-  /** The host as the configuration has it, in lower case: `db`, `queue-0.queue.billing`. */
+  /**
+   * The host as the configuration has it, in lower case: `db`, `queue-0.queue.billing`. For a Secret's
+   * host that isn't simulated, it is the Secret's key instead.
+   */
   readonly host: string
   /** Undefined if neither the configuration nor a Service gives one. */
   readonly port: number | undefined

@@ -128,13 +128,17 @@ describe('variables', () => {
   })
 
   it("keeps a Secret's value out of the source", () => {
-    const env = [{ name: 'URI', valueFrom: { secretKeyRef: { name: 'settings', key: 'uri' } } }]
+    const env = [
+      { name: 'STORE_URI', valueFrom: { secretKeyRef: { name: 'settings', key: 'uri' } } },
+    ]
     const calls = find({ container: { env }, data: { uri: 'postgres://me:hunter2@db/shop' } })
     expect(calls[0]?.source).toMatchObject({
       from: { kind: 'Secret', key: 'uri' },
       path: ['env', 0],
     })
     expect(JSON.stringify(calls)).not.toContain('hunter2')
+    const outside = { uri: 'https://private.example.com:8443' }
+    expect(textOf({ container: { env }, data: outside })).toBe('uri (not simulated)')
   })
 })
 

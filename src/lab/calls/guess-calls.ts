@@ -121,9 +121,9 @@ function guessCall(
   const isReport = isTelemetry([...wordsOf(key), ...wordsOf(host.split('.')[0]!)]) && !isData
   const repository = shortRepository(String(scope.caller.container.image))
   const line = setting.line && maskPasswords(setting.line).slice(0, lineLengthMax)
+  const isHidden = target.type === 'not simulated' && from?.kind === 'Secret'
   return {
-    host,
-    ...location,
+    ...(isHidden ? { host: from.key, port: undefined, target } : { host, ...location }),
     isOptional: isReport || address.hasAlternatives || isTolerant(repository),
     source: { type, name: key, line, path, from },
   }

@@ -34,7 +34,7 @@ export function annotationAfter(
     const annotated = withField(workload, annotationPath(workload), formatCalls(entries))
     return searchCalls(annotated as KubeObject, index).calls
   }
-  // An unknown host would fail once it is annotated, and a Secret's content must stay in the Secret.
+  // An unknown host would fail once it is annotated, and a Secret's host isn't known here.
   const isKept = ({ call }: FoundCall) =>
     call.target.type !== 'not simulated' ||
     (asAnnotated([call])[0]?.call.target.type === 'not simulated' &&
