@@ -12,7 +12,7 @@ import { needsCompact } from './compact/detail'
 import { foldMap } from './compact/fold'
 import { layOutCompact } from './compact/place'
 import { clamp } from './layout/columns'
-import type { Size } from './layout/map'
+import type { AppLayout, AppMap, Size } from './layout/map'
 import { hasPods, placeCards, shrinkCards } from './layout/place-cards'
 import { layOutRows } from './layout/pod-rows'
 import { routeWires } from './layout/route-wires'
@@ -69,11 +69,35 @@ function arrange(map: DrawnMap, size: FrameSize, named: readonly string[] | unde
   if (needsCompact(map, frame, named !== undefined)) {
     const folded = foldMap(map, { kept: named ?? [], titleWidth })
     const { scale, frame } = scaled(COMPACT, folded)
-    const compact = layOutCompact(folded, frame)
+    const compact = cachedLayout(folded, frame)
     return { map: folded, slots: compact, scale, compact }
   }
   // One workload grows downward with its pods, so it is centered at a typical height.
   const isOneRow = isFocused && fitting(FOCUSED) >= 1 && map.cards.filter(hasPods).length === 1
   const margin = isOneRow ? Math.floor((frame.height - FOCUSED.rowHeight) / 2) : 0
   return { map, slots: placeCards(map, margin > 0 ? { ...frame, margin } : frame), scale }
+}
+
+/**
+ * The latest compact layout, by all that it depends on. Apply changes the graph once for each object,
+ * but not the layout, which takes 120 ms for 200 workloads.
+ */
+let layoutCache: { readonly key: string; readonly layout: AppLayout } | undefined
+
+function cachedLayout(map: DrawnMap, frame: Size): AppLayout {
+  const input: AppMap = {
+    cards: map.cards.map(({ id, role, podShare, hasThirdLine, width, release }) => ({
+      id,
+      role,
+      podShare,
+      hasThirdLine,
+      width,
+      release,
+    })),
+    links: map.links.map(({ id, from, to, type, note }) => ({ id, from, to, type, note })),
+    calls: map.calls,
+  }
+  const key = JSON.stringify([input, frame])
+  if (layoutCache?.key !== key) layoutCache = { key, layout: layOutCompact(input, frame) }
+  return layoutCache.layout
 }
