@@ -23,7 +23,11 @@ export function needsCompact(map: DrawnMap, frame: Size, hasFocus: boolean): boo
   const workloads = lasting.filter(hasPods)
   if (workloads.length > DETAILED_WORKLOADS_MAX) return true
   const isSmall = workloads.length <= SMALL_WORKLOADS_MAX
-  if (isSmall && (workloads.length < 2 || hasFocus || frame.width <= PHONE_WIDTH_MAX)) return false
+  // Only the detailed picture keeps the frames of several releases apart.
+  const hasReleases = new Set(workloads.flatMap(({ release }) => release ?? [])).size > 1
+  const mayScroll =
+    workloads.length < 2 || hasFocus || hasReleases || frame.width <= PHONE_WIDTH_MAX
+  if (isSmall && mayScroll) return false
   const ids = new Set(lasting.map(({ id }) => id))
   const links = map.links.filter(
     ({ from, to, type, edge }) => ids.has(from) && ids.has(to) && (type !== 'call' || edge?.call),
