@@ -146,11 +146,11 @@ function heightOf(card: MapCard, workloadHeight: number): number {
   return hasPods(card) ? workloadHeight : card.hasThirdLine ? THREE_LINES : TWO_LINES
 }
 
-/** A wire is best if it leads to the next column. */
+/** A wire is best if it leads to the next column, and worst if it leads back. */
 function wireCost(columns: Columns, pairs: readonly Pair[]): number {
   const indexes = columnIndexes(columns)
   const spans = pairs.map(([from, to]) => indexes.get(to)! - indexes.get(from)!)
-  return sum(spans.map((span) => (span > 0 ? 3 * (span - 1) : 18 * (1 - span))))
+  return sum(spans.map((span) => (span > 0 ? 3 * (span - 1) : 18 - 70 * span)))
 }
 
 /** Centers columns that need the given widths. If they don't fit, the widest ones shrink. */

@@ -90,7 +90,9 @@ function pathsOf({ cards, columns, width }: Placement, { routes, stops }: Stops)
       ...lanes.map((lane) => ({ x: edgeOf(lane, -side as Side), y: lane.y })),
       { x: end.x - side * TIP, y: end.y },
     ]
-    return [...exits.flatMap((exit, index) => curve(exit, entries[index]!)), end]
+    // The outer wires of a fan turn first, so that they stay apart.
+    const bend = Math.max(0.15, 0.55 - Math.abs(start.y - centre(a).y) / 32)
+    return [...exits.flatMap((exit, i) => curve(exit, entries[i]!, i === 0 ? bend : 0.5)), end]
   }
   return new Map(routes.map((route) => [[route[0], route.at(-1)].join(), pathOf(route)]))
 }

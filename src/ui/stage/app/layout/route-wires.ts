@@ -81,12 +81,12 @@ export function orthogonal(start: Point, ...turns: readonly number[]): Path {
   return path
 }
 
-/** Samples an S-shaped cubic Bézier curve that starts and ends horizontally. */
-export function curve(from: Point, to: Point): Path {
+/** Samples an S-shaped cubic Bézier curve that starts and ends horizontally. It turns at `bend` of its width. */
+export function curve(from: Point, to: Point, bend = 0.5): Path {
   if (from.y === to.y) return [from, to]
   return Array.from({ length: CURVE_SEGMENTS + 1 }, (_, index) => {
     const t = index / CURVE_SEGMENTS
-    const across = 3 * t * (1 - t) * (0.6 - 0.2 * t) + t ** 3
+    const across = 3 * t * (1 - t) * (bend + 0.1 - 0.2 * t) + t ** 3
     return {
       x: from.x + (to.x - from.x) * across,
       y: from.y + (to.y - from.y) * t * t * (3 - 2 * t),
