@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { nameScore, proxiedPaths } from './front-door'
+import type { Deployment } from '../../api/generated/apps-v1'
+import { namedHosts, nameScore, proxiedPaths } from './front-door'
 
 it.each([
   ['store-front', 'store-admin'],
@@ -20,4 +21,13 @@ it('finds the prefixes that nginx proxies, but no comments, patterns or static f
     location = /ws { proxy_pass http://ws; }
   }`
   expect(proxiedPaths(config)).toEqual(['/api/', '/ws'])
+})
+
+it("finds the hosts in Deployments' variables, except a Deployment's own name", () => {
+  const env = ['http://orders:8080/v1', 'db:5432', 'shop'].map((value) => ({ name: 'A', value }))
+  const spec = { template: { spec: { containers: [{ name: 'main', env }] } } }
+  expect([...namedHosts([{ metadata: { name: 'shop' }, spec } as Deployment])]).toEqual([
+    'orders',
+    'db',
+  ])
 })

@@ -1,4 +1,5 @@
 // Guesses which Service an app's users open, and which paths their browsers then call.
+import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import { selectorMatches } from '../../api/machinery/selectors'
 
@@ -46,6 +47,23 @@ export function isWebService(service: Service): boolean {
 export function nameScore(name: string): number {
   const parts = name.split('-')
   return NAME_SCORES.find(([known]) => parts.some((part) => known.has(part)))?.[1] ?? 0
+}
+
+/** The hosts of each version of a Deployment, because every change of a status ranks the Services again. */
+const hostsCache = new WeakMap<Deployment, readonly string[]>()
+
+/** Returns the names that Deployments' variables use as hosts. Such Services are behind the front door. */
+export function namedHosts(deployments: readonly Deployment[]): ReadonlySet<string> {
+  const hostsOf = (deployment: Deployment) => {
+    const variables =
+      deployment.spec?.template.spec?.containers.flatMap(({ env = [] }) => env) ?? []
+    const hosts =
+      hostsCache.get(deployment) ??
+      variables.flatMap(({ value = '' }) => /^(?:\w+:\/\/)?([a-z0-9-]+)/.exec(value)?.[1] ?? [])
+    hostsCache.set(deployment, hosts)
+    return hosts.filter((host) => host !== deployment.metadata.name)
+  }
+  return new Set(deployments.flatMap(hostsOf))
 }
 
 /** Returns the prefixes of the locations that an nginx configuration passes to another server. */

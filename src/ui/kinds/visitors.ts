@@ -10,7 +10,7 @@ import { isLessonRun } from '../session/lesson-run'
 import { perSession } from '../session/per-session'
 import { type Session, useSession } from '../session/session'
 import { viewsOf } from './cluster/views'
-import { isWebService, nameScore, proxiedPathsOf, webPortOf } from './front-door'
+import { isWebService, namedHosts, nameScore, proxiedPathsOf, webPortOf } from './front-door'
 import { balancerAddresses } from './service/endpoints'
 import { isSystemNamespace } from './system-namespaces'
 import { responseTimeText } from './traffic'
@@ -90,18 +90,20 @@ function gateEntrances(session: Session, isRanked: boolean): readonly Entrance[]
 /** What the path `/` adds to the `nameScore` of a rule's Service. */
 const HOME_SCORE = 3
 
-/** What an entrance adds to its `nameScore`. The halves break ties between names. */
-const ENTRANCE_SCORES = { exposed: 3.5, homeRule: 1.5, otherRule: 0.5 }
+/** What an entrance adds to its `nameScore`. The fractions break ties between names. */
+const ENTRANCE_SCORES = { exposed: 3.5, homeRule: 1.5, otherRule: 0.5, called: -0.25 }
 
 /** Sorts entrances by how likely they are the front door. The app's author exposed it, and named it so. */
 function rankEntrances(entrances: readonly Entrance[], { cluster }: Session): readonly Entrance[] {
+  const hosts = namedHosts(entrances.length > 1 ? cluster.deployments.all() : [])
   const rank = ({ id, from, urls, service: key = '' }: Entrance) => {
     const service = cluster.services.get(key)
     if (service && id.startsWith('Service') && !isWebService(service)) return -Number.MAX_VALUE
     const isHomePage = /\/\/[^/]*\/$/.test(urls[0] ?? '')
-    const { exposed, homeRule, otherRule } = ENTRANCE_SCORES
+    const { exposed, homeRule, otherRule, called } = ENTRANCE_SCORES
     const ruleScore = id.startsWith('Service') ? 0 : isHomePage ? homeRule : otherRule
-    return scoreOf(key) + (from === 'internet' ? exposed : 0) + ruleScore
+    const callScore = hosts.has(splitKey(key).name) ? called : 0
+    return scoreOf(key) + (from === 'internet' ? exposed : 0) + ruleScore + callScore
   }
   return entrances.toSorted((a, b) => rank(b) - rank(a))
 }
@@ -124,7 +126,7 @@ export const visitorsOf = perSession((session): Derived<Visitors | undefined> =>
     const isPinned = hasStreams && !traffic.some(({ url }) => isAtAnyWorker(url))
     return { nodeHost, isLesson, isPinned, hasStreams, streamed: [...new Set(streamed)] }
   })
-  return derive([network, cluster.services, viewsOf(session).gates], () => {
+  return derive([network, cluster.services, cluster.deployments, viewsOf(session).gates], () => {
     const { nodeHost, isLesson, isPinned, hasStreams, streamed } = network.get()
     const services = cluster.services.all().filter(isAppService)
     const all = [
