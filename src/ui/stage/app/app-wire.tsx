@@ -31,13 +31,7 @@ export function linkText(link: AppLink): string {
   const to = `${target.kind} ${target.name}`
   if (!source) return `Visitors reach ${to}`
   const verb = edge?.relation === 'routes' ? 'routes to' : (edge?.relation ?? 'owns')
-  const traits = [isGuess(link) && 'guessed', edge?.call?.isOptional && 'optional']
-  return [
-    `${source.kind} ${source.name} ${verb} ${to}`,
-    edge?.label,
-    ...traits,
-    edge?.problem?.brief,
-  ]
+  return [`${source.kind} ${source.name} ${verb} ${to}`, edge?.label, edge?.problem?.brief]
     .filter(Boolean)
     .join(', ')
 }

@@ -7,7 +7,7 @@ import { UNANSWERED } from '../requests/flows'
 /** A failure begins at a workload that is `down`, and spreads to those that are `suffering`. */
 export type Trouble = 'down' | 'suffering'
 
-export const TROUBLE_WORDS = { down: 'Down', suffering: 'Calls fail' }
+export const TROUBLE_WORDS = { down: 'Down', suffering: 'Its calls fail' }
 
 /** What fails now, as the ids of workloads. */
 export interface Failures {
