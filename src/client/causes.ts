@@ -191,6 +191,8 @@ export interface RequestsDetail {
   readonly failedCount: number
   /** The machine that is off, if the URL is one of its node ports and another worker serves that. */
   readonly machineOff?: string
+  /** Set if `error` names a pod's call that failed, so that the URL matters less. */
+  readonly isCall?: true
 }
 
 const writeVerbs: ReadonlySet<string> = new Set<WriteVerb>([

@@ -37,6 +37,20 @@ export function callsAround(hops: readonly Hop[], index: number): readonly numbe
   )
 }
 
+export const hasCallChain = (hops: readonly Hop[]): boolean =>
+  hops.filter(({ type }) => type === 'call').length > 1
+
+/** Returns the hops that a test lists as steps. Of several calls, those lead to the first failure. */
+export function numberedHops(hops: readonly Hop[]): readonly Hop[] {
+  if (!hasCallChain(hops)) return hops
+  const [failed] = failedHopsOf(hops)
+  const path = failed ? callsAround(hops, hops.indexOf(failed)) : []
+  return hops.filter((hop, index) => {
+    const call = hop.type === 'call' ? index : callsAround(hops, index).at(-1)
+    return call === undefined || path.includes(call)
+  })
+}
+
 /** Returns the hops that precede `index` in the same call, beginning with its `CallHop` if any. */
 export function hopsOfCall(hops: readonly Hop[], index: number): readonly Hop[] {
   const start = callsAround(hops, index).at(-1)

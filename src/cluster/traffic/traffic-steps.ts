@@ -98,12 +98,14 @@ export class TrafficSteps {
     const error = broken?.text ?? response.error ?? `HTTP ${response.status}`
     const hop = hops.find((each) => each.type === 'kernel')
     const change = hop ? causes.find(settingKey(hop.machine, hop.sysctl)) : broken?.cause
-    const detail = { url, error, failedCount: 1, ...(machineOff && { machineOff }) }
-    const text = `saw a request to ${url} fail`
+    const host = brokenHostOf(hops)
+    const call = broken && host !== undefined && ({ isCall: true } as const)
+    const detail = { url, error, failedCount: 1, ...(machineOff && { machineOff }), ...call }
+    const text = `saw a request to ${url} fail${broken ? `: ${error}` : ''}`
     const cause = this.#add('requestsFail', text, detail, change ?? unknownCause)
     const failedCount = (this.#outage?.failedCount ?? 0) + 1
     const lastFailure = clock.monotonic()
-    const link = { host: brokenHostOf(hops), checkedAt: lastFailure }
+    const link = { host, checkedAt: lastFailure }
     this.#outage = { cause, url, error, machineOff, failedCount, lastFailure, link }
   }
 

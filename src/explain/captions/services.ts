@@ -53,11 +53,11 @@ export class ServiceNarrator implements Narrator {
 
   onAction({ verb, detail }: Step): void {
     if (verb !== 'requestsFail' && verb !== 'requestsRecover') return
-    const { url, error, failedCount, machineOff } = detail as RequestsDetail
+    const { url, error, failedCount, machineOff, isCall } = detail as RequestsDetail
     if (verb === 'requestsFail') {
       const text = machineOff
         ? `Requests to ${url} fail because that is the address of ${machineOff}, which is off. The other workers have the same node port.`
-        : `Requests to ${url} started to fail: ${error}.`
+        : `Requests ${isCall ? '' : `to ${url} `}started to fail: ${error}.`
       this.#context.add({ tone: 'bad', reason: 'Requests fail', mark: 'failure', text })
     } else {
       const text = `Requests to ${url} succeed again. ${formatCount(failedCount, 'request')} failed.`

@@ -4,6 +4,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { PODS } from '../../api/resources'
 import { createNarration } from '../../cluster/create-narration'
 import { hopText } from '../../lab/hop-text'
+import { numberedHops } from '../../lab/hops'
 import { seconds } from '../../sim/time'
 import { visitCallsMax } from '../../userland/net/visit'
 import { StoryRunner } from '../stories/story-runner'
@@ -138,7 +139,7 @@ spec: { podSelector: { matchLabels: { app: db } } }`)
     c.machine('worker-2').powerOff()
     c.advance(seconds(20))
     expect(lastFailure()).toEqual({
-      text: "Requests to http://shop.default:8080/ started to fail: stock can't reach db, whose only pod was on worker-2.",
+      text: "Requests started to fail: stock can't reach db, whose only pod was on worker-2.",
       origin: 'cut the power of worker-2.',
     })
     expect(outcomes('stock', 'db')).toEqual(['timeout'])
@@ -154,6 +155,8 @@ spec: { podSelector: { matchLabels: { app: db } } }`)
       500,
       [expect.stringContaining("didn't answer")],
     ])
+    const listed = numberedHops(hops).flatMap((hop) => (hop.type === 'call' ? hop.host : []))
+    expect(listed).toEqual(['stock', 'db'])
     expect(user.type('kubectl logs deploy/mailer --tail=1').stdout).toContain(
       'the call to db:6379 failed: i/o timeout',
     )

@@ -1,5 +1,6 @@
 import { splitKey } from '../../api/object'
 import type { TrafficResponse } from '../../lab/commands'
+import { numberedHops } from '../../lab/hops'
 import type { TrafficState } from '../../lab/state'
 import { defaultSource } from '../kinds/request-source'
 import { stopsOf } from '../kinds/stops'
@@ -75,7 +76,7 @@ export async function testConnection(session: Session): Promise<void> {
 }
 
 function showResult(from: string, url: string, response: TrafficResponse): void {
-  const stops = stopsOf(from, response.hops ?? [])
+  const stops = stopsOf(from, numberedHops(response.hops ?? []))
   for (const { subject } of stops) {
     // The whole stage may not show machines or system pods either.
     if (subject.kind !== 'machine' && !isSystemNamespace(splitKey(subject.key).namespace))

@@ -1,7 +1,7 @@
 import { CircleAlert, CircleCheck, CircleX } from 'lucide-react'
 import type { TrafficResponse } from '../../../lab/commands'
 import { hopText } from '../../../lab/hop-text'
-import { callsAround, failedHopsOf, type Hop } from '../../../lab/hops'
+import { failedHopsOf, type Hop, hasCallChain, numberedHops } from '../../../lab/hops'
 import { requestText } from '../../commands/service-request'
 import { Explanation } from '../../marks/explanation'
 import { StatusSummary } from '../parts'
@@ -28,23 +28,14 @@ function verdictOf(status: number) {
   }
 }
 
-/** Leaves out the calls that don't lead to `cause`, with their hops. */
-function stepsTo(hops: readonly Hop[], cause: Hop | undefined): readonly Hop[] {
-  const path = cause ? callsAround(hops, hops.indexOf(cause)) : []
-  return hops.filter((hop, index) => {
-    const call = hop.type === 'call' ? index : callsAround(hops, index).at(-1)
-    return call === undefined || path.includes(call)
-  })
-}
-
 /** The result of a connection test: the response, a suggested fix, and each hop of the request. */
 export function ResponseView({ url, response }: Props) {
   const { hops = [], mend, status } = response
   const { word, tone, Icon } = verdictOf(status)
   const failedHops = failedHopsOf(hops)
   const [cause] = status === 0 || status >= 400 ? failedHops : []
-  const hasChain = hops.filter(({ type }) => type === 'call').length > 1
-  const steps = hasChain ? stepsTo(hops, cause) : hops
+  const steps = numberedHops(hops)
+  const hasChain = hasCallChain(hops)
   const heading = (
     <>
       <Icon size={15} className="shrink-0" aria-hidden />
