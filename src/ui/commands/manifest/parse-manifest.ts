@@ -27,7 +27,7 @@ export interface ManifestLimits {
 export const defaultLimits: ManifestLimits = {
   textLengthMax: 2 * 1024 * 1024,
   documentsMax: 500,
-  valuesMax: 200_000,
+  valuesMax: 400_000,
   depthMax: 100,
 }
 
@@ -227,7 +227,10 @@ function expandedSize(
   if (depth > depthMax) {
     return { message: `The document is nested too deeply. The limit is ${depthMax} levels.` }
   }
-  const large = 'The document is too large once its aliases are expanded.'
+  const large =
+    aliases > 0
+      ? 'The document is too large once its aliases are expanded.'
+      : 'The text has too many values for one tab. Move the rest to another tab.'
   return size > valueBudget ? { message: large } : size
 }
 
