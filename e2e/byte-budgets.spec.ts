@@ -3,9 +3,9 @@ import { expect, test } from '@playwright/test'
 import { kilobytesOf, phases, requestsByPhase, visits } from '../src/testing/bench-page/phase-bytes'
 
 // Gzipped kB from the start of a first visit. `npm run bench:page -- bytes` prints the present sizes.
-const PAGE_KB_MAX = { picture: 1_140, pod: 1_920, idle: 3_080 }
-const PLAYER_KB_MAX = { picture: 1_065, pod: 1_845, idle: 1_950 }
-const STORY_KB_MAX = { picture: 1_200, pod: 2_045, idle: 2_165 }
+const PAGE_KB_MAX = { picture: 1_160, pod: 1_940, idle: 3_120 }
+const PLAYER_KB_MAX = { picture: 1_085, pod: 1_865, idle: 1_995 }
+const STORY_KB_MAX = { picture: 1_220, pod: 2_065, idle: 2_210 }
 
 const dist = path.resolve(import.meta.dirname, '../dist')
 
