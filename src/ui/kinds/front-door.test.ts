@@ -26,7 +26,7 @@ it('finds the prefixes that nginx proxies, but no comments, patterns or static f
 it("finds the hosts in Deployments' variables, except a Deployment's own name", () => {
   const env = ['http://orders:8080/v1', 'db:5432', 'shop'].map((value) => ({ name: 'A', value }))
   const spec = { template: { spec: { containers: [{ name: 'main', env }] } } }
-  expect([...namedHosts([{ metadata: { name: 'shop' }, spec } as Deployment])]).toEqual([
+  expect([...namedHosts([{ metadata: { name: 'shop' }, spec } as unknown as Deployment])]).toEqual([
     'orders',
     'db',
   ])
