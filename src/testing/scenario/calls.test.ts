@@ -185,6 +185,20 @@ it('refuses connections for its first seconds, so that a missing readiness probe
   expect(visit('slow').status).toBe(200)
 })
 
+it("listens in time for another container's probe", () => {
+  deploy(`apiVersion: v1
+kind: Pod
+metadata: { name: pair }
+spec:
+  containers:
+    - { name: app, image: "acme/stock:1", ports: [{ containerPort: 8080 }] }
+    - name: proxy
+      image: busybox
+      command: [sleep, "3600"]
+      livenessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1, failureThreshold: 2 }`)
+  expect(user.type('kubectl events --for pod/pair').stdout).not.toContain('Killing')
+})
+
 it('bounds a visit to services that all call each other, and settles', () => {
   const names = Array.from({ length: 16 }, (_, index) => `peer${index}`)
   deploy(...names.map((name) => app(name, { calls: names.join() })))

@@ -1,4 +1,5 @@
 // Makes the calls that `findCalls` finds for a stand-in: for each request, or else every few seconds.
+import type { Container } from '../../../api/generated/core-v1'
 import type { Call, Services } from '../../../lab/calls/call'
 import { callsByItself, findCalls } from '../../../lab/calls/find-calls'
 import { isOtherProtocol } from '../../../lab/calls/keys'
@@ -44,17 +45,21 @@ export function startCalls(computer: Computer): StandInCalls | undefined {
   return calls
 }
 
-/** Makes a port's responses depend on the container's calls, if it has any. */
+/** Wraps a port's handlers so that each request makes the container's calls, if it has any. */
 export const withCalls = (computer: Computer, service: PortService): PortService =>
   startCalls(computer)?.wrap(service) ?? service
 
 /**
- * Returns how long a stand-in takes to listen, which is less than usual if its probes would kill it.
+ * Returns how long a stand-in takes to listen, which is less than usual if a probe would kill a container.
  * Undefined for other containers.
  */
 export function startDelay({ standIn }: Computer): Micros | undefined {
   if (!standIn) return undefined
-  const { startupProbe, livenessProbe, lifecycle } = standIn.caller.container
+  // The containers share their ports, so another container's probe may reach this one.
+  return Math.min(...standIn.caller.spec.containers.map(safeDelay))
+}
+
+function safeDelay({ startupProbe, livenessProbe, lifecycle }: Container): Micros {
   if (lifecycle?.postStart) return 0
   const probe = startupProbe ?? livenessProbe
   if (!probe) return startTime
