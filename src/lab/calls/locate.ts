@@ -1,5 +1,6 @@
 // Decides where a call leads: to a Service's port, to a mistake, or to something that isn't simulated.
 import type { Service, ServicePort } from '../../api/generated/core-v1'
+import { selectorMatches } from '../../api/machinery/selectors'
 import type { CallEntry } from './annotation'
 import type { Call, Caller, CallTarget } from './call'
 import { isTelemetry, wordsOf } from './keys'
@@ -30,11 +31,11 @@ export const namesOf = ({ container, metadata }: Caller): string =>
   [container.name, ...Object.values(metadata.labels ?? {})].join()
 
 export function selects(service: Service, { namespace, metadata }: Caller): boolean {
-  const selector = Object.entries(service.spec?.selector ?? {})
+  const matchLabels = service.spec?.selector ?? {}
   return (
     namespaceOf(service) === namespace &&
-    selector.length > 0 &&
-    selector.every(([key, value]) => metadata.labels?.[key] === value)
+    Object.keys(matchLabels).length > 0 &&
+    selectorMatches({ matchLabels }, metadata.labels)
   )
 }
 

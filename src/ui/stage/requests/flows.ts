@@ -68,7 +68,7 @@ export function legPath(
   return { edges, failure: { word, phrase, outcome, at: outcome === 'denied' ? 'fence' : 'end' } }
 }
 
-/** Among many wires, a cross beside a card blames it, so a failed lookup is drawn at its caller. */
+/** In a compact map, a failed DNS lookup is drawn at the caller, because its target may be healthy. */
 export const failurePlace = ({ at, outcome }: Failure, { crowded }: StageEdge): Failure['at'] =>
   crowded && outcome === 'no name' ? 'start' : at
 

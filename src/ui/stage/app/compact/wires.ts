@@ -116,7 +116,7 @@ function portsOf(
     const ports = [...groupBy(all, ({ route, end }) => (end === 'end' ? end : route)).values()]
     const slopeTo = (id: string) => {
       const dy = centre(at(id)).y - centre(at(card)).y
-      // Of the wires that stay in the column, the shortest is innermost.
+      // Within one column, shorter wires run closer to the cards.
       return at(id).x === at(card).x ? 1e6 / dy : dy
     }
     const meanY = (port: typeof all) => sum(port.map(({ next }) => slopeTo(next))) / port.length
