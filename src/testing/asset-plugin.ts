@@ -1,11 +1,11 @@
 import fs from 'node:fs'
 import type { Plugin } from 'esbuild'
 
-/** Lets esbuild bundle Vite's `?raw` and `?url&inline` imports, which the script sandbox uses. */
+/** Lets esbuild bundle Vite's `?raw` and `?url&inline` imports in the engine. */
 export const assetPlugin: Plugin = {
   name: 'assets',
   setup(build) {
-    build.onLoad({ filter: /\.(js|wasm)$/ }, ({ path, suffix }) => {
+    build.onLoad({ filter: /\.(js|wasm)$|[/\\]bundled[/\\]/ }, ({ path, suffix }) => {
       if (suffix === '') return undefined
       return { contents: fs.readFileSync(path), loader: suffix === '?raw' ? 'text' : 'dataurl' }
     })

@@ -8,13 +8,15 @@ import { deterministicDirectories } from './deterministic-directories.mjs'
 import { root } from './setup.mjs'
 
 const importPattern = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^./'][^/']*)/gm
+/** Code, its data, and the files of Helm's built-in charts. */
+const sourcePattern = /\.(ts|js|json)$|[/\\]helm[/\\]bundled[/\\]/
 
 function* sources(directory) {
   const entries = fs.readdirSync(directory, { withFileTypes: true })
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const file = path.join(directory, entry.name)
     if (entry.isDirectory()) yield* sources(file)
-    else if (/\.(ts|js|json)$/.test(entry.name) && !entry.name.endsWith('.test.ts')) yield file
+    else if (sourcePattern.test(file) && !file.endsWith('.test.ts')) yield file
   }
 }
 

@@ -1,6 +1,6 @@
 import { joinPath } from '../../../std/go-path'
 import { absolute } from '../../../userland/files/walk'
-import { scaffold } from '../bundled/scaffold'
+import { scaffold } from '../bundled'
 import { HelmError } from '../chart/error'
 import type { Command } from '../command'
 import { unsimulatedFlags } from '../flags'

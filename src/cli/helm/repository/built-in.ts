@@ -1,11 +1,7 @@
 // The chart repository that is part of Kubarium, and so works offline.
 import type { Micros } from '../../../sim/time'
 import type { Bytes } from '../../../std/bytes'
-import { databaseChart } from '../bundled/database'
-import { flannelChart } from '../bundled/flannel'
-import { shopChart } from '../bundled/shop'
-import type { ChartSource } from '../bundled/source'
-import { webChart } from '../bundled/web'
+import { type ChartSource, database, flannel, shop, web } from '../bundled'
 import { archiveOf } from '../chart/archive'
 import type { Chart } from '../chart/chart'
 import { chartFromFiles } from '../chart/load'
@@ -23,11 +19,22 @@ const published: Micros = 1_767_225_600_000_000
 const load = (source: ChartSource): Chart =>
   chartFromFiles(Object.entries(source).map(([name, data]) => ({ name, data })))
 
+function builtInCharts(): readonly Chart[] {
+  const latestWeb = load(web)
+  // An earlier version gives `helm upgrade` and `--version` a choice.
+  const metadata = { ...latestWeb.metadata, version: '1.0.0', appVersion: '1.27' }
+  const dependencies = [latestWeb, load(database)]
+  return [
+    { ...latestWeb, metadata },
+    ...dependencies,
+    { ...load(shop), dependencies },
+    load(flannel),
+  ]
+}
+
 /** Returns a file of the repository. Undefined if it has none at that URL. */
 export function builtInFile(url: string): Bytes | undefined {
-  const dependencies = [webChart('1.1.0', '1.28'), databaseChart].map(load)
-  const shop = { ...load(shopChart), dependencies }
-  const charts = [load(webChart('1.0.0', '1.27')), ...dependencies, shop, load(flannelChart)]
+  const charts = builtInCharts()
   if (url !== `${builtInUrl}/index.yaml`) {
     const chart = charts.find(({ metadata }) => url === `${builtInUrl}/${archiveName(metadata)}`)
     return chart && archiveOf(chart, published)

@@ -1,4 +1,5 @@
-declare module '*/guest.js?raw' {
+// Vite's imports of files, for the directories that compile without its types.
+declare module '*?raw' {
   const source: string
   export default source
 }
