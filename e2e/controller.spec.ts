@@ -1,13 +1,14 @@
 import { once } from 'node:events'
+import fs from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { pageFiles } from '../src/hosts/server/page-files'
-import { ownControllers } from '../src/ui/editor/examples/own-controllers'
 import { choose, Playground, small, waitForSave } from './page'
 
-const script = ownControllers.find(({ id }) => id === 'website')!.script!
+const scriptPath = '../src/ui/editor/examples/topics/extending/04-website.js'
+const script = fs.readFileSync(path.join(import.meta.dirname, scriptPath), 'utf8')
 
 const servedUrls: string[] = []
 const hasQuickJs = () => servedUrls.some((url) => url.startsWith('/assets/manager-'))

@@ -2,11 +2,13 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { type Browser, expect, type Page, test } from '@playwright/test'
-import { cinema } from '../src/ui/editor/examples/cinema'
+import { parseExample } from '../src/ui/editor/examples/example'
 import { Playground } from './page'
 import { recordGif } from './record-gif'
 
 const directory = path.join(import.meta.dirname, 'pictures')
+const cinemaPath = '../src/ui/editor/examples/topics/apps/01-cinema.yaml'
+const cinema = parseExample(fs.readFileSync(path.join(import.meta.dirname, cinemaPath), 'utf8'))
 const viewport = { width: 1280, height: 720 }
 const ANIMATION_BYTES_MAX = 1_500_000
 /** How long requests take to spread over the wires. */

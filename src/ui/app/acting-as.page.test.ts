@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
-import { rbac } from '../editor/examples/rbac'
+import rbacUser from '../editor/examples/topics/permissions/01-rbac-user.yaml?raw'
 
 it('shows a user what is forbidden, and which rule is missing', async () => {
   const page = await renderPage({ spec: { masters: 1, workers: 1 } })
-  await page.apply(rbac[0]!.yaml)
+  await page.apply(rbacUser)
   await page.click(page.within('messages').role('button', /jane-scales/))
   expect(page.text('inspector')).toContain('patch on deployments/scale')
   await page.click(page.within('inspector').role('button', 'Act as jane'))

@@ -3,7 +3,8 @@
 import { runFastUntil } from '../commands/clock'
 import { runLab } from '../commands/lab'
 import { startVisitors } from '../commands/visitors'
-import { twoTiers } from '../editor/examples/two-tiers'
+import { parseExample } from '../editor/examples/example'
+import twoTiers from '../editor/examples/topics/first-steps/02-two-tiers.yaml?raw'
 import { runManifest } from '../editor/run/manifest-command'
 import { activeTab, TABS_MAX, useTabs } from '../editor/tabs/tabs'
 import { visitorsOf } from '../kinds/visitors'
@@ -20,7 +21,8 @@ export async function deployDemo(session: Session): Promise<void> {
   if (!session.spec.ingress) {
     throw new Error('The app needs an ingress controller. Create a new cluster that has one.')
   }
-  if (!useTabs.getState().open(`${twoTiers.id}.yaml`, twoTiers.yaml, twoTiers.watch)) {
+  const { yaml, watch } = parseExample(twoTiers)
+  if (!useTabs.getState().open('two-tiers.yaml', yaml, watch)) {
     throw new Error(`${TABS_MAX} tabs are open. Close one of them, then try again.`)
   }
   const { name, text } = activeTab(useTabs.getState())

@@ -1,28 +1,7 @@
 import type { LabState } from '../../../lab/state'
 
-export const topics = [
-  'First steps',
-  'Healing and failure',
-  'Rollouts',
-  'Services and probes',
-  'Multi-container pods',
-  'Scheduling',
-  'Workloads',
-  'Storage',
-  'Configuration',
-  'Limits and security',
-  'Users and permissions',
-  'Admission',
-  'Extending the API',
-  'Complete apps',
-] as const
-
-export type Topic = (typeof topics)[number]
-
-/** An example manifest in the gallery, with a hint on what to watch after applying it. */
-export interface Example {
-  readonly id: string
-  readonly topic: Topic
+/** A manifest, with a hint on what to watch after applying it. */
+export interface ExampleFile {
   readonly title: string
   /**
    * A short hint on what happens after Apply. It must describe only behavior that the engine really
@@ -30,8 +9,21 @@ export interface Example {
    */
   readonly watch: string
   readonly yaml: string
+}
+
+/** An example in the gallery. */
+export interface Example extends ExampleFile {
+  readonly id: string
+  readonly topic: string
   /** A controller for the manifest's objects. Its first run also applies the manifest. */
   readonly script?: string
+}
+
+/** Splits a file into its manifest and its first comment, which has the title and then the hint. */
+export function parseExample(text: string): ExampleFile {
+  const end = text.indexOf('\n\n')
+  const [title = '', , ...hint] = text.slice(0, end).replace(/^# /gm, '').split('\n')
+  return { title, watch: hint.join(' '), yaml: text.slice(end + 2) }
 }
 
 /** Replaces the default cluster's names, such as `worker-2`, with those of this cluster's workers. */

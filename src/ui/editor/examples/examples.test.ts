@@ -1,13 +1,19 @@
+import fs from 'node:fs'
 import { expect, it } from 'vitest'
 import { Learner } from '../../../testing/gallery/learner'
 import { formatManifest } from '../../commands/manifest/format-manifest'
 import { expandSnippet, snippets } from '../monaco/snippets'
-import { examples } from './'
-import { topics } from './example'
+import { examples, topics } from './'
 
-it('every topic has examples, and example ids are unique', () => {
-  expect(new Set(examples.map(({ topic }) => topic))).toEqual(new Set(topics))
+it('every directory is a topic, and example ids are unique', () => {
+  expect(fs.readdirSync(`${import.meta.dirname}/topics`).sort()).toEqual(Object.keys(topics).sort())
   expect(new Set(examples.map(({ id }) => id)).size).toBe(examples.length)
+})
+
+it.each(examples)('$id has a title and a hint above its manifest', ({ title, watch, yaml }) => {
+  expect(title).toMatch(/^[^#]*[^#.]$/)
+  expect(watch).toMatch(/^[^#].*\.$/)
+  expect(yaml).toMatch(/^apiVersion: /m)
 })
 
 it.each(examples)('$id is formatted', ({ yaml }) => {

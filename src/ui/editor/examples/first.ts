@@ -1,45 +1,5 @@
-import type { Example } from './example'
+import { type ExampleFile, parseExample } from './example'
+import text from './topics/first-steps/01-web.yaml?raw'
 
 /** The example that the editor shows on the user's first visit. */
-export const firstExample: Example = {
-  id: 'web',
-  topic: 'First steps',
-  title: 'Three web servers and a Service',
-  watch:
-    'Each pod is scheduled, starts and becomes ready. Only then does the Service send it requests.',
-  yaml: `apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: web
-spec:
-  replicas: 3
-  selector:
-    matchLabels:
-      app: web
-  template:
-    metadata:
-      labels:
-        app: web
-    spec:
-      containers:
-        - name: nginx
-          image: nginx:1.27
-          ports:
-            - containerPort: 80
-          readinessProbe:
-            httpGet:
-              path: /
-              port: 80
-            periodSeconds: 2
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: web
-spec:
-  selector:
-    app: web
-  ports:
-    - port: 80
-`,
-}
+export const firstExample: ExampleFile = parseExample(text)

@@ -6,8 +6,8 @@ import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import { YamlText } from '../../marks/yaml-text'
 import { useSession } from '../../session/session'
 import { openExampleTab, requestEditorAction } from '../editor-commands'
-import { type Example, examples } from './'
-import { topics, withWorkersOf } from './example'
+import { type Example, examples, topics } from './'
+import { withWorkersOf } from './example'
 import { HintText } from './hint-text'
 
 interface Props {
@@ -99,7 +99,7 @@ export default function Gallery({ onDone }: Props) {
               aria-label="Examples"
               className="w-80 shrink-0 overflow-auto border-r border-line p-2 max-[640px]:w-full"
             >
-              {topics.map((topic) => {
+              {Object.values(topics).map((topic) => {
                 const members = found.filter((example) => example.topic === topic)
                 if (members.length === 0) return null
                 return (
@@ -219,9 +219,8 @@ const wordsOf = (text: string): readonly string[] =>
  */
 function search(text: string): readonly Example[] {
   const words = wordsOf(text)
-  const ordered = topics.flatMap((topic) => examples.filter((example) => example.topic === topic))
   const matching = (read: (example: Example) => string) =>
-    ordered.filter((example) => {
+    examples.filter((example) => {
       const all = read(example).toLowerCase()
       return words.every((word) => all.includes(word))
     })

@@ -1,0 +1,22 @@
+# CrashLoopBackOff: a container that keeps failing
+#
+# Choose the speed Fast. The wait before each restart doubles, from 10 s up to 5 min.
+
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: crash
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: crash
+  template:
+    metadata:
+      labels:
+        app: crash
+    spec:
+      containers:
+        - name: main
+          image: busybox:1.36
+          command: ["sh", "-c", "sleep 5; exit 1"]

@@ -1,0 +1,61 @@
+# Canary deployment
+#
+# Click the Service and send requests. About one in five goes to the canary.
+
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: mine-stable
+spec:
+  replicas: 4
+  selector:
+    matchLabels:
+      app: mine
+      track: stable
+  template:
+    metadata:
+      labels:
+        app: mine
+        track: stable
+    spec:
+      containers:
+        - name: nginx
+          image: nginx:1.27
+          readinessProbe:
+            httpGet:
+              path: /
+              port: 80
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: mine-canary
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: mine
+      track: canary
+  template:
+    metadata:
+      labels:
+        app: mine
+        track: canary
+    spec:
+      containers:
+        - name: nginx
+          image: nginx:1.28
+          readinessProbe:
+            httpGet:
+              path: /
+              port: 80
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: mine
+spec:
+  selector:
+    app: mine
+  ports:
+    - port: 80
