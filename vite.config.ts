@@ -126,7 +126,7 @@ export default defineConfig({
     ].map((test) => ({ extends: true, test })),
     environment: 'node',
     globalSetup: 'src/testing/engine-bundle.ts',
-    // These timeouts only end a test that hangs. A test or hook that boots a Session also compiles
+    // These timeouts only end a test that hangs. A test or hook that boots an Engine also compiles
     // `cluster/extras`, unless it is cached.
     testTimeout: 180_000,
     hookTimeout: 180_000,

@@ -1,5 +1,5 @@
 // The entry point of the engine's lazily loaded bundle: the code that a cluster doesn't need until
-// its nodes are Ready. The rest of the engine imports only the `Extras` type, and `Session` loads
+// its nodes are Ready. The rest of the engine imports only the `Extras` type, and `Engine` loads
 // this module with `import()`.
 
 import { metallbController } from '../add-ons/cloud/metallb/controller'

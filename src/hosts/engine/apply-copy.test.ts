@@ -10,7 +10,7 @@ import type { CopyResult } from '../../transfer/copy/plan'
 import { planCopy } from '../../transfer/copy/plan-copy'
 import { exportManifests } from '../../transfer/export/export-manifests'
 import { applyCopy } from './apply-copy'
-import { Session } from './session'
+import { Engine } from './engine'
 
 const file = readFileSync(
   new URL('../../transfer/copy/testdata/cloud-cluster.yaml', import.meta.url),
@@ -19,14 +19,14 @@ const file = readFileSync(
 const plan = planCopy(parse(file, { merge: true }).items as KubeObject[])
 const [zoneA, zoneB] = ['ip-10-0-1-1.ec2.internal', 'ip-10-0-2-1.ec2.internal']
 
-const open: Session[] = []
-function start(past?: RunHistory): Session {
+const open: Engine[] = []
+function start(past?: RunHistory): Engine {
   const onFailure = (message: string) => expect.fail(message)
-  open.push(new Session({ spec: plan.spec, speed: 0, past, onFailure }))
-  return open.at(-1) as Session
+  open.push(new Engine({ spec: plan.spec, speed: 0, past, onFailure }))
+  return open.at(-1) as Engine
 }
 
-let lab: Session
+let lab: Engine
 let result: CopyResult | undefined
 beforeAll(async () => {
   lab = start()
@@ -148,7 +148,7 @@ it("makes a copied web server's calls, except to the dummy host of a Secret", as
   }
   const blog = app('blog', 'wordpress:6', [{ name: 'WORDPRESS_DB_HOST', value: 'db' }, secret])
   const small = planCopy([...blog, ...app('db', 'mysql:8')] as KubeObject[])
-  const copy = new Session({ spec: small.spec, speed: 0, onFailure: (text) => expect.fail(text) })
+  const copy = new Engine({ spec: small.spec, speed: 0, onFailure: (text) => expect.fail(text) })
   open.push(copy)
   await applyCopy(small, { transport: copy.transport, lab: copy })
   const visit = { type: 'request', from: 'outside', url: 'http://blog.shop' } as const

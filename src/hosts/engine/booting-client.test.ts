@@ -2,12 +2,12 @@ import { expect, onTestFinished, test } from 'vitest'
 import { defaultSpec } from '../../lab/spec'
 import type { LabState } from '../../lab/state'
 import { hideBoot } from './booting-client'
-import { Session } from './session'
+import { Engine } from './engine'
 
 const spec = { ...defaultSpec, masters: 1, workers: 1 }
 
-function startSession(): Session {
-  const session = new Session({ spec, speed: 0, onFailure: expect.fail })
+function startSession(): Engine {
+  const session = new Engine({ spec, speed: 0, onFailure: expect.fail })
   onTestFinished(() => session.close())
   return session
 }
@@ -21,7 +21,7 @@ test('reads see only the end of the boot, and neither they nor later inputs coun
     command: session.command.bind(session),
     subscribe: session.subscribe.bind(session),
     run: session.run.bind(session),
-  } as Session
+  } as Engine
   let inputCount = 0
   const client = { lab, transport, onFailure: () => {}, close: () => session.close() }
   const engine = hideBoot(client, endState, () => inputCount++)

@@ -1,7 +1,7 @@
 import type { LabChannel } from '../../lab/lab'
 import type { LabState } from '../../lab/state'
 import type { EngineClient } from './client'
-import { watchAfter } from './startup-gate'
+import { watchAfter } from './startup-queue'
 
 export interface BootingClient extends EngineClient {
   /** Resolves when the boot has ended, or the engine has failed or closed. */

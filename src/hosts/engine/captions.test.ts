@@ -5,19 +5,19 @@ import type { LabCommand } from '../../lab/commands'
 import type { RunHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
 import { applyCaptionChange, captionChange } from './caption-changes'
-import { Session } from './session'
+import { Engine } from './engine'
 import { captionWatchDelay } from './timeouts'
 
-const open: Session[] = []
+const open: Engine[] = []
 afterEach(() => {
   for (const session of open.splice(0)) session.close()
 })
 
-function createSession(past?: RunHistory): Session {
+function createSession(past?: RunHistory): Engine {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
-  const session = new Session({ spec: defaultSpec, speed: 0, past, onFailure })
+  const session = new Engine({ spec: defaultSpec, speed: 0, past, onFailure })
   open.push(session)
   return session
 }

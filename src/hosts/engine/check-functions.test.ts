@@ -2,17 +2,17 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { extras } from '../../cluster/extras'
 import type { RunHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
-import { Session } from './session'
+import { Engine } from './engine'
 
-async function startSession(past?: RunHistory): Promise<Session> {
+async function startSession(past?: RunHistory): Promise<Engine> {
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
   const loadExtras = async () => ({ extras })
-  const started = new Session({ spec, speed: 0, past, onFailure: expect.fail, loadExtras })
+  const started = new Engine({ spec, speed: 0, past, onFailure: expect.fail, loadExtras })
   await started.booted
   return started
 }
 
-let session: Session
+let session: Engine
 
 async function type(line: string): Promise<string> {
   const [result] = await session.command([{ type: 'typeLine', session: 'test', line }])

@@ -20,7 +20,7 @@ export interface EngineClient {
   close(): void
 }
 
-export interface EngineOptions {
+export interface StartOptions {
   /** The speed of virtual time once the cluster has booted. Defaults to 1. */
   readonly speed?: number | 'max'
   /** A stored run to replay first. Undefined for a new cluster. */
@@ -32,17 +32,17 @@ export interface EngineOptions {
   readonly name?: string | undefined
 }
 
-export type StartEngine = (spec: ClusterSpec, options?: EngineOptions) => EngineClient
+export type StartEngine = (spec: ClusterSpec, options?: StartOptions) => EngineClient
 
 /** Starts a cluster in a Web Worker. The cluster boots immediately. */
-export function startEngine(spec: ClusterSpec, options: EngineOptions = {}): EngineClient {
+export function startEngine(spec: ClusterSpec, options: StartOptions = {}): EngineClient {
   return createClient((callbacks) => startWorker(spec, options, callbacks))
 }
 
 /** Like `startEngine`, but no worker starts until `isNeeded` resolves. Requests wait for it. */
 export function startEngineLater(
   spec: ClusterSpec,
-  options: () => EngineOptions,
+  options: () => StartOptions,
   isNeeded: Promise<void>,
 ): EngineClient {
   return createClient((callbacks) => {
@@ -60,7 +60,7 @@ export function startEngineLater(
   })
 }
 
-function startWorker(spec: ClusterSpec, options: EngineOptions, callbacks: EngineCallbacks) {
+function startWorker(spec: ClusterSpec, options: StartOptions, callbacks: EngineCallbacks) {
   const { name, past, speed = 1 } = options
   return openEnginePort({ type: 'start', spec, speed, past }, name, callbacks)
 }

@@ -3,18 +3,18 @@ import type { Status } from '../../api/generated/meta-v1'
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { LabCommand } from '../../lab/commands'
 import { defaultSpec } from '../../lab/spec'
-import { Session } from './session'
+import { Engine } from './engine'
 
 const pods = '/api/v1/namespaces/default/pods'
 const containers = [{ name: 'web', image: 'nginx:1.27' }]
-let session: Session
+let session: Engine
 
 beforeAll(async () => {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
-  session = new Session({ spec, speed: 0, onFailure })
+  session = new Engine({ spec, speed: 0, onFailure })
   await session.booted
   const body = { metadata: { name: 'web' }, spec: { containers } }
   const sent = session.transport.send({ method: 'POST', path: pods, body })

@@ -10,11 +10,11 @@ import { assert } from '../../std/assert'
 import { CaptionFeed } from './caption-feed'
 import { Connections } from './connections'
 import { DownloadRunner } from './download/download-runner'
+import type { EngineOptions } from './engine-options'
 import { Journal } from './journal'
 import { createTaskLoop } from './macrotasks'
 import { MessageFeed } from './message-feed'
 import { type Goal, type PacedSimulation, Pacer, type Speed } from './pacer'
-import type { SessionOptions } from './session-options'
 import { type Activity, publicActivity, StateFeed } from './state-feed'
 import { stoppedResponse } from './stopped-response'
 import {
@@ -41,7 +41,7 @@ export class Driver {
   readonly pendingRequests = new Set<() => void>()
   /** Runs the simulation while moments are recorded. Undefined at other times. */
   recorder: (Pick<PacedSimulation, 'runUntil'> & { flush(): void }) | undefined
-  readonly #options: SessionOptions
+  readonly #options: EngineOptions
   readonly #pacer: Pacer
   readonly #taskLoop = createTaskLoop(() => this.#runSlice())
   /** The inputs that wait for a lazy module, in the order of their arrival. */
@@ -60,7 +60,7 @@ export class Driver {
   #stories: Stories | undefined
 
   /** `onTerminalInput` is called with the id of a connection that has just received input. */
-  constructor(options: SessionOptions, onTerminalInput: (connection: number) => void) {
+  constructor(options: EngineOptions, onTerminalInput: (connection: number) => void) {
     const { spec, catchesProgramErrors } = options
     const extras = () => {
       assert(this.#extras, 'the extras were used before they were loaded')

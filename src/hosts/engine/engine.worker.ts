@@ -5,9 +5,9 @@ import { setDescriptionsDownload } from '../../api/schema/descriptions'
 import { currentOutage, subscribeToOutage } from '../../site/outage'
 import { fetchSiteFile } from '../../site/site-files'
 import { type Downloader, interrupted } from './download/downloader'
+import { Engine } from './engine'
 import { PageConnection } from './page-connection'
 import type { FromEngine, ToEngine } from './protocol'
-import { Session } from './session'
 import { Standby } from './standby'
 
 /**
@@ -20,7 +20,7 @@ type Post = (message: FromEngine) => void
 
 setDescriptionsDownload(async () => JSON.parse(await fetchSiteFile(descriptionsAddress)))
 
-/** The session that this worker runs. Undefined before the first page, and after a failure. */
+/** The engine that this worker runs. Undefined before the first page, and after a failure. */
 let standby: Standby | undefined
 let page: PageConnection | undefined
 let postToPage: Post = () => {}
@@ -30,15 +30,15 @@ subscribeToOutage((outage) => postToPage({ type: 'outage', outage }))
 const download: Downloader = (url, signal) =>
   page?.downloads.download(url, signal) ?? Promise.resolve(interrupted)
 
-/** Attaches a page to the session that it left before a reload, or else to a new one. */
+/** Attaches a page to the engine that it left before a reload, or else to a new one. */
 function attachPage(start: Extract<ToEngine, { readonly type: 'start' }>, post: Post): void {
   const { spec, speed, past } = start
   detachPage()
   postToPage = post
   if (past && standby?.canResume(past)) standby.resume()
   else {
-    standby?.session.close()
-    const session = new Session({
+    standby?.engine.close()
+    const engine = new Engine({
       spec,
       speed,
       past,
@@ -46,9 +46,9 @@ function attachPage(start: Extract<ToEngine, { readonly type: 'start' }>, post: 
       onFailure,
       catchesProgramErrors: true,
     })
-    standby = new Standby(session)
+    standby = new Standby(engine)
   }
-  page = new PageConnection(standby.session, post)
+  page = new PageConnection(standby.engine, post)
   if (currentOutage()) post({ type: 'outage', outage: currentOutage() })
 }
 
@@ -60,7 +60,7 @@ function detachOnRelease(lock: string): void {
   })
 }
 
-/** Detaches the current page, if any, and suspends the session. */
+/** Detaches the current page, if any, and suspends the engine. */
 function detachPage(): void {
   if (!page) return
   page.close()
@@ -71,13 +71,13 @@ function detachPage(): void {
 }
 
 async function onFailure(message: string): Promise<void> {
-  const run = await standby?.session.run()
+  const run = await standby?.engine.run()
   standby = undefined
   postToPage({ type: 'failed', message, ...(run ? { run } : {}) })
 }
 
 function end(): void {
-  standby?.session.close()
+  standby?.engine.close()
   self.close()
 }
 

@@ -7,7 +7,7 @@ import { LazyModule } from '../../sim/lazy-module'
 import { millis } from '../../sim/time'
 import { assetPlugin } from '../../testing/asset-plugin'
 import { createCluster } from '../../testing/fixtures/create-cluster'
-import { Session } from './session'
+import { Engine } from './engine'
 
 const onFailure = (message: string) => expect.fail(message)
 const small = { ...defaultSpec, ...newClusterDefaults, masters: 1, workers: 2 }
@@ -29,7 +29,7 @@ it.each(specs)('extras that arrive late do not change a run with %s', async (_na
     expect(session.cluster.sim.now).toBe(now)
     return { extras }
   }
-  const session: Session = new Session({ spec, speed: 'max', loadExtras, onFailure })
+  const session: Engine = new Engine({ spec, speed: 'max', loadExtras, onFailure })
   expect(await session.booted).toBe(true)
   const { time, traceHash } = await session.run()
   session.close()
@@ -43,7 +43,7 @@ it('shows the cluster and serves reads, but holds writes, until the extras are l
   const module = new Promise<{ extras: typeof extras }>((resolve) => {
     arrive = resolve
   })
-  const session = new Session({ spec: small, speed: 1, loadExtras: () => module, onFailure })
+  const session = new Engine({ spec: small, speed: 1, loadExtras: () => module, onFailure })
   await new Promise((isUp) =>
     session.subscribe(({ activity }) => activity === 'playing' && isUp(0)),
   )
@@ -59,7 +59,7 @@ it('shows the cluster and serves reads, but holds writes, until the extras are l
 
 it('reports extras that fail to load, and fails the commands that waited for them', async () => {
   const failures: string[] = []
-  const session = new Session({
+  const session = new Engine({
     spec: small,
     speed: 1,
     loadExtras: () => Promise.reject(new Error('no network')),
@@ -72,7 +72,7 @@ it('reports extras that fail to load, and fails the commands that waited for the
 
 /** Runs a cluster in which a process and its mirror load `module`, with an input meanwhile. */
 async function runWith(module: LazyModule<string>, onError: (message: string) => void = onFailure) {
-  const session = new Session({ spec: { ...small, workers: 0 }, speed: 0, onFailure: onError })
+  const session = new Engine({ spec: { ...small, workers: 0 }, speed: 0, onFailure: onError })
   await session.booted
   const { sim } = session.cluster
   const start = sim.now
@@ -112,7 +112,7 @@ const createPolicy = {
 
 it('K30: CEL that arrives late gives the same run, and its first use takes no time', async () => {
   celModule.exports = undefined
-  const session = new Session({ spec: small, speed: 1, onFailure })
+  const session = new Engine({ spec: small, speed: 1, onFailure })
   await session.booted
   expect(celModule.exports).toBeUndefined()
   expect((await session.transport.send(createPolicy)).status).toBe(201)
@@ -120,7 +120,7 @@ it('K30: CEL that arrives late gives the same run, and its first use takes no ti
   const events = await session.trace(0, Number.MAX_SAFE_INTEGER)
   session.close()
   expect(events.filter(({ kind }) => kind === 'module.load')).toEqual([])
-  const replay = new Session({ spec: small, past, speed: 0, onFailure })
+  const replay = new Engine({ spec: small, past, speed: 0, onFailure })
   expect((await replay.run()).traceHash).toBe(past.traceHash)
   replay.close()
 })
@@ -136,7 +136,7 @@ it('K30: 1,500 writes wait for a delayed download of CEL, and the run replays', 
     })
     celModule.exports = exports
   })
-  const session = new Session({ spec: { ...small, workers: 0 }, speed: 1, onFailure })
+  const session = new Engine({ spec: { ...small, workers: 0 }, speed: 1, onFailure })
   await session.booted
   const { sim } = session.cluster
   const policy = session.transport.send(createPolicy)
@@ -157,7 +157,7 @@ it('K30: 1,500 writes wait for a delayed download of CEL, and the run replays', 
   expect(responses.filter(({ status }) => status !== 201 && status !== 429)).toEqual([])
   const past = await session.run()
   session.close()
-  const replay = new Session({ spec: past.spec, past, speed: 0, onFailure })
+  const replay = new Engine({ spec: past.spec, past, speed: 0, onFailure })
   expect((await replay.run()).traceHash).toBe(past.traceHash)
   replay.close()
 })
@@ -214,7 +214,7 @@ it("keeps kubectl, shells, images and add-ons out of the worker's first script",
 })
 
 it('does not report the clock as paused during the boot', () => {
-  const session = new Session({ spec: small, speed: 1, onFailure })
+  const session = new Engine({ spec: small, speed: 1, onFailure })
   expect(session.driver.state()).toMatchObject({ activity: 'booting', speed: 1 })
   session.close()
 })

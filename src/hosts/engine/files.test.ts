@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { shellPath } from '../../lab/lab'
 import { defaultSpec } from '../../lab/spec'
-import { Session } from './session'
+import { Engine } from './engine'
 
 it('shares the files of the home directory with the page', async () => {
-  const session = new Session({
+  const session = new Engine({
     spec: { ...defaultSpec, masters: 1, workers: 1 },
     speed: 0,
     onFailure: (message) => {
@@ -46,7 +46,7 @@ const onFailure = (message: string) => {
  * Runs `kubectl apply` for a ConfigMap as a single command, as the page's buttons do, and returns
  * kubectl's output.
  */
-function applyConfigMap({ transport }: Session, name: string): Promise<string> {
+function applyConfigMap({ transport }: Engine, name: string): Promise<string> {
   const command = ['kubectl', 'apply', '-f', 'tea.yaml']
   const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`
   const body = { files: { 'tea.yaml': text } }
@@ -61,7 +61,7 @@ function applyConfigMap({ transport }: Session, name: string): Promise<string> {
 }
 
 it("runs a button's command while the clock is paused, and again in a replay", async () => {
-  const first = new Session({ spec, speed: 0, onFailure })
+  const first = new Engine({ spec, speed: 0, onFailure })
   await first.booted
   expect(await applyConfigMap(first, 'tea')).toBe('configmap/tea created\n')
   const run = await first.run()
@@ -69,7 +69,7 @@ it("runs a button's command while the clock is paused, and again in a replay", a
   expect(run.objects).toMatchObject([{ metadata: { name: 'tea' } }])
 
   const past = JSON.parse(JSON.stringify(run))
-  const second = new Session({ spec, speed: 0, past, onFailure })
+  const second = new Engine({ spec, speed: 0, past, onFailure })
   // The page's buttons can run a command before the replay has finished.
   expect(await applyConfigMap(second, 'milk')).toBe('configmap/milk created\n')
   expect(await applyConfigMap(first, 'milk')).toBe('configmap/milk created\n')

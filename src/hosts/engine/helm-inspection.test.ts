@@ -2,14 +2,14 @@ import { afterAll, assert, beforeAll, expect, it } from 'vitest'
 import { unpackArchive } from '../../cli/helm/chart/archive'
 import { withoutHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
-import { Session } from './session'
+import { Engine } from './engine'
 
 const options = {
   spec: { ...defaultSpec, masters: 1, workers: 1 },
   speed: 0,
   onFailure: assert.fail,
 }
-const session = new Session(options)
+const session = new Engine(options)
 const files = Object.entries({
   'Chart.yaml': 'apiVersion: v2\nname: tea\nversion: 1.0.0\n',
   'values.yaml': `cups: 1\n${'# A long comment.\n'.repeat(5000)}`,
@@ -94,7 +94,7 @@ it.each(['with', 'without'])('restores the chart and its release %s the history'
   const run = await session.run()
   const restore = { ...run, mentions: '' }
   const past = mode === 'with' ? { ...run, restore } : withoutHistory(run, restore)
-  const restored = new Session({ ...options, past })
+  const restored = new Engine({ ...options, past })
   expect((await restored.restoreReport())?.problems).toEqual([])
   const request = { kind: 'chartPreview', chart: 'shop', file: '', edits: [] } as const
   expect(await restored.inspect(request)).toEqual(await session.inspect(request))

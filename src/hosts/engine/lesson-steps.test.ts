@@ -5,25 +5,25 @@ import type { StepChecks, StepStatus } from '../../lab/lesson-step'
 import { type Run, type RunHistory, withoutHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
 import { seconds } from '../../sim/time'
-import { Session } from './session'
+import { Engine } from './engine'
 
-const open: Session[] = []
+const open: Engine[] = []
 afterAll(() => {
   for (const session of open) session.close()
 })
 
-async function startSession(past?: RunHistory): Promise<Session> {
+async function startSession(past?: RunHistory): Promise<Engine> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
   const loadExtras = async () => ({ extras })
-  const session = new Session({ spec: defaultSpec, speed: 0, past, onFailure, loadExtras })
+  const session = new Engine({ spec: defaultSpec, speed: 0, past, onFailure, loadExtras })
   open.push(session)
   await session.booted
   return session
 }
 
-let session: Session
+let session: Engine
 
 async function type(line: string): Promise<TypedLineResult> {
   const [result] = await session.command([{ type: 'typeLine', session: 'test', line }])

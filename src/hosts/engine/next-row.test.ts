@@ -8,28 +8,28 @@ import { defaultSpec } from '../../lab/spec'
 import type { NextRowResult, StoryAnchor, StoryRow } from '../../lab/story'
 import { minutes, seconds } from '../../sim/time'
 import { firstExample } from '../../ui/editor/examples/first'
-import { Session } from './session'
+import { Engine } from './engine'
 
-const open: Session[] = []
+const open: Engine[] = []
 afterEach(() => {
   for (const session of open.splice(0)) session.close()
 })
 
-async function startSession(past?: RunHistory): Promise<Session> {
-  const session = new Session({ spec: defaultSpec, speed: 0, past, onFailure: expect.fail })
+async function startSession(past?: RunHistory): Promise<Engine> {
+  const session = new Engine({ spec: defaultSpec, speed: 0, past, onFailure: expect.fail })
   open.push(session)
   await session.booted
   if (!past) await session.command([{ type: 'settle' }])
   return session
 }
 
-const nextInput = ({ cluster }: Session): StoryAnchor => ({
+const nextInput = ({ cluster }: Engine): StoryAnchor => ({
   type: 'input',
   since: cluster.sim.now + 1,
 })
 
 /** Starts a program as "Apply and follow" does, and returns the anchor of its story. */
-async function start(session: Session, command: readonly string[]): Promise<StoryAnchor> {
+async function start(session: Engine, command: readonly string[]): Promise<StoryAnchor> {
   const anchor = nextInput(session)
   const body = { files: { 'web.yaml': firstExample.yaml }, staysPaused: true }
   session.transport.connect({ method: 'POST', path: shellPath, command, body }, () => {})
@@ -37,9 +37,9 @@ async function start(session: Session, command: readonly string[]): Promise<Stor
   return anchor
 }
 
-const apply = (session: Session) => start(session, ['kubectl', 'apply', '-f', 'web.yaml'])
+const apply = (session: Engine) => start(session, ['kubectl', 'apply', '-f', 'web.yaml'])
 
-async function perform(session: Session, command: LabCommand): Promise<StoryAnchor> {
+async function perform(session: Engine, command: LabCommand): Promise<StoryAnchor> {
   const anchor = nextInput(session)
   await session.command([command])
   return anchor
@@ -47,7 +47,7 @@ async function perform(session: Session, command: LabCommand): Promise<StoryAnch
 
 /** Presses Next until there is no further row. `onRow` runs at each row's moment. */
 async function stepThrough(
-  session: Session,
+  session: Engine,
   anchor: StoryAnchor,
   onRow?: (row: StoryRow) => Promise<void>,
 ): Promise<NextRowResult> {
@@ -61,7 +61,7 @@ async function stepThrough(
 }
 
 /** Lists a collection from an API server's watch cache, which is what the stage shows. */
-function watched<T>(session: Session, path: string): Promise<readonly T[]> {
+function watched<T>(session: Engine, path: string): Promise<readonly T[]> {
   const request = { method: 'GET', path, query: { resourceVersion: '0' } } as const
   return session.transport
     .send<ObjectList<never>>(request)

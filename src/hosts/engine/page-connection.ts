@@ -2,9 +2,9 @@ import type { Caption } from '../../lab/caption'
 import { BatchingPort } from './batching-port'
 import { captionChange } from './caption-changes'
 import { PageDownloads } from './download/page-downloads'
+import type { Engine } from './engine'
 import type { ClientRequest, FromEngine } from './protocol'
 import { RequestHandler } from './request-handler'
-import type { Session } from './session'
 import { StateChanges } from './state-changes'
 
 /** Serves one page in the worker: handles its requests, pushes state changes and batches watch events. */
@@ -14,18 +14,18 @@ export class PageConnection {
   readonly #port: BatchingPort
   readonly #subscriptions: (() => void)[]
 
-  constructor(session: Session, post: (message: FromEngine) => void) {
-    const engine = { transport: session.transport, lab: session }
-    this.#handler = new RequestHandler(engine, (message) => this.#port.post(message))
+  constructor(engine: Engine, post: (message: FromEngine) => void) {
+    const served = { transport: engine.transport, lab: engine }
+    this.#handler = new RequestHandler(served, (message) => this.#port.post(message))
     this.#port = new BatchingPort(post)
     this.downloads = new PageDownloads(post)
     const changes = new StateChanges()
     let sentCaptions: readonly Caption[] = []
     this.#subscriptions = [
-      () => session.record(undefined),
-      session.subscribe((state) => post({ type: 'changed', change: changes.since(state) })),
-      session.subscribeMessages((messages) => post({ type: 'messages', messages })),
-      session.subscribeCaptions((captions) => {
+      () => engine.record(undefined),
+      engine.subscribe((state) => post({ type: 'changed', change: changes.since(state) })),
+      engine.subscribeMessages((messages) => post({ type: 'messages', messages })),
+      engine.subscribeCaptions((captions) => {
         post({ type: 'captions', change: captionChange(sentCaptions, captions) })
         sentCaptions = captions
       }),

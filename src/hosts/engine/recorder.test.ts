@@ -4,11 +4,11 @@ import type { ObjectList } from '../../client/api-client'
 import type { Moment, RecordingPlan } from '../../lab/moment'
 import type { RunHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
-import { Session } from './session'
+import { Engine } from './engine'
 
-async function start(past?: RunHistory, plan?: RecordingPlan): Promise<Session> {
+async function start(past?: RunHistory, plan?: RecordingPlan): Promise<Engine> {
   const spec = { ...defaultSpec, workers: 1 }
-  const session = new Session({ spec, speed: 0, past, onFailure: expect.fail })
+  const session = new Engine({ spec, speed: 0, past, onFailure: expect.fail })
   onTestFinished(() => session.close())
   session.subscribeCaptions(() => {})
   session.record(plan)

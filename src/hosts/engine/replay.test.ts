@@ -5,18 +5,18 @@ import type { ApiRequest } from '../../client/request'
 import type { LabCommand } from '../../lab/commands'
 import type { RunHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
-import { Session } from './session'
+import { Engine } from './engine'
 
-const open: Session[] = []
+const open: Engine[] = []
 afterEach(() => {
   for (const session of open.splice(0)) session.close()
 })
 
-async function startSession(past?: RunHistory): Promise<Session> {
+async function startSession(past?: RunHistory): Promise<Engine> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
-  const session = new Session({ spec: defaultSpec, speed: 0, past, onFailure })
+  const session = new Engine({ spec: defaultSpec, speed: 0, past, onFailure })
   open.push(session)
   await session.booted
   return session

@@ -4,7 +4,7 @@ import type { Transport, WatchHandle } from '../../client/transport'
 import type { LabChannel } from '../../lab/lab'
 import type { ClientRequest, FromEngine } from './protocol'
 
-interface Engine {
+interface ServedEngine {
   readonly transport: Transport
   /** Undefined for a real cluster. Lab requests are then ignored. */
   readonly lab?: LabChannel
@@ -15,12 +15,12 @@ interface Engine {
  * the page. The page uses it to serve the `kubarium` command, through which a real kubectl connects.
  */
 export class RequestHandler {
-  readonly #engine: Engine
+  readonly #engine: ServedEngine
   readonly #post: (message: FromEngine) => void
   readonly #watches = new Map<number, WatchHandle>()
   readonly #connections = new Map<number, Connection>()
 
-  constructor(engine: Engine, post: (message: FromEngine) => void) {
+  constructor(engine: ServedEngine, post: (message: FromEngine) => void) {
     this.#engine = engine
     this.#post = post
   }

@@ -1,47 +1,47 @@
 import type { RunHistory } from '../../lab/run'
+import type { Engine } from './engine'
 import type { Speed } from './pacer'
-import type { Session } from './session'
 
-/** Pauses a session in a shared worker while no page is attached, so that a reload needs no replay. */
+/** Pauses an engine in a shared worker while no page is attached, so that a reload needs no replay. */
 export class Standby {
-  readonly session: Session
+  readonly engine: Engine
   #isSuspended = false
   /** The clock speed that `resume` restores. Undefined unless `suspend` has paused the clock. */
   #previousSpeed: Speed | undefined
 
-  constructor(session: Session) {
-    this.session = session
+  constructor(engine: Engine) {
+    this.engine = engine
   }
 
   /** Detaches the page's terminals, and pauses the clock once the cluster has booted. */
   async suspend(): Promise<void> {
-    const { session } = this
+    const { engine } = this
     this.#isSuspended = true
-    session.cancel()
-    session.driver.connections.detachClients()
-    session.observe({})
-    await session.booted
+    engine.cancel()
+    engine.driver.connections.detachClients()
+    engine.observe({})
+    await engine.booted
     if (!this.#isSuspended) return
-    this.#previousSpeed ??= session.driver.speed
-    session.driver.speed = 0
+    this.#previousSpeed ??= engine.driver.speed
+    engine.driver.speed = 0
   }
 
   /**
-   * Whether this session already includes all of a stored run. It doesn't if another tab has
+   * Whether this engine already includes all of a stored run. It doesn't if another tab has
    * continued the run in the meantime.
    */
   canResume({ inputs, time }: RunHistory): boolean {
-    const { cluster, journal } = this.session.driver
+    const { cluster, journal } = this.engine.driver
     const last = inputs.length - 1
     return time <= cluster.sim.now && inputs[last]?.at === journal.inputs[last]?.at
   }
 
   async resume(): Promise<void> {
-    const { session } = this
+    const { engine } = this
     this.#isSuspended = false
-    await session.booted
-    const speed = this.#previousSpeed ?? session.driver.speed
+    await engine.booted
+    const speed = this.#previousSpeed ?? engine.driver.speed
     this.#previousSpeed = undefined
-    await session.command([{ type: 'speed', speed }])
+    await engine.command([{ type: 'speed', speed }])
   }
 }

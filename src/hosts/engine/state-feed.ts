@@ -1,7 +1,7 @@
 import type { LabState } from '../../lab/state'
 
 /**
- * What a session is doing. `steady` means that the clock follows the chosen speed, or is paused.
+ * What an engine is doing. `steady` means that the clock follows the chosen speed, or is paused.
  */
 export type Activity = 'booting' | 'replaying' | 'advancing' | 'settling' | 'stepping' | 'steady'
 

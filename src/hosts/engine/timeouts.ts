@@ -1,4 +1,4 @@
-// The timeouts and polling intervals of a session. Names that end in `Ms` are wall time, and the
+// The timeouts and polling intervals of an engine. Names that end in `Ms` are wall time, and the
 // other durations are virtual time.
 import { millis, minutes, seconds } from '../../sim/time'
 

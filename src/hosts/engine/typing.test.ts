@@ -4,25 +4,25 @@ import { shellPath } from '../../lab/lab'
 import type { RunHistory } from '../../lab/run'
 import { parseRun, serializeRun } from '../../lab/run-file'
 import { defaultSpec } from '../../lab/spec'
-import { Session } from './session'
+import { Engine } from './engine'
 
-const open: Session[] = []
+const open: Engine[] = []
 afterAll(() => {
   for (const session of open) session.close()
 })
 
-async function startSession(past?: RunHistory): Promise<Session> {
+async function startSession(past?: RunHistory): Promise<Engine> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
-  const session = new Session({ spec, speed: 0, past, onFailure })
+  const session = new Engine({ spec, speed: 0, past, onFailure })
   open.push(session)
   await session.booted
   return session
 }
 
-let first: Session
+let first: Engine
 beforeAll(async () => {
   first = await startSession()
 })

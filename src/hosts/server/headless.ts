@@ -16,7 +16,7 @@ import {
   withoutAddOns,
   workersMax,
 } from '../../lab/spec'
-import { Session } from '../engine/session'
+import { Engine } from '../engine/engine'
 import {
   type FlagValues,
   parseFlags,
@@ -163,7 +163,7 @@ async function checkPortAvailable(port: number): Promise<void> {
  */
 export async function serveHeadless(
   args: readonly string[],
-): Promise<{ readonly server: Server; readonly session: Session }> {
+): Promise<{ readonly server: Server; readonly engine: Engine }> {
   const options = parseFlags(args, serveFlags)
   const port = parsePortFlag(String(options.port))
   const spec = specFromFlags(options)
@@ -172,7 +172,7 @@ export async function serveHeadless(
   await checkPortAvailable(port)
   const loading = loadHostCertificates()
   readDescriptions()
-  const session = new Session({
+  const engine = new Engine({
     spec,
     speed,
     download,
@@ -182,16 +182,16 @@ export async function serveHeadless(
       process.exit(1)
     },
   })
-  const booted = await session.booted
+  const booted = await engine.booted
   const certificates = await loading
-  const server = withTls(createHttpApi(session), certificates)
+  const server = withTls(createHttpApi(engine), certificates)
   const url = await listen(server, port)
   const state = booted ? 'is up' : 'is not ready'
   const machines = `${formatCount(spec.masters, 'master')}, ${formatCount(spec.workers, 'worker')}`
   console.log(`Kubarium ${state}: ${machines}, ${url}`)
   console.log(`  ${kubectlHint(url, certificates)}`)
   console.log(`  curl ${url}/lab/v1/state`)
-  return { server, session }
+  return { server, engine }
 }
 
 /**

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { finished } from 'node:stream/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { defaultSpec } from '../../lab/spec'
-import { Session } from '../engine/session'
+import { Engine } from '../engine/engine'
 import { createHttpApi } from './http-api'
 import { bodyBytesMax } from './http-request'
 import { rejectionReason } from './loopback'
@@ -61,7 +61,7 @@ interface RawResponse {
   readonly headers: IncomingMessage['headers']
 }
 
-let session: Session
+let session: Engine
 let server: Server
 let port: number
 
@@ -70,7 +70,7 @@ beforeAll(async () => {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
-  session = new Session({ spec, speed: 'max', onFailure })
+  session = new Engine({ spec, speed: 'max', onFailure })
   server = createHttpApi(session)
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   port = (server.address() as AddressInfo).port

@@ -6,9 +6,9 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
 import { kubectlBridgeMetaName, kubectlBridgePath } from '../../lab/kubectl-bridge'
 import { defaultSpec } from '../../lab/spec'
+import { Engine } from '../engine/engine'
 import type { ClientRequest } from '../engine/protocol'
 import { RequestHandler } from '../engine/request-handler'
-import { Session } from '../engine/session'
 import { createPlayground } from './playground'
 
 /** The repository root stands in for the built page, because it also has an index.html. */
@@ -16,13 +16,13 @@ const root = path.resolve(import.meta.dirname, '../../..')
 
 let server: Server
 let url: string
-let session: Session
+let session: Engine
 beforeAll(async () => {
   server = createPlayground(root, () => 'export KUBECONFIG=here')
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
-  session = new Session({ spec, speed: 1, onFailure: () => {} })
+  session = new Engine({ spec, speed: 1, onFailure: () => {} })
   await session.booted
 })
 afterAll(() => {

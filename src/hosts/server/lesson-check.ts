@@ -15,8 +15,8 @@ import {
   resultRows,
   resultsCsv,
 } from '../../lessons/results/result-rows'
-import type { Engine, Verifier } from '../../lessons/results/verifier'
-import { Session } from '../engine/session'
+import type { StartedEngine, Verifier } from '../../lessons/results/verifier'
+import { Engine } from '../engine/engine'
 import { CommandError, parseArguments, UsageError } from './command-line'
 import { readDescriptions } from './descriptions'
 import { formatProblem, printable, readLesson, showProgress } from './lesson-files'
@@ -24,16 +24,16 @@ import { readTextFile } from './text-file'
 import { thisBuild } from './this-build'
 
 /** Starts a paused cluster in this process, for the verifier. */
-export function startEngine(spec: ClusterSpec, past?: RunHistory): Engine {
+export function startEngine(spec: ClusterSpec, past?: RunHistory): StartedEngine {
   const listeners: ((message: string) => void)[] = []
   const onFailure = (message: string) => {
     for (const listener of listeners) listener(message)
   }
-  const session = new Session({ spec, past, speed: 0, catchesProgramErrors: true, onFailure })
+  const engine = new Engine({ spec, past, speed: 0, catchesProgramErrors: true, onFailure })
   return {
-    lab: session,
+    lab: engine,
     onFailure: (listener) => listeners.push(listener),
-    close: () => session.close(),
+    close: () => engine.close(),
   }
 }
 

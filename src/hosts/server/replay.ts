@@ -1,7 +1,7 @@
 import { formatBuild } from '../../lab/build'
 import type { RunHistory } from '../../lab/run'
 import { parseRun, type RunFile } from '../../lab/run-file'
-import { Session } from '../engine/session'
+import { Engine } from '../engine/engine'
 import { UsageError } from './command-line'
 import { readDescriptions } from './descriptions'
 import { readTextFile } from './text-file'
@@ -32,14 +32,14 @@ export function readRun(file: string, engine?: string): RunFile {
 export async function replay(args: readonly string[]): Promise<void> {
   const [file, ...extraArgs] = args
   if (file === undefined || extraArgs.length > 0) throw new UsageError('replay takes one file')
-  const { engine } = thisBuild()
-  const run = readRun(file, engine)
+  const { engine: engineVersion } = thisBuild()
+  const run = readRun(file, engineVersion)
   const { inputs, objects, state } = run
-  const restore = run.engine === engine ? undefined : { objects, state, mentions: '' }
+  const restore = run.engine === engineVersion ? undefined : { objects, state, mentions: '' }
   const past: RunHistory = { inputs, time: run.time, restore }
   readDescriptions()
   const started = performance.now()
-  const session = new Session({
+  const engine = new Engine({
     spec: run.spec,
     speed: 0,
     past,
@@ -49,10 +49,10 @@ export async function replay(args: readonly string[]): Promise<void> {
       process.exit(1)
     },
   })
-  await session.booted
-  const { traceHash, time } = await session.run()
-  const report = await session.restoreReport()
-  session.close()
+  await engine.booted
+  const { traceHash, time } = await engine.run()
+  const report = await engine.restoreReport()
+  engine.close()
   const elapsedSeconds = ((performance.now() - started) / 1000).toFixed(1)
   console.log(
     `${inputs.length} inputs, ${time / 1e6} s of virtual time, replayed in ${elapsedSeconds} s`,

@@ -6,17 +6,17 @@ import type { LabCommand } from '../../lab/commands'
 import { defaultSpec } from '../../lab/spec'
 import type { StepSummary } from '../../lab/story'
 import { firstExample } from '../../ui/editor/examples/first'
-import { Session } from '../engine/session'
+import { Engine } from '../engine/engine'
 import { createHttpApi } from './http-api'
 
-let session: Session
+let session: Engine
 let server: Server
 
 const settle = (command: LabCommand) => session.command([command, { type: 'settle' }])
 const type = (line: string) => settle({ type: 'typeLine', session: 'a', line })
 
 beforeAll(async () => {
-  session = new Session({ spec: { ...defaultSpec, masters: 1 }, speed: 0, onFailure: expect.fail })
+  session = new Engine({ spec: { ...defaultSpec, masters: 1 }, speed: 0, onFailure: expect.fail })
   server = createHttpApi(session)
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   await settle({ type: 'writeFile', path: 'web.yaml', text: firstExample.yaml })

@@ -7,7 +7,7 @@ import { constants, deflateSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parseRun, serializeRun } from '../../lab/run-file'
 import { defaultSpec } from '../../lab/spec'
-import { Session } from '../engine/session'
+import { Engine } from '../engine/engine'
 import { createHttpApi } from './http-api'
 import { dictionary } from './spdy/dictionary'
 
@@ -41,13 +41,13 @@ const objects = {
   },
 }
 
-let session: Session
+let session: Engine
 let server: Server
 let port: number
 
 beforeAll(async () => {
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
-  session = new Session({ spec, speed: 'max', onFailure: (message) => expect.fail(message) })
+  session = new Engine({ spec, speed: 'max', onFailure: (message) => expect.fail(message) })
   server = createHttpApi(session)
   await once(server.listen(0, '127.0.0.1'), 'listening')
   port = (server.address() as AddressInfo).port

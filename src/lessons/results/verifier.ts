@@ -5,8 +5,8 @@ import type { ClusterSpec } from '../../lab/spec'
 import { durationText } from '../../lab/words'
 import type { Lesson } from '../format/lesson'
 
-/** A cluster that the verifier starts and closes: a Web Worker in the page, a `Session` in Node. */
-export interface Engine {
+/** A cluster that the verifier starts and closes: a Web Worker in the page, an `Engine` in Node. */
+export interface StartedEngine {
   readonly lab: LabChannel
   onFailure(listener: (message: string) => void): void
   close(): void
@@ -17,7 +17,7 @@ export interface Verifier {
   readonly lesson: Lesson
   readonly engineVersion: string
   /** Starts a paused cluster, which first replays `past` if it is set. */
-  startEngine(spec: ClusterSpec, past?: RunHistory): Engine
+  startEngine(spec: ClusterSpec, past?: RunHistory): StartedEngine
   /** Cancels the verification, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal
   /** The wall time after which one cluster is abandoned. Defaults to `replayTimeoutMs`. */
@@ -31,7 +31,7 @@ export class NotVerified extends Error {}
 
 /** Runs `work` and closes the engine. Rejects on a crash, a timeout or a cancellation. */
 export async function withEngine<T>(
-  engine: Engine,
+  engine: StartedEngine,
   { signal, timeoutMs = replayTimeoutMs }: Pick<Verifier, 'signal' | 'timeoutMs'>,
   work: (lab: LabChannel) => Promise<T>,
 ): Promise<T> {

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
-import { Session } from '../../hosts/engine/session'
+import { Engine } from '../../hosts/engine/engine'
 import { loadHostCertificates } from '../../hosts/server/host-certificates'
 import { createHttpApi } from '../../hosts/server/http-api'
 import { writeKubeconfig } from '../../hosts/server/kubeconfig'
@@ -13,7 +13,7 @@ export interface ServedTestCluster {
   readonly port: number
   /** The path of the kubeconfig that `kubarium serve` would print. */
   readonly kubeconfig: string
-  readonly session: Session
+  readonly session: Engine
   close(): Promise<void>
 }
 
@@ -23,7 +23,7 @@ export async function serveCluster({ workers = 0 } = {}): Promise<ServedTestClus
   const onFailure = (message: string) => {
     throw new Error(message)
   }
-  const session = new Session({ spec, speed: 'max', onFailure })
+  const session = new Engine({ spec, speed: 'max', onFailure })
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-'))
   const certificates = await loadHostCertificates(directory)
   const http = createHttpApi(session)

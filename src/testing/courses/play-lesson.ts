@@ -1,4 +1,4 @@
-import { Session } from '../../hosts/engine/session'
+import { Engine } from '../../hosts/engine/engine'
 import type { ClusterSpec } from '../../lab/spec'
 import { type BotOptions, testLesson } from '../../lessons/bot/test-lesson'
 import type { Problem } from '../../lessons/format/lesson'
@@ -15,7 +15,7 @@ export async function playLesson(
   const onFailure = (message: string) =>
     failures.push({ line: 1, message: `The simulation stopped: ${message}` })
   const startCluster = (spec: ClusterSpec) => {
-    const session = new Session({ spec, speed: 0, onFailure })
+    const session = new Engine({ spec, speed: 0, onFailure })
     return { lab: session, close: () => session.close() }
   }
   const problems = await testLesson(text, { startCluster, seeds: [1], isQuick: true, ...options })

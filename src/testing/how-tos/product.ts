@@ -1,6 +1,6 @@
 // The modules that the how-tos' test uses. `loadProduct` bundles them with the how-tos applied.
 export * as extras from '../../cluster/extras'
-export { Session as Engine } from '../../hosts/engine/session'
+export { Engine } from '../../hosts/engine/engine'
 export { lazyModules } from '../../sim/lazy-module'
 export { actionsFor } from '../../ui/commands/actions'
 export { kubectl } from '../../ui/commands/kubectl'

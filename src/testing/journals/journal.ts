@@ -1,5 +1,5 @@
 import type { EngineClient } from '../../hosts/engine/client'
-import { Session } from '../../hosts/engine/session'
+import { Engine } from '../../hosts/engine/engine'
 import type { Run, RunHistory } from '../../lab/run'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
@@ -8,17 +8,17 @@ import { sendRandomInputs } from './send-inputs'
 
 const INPUT_COUNT = 12
 
-async function startSession(spec: ClusterSpec, past?: RunHistory): Promise<Session> {
+async function startSession(spec: ClusterSpec, past?: RunHistory): Promise<Engine> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
-  const session = new Session({ spec, speed: 0, past, onFailure })
+  const session = new Engine({ spec, speed: 0, past, onFailure })
   await session.booted
   return session
 }
 
 /** Wraps an in-process session in the `EngineClient` interface that the page uses. */
-function clientOf(session: Session): EngineClient {
+function clientOf(session: Engine): EngineClient {
   const { transport } = session
   return { transport, lab: session, onFailure: () => {}, close: () => session.close() }
 }

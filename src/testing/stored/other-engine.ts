@@ -1,6 +1,6 @@
 // Records a learner's run, and verifies it as if the engine had changed. Another seed stands in for the
 // change: it draws other names, addresses, nodes and leaders, at other times.
-import { Session } from '../../hosts/engine/session'
+import { Engine } from '../../hosts/engine/engine'
 import { startEngine } from '../../hosts/server/lesson-check'
 import type { Lesson } from '../../lessons/format/lesson'
 import { revisionOf } from '../../lessons/format/revision'
@@ -13,12 +13,12 @@ import { User } from './user'
 /** Plays the lesson's `Start`, begins its first step, and lets the learner `act`. */
 export async function recordAttempt(
   lesson: Lesson,
-  act: (user: User, session: Session) => Promise<void>,
+  act: (user: User, session: Engine) => Promise<void>,
 ): Promise<ResultRun> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
-  const session = new Session({ spec: specForStart(lesson.start, 1), speed: 0, onFailure })
+  const session = new Engine({ spec: specForStart(lesson.start, 1), speed: 0, onFailure })
   await session.booted
   const problem = await playStart(session, lesson.start)
   if (problem) throw new Error(problem.message)

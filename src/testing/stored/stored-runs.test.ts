@@ -4,7 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { version } from '../../../package.json'
-import { Session } from '../../hosts/engine/session'
+import { Engine } from '../../hosts/engine/engine'
 import { type Input, type Run, type RunHistory, withoutHistory } from '../../lab/run'
 import { parseRun, serializeRun } from '../../lab/run-file'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
@@ -15,8 +15,8 @@ import { User } from './user'
 const testdata = path.join(import.meta.dirname, 'testdata')
 const typo = 'kubectl label namespace typo a=b'
 
-async function start(spec: ClusterSpec, past?: RunHistory): Promise<Session> {
-  const session = new Session({ spec, past, speed: 0, onFailure: (reason) => expect.fail(reason) })
+async function start(spec: ClusterSpec, past?: RunHistory): Promise<Engine> {
+  const session = new Engine({ spec, past, speed: 0, onFailure: (reason) => expect.fail(reason) })
   await session.booted
   return session
 }
@@ -32,11 +32,11 @@ const stored = (format: number) =>
 const targetOf = ({ objects, state }: Run) => ({ objects, state, mentions: '' })
 const restore = (run: Run, spec = run.spec) => start(spec, { ...run, restore: targetOf(run) })
 
-async function problemsOf(session: Session) {
+async function problemsOf(session: Engine) {
   return (await session.restoreReport())?.problems
 }
 
-async function expectFacts(session: Session, facts: { readonly [line: string]: string }) {
+async function expectFacts(session: Engine, facts: { readonly [line: string]: string }) {
   const { machines } = await session.state()
   expect(machines.filter(({ power }) => power === 'off').map(({ id }) => id)).toEqual(['worker-2'])
   expect(machines.flatMap(({ id, links }) => links.map(({ to }) => `${id} ${to}`))).toEqual([

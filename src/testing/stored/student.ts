@@ -1,7 +1,7 @@
 // Plays the sample lesson as a student would, for the tests of results.
 import fs from 'node:fs'
 import path from 'node:path'
-import { Session } from '../../hosts/engine/session'
+import { Engine } from '../../hosts/engine/engine'
 import type { LabCommand } from '../../lab/commands'
 import type { RunFile } from '../../lab/run-file'
 import type { Lesson } from '../../lessons/format/lesson'
@@ -36,7 +36,7 @@ export async function recordRun(step: number, commands: readonly LabCommand[]): 
   const onFailure = (message: string) => {
     throw new Error(message)
   }
-  const session = new Session({ spec, speed: 0, catchesProgramErrors: true, onFailure })
+  const session = new Engine({ spec, speed: 0, catchesProgramErrors: true, onFailure })
   await session.booted
   const problem = await playToStep(session, sampleLesson, { step })
   if (problem) throw new Error(problem.message)

@@ -1,18 +1,18 @@
 import type { Connection } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
-import type { Session } from '../../hosts/engine/session'
+import type { Engine } from '../../hosts/engine/engine'
 import type { LabCommand } from '../../lab/commands'
 import { shellPath } from '../../lab/lab'
 import { bytesOf } from '../../std/bytes'
 
 /** A simulated user, which acts on a paused session through the same inputs as the page. */
 export class User {
-  readonly #session: Session
+  readonly #session: Engine
   #terminal: Connection | undefined
   #lastOutput = ''
   #edit: { readonly id: number; readonly text: string } | undefined
 
-  constructor(session: Session) {
+  constructor(session: Engine) {
     this.#session = session
   }
 

@@ -8,7 +8,7 @@ import path from 'node:path'
 import { inflateRawSync } from 'node:zlib'
 import { createStore, getMany, setMany } from 'idb-keyval'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { Session } from '../../hosts/engine/session'
+import { Engine } from '../../hosts/engine/engine'
 import { User } from '../../testing/stored/user'
 import { decodeRunHash } from '../runs/link'
 import { readRun } from '../runs/run-files'
@@ -30,7 +30,7 @@ beforeEach(() => {
  * powering off worker-2.
  */
 async function expectFullyRestored({ spec, past }: RunStart): Promise<void> {
-  const session = new Session({ spec, past, speed: 0, onFailure: (reason) => expect.fail(reason) })
+  const session = new Engine({ spec, past, speed: 0, onFailure: (reason) => expect.fail(reason) })
   await session.booted
   expect((await session.restoreReport())?.problems ?? []).toEqual([])
   const { machines } = await session.state()
@@ -88,7 +88,7 @@ describe('the run with a release and a controller that 50d60180 saved', () => {
 
   async function expectWhole({ spec, past, note }: RunStart): Promise<void> {
     expect(note).toBe(expected.task)
-    const session = new Session({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
+    const session = new Engine({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
     await session.booted
     expect((await session.restoreReport())?.problems).toEqual([])
     const { machines } = await session.state()
@@ -125,7 +125,7 @@ it('restores the Helm revisions in a link of format 2, without their history', a
   const start = await readRun('The link', (await decodeRunHash(readFixture('link-2.txt'))) ?? '')
   if (typeof start === 'string') expect.fail(start)
   const { spec, past } = withHistorySkipped(start)
-  const session = new Session({ spec, past, speed: 0, onFailure: (reason) => expect.fail(reason) })
+  const session = new Engine({ spec, past, speed: 0, onFailure: (reason) => expect.fail(reason) })
   await session.booted
   const line = 'helm history shop -o json | jq length; helm get values shop --revision 2 -o json'
   expect(await new User(session).output(line)).toBe('3\n{"podLabels":{"revision":"r2"}}')

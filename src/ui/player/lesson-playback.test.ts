@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import * as extras from '../../cluster/extras'
 import type { StartEngine } from '../../hosts/engine/client'
-import { Session as Engine } from '../../hosts/engine/session'
+import { Engine } from '../../hosts/engine/engine'
 import { parseLesson } from '../../lessons/format/parse-lesson'
 import { useCommandOutputs } from '../lessons/command-output'
 import { LessonPlayback } from './lesson-playback'

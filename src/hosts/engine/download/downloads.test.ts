@@ -9,7 +9,7 @@ import type { Run, RunHistory } from '../../../lab/run'
 import { parseRun, serializeRun } from '../../../lab/run-file'
 import { defaultSpec } from '../../../lab/spec'
 import { seconds } from '../../../sim/time'
-import { Session } from '../session'
+import { Engine } from '../engine'
 import { type Downloader, refuseDownload } from './downloader'
 
 const site = 'https://files.example.com'
@@ -35,15 +35,15 @@ const download: Downloader = async (url, signal) => {
   return { status: 404, contentType: '', body: '' }
 }
 
-const sessions: Session[] = []
-async function start(past?: RunHistory): Promise<Session> {
-  const session = new Session({ spec, speed: 0, past, download, onFailure: expect.fail })
+const sessions: Engine[] = []
+async function start(past?: RunHistory): Promise<Engine> {
+  const session = new Engine({ spec, speed: 0, past, download, onFailure: expect.fail })
   sessions.push(session)
   await session.booted
   return session
 }
 
-let first: Session
+let first: Engine
 beforeAll(async () => {
   first = await start()
 })

@@ -7,7 +7,7 @@ import type { Transport } from '../../../client/transport'
 import type { AttachedProgramBody } from '../../../lab/attached-program'
 import { shellPath } from '../../../lab/lab'
 import { defaultSpec } from '../../../lab/spec'
-import { Session } from '../../engine/session'
+import { Engine } from '../../engine/engine'
 import { runKubectl } from './kubectl'
 
 const manifest = `
@@ -27,7 +27,7 @@ spec:
 `
 const deploymentPath = '/apis/apps/v1/namespaces/tea/deployments/pot'
 
-let session: Session
+let session: Engine
 
 /** Returns a response instead of the cluster. Undefined passes the request on. */
 type Override = (request: ApiRequest) => ApiResponse | undefined
@@ -69,7 +69,7 @@ const files = { 'tea.yaml': manifest }
 
 beforeAll(async () => {
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
-  session = new Session({ spec, speed: 10, onFailure: (message) => expect.unreachable(message) })
+  session = new Engine({ spec, speed: 10, onFailure: (message) => expect.unreachable(message) })
   await session.booted
   const { output } = await run('kubectl apply -f tea.yaml', { files })
   expect(output).toBe('namespace/tea created\ndeployment.apps/pot created\n')

@@ -2,7 +2,7 @@
 // Runs every action that an attached page offers, against an engine that stands in for the cluster.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import * as extras from '../../../cluster/extras'
-import { Session as Engine } from '../../../hosts/engine/session'
+import { Engine } from '../../../hosts/engine/engine'
 import { defaultSpec } from '../../../lab/spec'
 import { endSession } from '../../base/stores'
 import type { Action, ObjectAction } from '../../commands/action'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Session } from '../../../hosts/engine/session'
+import { Engine } from '../../../hosts/engine/engine'
 import type { LabCommand } from '../../../lab/commands'
 import { defaultSpec } from '../../../lab/spec'
 import { User } from '../../../testing/stored/user'
@@ -21,9 +21,9 @@ const actions: readonly LabCommand[] = [
   { type: 'removeWorker', machine: 'worker-3' },
 ]
 
-async function startSession({ spec, past }: Pick<RunStart, 'spec' | 'past'>): Promise<Session> {
+async function startSession({ spec, past }: Pick<RunStart, 'spec' | 'past'>): Promise<Engine> {
   const onFailure = (message: string) => expect.fail(message)
-  const session = new Session({ spec, past, speed: 0, onFailure })
+  const session = new Engine({ spec, past, speed: 0, onFailure })
   await session.booted
   return session
 }

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { Session } from '../../../hosts/engine/session'
+import { Engine } from '../../../hosts/engine/engine'
 import { type AppTarget, appFileName } from '../../../lab/charts'
 import { defaultSpec } from '../../../lab/spec'
 import { endSession } from '../../base/stores'
@@ -21,7 +21,7 @@ import { summarizeMessages } from './message-list'
 import { parseManifestObjects } from './objects'
 import { type SubmitOptions, submit } from './submit'
 
-let engine: Session
+let engine: Engine
 let session: PageSession
 /** The last parsed manifest, for a fake `ManifestClient` that runs without a Web Worker. */
 let manifest: Manifest
@@ -37,7 +37,7 @@ const client = {
 beforeAll(async () => {
   const onFailure = (message: string) => expect.fail(message)
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
-  engine = new Session({ spec, speed: 0, onFailure })
+  engine = new Engine({ spec, speed: 0, onFailure })
   await engine.booted
   const parts = { engine: { lab: engine, transport: engine.transport } }
   session = sessionFixture(labStore([]), parts).session

@@ -1,5 +1,5 @@
 import type { StartEngine } from '../../../hosts/engine/client'
-import { RecordedEngine } from '../../../hosts/engine/recorded-client'
+import { WaitingClient } from '../../../hosts/engine/waiting-client'
 import type { Moment } from '../../../lab/moment'
 import { createClusterStore, simulatorReflectors } from '../cluster-store'
 import { openLabStore } from '../lab-store'
@@ -10,7 +10,7 @@ import { fillTable } from './fill-table'
 
 export interface RecordedSession extends Session {
   /** Undefined unless the session opened at a recorded moment. */
-  readonly recording?: RecordedEngine
+  readonly recording?: WaitingClient
 }
 
 /** Records a session's present. Rejects if its engine has stopped. */
@@ -20,7 +20,7 @@ export async function recordMoment({ engine }: Session): Promise<Moment> {
 
 /** Opens a paused session at a recorded moment, with full tables. Its engine starts on demand. */
 export async function openMoment(moment: Moment, startEngine: StartEngine) {
-  const engine = new RecordedEngine(moment, startEngine)
+  const engine = new WaitingClient(moment, startEngine)
   engine.onWait = notifyWhileReplaying
   const lab = openLabStore(engine.lab)
   const live = simulatorReflectors(engine, lab)

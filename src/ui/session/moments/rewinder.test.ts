@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import type { StartEngine } from '../../../hosts/engine/client'
-import { Session as Engine } from '../../../hosts/engine/session'
+import { Engine } from '../../../hosts/engine/engine'
 import { defaultSpec } from '../../../lab/spec'
 import { openSession, timeOf } from '../session'
 import { Rewinder } from './rewinder'

@@ -2,7 +2,7 @@
 import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { KubeObject } from '../../../api/object'
-import { Session as Engine } from '../../../hosts/engine/session'
+import { Engine } from '../../../hosts/engine/engine'
 import { defaultSpec } from '../../../lab/spec'
 import { openLabStore } from '../lab-store'
 import type { Session } from '../session'

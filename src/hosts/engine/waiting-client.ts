@@ -2,7 +2,7 @@ import type { LabChannel } from '../../lab/lab'
 import { inspectionKey, type Moment } from '../../lab/moment'
 import type { EngineClient, StartEngine } from './client'
 import { failureResponse, type OnFailure } from './link'
-import { connectAfter, watchAfter } from './startup-gate'
+import { connectAfter, watchAfter } from './startup-queue'
 
 /** How long a moment is shown before a read starts its engine, so that quick steps start none. */
 const DWELL_MS = 1000
@@ -11,7 +11,7 @@ const DWELL_MS = 1000
  * An engine that is paused at a recorded moment, and responds from the recording. Any other request
  * starts a real engine, and waits until that has replayed the run up to the moment.
  */
-export class RecordedEngine implements EngineClient {
+export class WaitingClient implements EngineClient {
   /** Called whenever a client changes the cluster or runs its clock. */
   onInput: (() => void) | undefined
   /** Called if the first input has to wait for the replay. */

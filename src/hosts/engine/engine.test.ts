@@ -3,14 +3,14 @@ import type { KubeObject } from '../../api/object'
 import type { LinkMessage } from '../../lab/inspection'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import { seconds } from '../../sim/time'
-import { Session } from './session'
+import { Engine } from './engine'
 import { Standby } from './standby'
 
-const open: Session[] = []
+const open: Engine[] = []
 
-async function startSession(changes: Partial<ClusterSpec> = {}): Promise<Session> {
+async function startSession(changes: Partial<ClusterSpec> = {}): Promise<Engine> {
   const spec = { ...defaultSpec, masters: 1, workers: 1, ...changes }
-  const session = new Session({
+  const session = new Engine({
     spec,
     speed: 0,
     onFailure: (message) => {
@@ -223,7 +223,7 @@ describe('a session', () => {
     const run = await session.run()
     expect(run.inputs).toContainEqual(expect.objectContaining({ said: { type: 'hangUp' } }))
     expect(standby.canResume(run)).toBe(true)
-    const replayed = new Session({ spec: run.spec, speed: 0, past: run, onFailure: () => {} })
+    const replayed = new Engine({ spec: run.spec, speed: 0, past: run, onFailure: () => {} })
     open.push(replayed)
     await replayed.command([{ type: 'speed', speed: 0 }])
     expect(standby.canResume(await replayed.run())).toBe(false)

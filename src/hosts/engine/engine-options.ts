@@ -4,8 +4,8 @@ import type { ClusterSpec } from '../../lab/spec'
 import type { Downloader } from './download/downloader'
 import type { Speed } from './pacer'
 
-/** The settings that a host passes to a `Session`. */
-export interface SessionOptions {
+/** The settings that a host passes to an `Engine`. */
+export interface EngineOptions {
   readonly spec: ClusterSpec
   /** The speed of virtual time once the cluster has booted. */
   readonly speed: Speed
@@ -24,7 +24,7 @@ export interface SessionOptions {
    */
   readonly catchesProgramErrors?: boolean
   /**
-   * Called when the session stops because an invariant broke, a handler threw, or the lazily loaded
+   * Called when the engine stops because an invariant broke, a handler threw, or the lazily loaded
    * part of the engine failed to load.
    */
   readonly onFailure: (message: string) => void

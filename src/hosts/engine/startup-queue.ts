@@ -4,11 +4,11 @@ import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
 import { isReadOnly } from '../../cluster/read-only'
 
 /**
- * Delays client requests while a session starts. Reads wait for the end of the replay, so that they
+ * Delays client requests while an engine starts. Reads wait for the end of the replay, so that they
  * don't observe its intermediate states. Writes also wait for the boot, which includes loading the
  * rest of the engine's code.
  */
-export class StartupGate {
+export class StartupQueue {
   #whenReadable: Promise<unknown> | undefined
   #whenWritable: Promise<unknown> | undefined
 

@@ -31,25 +31,25 @@ import { ClusterTransport } from './cluster-transport'
 import { CommandRunner } from './command-runner'
 import { refuseDownload } from './download/downloader'
 import { Driver } from './driver'
+import type { EngineOptions } from './engine-options'
 import { inspectWithHelm, isHelmRequest } from './helm-inspection'
 import { Recorder } from './recorder'
-import type { SessionOptions } from './session-options'
 import { replay, start } from './startup'
-import { StartupGate } from './startup-gate'
+import { StartupQueue } from './startup-queue'
 
 /** A running cluster with its Kubernetes API and its lab channel, in the page's worker or in Node. */
-export class Session implements LabChannel {
+export class Engine implements LabChannel {
   readonly driver: Driver
   readonly cluster: Cluster
   readonly transport: Transport
   /** Resolves once nodes are Ready and add-ons are installed. False if the nodes timed out. */
   readonly booted: Promise<boolean>
   readonly #replayed: Promise<RestoreReport | undefined> | undefined
-  readonly #gate: StartupGate
+  readonly #queue: StartupQueue
   readonly #commands: CommandRunner
   #recorder: Recorder | undefined
 
-  constructor(options: SessionOptions) {
+  constructor(options: EngineOptions) {
     const { past, speed, download = (url) => Promise.resolve(refuseDownload(url)) } = options
     const driver = new Driver(options, (connection) => this.#commands.letShellRespond(connection))
     this.driver = driver
@@ -60,9 +60,9 @@ export class Session implements LabChannel {
       return start(driver, speed)
     }
     this.booted = this.#replayed?.then(startLive) ?? startLive()
-    this.#gate = new StartupGate(this.#replayed, this.booted)
-    this.#commands = new CommandRunner(driver, this.#gate.whenWritable)
-    this.transport = this.#gate.wrap(new ClusterTransport(driver))
+    this.#queue = new StartupQueue(this.#replayed, this.booted)
+    this.#commands = new CommandRunner(driver, this.#queue.whenWritable)
+    this.transport = this.#queue.wrap(new ClusterTransport(driver))
   }
 
   /** The time on the cluster's wall clock, in milliseconds since the Unix epoch. */
@@ -91,7 +91,7 @@ export class Session implements LabChannel {
   }
 
   async run(from = 0): Promise<Run> {
-    await this.#gate.whenReadable
+    await this.#queue.whenReadable
     const { cluster, journal } = this.driver
     const { sim } = cluster
     // The driver may have yielded between two events of the same microsecond. Handle the remaining
@@ -115,7 +115,7 @@ export class Session implements LabChannel {
   }
 
   async objects(kinds: readonly string[]): Promise<readonly KubeObject[]> {
-    await this.#gate.whenReadable
+    await this.#queue.whenReadable
     return this.cluster.objects().filter(({ kind = '' }) => kinds.includes(kind))
   }
 
@@ -126,7 +126,7 @@ export class Session implements LabChannel {
     }
     if (request.kind === 'lastKnown') return this.driver.apiProbe.lastKnown(request)
     if (isHelmRequest(request)) {
-      await this.#gate.whenWritable
+      await this.#queue.whenWritable
       return inspectWithHelm(this.cluster, request)
     }
     // Requests about shells, files and the store wait for the end of the boot: their code is loaded
@@ -134,31 +134,31 @@ export class Session implements LabChannel {
     const needsExtras = ['files', 'charts', 'completion', 'apiRequests', 'raft'].includes(
       request.kind,
     )
-    await (needsExtras ? this.#gate.whenWritable : undefined)
+    await (needsExtras ? this.#queue.whenWritable : undefined)
     if (!('shell' in request)) return this.cluster.inspect(request)
     const completion = this.driver.read(() => this.cluster.complete(request))
     return completion && new Promise((resolve) => completion.onDone(resolve))
   }
 
   async #inspectComponent(request: ComponentRequest): Promise<Inspection | undefined> {
-    await this.#gate.whenWritable
+    await this.#queue.whenWritable
     const appliedIndex = memberOn(this.cluster.machine(request.machine))?.appliedIndex
     const actions = this.driver.stories?.componentActions({ ...request, appliedIndex })
     return actions && { kind: 'component', actions }
   }
 
   async story(request: StoryRequest): Promise<Story | undefined> {
-    await this.#gate.whenWritable
+    await this.#queue.whenWritable
     return this.driver.stories?.story(request)
   }
 
   async storySteps(request: StoryRequest): Promise<readonly StepSummary[] | undefined> {
-    await this.#gate.whenWritable
+    await this.#queue.whenWritable
     return this.driver.stories?.steps(request)
   }
 
   async stepDetails(id: StepId): Promise<StepDetails | undefined> {
-    await this.#gate.whenWritable
+    await this.#queue.whenWritable
     return this.driver.stories?.details(id)
   }
 
@@ -172,13 +172,13 @@ export class Session implements LabChannel {
   }
 
   async recordedTimes(): Promise<readonly number[]> {
-    await this.#gate.whenWritable
+    await this.#queue.whenWritable
     this.driver.guard(() => this.#recorder?.flush())
     return [...(this.#recorder?.moments.keys() ?? [])]
   }
 
   async moment(time?: number): Promise<Moment | undefined> {
-    await this.#gate.whenWritable
+    await this.#queue.whenWritable
     if (time !== undefined) return this.#recorder?.moments.get(time)?.()
     const { sim } = this.cluster
     this.driver.guard(() => sim.runUntil(sim.now))
