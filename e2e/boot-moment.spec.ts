@@ -3,18 +3,17 @@ import path from 'node:path'
 import { expect, test } from '@playwright/test'
 import type { Moment } from '../src/lab/moment'
 import { startStaticHost } from '../src/testing/bench-page/static-host'
-import type { BootMoment } from '../src/ui/session/moments/boot-moment'
 import { Playground } from './page'
 
 const dist = path.resolve(import.meta.dirname, '../dist')
 
 /** Runs in the page. Returns the embedded moment, and the engine's at the end of its boot. */
-async function readMoments(): Promise<{ embedded: BootMoment; reached: BootMoment }> {
-  const embedded: BootMoment = JSON.parse(document.getElementById('boot-moment')!.textContent)
-  const response = await window.callEngine({ type: 'moment' })
-  const { spec, state, objects } = (response as { result: Moment }).result
-  const kinds = new Set(embedded.objects.map(({ kind }) => kind))
-  const reached = { spec, state, objects: objects.filter(({ kind }) => kinds.has(kind)) }
+async function readMoments(): Promise<{ embedded: Moment; reached: Moment }> {
+  const embedded: Moment = JSON.parse(document.getElementById('boot-moment')!.textContent)
+  const moment = (await window.callLab('moment'))!
+  const { kinds = [] } = embedded
+  const objects = moment.objects.filter(({ kind = '' }) => kinds.includes(kind))
+  const reached = { ...moment, kinds, objects, inspections: {}, responses: {} }
   return { embedded, reached: JSON.parse(JSON.stringify(reached)) }
 }
 

@@ -32,8 +32,6 @@ EOF`
 export async function runDiceController(playground: Playground): Promise<void> {
   await playground.run(commands)
   await playground.advance('15s')
-  const configMaps = await playground.page.evaluate(() =>
-    window.callEngine({ type: 'objects', kinds: ['ConfigMap'] }),
-  )
+  const configMaps = await playground.page.evaluate(() => window.callLab('objects', ['ConfigMap']))
   expect(JSON.stringify(configMaps)).toMatch(/"roll":"0\.\d+ at [^"]+ GMT\+0000"/)
 }

@@ -15,7 +15,7 @@ test("an engine's crash is reported, and the page recovers", async ({ page }) =>
     await page.route(script, async (route) => {
       const response = await route.fetch()
       const throwingListener = `addEventListener('message', ({ data }) => {
-        if (data.commands?.[0]?.type === 'speed') throw new Error(${JSON.stringify(errorMessage)})
+        if (data.args?.[0]?.[0]?.type === 'speed') throw new Error(${JSON.stringify(errorMessage)})
       })`
       await route.fulfill({ response, body: `${await response.text()}\n;${throwingListener}` })
     })

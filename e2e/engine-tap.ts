@@ -1,7 +1,9 @@
 // Gives journeys access to the port between a page and its engine worker, so that the page itself
 // needs no test hooks.
 import type { BrowserContext } from '@playwright/test'
-import type { FromEngine, ToEngine } from '../src/hosts/engine/protocol'
+import type { ApiRequest, ApiResponse } from '../src/client/request'
+import type { ToEngine } from '../src/hosts/engine/protocol'
+import type { LabCalls, LabMethod } from '../src/lab/lab'
 
 type Engine = Worker | MessagePort
 
@@ -11,11 +13,13 @@ declare global {
     enginesStarted: number
     /** Resolves once the page has saved its run as it is now. */
     nextSave(): Promise<void>
-    /**
-     * Sends a request of `src/hosts/engine/protocol.ts` to the newest live engine, and resolves with
-     * its response. Rejects if the engine ends first.
-     */
-    callEngine(request: object): Promise<FromEngine>
+    /** Calls the lab channel of the newest live engine. Rejects if the engine ends first. */
+    callLab<Method extends LabMethod>(
+      method: Method,
+      ...args: Parameters<LabCalls[Method]>
+    ): Promise<Awaited<ReturnType<LabCalls[Method]>>>
+    /** Like `callLab`, for the Kubernetes API. */
+    callApi(request: ApiRequest): Promise<ApiResponse>
   }
 }
 
@@ -52,14 +56,14 @@ function tapEngines(startSpeed: number): void {
     new Promise((resolve) => {
       let responses = 0
       currentEngine().addEventListener('message', (event) => {
-        if ((event as MessageEvent).data.type === 'run') responses += 1
+        if ((event as MessageEvent).data.value?.inputs) responses += 1
         if (responses === 3) resolve()
       })
     })
   // The page's own request ids never get this high, so it ignores these responses.
   let lastId = 1_000_000_000
-  window.callEngine = (request) =>
-    new Promise((resolve, reject) => {
+  const callEngine = <Result>(request: object) =>
+    new Promise<Result>((resolve, reject) => {
       const engine = currentEngine()
       lastId += 1
       const id = lastId
@@ -67,18 +71,20 @@ function tapEngines(startSpeed: number): void {
         const { data } = event as MessageEvent
         if (data.id !== id) return
         engine.removeEventListener('message', onMessage)
-        resolve(data)
+        resolve(data.type === 'answer' ? data.response : data.value)
       }
       engine.addEventListener('message', onMessage)
       engine.addEventListener('ended', () => reject(new Error('the engine has ended')))
       engine.postMessage({ ...request, id })
     })
+  window.callLab = (method, ...args) => callEngine({ type: 'call', method, args })
+  window.callApi = (request) => callEngine({ type: 'send', request })
 }
 
 const tapped = new WeakSet<BrowserContext>()
 
 /**
- * Defines `callEngine` in the context's future pages, and starts their new clusters at
+ * Defines `callLab` and `callApi` in the context's future pages, and starts their new clusters at
  * `startSpeed`. A replayed run keeps its own speed. Only the first call for a context has an effect.
  */
 export async function installEngineTap(context: BrowserContext, startSpeed: number): Promise<void> {

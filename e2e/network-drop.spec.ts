@@ -74,7 +74,7 @@ test('the page waits for each kind of file, and its run replays', async ({ page 
   })
 
   await playground.run('kubectl get cm job helm explain && kubectl label node worker-1 done=yes')
-  const nodes = await page.evaluate(() => window.callEngine({ type: 'objects', kinds: ['Node'] }))
+  const nodes = await page.evaluate(() => window.callLab('objects', ['Node']))
   expect(JSON.stringify(nodes)).toContain('"done":"yes"')
   await expectReplayable(page)
   expect(errors).toEqual([])

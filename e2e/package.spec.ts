@@ -146,11 +146,7 @@ async function confirmReview(page: Page, text: string): Promise<void> {
   await expect(page.getByTestId('review')).toHaveCount(0)
 }
 
-async function currentRun(page: Page) {
-  const response = await page.evaluate(() => window.callEngine({ type: 'run' }))
-  if (response.type !== 'run') throw new Error(`unexpected response: ${response.type}`)
-  return response.run
-}
+const currentRun = (page: Page) => page.evaluate(() => window.callLab('run'))
 
 test('the installed package', async ({ page }) => {
   await test.step('has no dependencies and serves the playground, which runs a controller', async () => {

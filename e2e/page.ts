@@ -92,9 +92,10 @@ export class Playground {
 
   /** Runs a lab command, and returns once the page shows the time at which it ended. */
   async command(command: LabCommand): Promise<void> {
-    const request: object = { type: 'command', commands: [command] }
-    const response = await this.page.evaluate((sent) => window.callEngine(sent), request)
-    const result = response.type === 'commanded' ? response.results[0] : undefined
+    const [result] = await this.page.evaluate(
+      (sent) => window.callLab('command', [sent as LabCommand]),
+      command as object,
+    )
     if (!result?.ok) throw new Error(`the lab command ${command.type} failed: ${result?.error}`)
     await expect.poll(() => this.time()).toBeGreaterThanOrEqual(result.time)
   }

@@ -7,12 +7,9 @@ test.use({ viewport: tallViewport })
 /** Returns the name, node and readiness of each pod in the API server's watch cache. */
 async function listPods(page: Page): Promise<readonly string[]> {
   const path = '/api/v1/namespaces/default/pods'
-  const request = { method: 'GET', path, query: { resourceVersion: '0' } }
-  const reply = await page.evaluate(
-    (request) => window.callEngine({ type: 'send', request }),
-    request,
-  )
-  const { items } = (reply as { response: { body: { items: Pod[] } } }).response.body
+  const request = { method: 'GET', path, query: { resourceVersion: '0' } } as const
+  const reply = await page.evaluate((sent) => window.callApi(sent), request)
+  const { items } = reply.body as { items: Pod[] }
   return items.map(({ metadata, spec, status }) => {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready')
     const isReady = ready?.status === 'True' && !metadata.deletionTimestamp

@@ -37,7 +37,7 @@ function initSecondClient(): void {
   window.writeNote = async (name) => {
     const path = '/api/v1/namespaces/default/configmaps'
     const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }
-    await window.callEngine({ type: 'send', request: { method: 'POST', path, body } })
+    await window.callApi({ method: 'POST', path, body })
     window.nextSave().then(() => window.isOld(name))
   }
 }

@@ -65,11 +65,8 @@ async function snapshotOf(page: Page): Promise<unknown> {
   const kinds = ['Node', 'Namespace', 'Pod', 'Service', 'Deployment', 'ReplicaSet', 'StatefulSet']
   const more = ['DaemonSet', 'Job', 'CronJob', 'ConfigMap', 'Secret', 'EndpointSlice', 'Event']
   const [run, objects] = await page.evaluate(
-    (all) => {
-      const { callEngine } = window
-      return Promise.all([callEngine({ type: 'run' }), callEngine({ type: 'objects', kinds: all })])
-    },
+    (all) => Promise.all([window.callLab('run'), window.callLab('objects', all)]),
     [...kinds, ...more],
   )
-  return [run.type === 'run' && run.run.traceHash, objects.type === 'objects' && objects.objects]
+  return [run.traceHash, objects]
 }

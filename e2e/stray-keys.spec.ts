@@ -24,9 +24,8 @@ async function typeWithPauses(page: Page, text: string): Promise<void> {
 /** The run's inputs, and the number of runs that the page has started. */
 function runState(page: Page) {
   return page.evaluate(async () => {
-    const response = await window.callEngine({ type: 'run', from: 0 })
-    if (response.type !== 'run') throw new Error(`the engine responded with ${response.type}`)
-    return { inputs: response.run.inputs, runCount: window.enginesStarted }
+    const { inputs } = await window.callLab('run')
+    return { inputs, runCount: window.enginesStarted }
   })
 }
 

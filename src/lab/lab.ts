@@ -33,8 +33,13 @@ export interface ProgramBody {
   readonly staysPaused?: boolean
 }
 
-/** The client interface of the lab channel, which is the same in the page and over HTTP. */
+/**
+ * The client interface of the lab channel, which is the same in the page and over HTTP. To add a
+ * method, list it here and in `labMethods`, and implement it in `src/hosts/engine/engine.ts`.
+ */
 export interface LabChannel {
+  /** Resolves once the cluster has booted or replayed its run, and so accepts inputs. */
+  whenReady(): Promise<void>
   state(): Promise<LabState>
   /**
    * Calls `listener` when the state changes, at most ten times a second. Returns a function that
@@ -107,4 +112,37 @@ export interface LabChannel {
    * that hasn't changed keeps its identity. Returns a function that unsubscribes.
    */
   subscribeCaptions(listener: (captions: readonly Caption[]) => void): () => void
+}
+
+/** The methods whose arguments and results are data, so that any port can carry them. */
+export type LabCalls = Omit<LabChannel, `subscribe${string}`>
+export type LabMethod = keyof LabCalls
+
+/** An `input` can change the run, and a `read` can't. Neither can a `setting`, which has no result. */
+export type CallKind = 'read' | 'input' | 'setting'
+
+/** Every client and server of the lab channel is derived from this table. */
+export const labMethods: {
+  readonly [Method in LabMethod]: ReturnType<LabCalls[Method]> extends Promise<unknown>
+    ? 'read' | 'input'
+    : 'setting'
+} = {
+  whenReady: 'read',
+  state: 'read',
+  command: 'input',
+  run: 'read',
+  restoreReport: 'read',
+  replayAttempt: 'input',
+  objects: 'read',
+  trace: 'read',
+  cancel: 'setting',
+  story: 'read',
+  storySteps: 'read',
+  stepDetails: 'read',
+  nextRow: 'input',
+  record: 'setting',
+  recordedTimes: 'read',
+  moment: 'read',
+  inspect: 'read',
+  observe: 'setting',
 }

@@ -8,18 +8,20 @@ import type { ClusterSpec } from './spec'
 import type { LabState } from './state'
 import type { Story, StoryAnchor } from './story'
 
-/** What a paused replay of `past` would report. */
+/** What a paused replay of `past` would report. The build stores some as JSON. */
 export interface Moment {
   readonly spec: ClusterSpec
   readonly past: RunHistory
   readonly state: LabState
   /** During an outage of the API, the objects are from its start. */
   readonly objects: readonly KubeObject[]
+  /** The only kinds that `objects` has, if the build has left out the others to save bytes. */
+  readonly kinds?: readonly string[]
   readonly captions: readonly Caption[]
   /** The results of the stage's usual requests, by `inspectionKey`. */
-  readonly inspections: ReadonlyMap<string, Inspection | undefined>
+  readonly inspections: { readonly [key: string]: Inspection | undefined }
   /** The Metrics API's lists, by path. A request without an immediate response is missing. */
-  readonly responses: ReadonlyMap<string, ApiResponse | undefined>
+  readonly responses: { readonly [path: string]: ApiResponse | undefined }
   /** What the plan's anchor had caused by then. Undefined without an anchor. */
   readonly story: Story | undefined
 }

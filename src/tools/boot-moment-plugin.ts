@@ -10,7 +10,7 @@ import type { Plugin, Rollup } from 'vite'
 import { engineScriptsOf, textOf } from './engine-prefetch.ts'
 
 /** The kinds that the stage draws by default. All kinds would be four times as large. */
-const DRAWN_KINDS = /^(Node|Pod|Namespace|Lease|Service|EndpointSlice)$/
+const DRAWN_KINDS = ['Node', 'Pod', 'Namespace', 'Lease', 'Service', 'EndpointSlice']
 
 /** Gives the engine's script the global scope of a Web Worker, and requests its first moment. */
 const WORKER_SOURCE = `
@@ -20,12 +20,12 @@ const WORKER_SOURCE = `
   globalThis.self = {
     postMessage(message) {
       if (message.type === 'failed') throw new Error(message.message)
-      if (message.type === 'recorded') parentPort.postMessage(message.result)
+      if (message.type === 'result') parentPort.postMessage(message.value)
     },
   }
   import(url).then(() => {
     self.onmessage({ data: { type: 'start', spec, speed: 0 } })
-    self.onmessage({ data: { type: 'moment', id: 1 } })
+    self.onmessage({ data: { type: 'call', id: 1, method: 'moment', args: [] } })
   })`
 
 /** `specs` has the cluster that each page starts on a first visit, by the page's path. */
@@ -56,9 +56,10 @@ async function boot(bundle: Rollup.OutputBundle, spec: object): Promise<object> 
   const url = pathToFileURL(pathOf(engineScriptsOf(bundle).worker[0]!)).href
   const worker = new Worker(WORKER_SOURCE, { eval: true, execArgv: [], workerData: { url, spec } })
   try {
-    const [{ state, objects }] = await once(worker, 'message')
-    const isDrawn = ({ kind }: { readonly kind: string }) => DRAWN_KINDS.test(kind)
-    return { spec, state, objects: objects.filter(isDrawn) }
+    const [moment] = await once(worker, 'message')
+    const isDrawn = ({ kind }: { readonly kind: string }) => DRAWN_KINDS.includes(kind)
+    const objects = moment.objects.filter(isDrawn)
+    return { ...moment, kinds: DRAWN_KINDS, objects, inspections: {}, responses: {} }
   } finally {
     await worker.terminate()
     fs.rmSync(directory, { recursive: true })

@@ -11,7 +11,8 @@ const path = require('node:path')
  */
 const table = {
   ui: [
-    'engine/(client|apply-copy|(attached|booting|recorded)-client|protocol|request-handler|download/route)',
+    'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
+    'engine/(apply-copy|download/route)',
     'lessons',
     'site',
     'shell/language/source',

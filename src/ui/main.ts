@@ -1,4 +1,5 @@
 import { type EngineClient, startEngine } from '../hosts/engine/client'
+import type { Moment } from '../lab/moment'
 import type { PackagedLesson } from '../lessons/packaged-lesson'
 import { isAttachUrl } from './base/attach-mode'
 import { isEmbedded } from './base/embedded'
@@ -10,7 +11,7 @@ import { readSetting } from './base/settings'
 import { supportTranslation } from './base/translation/detect-translator'
 import { correctZoomedRects } from './base/zoomed-rects'
 import { startEarlyEngine } from './lessons/class/early-engine'
-import { type BootMoment, bootMomentFor } from './session/moments/boot-moment'
+import { bootMomentFor } from './session/moments/boot-moment'
 import {
   engineNameFor,
   freshRunStart,
@@ -86,7 +87,7 @@ function startSimulator(root: HTMLElement): void {
 }
 
 /** Draws the booted cluster first, so its engine's script waits for the picture's code. */
-async function startAtBootMoment(root: HTMLElement, fresh: RunStart, bootMoment: BootMoment) {
+async function startAtBootMoment(root: HTMLElement, fresh: RunStart, bootMoment: Moment) {
   const page = import('./app/page')
   const [start] = await Promise.all([resolveRunStart(fresh), waitForModuleDownloads(page)])
   window.prefetchEngine?.()

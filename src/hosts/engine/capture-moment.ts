@@ -34,7 +34,7 @@ export function captureMoment(driver: Driver, anchor?: StoryAnchor): () => Momen
   const story = anchor && driver.stories?.story({ question: 'follow', anchor })
   const own = cluster.objects().filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
   const get = (path: string) => driver.read(() => cluster.outside.send({ method: 'GET', path }))
-  const responses = new Map(metricsPaths(own).map((path) => [path, get(path)?.value]))
+  const responses = Object.fromEntries(metricsPaths(own).map((path) => [path, get(path)?.value]))
   const inspect = (request: Request) =>
     request.kind === 'controller'
       ? inspectController(cluster, driver.stories, request.object)
@@ -46,7 +46,9 @@ export function captureMoment(driver: Driver, anchor?: StoryAnchor): () => Momen
     state,
     objects: objects(),
     captions,
-    inspections: new Map(results.map(([request, result]) => [inspectionKey(request), result])),
+    inspections: Object.fromEntries(
+      results.map(([request, result]) => [inspectionKey(request), result]),
+    ),
     responses,
     story,
   })

@@ -70,6 +70,10 @@ export class Engine implements LabChannel {
     return this.cluster.spec.epochMs + this.cluster.sim.now / 1000
   }
 
+  async whenReady(): Promise<void> {
+    await this.#queue.whenWritable
+  }
+
   state(): Promise<LabState> {
     return Promise.resolve(this.driver.state())
   }

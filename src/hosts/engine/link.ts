@@ -1,16 +1,14 @@
-import type { KubeObject } from '../../api/object'
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { AbortSignalLike, Transport, WatchSink } from '../../client/transport'
 import type { Caption } from '../../lab/caption'
-import type { CommandResult, LabCommand } from '../../lab/commands'
-import type { Inspection, LinkMessage } from '../../lab/inspection'
+import type { LinkMessage } from '../../lab/inspection'
 import type { LabChannel } from '../../lab/lab'
-import type { RestoreReport } from '../../lab/outcome'
 import type { Run } from '../../lab/run'
-import type { LabState, TraceRecord } from '../../lab/state'
+import type { LabState } from '../../lab/state'
 import { reportOutage } from '../../site/outage'
 import { applyCaptionChange } from './caption-changes'
+import { forwardCalls, type LabCall } from './lab-calls'
 import type { FromEngine, ToEngine } from './protocol'
 import { applyStateChange } from './state-changes'
 
@@ -43,28 +41,8 @@ export function transportOver(link: EngineLink): Transport {
 
 export function labOver(link: EngineLink): LabChannel {
   return {
-    state: () => link.call<LabState>((id) => ({ type: 'state', id })),
+    ...forwardCalls((call) => link.call(call)),
     subscribe: (listener) => link.subscribe(listener),
-    command: (commands: readonly LabCommand[]) =>
-      link.call<readonly CommandResult[]>((id) => ({ type: 'command', id, commands })),
-    trace: (from, limit) =>
-      link.call<readonly TraceRecord[]>((id) => ({ type: 'trace', id, from, limit })),
-    run: (from = 0) => link.call<Run>((id) => ({ type: 'run', id, from })),
-    restoreReport: () =>
-      link.call<RestoreReport | undefined>((id) => ({ type: 'restoreReport', id })),
-    objects: (kinds) => link.call<readonly KubeObject[]>((id) => ({ type: 'objects', id, kinds })),
-    replayAttempt: (attempt) => link.call((id) => ({ type: 'replayAttempt', id, attempt })),
-    cancel: () => link.post({ type: 'cancel' }),
-    inspect: (request) =>
-      link.call<Inspection | undefined>((id) => ({ type: 'inspect', id, request })),
-    story: (request) => link.call((id) => ({ type: 'story', id, request })),
-    storySteps: (request) => link.call((id) => ({ type: 'storySteps', id, request })),
-    stepDetails: (step) => link.call((id) => ({ type: 'stepDetails', id, step })),
-    nextRow: (request) => link.call((id) => ({ type: 'nextRow', id, request })),
-    record: (plan) => link.post({ type: 'record', plan }),
-    recordedTimes: () => link.call((id) => ({ type: 'recordedTimes', id })),
-    moment: (time) => link.call((id) => ({ type: 'moment', id, time })),
-    observe: (what) => link.post({ type: 'observe', what }),
     subscribeMessages: (listener) => link.subscribeMessages(listener),
     subscribeCaptions: (listener) => link.subscribeCaptions(listener),
   }
@@ -99,19 +77,13 @@ export class EngineLink {
     this.#port.post(message)
   }
 
-  /** Sends a request and resolves to its result. Rejects if the engine has failed or was closed. */
-  call<T>(message: (id: number) => ToEngine): Promise<T> {
+  /** Sends a call and resolves to its result. Rejects if the engine has failed or was closed. */
+  call(call: LabCall): Promise<unknown> {
+    if (this.#failure) return Promise.reject(new Error(this.#failure))
     return new Promise((resolve, reject) => {
-      if (this.#failure) {
-        reject(new Error(this.#failure))
-        return
-      }
       const id = ++this.#lastId
-      this.#pendingCalls.set(id, {
-        resolve: resolve as (value: unknown) => void,
-        fail: (reason) => reject(new Error(reason)),
-      })
-      this.post(message(id))
+      this.#pendingCalls.set(id, { resolve, fail: (reason) => reject(new Error(reason)) })
+      this.post({ type: 'call', id, ...call })
     })
   }
 
@@ -213,6 +185,13 @@ export class EngineLink {
 
   receive(message: FromEngine): void {
     switch (message.type) {
+      case 'answer':
+        this.#pendingCalls.get(message.id)?.resolve(message.response)
+        break
+      case 'result':
+        this.#pendingCalls.get(message.id)?.resolve(message.value)
+        this.#pendingCalls.delete(message.id)
+        break
       case 'events':
         for (const { id, events } of message.batches) {
           for (const event of events) this.#watches.get(id)?.onEvent(event)
@@ -253,24 +232,6 @@ export class EngineLink {
       case 'failed':
         this.fail(message.message, message.run)
         break
-      default:
-        this.#resolveCall(message)
     }
-  }
-
-  #resolveCall(message: Extract<FromEngine, { readonly id: number }>): void {
-    const call = this.#pendingCalls.get(message.id)
-    this.#pendingCalls.delete(message.id)
-    if (message.type === 'answer') call?.resolve(message.response)
-    else if (message.type === 'commanded') call?.resolve(message.results)
-    else if (message.type === 'state') call?.resolve(message.state)
-    else if (message.type === 'trace') call?.resolve(message.records)
-    else if (message.type === 'run') call?.resolve(message.run)
-    else if (message.type === 'objects') call?.resolve(message.objects)
-    else if (message.type === 'restoreReport') call?.resolve(message.report)
-    else if (message.type === 'divergence') call?.resolve(message.cause)
-    else if (message.type === 'inspected') call?.resolve(message.inspection)
-    else if (message.type === 'recorded') call?.resolve(message.result)
-    else if (message.type === 'storyResult') call?.resolve(message.result)
   }
 }

@@ -51,9 +51,9 @@ it('records at each caption what a replay has there, and leaves the run unchange
     expect(moment.objects.filter(({ kind }) => kind === 'Pod')).toMatchObject(
       (body as ObjectList<Pod>).items,
     )
-    expect([...moment.inspections.values()].map((one) => one?.kind)).toEqual(
+    expect(Object.values(moment.inspections).map((one) => one?.kind)).toEqual(
       expect.arrayContaining(['pod', 'service', 'controller', 'raft', 'apiRequests']),
     )
-    expect([...moment.responses.values()]).not.toContain(undefined)
+    expect(Object.values(moment.responses)).not.toContain(undefined)
   }
 })

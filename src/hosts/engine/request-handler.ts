@@ -2,6 +2,7 @@ import type { Connection } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
 import type { Transport, WatchHandle } from '../../client/transport'
 import type { LabChannel } from '../../lab/lab'
+import { invoke } from './lab-calls'
 import type { ClientRequest, FromEngine } from './protocol'
 
 interface ServedEngine {
@@ -30,24 +31,29 @@ export class RequestHandler {
    * the engine has failed.
    */
   handle(message: ClientRequest): Promise<void> | undefined {
+    const { transport, lab } = this.#engine
+    const { id } = message
     switch (message.type) {
+      case 'send':
+        return transport
+          .send(message.request)
+          .then((response) => this.#post({ type: 'answer', id, response }))
+      case 'call':
+        return (
+          lab &&
+          Promise.resolve(invoke(lab, message)).then((value) =>
+            this.#post({ type: 'result', id, value }),
+          )
+        )
       case 'watch':
-        return void this.#watch(message.id, message.request)
+        return void this.#watch(id, message.request)
       case 'unwatch':
-        this.#watches.get(message.id)?.close()
-        return void this.#watches.delete(message.id)
+        this.#watches.get(id)?.close()
+        return void this.#watches.delete(id)
       case 'connect':
-        return void this.#connect(message.id, message.request)
+        return void this.#connect(id, message.request)
       case 'say':
-        return void this.#connections.get(message.id)?.send(message.said)
-      case 'cancel':
-        return void this.#engine.lab?.cancel()
-      case 'record':
-        return void this.#engine.lab?.record(message.plan)
-      case 'observe':
-        return void this.#engine.lab?.observe(message.what)
-      default:
-        return this.#call(message)?.then(this.#post)
+        return void this.#connections.get(id)?.send(message.said)
     }
   }
 
@@ -59,58 +65,6 @@ export class RequestHandler {
   hangUpConnections(): void {
     for (const connection of this.#connections.values()) connection.send({ type: 'hangUp' })
     this.#connections.clear()
-  }
-
-  /**
-   * Calls the engine and wraps the result as a response. Undefined for an unknown type of message.
-   */
-  #call(message: Extract<ClientRequest, { readonly id: number }>): Promise<FromEngine> | undefined {
-    const { transport, lab } = this.#engine
-    const { id } = message
-    if (message.type === 'send') {
-      return transport.send(message.request).then((response) => ({ type: 'answer', id, response }))
-    }
-    if (!lab) return undefined
-    switch (message.type) {
-      case 'command':
-        return lab.command(message.commands).then((results) => ({ type: 'commanded', id, results }))
-      case 'state':
-        return lab.state().then((state) => ({ type: 'state', id, state }))
-      case 'trace':
-        return lab
-          .trace(message.from, message.limit)
-          .then((records) => ({ type: 'trace', id, records }))
-      case 'run':
-        return lab.run(message.from).then((run) => ({ type: 'run', id, run }))
-      case 'restoreReport':
-        return lab.restoreReport().then((report) => ({ type: 'restoreReport', id, report }))
-      case 'replayAttempt':
-        return lab
-          .replayAttempt(message.attempt)
-          .then((cause) => ({ type: 'divergence', id, cause }))
-      case 'objects':
-        return lab.objects(message.kinds).then((objects) => ({ type: 'objects', id, objects }))
-      case 'inspect':
-        return lab
-          .inspect(message.request)
-          .then((inspection) => ({ type: 'inspected', id, inspection }))
-      case 'story':
-        return lab.story(message.request).then((result) => ({ type: 'storyResult', id, result }))
-      case 'storySteps':
-        return lab
-          .storySteps(message.request)
-          .then((result) => ({ type: 'storyResult', id, result }))
-      case 'stepDetails':
-        return lab.stepDetails(message.step).then((result) => ({ type: 'storyResult', id, result }))
-      case 'recordedTimes':
-        return lab.recordedTimes().then((result) => ({ type: 'recorded', id, result }))
-      case 'moment':
-        return lab.moment(message.time).then((result) => ({ type: 'recorded', id, result }))
-      case 'nextRow':
-        return lab.nextRow(message.request).then((result) => ({ type: 'storyResult', id, result }))
-      default:
-        return undefined
-    }
   }
 
   #watch(id: number, request: ApiRequest): void {

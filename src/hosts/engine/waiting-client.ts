@@ -1,170 +1,162 @@
-import type { LabChannel } from '../../lab/lab'
+import type { ApiRequest, ApiResponse } from '../../client/request'
+import type { AbortSignalLike, Transport } from '../../client/transport'
+import { type CallKind, type LabChannel, labMethods } from '../../lab/lab'
 import { inspectionKey, type Moment } from '../../lab/moment'
-import type { EngineClient, StartEngine } from './client'
-import { failureResponse, type OnFailure } from './link'
-import { connectAfter, watchAfter } from './startup-queue'
+import type { EngineClient } from './client'
+import { delayTransport, watchAfter } from './delayed-transport'
+import type { Downloader } from './download/downloader'
+import { forwardCalls, invoke } from './lab-calls'
+import type { OnFailure } from './link'
 
 /** How long a moment is shown before a read starts its engine, so that quick steps start none. */
 const DWELL_MS = 1000
 
+const ignoreClose = () => {}
+
 /**
- * An engine that is paused at a recorded moment, and responds from the recording. Any other request
- * starts a real engine, and waits until that has replayed the run up to the moment.
+ * Responds from a recorded moment until an engine has reached it. Any call that the recording can't
+ * serve starts that engine, and waits for it.
  */
 export class WaitingClient implements EngineClient {
+  readonly moment: Moment
+  readonly transport: Transport = this.#createTransport()
+  readonly lab: LabChannel = this.#createLab()
+  /** Resolves when the engine has reached the moment. Rejects if it fails or is closed first. */
+  readonly whenLive: Promise<EngineClient>
   /** Called whenever a client changes the cluster or runs its clock. */
   onInput: (() => void) | undefined
-  /** Called if the first input has to wait for the replay. */
-  onWait: ((replay: Promise<unknown>) => void) | undefined
-  readonly #moment: Moment
-  readonly #startEngine: StartEngine
+  /** Called if the first input has to wait for the engine. */
+  onWait: (() => void) | undefined
+  readonly #startEngine: () => EngineClient
   readonly #openedMs = performance.now()
-  readonly #failureListeners = new Set<OnFailure>()
-  #resolve!: (engine: EngineClient) => void
-  #reject!: (error: Error) => void
-  /** Rejects if this engine closes first. */
-  readonly #caughtUp = new Promise<EngineClient>((resolve, reject) => {
-    this.#resolve = resolve
-    this.#reject = reject
-  })
-  /** Resolves once the real engine has caught up, and never if this one closes first. */
-  readonly #whenLive = new Promise<EngineClient>((resolve) =>
-    this.#caughtUp.then(resolve, () => {}),
-  )
-  #started: EngineClient | undefined
-  #live: EngineClient | undefined
+  readonly #whenStarted: Promise<EngineClient>
+  #onStarted!: (engine: EngineClient) => void
+  #onClosed!: (error: Error) => void
+  #engine: EngineClient | undefined
   #timer: ReturnType<typeof setTimeout> | undefined
+  #isLive = false
   #hasInput = false
   #isClosed = false
 
-  constructor(moment: Moment, startEngine: StartEngine) {
-    this.#moment = moment
+  /** `startEngine` returns an engine that will be ready at `moment`, with the same clock speed. */
+  constructor(moment: Moment, startEngine: () => EngineClient) {
+    this.moment = moment
     this.#startEngine = startEngine
+    this.#whenStarted = new Promise((resolve, reject) => {
+      this.#onStarted = resolve
+      this.#onClosed = reject
+    })
+    this.whenLive = this.#whenStarted.then(async (engine) => {
+      await engine.lab.whenReady()
+      this.#isLive = true
+      return engine
+    })
+    // Each waiting call receives the error, and there may be none.
+    this.whenLive.catch(ignoreClose)
+    if (!this.#isAtMoment) this.#start()
   }
 
   get isLive(): boolean {
-    return this.#live !== undefined
+    return this.#isLive
   }
 
-  /** Starts the real engine, once the user has stayed at this moment for a while. */
+  /** Whether the cluster stays as it was recorded: its clock is paused, and it has had no input. */
+  get #isAtMoment(): boolean {
+    return this.moment.state.speed === 0 && !this.#hasInput
+  }
+
+  /** Starts the engine, once the user has stayed at this moment for a while. */
   prepare(): void {
     this.#timer ??= setTimeout(() => this.#start(), this.#openedMs + DWELL_MS - performance.now())
   }
 
-  /** Opens a watch once the real engine has caught up. */
-  watchWhenLive(open: () => { close(): void }): { close(): void } {
-    return watchAfter(this.#whenLive, open)
-  }
-
-  readonly transport: EngineClient['transport'] = {
-    send: async (request, signal) => {
-      const isRead = request.method === 'GET'
-      const recorded = isRead && !this.#live && this.#moment.responses.get(request.path)
-      if (recorded) return recorded as never
-      return (isRead ? this.#forRead() : this.#forInput()).then(
-        ({ transport }) => transport.send(request, signal),
-        (error: Error) => failureResponse(error.message) as never,
-      )
-    },
-    watch: (request, sink) => {
-      this.prepare()
-      return this.watchWhenLive(() => this.#live!.transport.watch(request, sink))
-    },
-    connect: (request, onFrame) => {
-      this.#forInput().catch((error: Error) =>
-        onFrame({ type: 'done', response: failureResponse(error.message) }),
-      )
-      return connectAfter(this.#whenLive, () => this.#live!.transport.connect(request, onFrame))
-    },
-  }
-
-  readonly lab: LabChannel = {
-    state: async () => (this.#hasInput ? (await this.#caughtUp).lab.state() : this.#moment.state),
-    moment: async (time) =>
-      this.#hasInput || time !== undefined
-        ? (await this.#forRead()).lab.moment(time)
-        : this.#moment,
-    inspect: async (request) => {
-      const { inspections } = this.#moment
-      const key = inspectionKey(request)
-      if (!this.#live && inspections.has(key)) return inspections.get(key)
-      return (await this.#forRead()).lab.inspect(request)
-    },
-    command: async (commands) => {
-      const isPause = commands.every((command) => command.type === 'speed' && command.speed === 0)
-      if (this.#hasInput || !isPause) return (await this.#forInput()).lab.command(commands)
-      return commands.map(() => ({ ok: true, time: this.#moment.past.time }))
-    },
-    nextRow: async (request) => (await this.#forInput()).lab.nextRow(request),
-    replayAttempt: async (attempt) => (await this.#forInput()).lab.replayAttempt(attempt),
-    run: async (from) => (await this.#forRead()).lab.run(from),
-    objects: async (kinds) => (await this.#forRead()).lab.objects(kinds),
-    trace: async (from, limit) => (await this.#forRead()).lab.trace(from, limit),
-    story: async (request) => (await this.#forRead()).lab.story(request),
-    storySteps: async (request) => (await this.#forRead()).lab.storySteps(request),
-    stepDetails: async (id) => (await this.#forRead()).lab.stepDetails(id),
-    recordedTimes: async () => (await this.#forRead()).lab.recordedTimes(),
-    restoreReport: async () => undefined,
-    cancel: () => this.#live?.lab.cancel(),
-    record: (plan) => void this.#whenLive.then(({ lab }) => lab.record(plan)),
-    observe: (what) => {
-      if (what.pods) this.prepare()
-      void this.#whenLive.then(({ lab }) => lab.observe(what))
-    },
-    subscribe: (listener) => {
-      if (!this.#live) listener(this.#moment.state)
-      return this.#subscribe((lab) => lab.subscribe(listener))
-    },
-    subscribeCaptions: (listener) => {
-      if (!this.#live) listener(this.#moment.captions)
-      return this.#subscribe((lab) => lab.subscribeCaptions(listener))
-    },
-    subscribeMessages: (listener) => this.#subscribe((lab) => lab.subscribeMessages(listener)),
-  }
-
   onFailure(listener: OnFailure): void {
-    this.#failureListeners.add(listener)
+    this.#whenStarted.then((engine) => engine.onFailure(listener), ignoreClose)
   }
 
-  serveDownloads: EngineClient['serveDownloads'] = (downloader) =>
-    void this.#whenLive.then((engine) => engine.serveDownloads?.(downloader))
+  serveDownloads(downloader: Downloader): void {
+    this.#whenStarted.then((engine) => engine.serveDownloads?.(downloader), ignoreClose)
+  }
 
   close(): void {
     this.#isClosed = true
-    this.#started?.close()
-    this.#reject(new Error('the cluster was closed'))
+    this.#engine?.close()
+    this.#onClosed(new Error('the cluster was closed'))
   }
 
-  #subscribe(subscribe: (lab: LabChannel) => () => void): () => void {
-    return this.watchWhenLive(() => ({ close: subscribe(this.#live!.lab) })).close
+  #createTransport(): Transport {
+    const delayed = delayTransport((kind) =>
+      this.#engineFor(kind).then(({ transport }) => transport),
+    )
+    return {
+      ...delayed,
+      send: async <T>(request: ApiRequest, signal?: AbortSignalLike) => {
+        const recorded =
+          request.method === 'GET' && !this.#isLive && this.moment.responses[request.path]
+        return recorded ? (recorded as ApiResponse<T>) : delayed.send<T>(request, signal)
+      },
+    }
   }
 
-  #forRead(): Promise<EngineClient> {
-    this.prepare()
-    return this.#caughtUp
+  #createLab(): LabChannel {
+    // Both `then`s of a call match those of a request, so the engine receives them in order.
+    const delayed = forwardCalls((call) =>
+      this.#engineFor(labMethods[call.method])
+        .then(({ lab }) => lab)
+        .then((lab) => invoke(lab, call)),
+    )
+    const subscribe = (open: (lab: LabChannel) => () => void) =>
+      watchAfter(this.whenLive, ({ lab }) => ({ close: open(lab) })).close
+    return {
+      ...delayed,
+      state: async () => (this.#isAtMoment ? this.moment.state : delayed.state()),
+      moment: async (time) =>
+        this.#isAtMoment && time === undefined ? this.moment : delayed.moment(time),
+      inspect: async (request) => {
+        const { inspections } = this.moment
+        const key = inspectionKey(request)
+        return !this.#isLive && key in inspections ? inspections[key] : delayed.inspect(request)
+      },
+      command: async (commands) => {
+        const isPause = commands.every((command) => command.type === 'speed' && command.speed === 0)
+        if (!isPause || !this.#isAtMoment) return delayed.command(commands)
+        return commands.map(() => ({ ok: true, time: this.moment.past.time }))
+      },
+      restoreReport: async () => undefined,
+      cancel: () => {
+        if (this.#isLive) delayed.cancel()
+      },
+      observe: (what) => {
+        if (what.pods) this.prepare()
+        delayed.observe(what)
+      },
+      subscribe: (listener) => {
+        if (!this.#isLive) listener(this.moment.state)
+        return subscribe((lab) => lab.subscribe(listener))
+      },
+      subscribeCaptions: (listener) => {
+        if (!this.#isLive) listener(this.moment.captions)
+        return subscribe((lab) => lab.subscribeCaptions(listener))
+      },
+      subscribeMessages: (listener) => subscribe((lab) => lab.subscribeMessages(listener)),
+    }
   }
 
-  #forInput(): Promise<EngineClient> {
-    if (this.#isClosed) return this.#caughtUp
-    if (!this.#live && !this.#hasInput) this.onWait?.(this.#caughtUp)
-    this.#hasInput = true
-    this.#start()
-    this.onInput?.()
-    return this.#caughtUp
+  /** An input starts the engine at once, a read after a while, and a setting doesn't start it. */
+  #engineFor(kind: CallKind): Promise<EngineClient> {
+    if (kind === 'read') this.prepare()
+    if (kind === 'input' && !this.#isClosed) {
+      if (!this.#isLive && !this.#hasInput) this.onWait?.()
+      this.#hasInput = true
+      this.#start()
+      this.onInput?.()
+    }
+    return this.whenLive
   }
 
   #start(): void {
-    if (this.#started || this.#isClosed) return
-    const { spec, past } = this.#moment
-    const engine = this.#startEngine(spec, { past, speed: 0 })
-    this.#started = engine
-    engine.onFailure((message, run) => {
-      for (const listener of this.#failureListeners) listener(message, run)
-    })
-    // Commands wait for the end of the replay.
-    engine.lab.command([]).then(() => {
-      this.#live = engine
-      this.#resolve(engine)
-    }, this.#reject)
+    if (this.#engine || this.#isClosed) return
+    this.#engine = this.#startEngine()
+    this.#onStarted(this.#engine)
   }
 }

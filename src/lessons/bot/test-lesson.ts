@@ -109,8 +109,7 @@ async function runPlay(
 }
 
 async function readEtcdLeader(lab: LabChannel): Promise<string | undefined> {
-  // A command waits for the end of the boot.
-  await lab.command([])
+  await lab.whenReady()
   return (await lab.state()).etcd.find(({ role }) => role === 'leader')?.machine
 }
 

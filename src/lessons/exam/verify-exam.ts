@@ -72,8 +72,7 @@ async function resultsAtEnd(
   if (tasks && !hasLateAction) return tasks
   const past = { inputs: inputs.slice(0, end + 1), time: inputs[end]!.at }
   return withEngine(verifier.startEngine(spec, past), verifier, async (lab) => {
-    // A command waits for the end of the replay.
-    await lab.command([])
+    await lab.whenReady()
     return finishExam(lab)
   })
 }

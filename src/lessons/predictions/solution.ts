@@ -82,8 +82,7 @@ function play(host: Host, index: number, run?: Run): Promise<Solution | undefine
     lab.subscribeCaptions((latest) => {
       captions = latest
     })
-    // A command waits for the end of the replay.
-    if (past) await lab.command([])
+    if (past) await lab.whenReady()
     else if (await playToStep(lab, lesson, { step: index })) return undefined
     else await beginAndRead(lab, step, index)
     await playMoves(lab, solutionMoves(step))

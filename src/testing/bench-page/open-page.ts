@@ -49,7 +49,7 @@ function installHooks({ spec, settings, disableSharedWorker = false }: PageSetup
     const done = pendingCalls.get(data.id)
     if (!done) return
     pendingCalls.delete(data.id)
-    done(data.type === 'answer' ? data.response : data.results)
+    done(data.type === 'answer' ? data.response : data.value)
   }
   const NativeWorker = window.Worker
   window.Worker = class extends NativeWorker {
@@ -76,7 +76,8 @@ function installHooks({ spec, settings, disableSharedWorker = false }: PageSetup
       engine?.postMessage({ ...message, id: lastId })
     })
   window.benchSend = (request) => callEngine({ type: 'send', request })
-  window.benchCommand = (commands) => callEngine({ type: 'command', commands })
+  window.benchCommand = (commands) =>
+    callEngine({ type: 'call', method: 'command', args: [commands] })
   window.benchLongTasks = []
   new PerformanceObserver((list) => {
     for (const { startTime: start, duration } of list.getEntries()) {

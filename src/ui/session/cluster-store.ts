@@ -171,7 +171,10 @@ export function simulatorReflectors(
 }
 
 /** Fills the tables through `source`. The lazy tables wait for `ready`. */
-export function createClusterStore(source: ReflectorFactory, ready?: Promise<void>): ClusterStore {
+export function createClusterStore(
+  source: ReflectorFactory,
+  ready?: Promise<unknown>,
+): ClusterStore {
   const { factory, listed } = trackLists(source, () => onPending())
   const listedKinds = new MutableSource<readonly string[]>([])
   const tables = new Map<string, ObjectTable>()

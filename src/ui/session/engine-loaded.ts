@@ -21,8 +21,7 @@ export function useIsEngineLoaded(): boolean {
     let isCurrent = true
     const finish = () => isCurrent && useLoaded.setState({ isLoaded: true })
     const timer = setTimeout(finish, TIMEOUT_MS)
-    // The engine queues commands until it accepts writes.
-    engine.lab.command([]).then(finish, finish)
+    engine.lab.whenReady().then(finish, finish)
     return () => {
       isCurrent = false
       clearTimeout(timer)

@@ -29,11 +29,11 @@ type Served = Awaited<ReturnType<typeof serve>>
 
 async function serve(port: number) {
   const flags = ['--masters', '1', '--workers', '1', '--bare-metal', '--port', String(port)]
-  const { server, session } = await serveHeadless(flags)
+  const { server, engine } = await serveHeadless(flags)
   const sockets = new Set<Socket>()
   server.on('connection', (socket) => sockets.add(socket))
   const send = async <T>(method: ApiRequest['method'], path: string, body?: object) => {
-    const response = await session.transport.send<T>({ method, path, body })
+    const response = await engine.transport.send<T>({ method, path, body })
     expect(response.status, JSON.stringify(response.body)).toBeLessThan(300)
     return response.body as T
   }
@@ -41,7 +41,7 @@ async function serve(port: number) {
     if (!server.listening) return
     server.close()
     for (const socket of sockets) socket.destroy()
-    session.close()
+    engine.close()
     await once(server, 'close')
   }
   cleanUps.push(stop)

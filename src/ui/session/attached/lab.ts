@@ -1,5 +1,6 @@
 // The lab channel of a real cluster. No engine stands behind it: it is computed in the page.
 import { machinesOfNodes, machinesOfPods } from '../../../explain/inferred/machines'
+import { forwardCalls } from '../../../hosts/engine/lab-calls'
 import type { LabChannel } from '../../../lab/lab'
 import { type ClusterSpec, defaultSpec } from '../../../lab/spec'
 import type { LabState } from '../../../lab/state'
@@ -76,8 +77,8 @@ export function openAttachedLab({ cluster, nowMs, narration }: AttachedLabOption
     if (Math.abs(start - startTime) > START_DRIFT_MAX) startTime = start
     return { ...CONSTANT_STATE, time: now(), startTime, machines: machines() }
   }
-  const refuse = () => Promise.reject(new Error(NEEDS_SIMULATOR))
   return {
+    ...forwardCalls(() => Promise.reject(new Error(NEEDS_SIMULATOR))),
     ...(narration ?? NO_NARRATION),
     state: async () => state(),
     subscribe(listener) {
@@ -96,18 +97,9 @@ export function openAttachedLab({ cluster, nowMs, narration }: AttachedLabOption
     },
     command: async (commands) =>
       commands.map(() => ({ ok: false, time: now(), error: NEEDS_SIMULATOR })),
-    run: refuse,
-    replayAttempt: refuse,
-    objects: refuse,
-    trace: refuse,
-    nextRow: refuse,
-    moment: refuse,
-    recordedTimes: refuse,
-    record: () => {},
+    whenReady: async () => {},
     restoreReport: async () => undefined,
     inspect: async () => undefined,
-    cancel: () => {},
-    observe: () => {},
     subscribeMessages: () => () => {},
   }
 }

@@ -1,12 +1,10 @@
 import type { StartEngine } from '../../../hosts/engine/client'
 import { WaitingClient } from '../../../hosts/engine/waiting-client'
 import type { Moment } from '../../../lab/moment'
-import { createClusterStore, simulatorReflectors } from '../cluster-store'
-import { openLabStore } from '../lab-store'
 import { reflectOtherKinds } from '../other-kinds'
-import { createSession, type Session } from '../session'
+import type { Session } from '../session'
 import { useUi } from '../ui-state'
-import { fillTable } from './fill-table'
+import { openWaitingSession } from './waiting-session'
 
 export interface RecordedSession extends Session {
   /** Undefined unless the session opened at a recorded moment. */
@@ -20,21 +18,12 @@ export async function recordMoment({ engine }: Session): Promise<Moment> {
 
 /** Opens a paused session at a recorded moment, with full tables. Its engine starts on demand. */
 export async function openMoment(moment: Moment, startEngine: StartEngine) {
-  const engine = new WaitingClient(moment, startEngine)
-  engine.onWait = notifyWhileReplaying
-  const lab = openLabStore(engine.lab)
-  const live = simulatorReflectors(engine, lab)
-  const cluster = createClusterStore({
-    access: live.access,
-    reflect(target) {
-      if (!engine.isLive) fillTable(target, moment.objects)
-      return engine.watchWhenLive(() => live.reflect(target))
-    },
-  })
-  const parts = { engine, lab, cluster, spec: moment.spec, hasPast: true }
-  const session = Object.assign(createSession(parts), { recording: engine })
+  const { spec, past } = moment
+  const engine = new WaitingClient(moment, () => startEngine(spec, { past, speed: 0 }))
+  engine.onWait = () => notifyWhileReplaying(engine.whenLive)
+  const session = Object.assign(openWaitingSession(engine, true), { recording: engine })
   reflectOtherKinds(session)
-  await cluster.flush()
+  await session.cluster.flush()
   return session
 }
 

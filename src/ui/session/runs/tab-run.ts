@@ -1,4 +1,6 @@
 // Decides which run a tab starts with, and holds the lock that makes the tab its only writer.
+
+import type { Moment } from '../../../lab/moment'
 import type { Outcome } from '../../../lab/outcome'
 import { type RunHistory, withoutHistory } from '../../../lab/run'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/spec'
@@ -7,7 +9,6 @@ import { randomUuid } from '../../base/random-uuid'
 import { readSetting } from '../../base/settings'
 import type { Arrangement } from '../arrangement-state'
 import { hasStoredLesson } from '../lesson-tab'
-import type { BootMoment } from '../moments/boot-moment'
 import type { Subject } from '../ui-state'
 import type { CopyRecord } from './copy-record'
 import { lockManager } from './locks'
@@ -53,7 +54,7 @@ export interface RunStart {
   /** Undefined unless the run began as a copy of a real cluster. */
   readonly copy?: CopyRecord | undefined
   /** What the page shows while a new cluster boots. Undefined if it shows the boot. */
-  readonly bootMoment?: BootMoment | undefined
+  readonly bootMoment?: Moment | undefined
 }
 
 /** The `sessionStorage` key for the id of this tab's run. Also the prefix of lock names. */

@@ -1,0 +1,62 @@
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import type { Moment } from '../../lab/moment'
+import { defaultSpec } from '../../lab/spec'
+import type { LabState } from '../../lab/state'
+import { Engine } from './engine'
+import { WaitingClient } from './waiting-client'
+
+const spec = { ...defaultSpec, masters: 1, workers: 1 }
+const node = { method: 'GET', path: '/api/v1/nodes/worker-1' } as const
+let booted: Moment
+
+beforeAll(async () => {
+  const engine = new Engine({ spec, speed: 0, onFailure: expect.fail })
+  booted = (await engine.moment())!
+  engine.close()
+})
+
+function open(moment: Moment) {
+  const startEngine = vi.fn(() => {
+    const lab = new Engine({ spec, speed: 0, onFailure: expect.fail })
+    return { lab, transport: lab.transport, onFailure: vi.fn(), close: () => lab.close() }
+  })
+  const client = new WaitingClient(moment, startEngine)
+  client.onInput = vi.fn()
+  onTestFinished(() => client.close())
+  return { client, startEngine }
+}
+
+test("a running moment starts its engine, and reads see nothing of the engine's boot", async () => {
+  const { client, startEngine } = open({ ...booted, state: { ...booted.state, speed: 1 } })
+  expect(startEngine).toHaveBeenCalledOnce()
+  const states: LabState[] = []
+  client.lab.subscribe((state) => states.push(state))
+  expect(states).toEqual([client.moment.state])
+
+  const [run, response] = await Promise.all([client.lab.run(), client.transport.send(node)])
+  expect(run.traceHash).toBe(booted.state.traceHash)
+  expect(response.status).toBe(200)
+  expect(new Set(states.map(({ time }) => time))).toEqual(new Set([booted.state.time]))
+  expect(client.onInput).not.toHaveBeenCalled()
+})
+
+test('a paused moment needs no engine for what it has recorded, a pause or a setting', async () => {
+  const { client, startEngine } = open(booted)
+  client.lab.record({ captions: true })
+  await client.lab.command([{ type: 'speed', speed: 0 }])
+  expect(await client.lab.state()).toBe(booted.state)
+  expect(await client.lab.inspect({ kind: 'raft' })).toMatchObject({ kind: 'raft' })
+  expect(startEngine).not.toHaveBeenCalled()
+
+  await client.lab.command([{ type: 'powerOff', machine: 'worker-1' }])
+  expect((await client.lab.state()).machines.at(-1)?.power).toBe('off')
+  expect(client.onInput).toHaveBeenCalledOnce()
+})
+
+test('closing ends the calls that wait', async () => {
+  const { client } = open(booted)
+  const [run, response] = [client.lab.run(), client.transport.send(node)]
+  client.close()
+  await expect(run).rejects.toThrow('the cluster was closed')
+  expect((await response).status).toBe(0)
+})

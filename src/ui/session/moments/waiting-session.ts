@@ -1,0 +1,43 @@
+import { type KubeObject, keyOf } from '../../../api/object'
+import { watchAfter } from '../../../hosts/engine/delayed-transport'
+import type { WaitingClient } from '../../../hosts/engine/waiting-client'
+import {
+  createClusterStore,
+  type ReflectorFactory,
+  type ReflectorTarget,
+  simulatorReflectors,
+} from '../cluster-store'
+import { openLabStore } from '../lab-store'
+import { createSession, type Session } from '../session'
+
+/** Opens a session whose tables have the recorded objects, until its engine is live. */
+export function openWaitingSession(engine: WaitingClient, hasPast: boolean): Session {
+  const { spec, objects, kinds } = engine.moment
+  const lab = openLabStore(engine.lab)
+  const live = simulatorReflectors(engine, lab)
+  const reflect: ReflectorFactory['reflect'] = (target) => {
+    const isRecorded = kinds?.includes(target.resource.kind) ?? true
+    if (isRecorded && !engine.isLive) fillTable(target, objects)
+    return watchAfter(engine.whenLive, () => live.reflect(target))
+  }
+  // The build records none of the lazy tables' kinds, so their code waits for the engine.
+  const cluster = createClusterStore({ access: live.access, reflect }, kinds && engine.whenLive)
+  return createSession({ engine, lab, cluster, spec, hasPast })
+}
+
+/** Gives a reflector's sink those of the recorded objects that its list would return. */
+function fillTable<T extends KubeObject>(
+  { resource, only, sink, onHealth }: ReflectorTarget<T>,
+  objects: readonly KubeObject[],
+): void {
+  const selected = objects.filter(
+    ({ kind, apiVersion = '', metadata }) =>
+      kind === resource.kind &&
+      (apiVersion.split('/').at(-2) ?? '') === resource.group &&
+      (!only?.namespace || metadata.namespace === only.namespace) &&
+      (!only?.name || metadata.name === only.name),
+  )
+  for (const object of selected) sink.put(object as T)
+  sink.retain(new Set(selected.map(keyOf)))
+  onHealth?.({ state: 'live' })
+}
