@@ -1,10 +1,10 @@
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
 import { goQuote } from '../../std/go-text'
+import type { Flag, Flags } from '../../std/pflag/flags'
+import { CliFailure } from '../cobra/failure'
 import { Client } from '../kubectl/client'
 import type { Environment, Server } from '../kubectl/environment'
-import { Failure } from '../kubectl/failure'
-import type { Flags } from '../kubectl/flags'
 import { resolveKubeContext } from '../kubectl/kubeconfig'
 import { HelmError } from './chart/error'
 import { messageOf } from './errors'
@@ -50,7 +50,7 @@ export class Call {
     try {
       this.#namespace ||= resolveKubeContext(this.env, this.#connection).namespace
     } catch (error) {
-      if (!(error instanceof Failure)) throw error
+      if (!(error instanceof CliFailure)) throw error
     }
     return this.#namespace || 'default'
   }
@@ -102,4 +102,22 @@ function withUserAgent(server: Server): Server {
     send: (request) => server.send({ ...request, userAgent }),
     watch: (request, sink) => server.watch({ ...request, userAgent }, sink),
   }
+}
+
+/** A command or a group of subcommands, such as `install`, `get` or `get values`. */
+export interface Command {
+  readonly name: string
+  readonly aliases?: readonly string[]
+  /** The one-line summary in the help. */
+  readonly short: string
+  /** The operands in the Usage line, such as `[NAME] [CHART]`. */
+  readonly usage?: string
+  /** Command lines for the help. */
+  readonly examples?: readonly string[]
+  /** The number of operands. Without `max`, there is no limit. Undefined if it takes none. */
+  readonly args?: readonly [min: number, max?: number]
+  readonly flags?: readonly Flag[]
+  readonly commands?: readonly Command[]
+  /** Runs the command. It fails by throwing a `HelmError`, which is printed after `Error: `. */
+  run?(call: Call): Task<void>
 }

@@ -1,10 +1,11 @@
 import type { Task } from '../../sim/task'
-import { Failure, ServerFailure } from '../kubectl/failure'
+import { CliFailure } from '../cobra/failure'
+import { ServerFailure } from '../kubectl/failure'
 import { HelmError } from './chart/error'
 
 /** Returns a failure's text as Helm prints it. Rethrows any other exception, which is a bug. */
 export function messageOf(error: unknown): string {
-  if (!(error instanceof Failure)) throw error
+  if (!(error instanceof CliFailure)) throw error
   return error instanceof ServerFailure ? (error.status.message ?? '') : error.message
 }
 

@@ -1,5 +1,5 @@
 import { notSimulatedNotice, optionNames } from '../../api/machinery/not-simulated'
-import type { Flag, Flags } from '../kubectl/flags'
+import type { Flag, Flags } from '../../std/pflag/flags'
 
 export const boolFlag = (name: string, usage: string, more?: Partial<Flag>): Flag => ({
   name,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { completeHelm } from '../workstation/helm-program'
-import type { Command } from './command'
+import type { Command } from './call'
 import { commands } from './commands'
 
 const namesOf = (all?: readonly Command[]) => all?.map(({ name }) => name).sort()

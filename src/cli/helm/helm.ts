@@ -3,12 +3,12 @@
 import { notSimulatedNotice } from '../../api/machinery/not-simulated'
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
-import { findSubcommand, unknownCommand } from '../kubectl/command-tree'
+import { parseFlagSet } from '../../std/pflag/parse'
+import { findSubcommand, unknownCommand } from '../cobra/dispatch'
+import { CliFailure } from '../cobra/failure'
 import type { Environment } from '../kubectl/environment'
-import { Failure } from '../kubectl/failure'
-import { parseFlagSet } from '../kubectl/flags'
+import type { Command } from './call'
 import { Call } from './call'
-import type { Command } from './command'
 import { commands } from './commands'
 import { messageOf } from './errors'
 import { globalFlags, unsimulatedNotice } from './flags'
@@ -51,7 +51,7 @@ function* run(env: Environment, args: readonly string[]): Task<void> {
     return
   }
   const problem = validateOperandCount(command, call.args.length)
-  if (problem) throw new Failure(`"${path}" ${problem}\n\nUsage:  ${usageLine(command, path)}`)
+  if (problem) throw new CliFailure(`"${path}" ${problem}\n\nUsage:  ${usageLine(command, path)}`)
   const notice = unsimulatedNotice(definitions, call.flags)
   if (notice) yield* call.printError(`Warning: ${notice}`)
   if (!/^(secrets?)?$/.test(env.variables.get('HELM_DRIVER') ?? '')) {
@@ -60,8 +60,8 @@ function* run(env: Environment, args: readonly string[]): Task<void> {
   yield* command.run(call)
 }
 
-function missingCommand(name: string): Failure {
-  return new Failure(
+function missingCommand(name: string): CliFailure {
+  return new CliFailure(
     unsimulatedCommands.includes(name)
       ? `Kubarium doesn't simulate "helm ${name}". To use your own Helm with this cluster, choose "Use my own kubectl" or run "kubarium serve".`
       : `${unknownCommand(root, name).message}\nRun 'helm --help' for usage.`,

@@ -1,8 +1,8 @@
 // The help of a command, in the layout of cobra's usage template.
 
 import { compareText } from '../../std/go-text'
-import type { Flag } from '../kubectl/flags'
-import type { Command } from './command'
+import type { Flag } from '../../std/pflag/flags'
+import type { Command } from './call'
 import { globalFlags } from './flags'
 
 /** Returns a line such as `helm install [NAME] [CHART] [flags]`. */

@@ -1,8 +1,8 @@
 // The formats of `--output`: Helm's `pkg/cli/output`, and its tables from gosuri/uitable.
 
 import type { Task } from '../../sim/task'
-import { Failure } from '../kubectl/failure'
-import type { Flag } from '../kubectl/flags'
+import type { Flag } from '../../std/pflag/flags'
+import { CliFailure } from '../cobra/failure'
 import { compactJson } from '../kubectl/printers/json'
 import { yamlText } from '../kubectl/printers/yaml'
 import type { Call } from './call'
@@ -17,7 +17,7 @@ export const outputFlag: Flag = stringFlag('output', 'the format: table, json or
 export function outputFormat({ flags }: Call): 'table' | 'json' | 'yaml' {
   const format = flags.text('output')
   if (format === 'table' || format === 'json' || format === 'yaml') return format
-  throw new Failure(`invalid argument "${format}" for "-o, --output" flag: invalid format type`)
+  throw new CliFailure(`invalid argument "${format}" for "-o, --output" flag: invalid format type`)
 }
 
 /** Prints JSON data in the format of `--output`. `table` is the text for the default format. */

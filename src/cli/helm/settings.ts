@@ -1,7 +1,8 @@
 // Helm's `cli.EnvSettings`: a global flag overrides a `HELM_` variable, which overrides a default.
 
+import type { Flags } from '../../std/pflag/flags'
+import { parseFlagSet } from '../../std/pflag/parse'
 import type { Environment } from '../kubectl/environment'
-import { type Flags, parseFlagSet } from '../kubectl/flags'
 import { globalFlags as kubectlFlags } from '../kubectl/interface/interface'
 
 /** The settings by the names of their variables, such as `HELM_REPOSITORY_CONFIG`. */

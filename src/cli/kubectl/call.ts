@@ -1,10 +1,9 @@
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
+import type { Flag, Flags } from '../../std/pflag/flags'
+import { CliFailure } from '../cobra/failure'
 import { Client } from './client'
-import type { Command } from './command'
 import type { Environment } from './environment'
-import { Failure } from './failure'
-import type { Flags } from './flags'
 import { globalFlags } from './interface/interface'
 import { type ResolvedContext, resolveKubeContext } from './kubeconfig'
 
@@ -19,7 +18,7 @@ export class Call {
   readonly path: string
   readonly flags: Flags
   /** Failures that don't stop the command. They are printed after it has finished. */
-  readonly deferredFailures: Failure[] = []
+  readonly deferredFailures: CliFailure[] = []
   #kubeContext: ResolvedContext | undefined
   #client: Client | undefined
 
@@ -66,7 +65,39 @@ export class Call {
   }
 
   /** Creates the failure for a usage error, with a hint to run `-h`. kubectl's `UsageErrorf`. */
-  usageError(text: string): Failure {
-    return new Failure(`${text}\nSee '${this.path} -h' for help and examples`)
+  usageError(text: string): CliFailure {
+    return new CliFailure(`${text}\nSee '${this.path} -h' for help and examples`)
   }
+}
+
+/**
+ * A command or a group of subcommands, such as `get`, `rollout` or `rollout status`. The
+ * counterpart of `cobra.Command`.
+ */
+export interface Command {
+  readonly name: string
+  readonly aliases?: readonly string[]
+  /**
+   * The one-line summary of the command. It appears in the parent's list of commands, and opens the
+   * command's own help.
+   */
+  readonly short: string
+  /** The long description, which replaces `short` in the command's own help. */
+  readonly long?: string
+  /** The lines of the help's Examples section, without their indentation. */
+  readonly examples?: string
+  /**
+   * The text after the command's name in the help's Usage line, such as `(TYPE NAME | TYPE/NAME)
+   * [options]`.
+   */
+  readonly usage?: string
+  readonly flags?: readonly Flag[]
+  readonly commands?: readonly Command[]
+  /** Whether the command is left out of the help. */
+  readonly isHidden?: boolean
+  /**
+   * Runs the command and returns its exit code; no return value means 0. The command fails by
+   * throwing a `CliFailure`, at any depth.
+   */
+  run?(call: Call): Task<number> | Task<void>
 }

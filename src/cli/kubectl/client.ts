@@ -16,10 +16,11 @@ import { firstOf, type Task, wait } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import { bytesOf } from '../../std/bytes'
 import { parseGoDuration } from '../../std/go-duration'
+import type { Flags } from '../../std/pflag/flags'
+import { CliFailure } from '../cobra/failure'
 import { resolveAddress, resolveImpersonation } from './credentials'
 import type { Environment, Server } from './environment'
-import { bodyOf, Failure, ServerFailure } from './failure'
-import type { Flags } from './flags'
+import { bodyOf, ServerFailure } from './failure'
 import type { ResolvedContext } from './kubeconfig'
 import { unsimulatedFieldsNotice } from './unsimulated-flags'
 
@@ -41,7 +42,7 @@ export interface ObjectLocation {
 }
 
 /**
- * A command's API client. A failed request throws a `Failure` with kubectl's message. Corresponds
+ * A command's API client. A failed request throws a `CliFailure` with kubectl's message. Corresponds
  * to cli-runtime's `resource.Helper` together with client-go's discovery client.
  */
 export class Client {
@@ -83,7 +84,7 @@ export class Client {
     if (timeout > 0) {
       const first = yield* wait(firstOf(pendingResponse, this.#env.sleep(timeout)))
       if (first === 1) {
-        throw new Failure(
+        throw new CliFailure(
           'Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
         )
       }
@@ -191,7 +192,7 @@ export class Client {
       yield* this.#warnIfAmbiguous(all, found, typeName)
       return found
     }
-    throw new Failure(`the server doesn't have a resource type "${typeName.split('.')[0]}"`)
+    throw new CliFailure(`the server doesn't have a resource type "${typeName.split('.')[0]}"`)
   }
 
   /**
@@ -235,7 +236,7 @@ function withImpersonation(server: Server, impersonate: Impersonation): Server {
 
 /** Throws if the object's name is empty, because such an object can't be read or changed. */
 export function requireName({ name }: ObjectLocation): void {
-  if (name === '') throw new Failure('resource name may not be empty')
+  if (name === '') throw new CliFailure('resource name may not be empty')
 }
 
 /** Parses `--request-timeout`. Zero means no timeout, and a number without a unit means seconds. */
@@ -243,7 +244,7 @@ export function requestTimeoutOf(flags: Flags): Micros {
   const text = flags.text('request-timeout') || '0'
   const duration = parseGoDuration(/^\d+$/.test(text) ? `${text}s` : text)
   if (typeof duration === 'number') return Math.round(duration)
-  throw new Failure(
+  throw new CliFailure(
     'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
   )
 }

@@ -8,9 +8,10 @@ import type { Impersonation } from '../../client/request'
 import type { ServerTrust } from '../../client/wire'
 import { decodeBase64 } from '../../std/base64'
 import { textOf } from '../../std/bytes'
+import type { Flags } from '../../std/pflag/flags'
+import { CliFailure } from '../cobra/failure'
 import type { Environment, ServerAddress } from './environment'
-import { Failure, UnprefixedFailure } from './failure'
-import type { Flags } from './flags'
+import { UnprefixedFailure } from './failure'
 import type { ConfigEntry, ResolvedContext } from './kubeconfig'
 
 /** A file that a kubeconfig entry embeds or names, or that the flag of the same name overrides. */
@@ -54,7 +55,7 @@ class ContextFiles {
   }
 }
 
-/** Throws a `Failure` with client-go's message if the credentials are incomplete or unreadable. */
+/** Throws a `CliFailure` with client-go's message if the credentials are incomplete or unreadable. */
 export function resolveAddress(
   env: Environment,
   context: ResolvedContext,
@@ -85,7 +86,7 @@ export function resolveAddress(
   }
   if (errors.length > 1)
     throw new UnprefixedFailure(`Error in configuration: \n* ${errors.join('\n* ')}`)
-  if (errors[0]) throw new Failure(errors[0])
+  if (errors[0]) throw new CliFailure(errors[0])
   const token = setting('token') || readTokenFile(env, textIn(user, 'tokenFile'))
   if (!certificateFile && !token && !hasPassword) return addressWithoutCredentials(context)
   const trust = resolveTrust(context, flags, ca?.text)
@@ -95,7 +96,7 @@ export function resolveAddress(
     // client-go loads a pair of files only when it connects.
     const isLate = !certificateFile.isEmbedded && !keyFile.isEmbedded
     if (typeof pair === 'string')
-      throw new Failure(isLate ? `Unable to connect to the server: ${pair}` : pair)
+      throw new CliFailure(isLate ? `Unable to connect to the server: ${pair}` : pair)
     certificate = pair.certificate
   }
   return { url, trust, certificate, token }
@@ -107,7 +108,7 @@ function addressWithoutCredentials({
   userName,
 }: ResolvedContext): ServerAddress {
   if (user.exec || user['auth-provider']) {
-    throw new Failure(
+    throw new CliFailure(
       "Kubarium's kubectl doesn't run credential plugins; use a token or a client certificate",
     )
   }
@@ -121,7 +122,7 @@ function readTokenFile({ files }: Environment, path: string): string | undefined
   if (path === '') return undefined
   const content = files.read(path)
   if (content.ok) return textOf(content.value).trim()
-  throw new Failure(`open ${path}: no such file or directory`)
+  throw new CliFailure(`open ${path}: no such file or directory`)
 }
 
 /** Undefined if the server's certificate is not verified. */
@@ -134,11 +135,13 @@ function resolveTrust(
     cluster['insecure-skip-tls-verify'] === true && !flags.has('certificate-authority')
   if (flags.is('insecure-skip-tls-verify') || isConfiguredInsecure) {
     if (ca === undefined) return undefined
-    throw new Failure('specifying a root certificates file with the insecure flag is not allowed')
+    throw new CliFailure(
+      'specifying a root certificates file with the insecure flag is not allowed',
+    )
   }
   const roots = loadCertificates(ca)
   if (ca !== undefined && roots.length === 0) {
-    throw new Failure('unable to load root certificates: unable to parse bytes as PEM block')
+    throw new CliFailure('unable to load root certificates: unable to parse bytes as PEM block')
   }
   const serverName =
     flags.text('tls-server-name') || (flags.has('server') ? '' : textIn(cluster, 'tls-server-name'))
@@ -170,7 +173,7 @@ export function resolveImpersonation(
   }
   if (user) return { user, ...details }
   if (Object.keys(details).length === 0) return undefined
-  throw new Failure(
+  throw new CliFailure(
     `requesting uid, groups or user-extra for ${userName} without impersonating a user`,
   )
 }

@@ -3,8 +3,9 @@ import type { Status } from '../../api/generated/meta-v1'
 import type { KubeObject } from '../../api/object'
 import type { Task } from '../../sim/task'
 import { seconds } from '../../sim/time'
+import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
-import { Failure, ServerFailure, unlessForbidden } from './failure'
+import { ServerFailure, unlessForbidden } from './failure'
 import { forEachTarget } from './outcomes'
 import { getLiveObject, type Target } from './select'
 import { watchObject, watchTimedOut } from './watch-object'
@@ -38,7 +39,7 @@ export function* parseDeletionFlags(call: Call): Task<DeletionOptions> {
   const isForced = flags.is('force')
   let grace = flags.number('grace-period')
   if (flags.defines('now') && flags.is('now')) {
-    if (grace !== -1) throw new Failure('--now and --grace-period cannot be specified together')
+    if (grace !== -1) throw new CliFailure('--now and --grace-period cannot be specified together')
     grace = 1
   }
   if (grace === 0 && !isForced) grace = 1
@@ -72,7 +73,7 @@ export function* parseCascadeFlag(call: Call): Task<string> {
     ? propagationPolicies[strategy]
     : undefined
   if (policy) return policy
-  throw new Failure(
+  throw new CliFailure(
     `invalid cascade value (${value}). Must be "background", "foreground", or "orphan"`,
   )
 }
@@ -168,13 +169,13 @@ export function* waitForDeletion(
   const isReplacement = (object: KubeObject) => uid !== undefined && object.metadata.uid !== uid
   const found = yield* getLiveObject(call, target)
   if (!found || isReplacement(found)) return
-  if (timeout === 0) throw new Failure(`condition not met for ${resource.resource}/${name}`)
+  if (timeout === 0) throw new CliFailure(`condition not met for ${resource.resource}/${name}`)
   // biome-ignore lint/correctness/useYield: the callback never blocks
   const end = yield* watchObject(call, target, timeout, function* ({ type, object }) {
     const isDeleted = type === 'DELETED' || type === 'MISSING'
     return isDeleted || (object && isReplacement(object)) ? true : undefined
   })
   if (end === watchTimedOut) {
-    throw new Failure(`timed out waiting for the condition on ${resource.resource}/${name}`)
+    throw new CliFailure(`timed out waiting for the condition on ${resource.resource}/${name}`)
   }
 }

@@ -6,8 +6,9 @@ import { controllerOf } from '../../api/object'
 import { DAEMONSETS, PODS } from '../../api/resources'
 import type { Task } from '../../sim/task'
 import { seconds } from '../../sim/time'
+import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
-import { Failure, ServerFailure, throwJoined } from './failure'
+import { ServerFailure, throwJoined } from './failure'
 
 /**
  * Whether `drain` evicts a pod, with the warning or error to report. kubectl's `PodDeleteStatus`.
@@ -49,7 +50,7 @@ export function* podsForDeletion(call: Call, node: string): Task<PodDeleteList> 
   }
   throwJoined(
     [...errors].map(
-      ([reason, names]) => new Failure(`cannot delete ${reason}: ${names.join(', ')}`),
+      ([reason, names]) => new CliFailure(`cannot delete ${reason}: ${names.join(', ')}`),
     ),
   )
   const warningTexts = [...warnings].map(([message, names]) => `${message}: ${names.join(', ')}`)

@@ -7,8 +7,9 @@ import { fullName } from '../../client/discovery'
 import type { Task } from '../../sim/task'
 import { textOf } from '../../std/bytes'
 import { sortKeys } from '../../std/go-text'
+import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
-import { Failure, ServerFailure } from './failure'
+import { ServerFailure } from './failure'
 import { objectsInManifest } from './manifest'
 import { jsonText } from './printers/json'
 import { ObjectPrinter } from './printers/print-objects'
@@ -62,7 +63,7 @@ export function* editObjects(
     const stripped = withoutComments(edited)
     if (rejectedText !== undefined && stripped === rejectedText) {
       yield* call.printError(`A copy of your changes has been stored to "${path}"`)
-      throw new Failure('Edit cancelled, no valid changes were saved.')
+      throw new CliFailure('Edit cancelled, no valid changes were saved.')
     }
     if (stripped === withoutComments(original) || stripped.trim() === '') {
       env.files.remove(path)
@@ -93,7 +94,7 @@ function* openEditor({ env }: Call, path: string): Task<void> {
     : [...editor.split(' '), path]
   const code = yield* env.run(argv)
   if (code !== 0) {
-    throw new Failure(`there was a problem with the editor ${JSON.stringify(editor)}`)
+    throw new CliFailure(`there was a problem with the editor ${JSON.stringify(editor)}`)
   }
 }
 
@@ -140,7 +141,7 @@ function* saveAll(
     const old = editing.isNew ? object : before.find((other) => hasSameIdentity(other, object))
     if (!old) {
       yield* call.printError(`A copy of your changes has been stored to "${path}"`)
-      throw new Failure('At least one of apiVersion, kind and name was changed')
+      throw new CliFailure('At least one of apiVersion, kind and name was changed')
     }
     if (!editing.isNew && semanticEqual(old, object)) {
       yield* printer.print(object, 'skipped')
@@ -148,8 +149,8 @@ function* saveAll(
     }
     const { apiVersion = '', kind = '', metadata } = object
     const resource = yield* call.client.kind(apiVersion, kind)
-    if (!resource) throw new Failure(`no matches for kind "${kind}" in version "${apiVersion}"`)
-    if (!metadata) throw new Failure('resource name may not be empty')
+    if (!resource) throw new CliFailure(`no matches for kind "${kind}" in version "${apiVersion}"`)
+    if (!metadata) throw new CliFailure('resource name may not be empty')
     const namespace = resource.namespaced ? metadata.namespace || call.namespace : ''
     const target = { resource, namespace, name: metadata.name }
     try {
@@ -187,7 +188,7 @@ function parseEditedFile(text: string): readonly KubeObject[] | string {
   try {
     return objectsInManifest(text, 'edited-file').map(({ object }) => object)
   } catch (error) {
-    if (error instanceof Failure) return error.message
+    if (error instanceof CliFailure) return error.message
     throw error
   }
 }

@@ -3,9 +3,10 @@ import type { KubeObject } from '../../api/object'
 import { PODS } from '../../api/resources'
 import { type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
+import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
 import { isPastDeleteTimeout } from './drain-filters'
-import { Failure, ServerFailure, throwJoined } from './failure'
+import { ServerFailure, throwJoined } from './failure'
 import { ObjectPrinter } from './printers/print-objects'
 import type { ObjectWriter } from './writing/writing'
 
@@ -31,7 +32,7 @@ export function* evictPods(call: Call, writer: ObjectWriter, pods: readonly Pod[
   const timeout = flags.duration('timeout')
   const deadline = timeout > 0 ? env.now() + timeout : Number.POSITIVE_INFINITY
   const usesDelete = flags.is('disable-eviction')
-  const failures: Failure[] = []
+  const failures: CliFailure[] = []
   const pending = new Set<PodEviction>(pods.map((pod) => ({ pod, state: 'asked', next: 0 })))
   while (pending.size > 0) {
     for (const eviction of [...pending]) {
@@ -43,7 +44,7 @@ export function* evictPods(call: Call, writer: ObjectWriter, pods: readonly Pod[
             : yield* pollDeletion(call, eviction, { deadline, usesDelete })
         if (isDone) pending.delete(eviction)
       } catch (error) {
-        if (!(error instanceof Failure)) throw error
+        if (!(error instanceof CliFailure)) throw error
         failures.push(error)
         pending.delete(eviction)
       }
@@ -79,7 +80,7 @@ function* requestEviction(
     )
   }
   if (env.now() >= deadline) {
-    throw new Failure(
+    throw new CliFailure(
       `error when evicting pods/"${name}" -n "${namespace}": global timeout reached: ${call.flags.text('timeout')}`,
     )
   }
@@ -100,7 +101,7 @@ function* requestEviction(
     if (!(error instanceof ServerFailure)) throw error
     if (error.isNotFound) return true
     if (error.status.code !== 429) {
-      throw new Failure(
+      throw new CliFailure(
         `error when evicting pods/"${name}" -n "${namespace}": ${error.status.message}`,
       )
     }
@@ -137,7 +138,7 @@ function* pollDeletion(
         return true
       }
       if (env.now() >= deadline) {
-        throw new Failure(
+        throw new CliFailure(
           `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: context deadline exceeded`,
         )
       }

@@ -3,23 +3,10 @@
 import type { Status, StatusCause } from '../../api/generated/meta-v1'
 import type { ApiResponse } from '../../client/request'
 import type { Task } from '../../sim/task'
-
-/**
- * Ends a command from any depth, like a fatal error in a real command-line tool. This is the only
- * place in the engine where an expected error is thrown. `runKubectl` catches it, prints the
- * message and exits with `code`.
- */
-export class Failure extends Error {
-  readonly code: number
-
-  constructor(text: string, code = 1) {
-    super(text)
-    this.code = code
-  }
-}
+import { CliFailure } from '../cobra/failure'
 
 /** An error response from the API server, or a connection error (status code 0). */
-export class ServerFailure extends Failure {
+export class ServerFailure extends CliFailure {
   readonly status: Status
   /**
    * The server's Status without the context that kubectl prepends, such as `error when creating
@@ -49,14 +36,14 @@ export function* unlessForbidden<T>(request: Task<T>): Task<T | undefined> {
 }
 
 /** A failure that is printed without the `error: ` prefix. */
-export class UnprefixedFailure extends Failure {}
+export class UnprefixedFailure extends CliFailure {}
 
 /**
  * Several failures, one per line, from a command that continued with the next object after each.
  * kubectl's `MultipleErrors`.
  */
 export class AggregateFailure extends UnprefixedFailure {
-  constructor(all: readonly Failure[]) {
+  constructor(all: readonly CliFailure[]) {
     super(keepFinalNewline(all.map(lineOf).join('\n')))
   }
 }
@@ -64,20 +51,20 @@ export class AggregateFailure extends UnprefixedFailure {
 /** Printing drops one final newline. In a list of errors, kubectl keeps the one that ends a diff. */
 const keepFinalNewline = (text: string) => text.replace(/\n$/, '\n\n')
 
-const lineOf = (failure: Failure) =>
+const lineOf = (failure: CliFailure) =>
   failure instanceof ServerFailure ? formatStatus(failure.status) : failure.message
 
 /**
- * Runs `action` for every item, continues after a `Failure`, and throws all collected failures at
+ * Runs `action` for every item, continues after a `CliFailure`, and throws all collected failures at
  * the end.
  */
 export function* tryEach<T>(items: readonly T[], action: (item: T) => Task<unknown>): Task<void> {
-  const failures: Failure[] = []
+  const failures: CliFailure[] = []
   for (const item of items) {
     try {
       yield* action(item)
     } catch (error) {
-      if (!(error instanceof Failure)) throw error
+      if (!(error instanceof CliFailure)) throw error
       failures.push(error)
     }
   }
@@ -85,16 +72,16 @@ export function* tryEach<T>(items: readonly T[], action: (item: T) => Task<unkno
 }
 
 /** Throws the failures, one per line. Does nothing if there are none. */
-export function throwAll(failures: readonly Failure[]): void {
+export function throwAll(failures: readonly CliFailure[]): void {
   if (failures.length > 1) throw new AggregateFailure(failures)
   if (failures[0]) throw failures[0]
 }
 
 /** Failures with a one-line message, `[first, second]`, that can be embedded in another message. */
 export class JoinedFailure extends UnprefixedFailure {
-  readonly parts: readonly Failure[]
+  readonly parts: readonly CliFailure[]
 
-  constructor(parts: readonly Failure[]) {
+  constructor(parts: readonly CliFailure[]) {
     const text = parts.map(({ message }) => message).join(', ')
     super(parts.length > 1 ? `[${text}]` : text)
     this.parts = parts
@@ -102,7 +89,7 @@ export class JoinedFailure extends UnprefixedFailure {
 }
 
 /** Throws the failures as a `JoinedFailure`. Does nothing if there are none. */
-export function throwJoined(failures: readonly Failure[]): void {
+export function throwJoined(failures: readonly CliFailure[]): void {
   if (failures.length > 0) throw new JoinedFailure(failures)
 }
 

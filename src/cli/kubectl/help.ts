@@ -1,5 +1,5 @@
-import type { Command } from './command'
-import type { Flag } from './flags'
+import type { Flag } from '../../std/pflag/flags'
+import type { Command } from './call'
 import { commandGroups } from './interface/interface'
 
 const nameWidthMin = 11

@@ -2,10 +2,11 @@
 // `ConfigFlags`.
 
 import { bytesOf, textOf } from '../../std/bytes'
+import type { Flags } from '../../std/pflag/flags'
 import { parseYaml } from '../../std/yaml-text'
+import { CliFailure } from '../cobra/failure'
 import type { Environment } from './environment'
-import { Failure, UnprefixedFailure } from './failure'
-import type { Flags } from './flags'
+import { UnprefixedFailure } from './failure'
 
 /** The contents of a kubeconfig file. */
 export interface Kubeconfig {
@@ -75,7 +76,7 @@ export function readConfigFile(
   const read = files.read(path)
   if (!read.ok) return undefined
   const parsed = parseYaml(textOf(read.value))
-  if (!parsed.ok) throw new Failure(`error loading config file "${path}": ${parsed.error}`)
+  if (!parsed.ok) throw new CliFailure(`error loading config file "${path}": ${parsed.error}`)
   return (parsed.value ?? {}) as Kubeconfig
 }
 
@@ -87,7 +88,7 @@ export function readConfig(env: Environment, flags: Flags): Kubeconfig {
     return file ? withAbsolutePaths(file, directoryOf(env, path)) : []
   })
   if (files.length === 0 && flags.has('kubeconfig')) {
-    throw new Failure(`stat ${paths[0]}: no such file or directory`)
+    throw new CliFailure(`stat ${paths[0]}: no such file or directory`)
   }
   const current = files.map((file) => file['current-context']).find((name) => name)
   return {
@@ -150,10 +151,10 @@ export function resolveKubeContext(env: Environment, flags: Flags): ResolvedCont
     (namedCluster) => namedCluster.name === clusterName,
   )?.cluster
   if (flags.has('cluster') && !cluster)
-    throw new Failure(`no server found for cluster "${clusterName}"`)
+    throw new CliFailure(`no server found for cluster "${clusterName}"`)
   const userName = flags.text('user') || context?.user
   const user = config.users?.find((namedUser) => namedUser.name === userName)?.user
-  if (flags.has('user') && !user) throw new Failure(`auth info "${userName}" does not exist`)
+  if (flags.has('user') && !user) throw new CliFailure(`auth info "${userName}" does not exist`)
   const server = flags.text('server') || cluster?.server
   const inCluster = server ? undefined : inClusterContext(env, flags)
   if (inCluster) return inCluster
@@ -193,5 +194,5 @@ function inClusterContext(
 
 export function writeConfig({ files }: Environment, path: string, text: string): void {
   const written = files.write(path, bytesOf(text))
-  if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)
+  if (!written.ok) throw new CliFailure(`open ${path}: ${written.error}`)
 }

@@ -132,7 +132,7 @@ describe('kubectl', () => {
     expect(kubectl(line)).toMatchObject({ stdout: '', stderr, exitCode: 1 })
   })
 
-  it('KC2 does not catch an exception that is not a Failure', () => {
+  it('KC2 does not catch an exception that is not a CliFailure', () => {
     const crash = () => {
       throw new RangeError('a bug')
     }

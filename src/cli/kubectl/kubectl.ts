@@ -2,14 +2,16 @@
 // kubectl's `NewKubectlCommand` and to cobra's dispatch.
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
+import type { Flag } from '../../std/pflag/flags'
+import { parseFlagSet } from '../../std/pflag/parse'
+import { findSubcommand, unknownCommand } from '../cobra/dispatch'
+import { CliFailure } from '../cobra/failure'
+import type { Command } from './call'
 import { Call } from './call'
-import type { Command } from './command'
-import { findSubcommand, unknownCommand } from './command-tree'
 import { commands } from './commands'
 import { complete } from './completion/complete'
 import type { Environment } from './environment'
-import { Failure, formatFailure, throwAll } from './failure'
-import { type Flag, parseFlagSet } from './flags'
+import { formatFailure, throwAll } from './failure'
 import { helpOf } from './help'
 import { globalFlags, interfaceOf } from './interface/interface'
 import { addDefaults, expandAlias, preferencesFor } from './preferences'
@@ -25,7 +27,7 @@ export function* runKubectl(env: Environment, args: readonly string[]): Task<num
   try {
     return yield* run(env, args)
   } catch (error) {
-    if (!(error instanceof Failure)) throw error
+    if (!(error instanceof CliFailure)) throw error
     if (error.message !== '')
       yield* env.errors.write(bytesOf(`${formatFailure(error).replace(/\n$/, '')}\n`))
     return error.code
@@ -49,9 +51,9 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
   try {
     flags = parseFlagSet(definitions, remainingArgs)
   } catch (error) {
-    if (!(error instanceof Failure)) throw error
+    if (!(error instanceof CliFailure)) throw error
     const message = `${error.message}\nSee '${path} --help' for usage.`
-    throw new Failure(message, error.code)
+    throw new CliFailure(message, error.code)
   }
   const commandDefaults = preferences.defaults?.find(
     (defaults) => path === `${root.name} ${defaults.command}`,
@@ -80,7 +82,9 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
   const code = yield* runToCompletion(call, command.run(call))
   if (code !== 0) return code
   if (call.warningCount > 0 && flags.is('warnings-as-errors')) {
-    throw new Failure(`${call.warningCount} warning${call.warningCount === 1 ? '' : 's'} received`)
+    throw new CliFailure(
+      `${call.warningCount} warning${call.warningCount === 1 ? '' : 's'} received`,
+    )
   }
   return 0
 }
@@ -94,7 +98,7 @@ function* runToCompletion(call: Call, task: Task<unknown>): Task<number> {
   try {
     code = yield* task
   } catch (error) {
-    if (!(error instanceof Failure)) throw error
+    if (!(error instanceof CliFailure)) throw error
     call.deferredFailures.unshift(error)
   }
   if (call.env.flushLog) yield* call.env.flushLog()

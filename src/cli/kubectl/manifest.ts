@@ -9,9 +9,10 @@ import { type Bytes, textOf } from '../../std/bytes'
 import { errorText } from '../../userland/files/errno'
 import type { UserFiles } from '../../userland/files/file-system'
 import { readAll, readPath } from '../../userland/shell/streams'
+import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
 import { parseDocumentStream } from './documents'
-import { Failure, throwAll } from './failure'
+import { throwAll } from './failure'
 import { isUrl, readManifestUrl } from './manifest-url'
 
 /** An object read from a manifest, with its source for error messages. */
@@ -36,9 +37,11 @@ export function* readManifests(
   isRecursive = false,
 ): Task<readonly ManifestObject[]> {
   const manifestObjects: ManifestObject[] = []
-  const failures: Failure[] = []
+  const failures: CliFailure[] = []
   const isMissing = (path: string) => path !== '-' && !isUrl(path) && !call.env.files.exists(path)
-  throwAll(paths.filter(isMissing).map((path) => new Failure(`the path "${path}" does not exist`)))
+  throwAll(
+    paths.filter(isMissing).map((path) => new CliFailure(`the path "${path}" does not exist`)),
+  )
   let total = 0
   const addObjects = (bytes: Bytes, source: string) => {
     const { objects, count, failure } = parseObjects(decodeWithBom(bytes), source)
@@ -56,13 +59,13 @@ export function* readManifests(
     else {
       const found = filesAt(call.env.files, path, isRecursive)
       if (found.length === 0) {
-        throw new Failure(
+        throw new CliFailure(
           `error reading [${path}]: recognized file extensions are [.json .yaml .yml]`,
         )
       }
       for (const file of found) {
         const read = yield* readPath(call.env.files, file)
-        if (!read.ok) throw new Failure(`open ${file}: ${errorText(read.error).toLowerCase()}`)
+        if (!read.ok) throw new CliFailure(`open ${file}: ${errorText(read.error).toLowerCase()}`)
         addObjects(read.value, file)
       }
     }
@@ -112,7 +115,7 @@ interface ParseResult {
   /** The number of objects in the text, including those from `failure` on. */
   readonly count: number
   /** The error at which parsing stopped. Undefined if all documents are valid. */
-  readonly failure?: Failure
+  readonly failure?: CliFailure
 }
 
 function parseObjects(text: string, source: string): ParseResult {
@@ -123,11 +126,11 @@ function parseObjects(text: string, source: string): ParseResult {
   try {
     for (const object of all) objects.push({ object: requireValidObject(object, source), source })
   } catch (failure) {
-    if (failure instanceof Failure) return { objects, count, failure }
+    if (failure instanceof CliFailure) return { objects, count, failure }
     throw failure
   }
   if (error === undefined) return { objects, count }
-  return { objects, count: count + 1, failure: new Failure(`error parsing ${source}: ${error}`) }
+  return { objects, count: count + 1, failure: new CliFailure(`error parsing ${source}: ${error}`) }
 }
 
 function flattenList(value: KubeObject): readonly KubeObject[] {
@@ -139,7 +142,7 @@ function flattenList(value: KubeObject): readonly KubeObject[] {
 
 function requireValidObject(object: KubeObject, source: string): KubeObject {
   if (typeof object !== 'object' || object === null || Array.isArray(object)) {
-    throw new Failure(
+    throw new CliFailure(
       `error validating "${source}": error validating data: invalid object to validate; if you choose to ignore these errors, turn validation off with --validate=false`,
     )
   }
@@ -150,10 +153,10 @@ function requireValidObject(object: KubeObject, source: string): KubeObject {
   if (missing.length === 0) {
     const decodeError = validateMetadata(object)
     if (decodeError === undefined) return object
-    throw new Failure(`unable to decode "${source}": ${decodeError}`)
+    throw new CliFailure(`unable to decode "${source}": ${decodeError}`)
   }
   const list = missing.length > 1 ? `[${missing.join(', ')}]` : missing[0]
-  throw new Failure(
+  throw new CliFailure(
     `error validating "${source}": error validating data: ${list}; if you choose to ignore these errors, turn validation off with --validate=false`,
   )
 }

@@ -4,8 +4,9 @@ import { decodeValue } from '../../api/schema/decode-value'
 import { structOfKind } from '../../api/schema/schema'
 import type { ObjectOutcome } from '../../client/connection'
 import type { Task } from '../../sim/task'
+import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
-import { Failure, ServerFailure, tryEach } from './failure'
+import { ServerFailure, tryEach } from './failure'
 import { type Target, targetName } from './select'
 
 type TargetResult = Pick<ObjectOutcome, 'operation' | 'before' | 'after'>
@@ -33,7 +34,7 @@ export function* forEachTarget(
       const result = yield* action(target)
       if (result) report(result)
     } catch (error) {
-      if (error instanceof Failure) report({ failure: reasonOf(error, target) })
+      if (error instanceof CliFailure) report({ failure: reasonOf(error, target) })
       throw error
     }
   })
@@ -43,7 +44,7 @@ export function* forEachTarget(
  * Returns the Status to report for a failure. The API server rejects an undecodable patch as a
  * whole, so in that case the manifest is decoded locally to find the invalid field.
  */
-function reasonOf(failure: Failure, { resource, written }: Target): Partial<Status> {
+function reasonOf(failure: CliFailure, { resource, written }: Target): Partial<Status> {
   if (!(failure instanceof ServerFailure)) return { message: failure.message }
   const { originalStatus } = failure
   const isPatch = originalStatus.details?.causes?.some(({ field }) => field === 'patch')

@@ -1,10 +1,10 @@
 // User preferences (aliases and flag defaults) from the kuberc file: kubectl's `pkg/kuberc`.
 
 import { textOf } from '../../std/bytes'
+import type { Flag, Flags } from '../../std/pflag/flags'
 import { parseYaml } from '../../std/yaml-text'
+import { CliFailure } from '../cobra/failure'
 import type { Environment } from './environment'
-import { Failure } from './failure'
-import type { Flag, Flags } from './flags'
 
 interface Option {
   readonly name: string
@@ -42,7 +42,7 @@ export function readPreferences({ files }: Environment, path: string): Preferenc
   const read = files.read(path)
   if (!read.ok) return undefined
   const parsed = parseYaml(textOf(read.value))
-  if (!parsed.ok) throw new Failure(`error loading kuberc file "${path}": ${parsed.error}`)
+  if (!parsed.ok) throw new CliFailure(`error loading kuberc file "${path}": ${parsed.error}`)
   return (parsed.value ?? {}) as Preferences
 }
 

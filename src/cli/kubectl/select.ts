@@ -4,8 +4,9 @@ import { matchesLabels, parseLabelSelector } from '../../api/machinery/selectors
 import type { KubeObject } from '../../api/object'
 import { type ApiResource, inCategory, nameOf } from '../../client/discovery'
 import type { Task } from '../../sim/task'
+import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
-import { Failure, ServerFailure, throwAll } from './failure'
+import { ServerFailure, throwAll } from './failure'
 import { buildKustomization } from './kustomize/build'
 import { type ManifestObject, readManifests } from './manifest'
 
@@ -51,15 +52,15 @@ export function* parseResourceArgs(
 ): Task<readonly ResourceSelection[]> {
   const withSlash = args.filter((arg) => arg.includes('/'))
   if (withSlash.length > 0) {
-    if (withSlash.length < args.length) throw new Failure(slashHint)
+    if (withSlash.length < args.length) throw new CliFailure(slashHint)
     const selections: ResourceSelection[] = []
     for (const arg of args) {
       const [type = '', name = '', ...more] = arg.split('/')
       if (more.length > 0) {
-        throw new Failure('arguments in resource/name form may not have more than one slash')
+        throw new CliFailure('arguments in resource/name form may not have more than one slash')
       }
       if (type === '' || name === '') {
-        throw new Failure('arguments in resource/name form must have a single resource and name')
+        throw new CliFailure('arguments in resource/name form must have a single resource and name')
       }
       selections.push({ resource: yield* call.client.resource(type), names: [name] })
     }
@@ -112,7 +113,7 @@ export function* targetsOf(
   const files = has('filename') ? call.flags.list('filename') : []
   if (files.length > 0 || (has('kustomize') && call.flags.text('kustomize'))) {
     if (args.length > 0) {
-      throw new Failure(
+      throw new CliFailure(
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       )
     }
@@ -121,7 +122,7 @@ export function* targetsOf(
   const query = selectorQueryOf(call)
   const hasSelector = Object.keys(query).length > 0
   const all = selectsAll || (has('all') && call.flags.is('all'))
-  if (args.length === 0) throw new Failure(noResourcesMessage)
+  if (args.length === 0) throw new CliFailure(noResourcesMessage)
   const selections = yield* parseResourceArgs(call, args)
   const targets: Target[] = []
   for (const { resource, names } of selections) {
@@ -129,13 +130,13 @@ export function* targetsOf(
       const isAll =
         has('all') && call.flags.is('all') && allAsSelectorCommands.includes(call.command.name)
       if (hasSelector || isAll) {
-        throw new Failure('name cannot be provided when a selector is specified')
+        throw new CliFailure('name cannot be provided when a selector is specified')
       }
       const namespace = resource.namespaced ? call.namespace : ''
       targets.push(...names.map((name) => ({ resource, namespace, name })))
     } else if (hasSelector || all) {
       targets.push(...(yield* listTargets(call, resource, query)))
-    } else throw new Failure('resource(s) were provided, but no name was specified')
+    } else throw new CliFailure('resource(s) were provided, but no name was specified')
   }
   return targets
 }
@@ -192,7 +193,7 @@ export function* manifestTargets(call: Call, paths: readonly string[]): Task<rea
     const { apiVersion = '', kind = '', metadata } = object
     const resource = yield* resourceOf(call, object, index)
     if (!resource) {
-      const missing = new Failure(
+      const missing = new CliFailure(
         `resource mapping not found for name: "${metadata?.name ?? ''}" namespace: "${metadata?.namespace ?? ''}" from "${source}": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
       )
       call.deferredFailures.push(missing)
@@ -235,14 +236,14 @@ function* resourceOf(
 function labelFilterOf(call: Call): (object: KubeObject) => boolean {
   const text = labelSelectorOf(call)
   const parsed = parseLabelSelector(text)
-  if (!parsed.ok) throw new Failure(parsed.error)
+  if (!parsed.ok) throw new CliFailure(parsed.error)
   return ({ metadata }) => text === '' || matchesLabels(parsed.selector, metadata?.labels)
 }
 
 function namespaceOf({ kubeContext }: Call, manifestNamespace: string | undefined): string {
   const { namespace, isNamespaceExplicit } = kubeContext
   if (manifestNamespace && isNamespaceExplicit && manifestNamespace !== namespace) {
-    throw new Failure(
+    throw new CliFailure(
       `the namespace from the provided object "${manifestNamespace}" does not match the namespace "${namespace}". You must pass '--namespace=${manifestNamespace}' to perform this operation.`,
     )
   }

@@ -1,7 +1,7 @@
 // The flags of the real kubectl that this one accepts but doesn't read. `unsimulated-flags.test.ts`
 // checks that each command's code reads all of its other flags.
 import { notSimulatedNotice, optionNames } from '../../api/machinery/not-simulated'
-import type { Flag, Flags } from './flags'
+import type { Flag, Flags } from '../../std/pflag/flags'
 import type { ConfigEntry } from './kubeconfig'
 
 export interface UnreadFlags {

@@ -1,15 +1,15 @@
 import { errorText, type FileResult } from '../../../userland/files/errno'
-import { Failure } from '../../kubectl/failure'
+import { CliFailure } from '../../cobra/failure'
 
 /** An expected failure. Helm prints `Error: ` and the message, and exits with 1. */
-export class HelmError extends Failure {}
+export class HelmError extends CliFailure {}
 
 /** Runs `action`, and puts `context: ` before its failure, like Go's `fmt.Errorf("…: %w")`. */
 export function withContext<T>(context: string, action: () => T): T {
   try {
     return action()
   } catch (error) {
-    throw error instanceof Failure ? new HelmError(`${context}: ${error.message}`) : error
+    throw error instanceof CliFailure ? new HelmError(`${context}: ${error.message}`) : error
   }
 }
 

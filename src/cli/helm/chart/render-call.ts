@@ -1,7 +1,7 @@
 // The inputs of rendering that `template`, `install` and `upgrade` take from their invocation.
 
+import type { Flag } from '../../../std/pflag/flags'
 import { baseName } from '../../../userland/shell/programs/files/paths'
-import type { Flag } from '../../kubectl/flags'
 import type { Call } from '../call'
 import { boolFlag, stringFlag } from '../flags'
 import type { TemplateHost } from '../templates/engine'

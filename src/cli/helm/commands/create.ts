@@ -1,8 +1,8 @@
 import { joinPath } from '../../../std/go-path'
 import { absolute } from '../../../userland/files/walk'
 import { scaffold } from '../bundled'
+import type { Command } from '../call'
 import { HelmError } from '../chart/error'
-import type { Command } from '../command'
 import { unsimulatedFlags } from '../flags'
 import { writeFile } from '../repository/files'
 

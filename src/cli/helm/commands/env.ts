@@ -1,4 +1,4 @@
-import type { Command } from '../command'
+import type { Command } from '../call'
 
 export const env: Command = {
   name: 'env',

@@ -1,5 +1,5 @@
+import type { Command } from '../call'
 import { HelmError } from '../chart/error'
-import type { Command } from '../command'
 import { stringFlag } from '../flags'
 import { formatTable, outputFlag, printOutput } from '../output'
 import { ansiTime, summaryOf } from '../release/print'

@@ -1,4 +1,4 @@
-import type { Command } from '../command'
+import type { Command } from '../call'
 import { create } from './create'
 import { dependency } from './dependency'
 import { env } from './env'

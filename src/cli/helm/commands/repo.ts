@@ -1,7 +1,6 @@
 import { bytesOf } from '../../../std/bytes'
-import type { Call } from '../call'
+import type { Call, Command } from '../call'
 import { HelmError } from '../chart/error'
-import type { Command } from '../command'
 import { inContext } from '../errors'
 import { boolFlag, stringFlag, unsimulatedFlags } from '../flags'
 import { formatTable, outputFlag, outputFormat, printOutput } from '../output'

@@ -1,7 +1,6 @@
 import type { Task } from '../../../sim/task'
-import type { Call } from '../call'
+import type { Call, Command } from '../call'
 import { HelmError } from '../chart/error'
-import type { Command } from '../command'
 import { failureOf } from '../errors'
 import { Applier } from '../release/applier'
 import {

@@ -1,7 +1,7 @@
 import { buildInfo } from '../build-info'
+import type { Command } from '../call'
 import { runTemplates } from '../chart/render'
 import { templateHost } from '../chart/render-call'
-import type { Command } from '../command'
 import { boolFlag, stringFlag } from '../flags'
 
 export const version: Command = {

@@ -1,7 +1,7 @@
 // The flags that several release commands share.
 
 import type { Task } from '../../../sim/task'
-import type { Flag } from '../../kubectl/flags'
+import type { Flag } from '../../../std/pflag/flags'
 import type { Call } from '../call'
 import { HelmError } from '../chart/error'
 import { boolFlag, redundantFlags, stringFlag } from '../flags'

@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../sim/task'
 import { sortKeys } from '../../../std/go-text'
-import type { Flag } from '../../kubectl/flags'
+import type { Flag } from '../../../std/pflag/flags'
 import type { Call } from '../call'
 import { defaultCapabilities } from '../chart/capabilities'
 import type { Chart } from '../chart/chart'

@@ -1,7 +1,7 @@
 // Finds the chart that an operand refers to. Helm's `LocateChart` and `ChartDownloader`.
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
-import type { Flag } from '../../kubectl/flags'
+import type { Flag } from '../../../std/pflag/flags'
 import type { Call } from '../call'
 import type { Chart, ChartFile } from '../chart/chart'
 import { HelmError, withContext } from '../chart/error'

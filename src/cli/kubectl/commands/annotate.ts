@@ -1,8 +1,7 @@
 // `kubectl annotate`. Mirrors `AnnotateOptions.RunAnnotate` in k8s.io/kubectl.
 import type { KubeObject } from '../../../api/object'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { fetchAllObjects, sendChange } from '../writing/change'
@@ -20,7 +19,7 @@ export const annotate: Command = {
     validateMetadataChange(call, { resources, changes, what: 'annotation', file: 'rsrc' })
     const both = changes.removed.filter((key) => changes.set.has(key))
     if (both.length > 0) {
-      throw new Failure(
+      throw new CliFailure(
         `can not both modify and remove the following annotation(s) in the same command: ${both.join(', ')}`,
       )
     }
@@ -28,7 +27,7 @@ export const annotate: Command = {
     const found = yield* fetchAllObjects(call, resources)
     const version = flags.text('resource-version')
     if (version && found.length !== 1) {
-      throw new Failure('--resource-version may only be used with a single resource')
+      throw new CliFailure('--resource-version may only be used with a single resource')
     }
     for (const fetchedObject of found) {
       const object = updateAnnotations(call, fetchedObject.object, changes)
@@ -66,7 +65,7 @@ function updateAnnotations({ flags }: Call, object: KubeObject, changes: Changes
     const messages = overwritten.map(
       ([key]) => `'${key}' already has a value (${annotations[key]})`,
     )
-    throw new Failure(
+    throw new CliFailure(
       `--overwrite is false but found the following declared annotation(s): ${messages.join('; ')}`,
     )
   }

@@ -4,10 +4,9 @@ import type { KubeObject } from '../../../api/object'
 import { type ApiResource, fullName, groupVersionOf } from '../../../client/discovery'
 import type { Task } from '../../../sim/task'
 import { compareText } from '../../../std/go-text'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure } from '../failure'
-import type { Flags } from '../flags'
+import type { Flags } from '../../../std/pflag/flags'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { formatOf, printFormatted } from '../printers/output-format'
 import { unknownFormatOf } from '../printers/print-objects'
@@ -20,7 +19,7 @@ export const apiResources: Command = {
     if (args.length > 0) throw call.usageError(`unexpected arguments: [${args.join(' ')}]`)
     const order = flags.text('sort-by')
     if (!['', 'name', 'kind'].includes(order)) {
-      throw new Failure('--sort-by accepts only name or kind')
+      throw new CliFailure('--sort-by accepts only name or kind')
     }
     const output = flags.text('output')
     if (!/^(|wide|name|json|k?yaml)$/.test(output)) {
@@ -29,7 +28,7 @@ export const apiResources: Command = {
     const found = sortResources((yield* call.client.resources()).filter(matchesFlags(flags)), order)
     yield* printResources(call, found)
     const { staleVersions } = call.client
-    if (staleVersions.length > 0) throw new Failure(staleDiscoveryMessage(staleVersions))
+    if (staleVersions.length > 0) throw new CliFailure(staleDiscoveryMessage(staleVersions))
   },
 }
 

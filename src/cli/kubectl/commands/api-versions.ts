@@ -2,7 +2,7 @@
 
 import { groupVersionOf } from '../../../client/discovery'
 import { compareText } from '../../../std/go-text'
-import type { Command } from '../command'
+import type { Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 
 export const apiVersions: Command = {

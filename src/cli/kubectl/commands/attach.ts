@@ -3,9 +3,8 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { containerOf, resolvePods } from '../pods/find-pod'
 import { checkRemoteExitCode, streamRemoteCommand } from '../pods/remote-command'
@@ -19,7 +18,7 @@ export const attach: Command = {
     if (more.length > 0)
       throw call.usageError('expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments)')
     const [pod] = (yield* resolvePods(call, podArg, 'attach')).pods
-    if (!pod) throw new Failure('timed out waiting for the condition')
+    if (!pod) throw new CliFailure('timed out waiting for the condition')
     const container = yield* containerToAttach(call, pod)
     return checkRemoteExitCode(yield* attachTo(call, pod, container))
   },
@@ -29,8 +28,8 @@ function* containerToAttach(call: Call, pod: Pod): Task<string> {
   try {
     return yield* containerOf(call, pod, call.flags.is('quiet'))
   } catch (error) {
-    if (!(error instanceof Failure)) throw error
-    throw new Failure(`cannot attach to the container: ${error.message}`)
+    if (!(error instanceof CliFailure)) throw error
+    throw new CliFailure(`cannot attach to the container: ${error.message}`)
   }
 }
 
@@ -45,7 +44,7 @@ export function* attachTo(call: Call, pod: Pod, container: string): Task<number>
   const { flags, env } = call
   const { phase } = pod.status
   if (phase === 'Succeeded' || phase === 'Failed') {
-    throw new Failure(`cannot attach a container in a completed pod; current phase is ${phase}`)
+    throw new CliFailure(`cannot attach a container in a completed pod; current phase is ${phase}`)
   }
   const { containers, ephemeralContainers = [] } = pod.spec
   const found = [...containers, ...ephemeralContainers].find(({ name }) => name === container)

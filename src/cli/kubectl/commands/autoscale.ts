@@ -4,9 +4,9 @@ import { withLastApplied } from '../../../api/apply/last-applied'
 import { canonicalQuantity, parseQuantity } from '../../../api/machinery/quantity'
 import { apiVersionOf, type KubeObject } from '../../../api/object'
 import { HORIZONTALPODAUTOSCALERS } from '../../../api/resources'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure, ServerFailure, tryEach } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
+import { ServerFailure, tryEach } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { type Target, targetsOf } from '../select'
@@ -28,7 +28,7 @@ export const autoscale: Command = {
       yield* call.client.get(resource, objectLocation(namespace, name))
       if (!resource.subresources.includes('scale')) {
         const gv = apiVersionOf(resource)
-        throw new Failure(
+        throw new CliFailure(
           `cannot autoscale a ${resource.kind}: could not find scale subresource for ${gv.includes('/') ? gv : `/${gv}`}, Resource=${resource.resource} in discovery information`,
         )
       }
@@ -45,12 +45,12 @@ export const autoscale: Command = {
       } catch (error) {
         if (!(error instanceof ServerFailure) || canFallBackToV1(call)) throw error
         const reason = flags.text('cpu') ? '%!w(<nil>)' : 'empty input'
-        throw new Failure(
+        throw new CliFailure(
           `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${reason}`,
         )
       }
     })
-    if (targets.length === 0) throw new Failure('no objects passed to autoscale')
+    if (targets.length === 0) throw new CliFailure('no objects passed to autoscale')
   },
 }
 
@@ -65,14 +65,14 @@ function canFallBackToV1({ flags }: Call): boolean {
 
 function validateFlags({ flags }: Call): void {
   const [min, max] = [flags.number('min'), flags.number('max')]
-  if (max < 1) throw new Failure(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
+  if (max < 1) throw new CliFailure(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
   if (max < min) {
-    throw new Failure(
+    throw new CliFailure(
       `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`,
     )
   }
   if (flags.defines('cpu-percent') && flags.number('cpu-percent') > 0 && flags.text('cpu')) {
-    throw new Failure('--cpu-percent and --cpu are mutually exclusive')
+    throw new CliFailure('--cpu-percent and --cpu are mutually exclusive')
   }
 }
 
@@ -110,12 +110,12 @@ function parseMetric(name: 'cpu' | 'memory', input: string): object {
   const resource = (target: object) => ({ type: 'Resource', resource: { name, target } })
   if (text.endsWith('%')) {
     const percent = text.slice(0, -1)
-    if (!/^\+?\d+$/.test(percent)) throw new Failure(`invalid percentage value: ${percent}`)
+    if (!/^\+?\d+$/.test(percent)) throw new CliFailure(`invalid percentage value: ${percent}`)
     return resource({ type: 'Utilization', averageUtilization: Number(percent) })
   }
   const amount = /^[-+]?(\d+\.?\d*|\.\d+)$/.test(text)
     ? `${Number(text)}${defaultUnits[name]}`
     : text
-  if (!parseQuantity(amount).ok) throw new Failure(`invalid resource ${name} value: ${text}`)
+  if (!parseQuantity(amount).ok) throw new CliFailure(`invalid resource ${name} value: ${text}`)
   return resource({ type: 'AverageValue', averageValue: canonicalQuantity(amount) })
 }

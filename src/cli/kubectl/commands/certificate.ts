@@ -7,9 +7,8 @@ import type {
 import { formatTime } from '../../../api/machinery/time'
 import { resourcePath } from '../../../api/object'
 import type { Task } from '../../../sim/task'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { manifestTargets } from '../select'
@@ -25,7 +24,7 @@ const decisionCommand = (name: string, { type, reason, operation }: CsrDecision)
   *run(call) {
     const names = yield* csrNames(call)
     if (names.length === 0) {
-      throw new Failure('one or more CSRs must be specified as <name> or -f <filename>')
+      throw new CliFailure('one or more CSRs must be specified as <name> or -f <filename>')
     }
     const printer = new ObjectPrinter(call, { operation })
     const resource = yield* call.client.resource('certificatesigningrequests')
@@ -34,7 +33,7 @@ const decisionCommand = (name: string, { type, reason, operation }: CsrDecision)
       const conditions = csr.status?.conditions ?? []
       const opposite = type === 'Approved' ? 'Denied' : 'Approved'
       if (conditions.some((condition) => condition.type === opposite)) {
-        throw new Failure(`certificate signing request "${csrName}" is already ${opposite}`)
+        throw new CliFailure(`certificate signing request "${csrName}" is already ${opposite}`)
       }
       const hasCondition = conditions.some((condition) => condition.type === type)
       if (hasCondition && !call.flags.is('force')) {

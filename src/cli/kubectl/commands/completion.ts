@@ -1,5 +1,5 @@
 // `kubectl completion`. Mirrors `RunCompletion` in k8s.io/kubectl.
-import type { Command } from '../command'
+import type { Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 
 /**

@@ -8,9 +8,8 @@ import type { Bytes } from '../../../std/bytes'
 import { encodeTarMember, parseTarArchive, type TarMember } from '../../../std/tar-format'
 import type { FileNode } from '../../../userland/files/node'
 import { inputOf, type Output, outputTo } from '../../../userland/shell/streams'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { containerOf } from '../pods/find-pod'
 import { checkRemoteExitCode, streamRemoteCommand } from '../pods/remote-command'
@@ -31,12 +30,12 @@ export const cp: Command = {
     if (call.args.length !== 2) throw call.usageError('source and destination are required')
     const [from, to] = call.args.map((arg) => parseFileSpec(call, arg)) as [FileSpec, FileSpec]
     if (from.pod && to.pod) {
-      throw new Failure('one of src or dest must be a local file specification')
+      throw new CliFailure('one of src or dest must be a local file specification')
     }
-    if (from.path === '' || to.path === '') throw new Failure('filepath can not be empty')
+    if (from.path === '' || to.path === '') throw new CliFailure('filepath can not be empty')
     if (to.pod) yield* copyToPod(call, from.path, to)
     else if (from.pod) yield* copyFromPod(call, from, to.path)
-    else throw new Failure('one of src or dest must be a remote file specification')
+    else throw new CliFailure('one of src or dest must be a remote file specification')
   },
 }
 
@@ -50,7 +49,7 @@ function parseFileSpec({ namespace }: Call, arg: string): FileSpec {
   if (parts.length === 2 && parts[0] && parts[1]) {
     return { namespace: parts[0], pod: parts[1], path }
   }
-  throw new Failure('filespec must match the canonical format: [[namespace/]pod:]file/path')
+  throw new CliFailure('filespec must match the canonical format: [[namespace/]pod:]file/path')
 }
 
 const basename = (path: string) => path.replace(/\/+$/, '').split('/').at(-1) ?? ''
@@ -89,7 +88,7 @@ const discardOutput = () => outputTo(() => {})
 
 function* copyToPod(call: Call, local: string, to: FileSpec): Task<void> {
   const { files } = call.env
-  if (!files.exists(local)) throw new Failure(`${local} doesn't exist in local filesystem`)
+  if (!files.exists(local)) throw new CliFailure(`${local} doesn't exist in local filesystem`)
   const isDirectory = (yield* execute(call, to, ['test', '-d', to.path], {})) === 0
   const path = isDirectory ? `${to.path.replace(/\/+$/, '')}/${basename(local)}` : to.path
   const archive = archiveOf(call, local, basename(path)) + tarTrailer
@@ -163,7 +162,7 @@ function* copyFromPod(call: Call, from: FileSpec, local: string): Task<void> {
     if (member.type === 'folder') files.makeDirectory(path)
     else if (member.type === 'file') {
       const written = files.write(path, member.content, member.mode)
-      if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)
+      if (!written.ok) throw new CliFailure(`open ${path}: ${written.error}`)
     } else if (member.type === 'link') {
       yield* call.printError(
         `warning: skipping symlink: "${path}" -> "${member.target}" (consider using "kubectl exec -n "${from.namespace}" "${from.pod}" -- tar cf - "${from.path}" | tar xf -")`,

@@ -2,10 +2,9 @@
 import type { Task } from '../../../sim/task'
 import { textOf } from '../../../std/bytes'
 import { readAll } from '../../../userland/shell/streams'
-import type { Call } from '../call'
-import type { Command } from '../command'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { type DeletionOptions, deleteAll, parseDeletionFlags } from '../deleting'
-import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { type Target, targetName, targetsOf } from '../select'
 import { createObjectWriter } from '../writing/writing'
@@ -36,14 +35,14 @@ function* validateFlags(call: Call, { gracePeriodSeconds, isForced }: DeletionOp
   const { flags } = call
   const output = flags.text('output')
   if (output && output !== 'name') {
-    throw new Failure(`unexpected -o output mode: ${output}. We only support '-o name'`)
+    throw new CliFailure(`unexpected -o output mode: ${output}. We only support '-o name'`)
   }
   for (const selector of ['selector', 'field-selector']) {
     if (!flags.is('all') || !flags.text(selector)) continue
-    throw new Failure("setting 'all' parameter but found a non empty selector. ")
+    throw new CliFailure("setting 'all' parameter but found a non empty selector. ")
   }
   if (isForced && gracePeriodSeconds > 0) {
-    throw new Failure('--force and --grace-period greater than 0 cannot be specified together')
+    throw new CliFailure('--force and --grace-period greater than 0 cannot be specified together')
   }
   if (isForced) {
     yield* call.printError(

@@ -2,10 +2,9 @@
 // k8s.io/kubectl.
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
-import type { Call } from '../call'
-import type { Command } from '../command'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { describe as textOf } from '../describers/describe'
-import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { getLiveObject, type Target, targetsOf } from '../select'
 
@@ -14,7 +13,7 @@ export const describe: Command = {
   *run(call) {
     const { args, flags } = call
     if (args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) {
-      throw new Failure(
+      throw new CliFailure(
         'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
       )
     }
@@ -22,7 +21,7 @@ export const describe: Command = {
     // When several objects are described, events are shown only if the user passes `--show-events`.
     const areEventsRequested = flags.has('show-events') && flags.is('show-events')
     const showsEvents = flags.has('show-events') ? areEventsRequested : targets.length === 1
-    const failures: Failure[] = []
+    const failures: CliFailure[] = []
     let isFirst = true
     for (const target of targets) {
       try {
@@ -37,11 +36,11 @@ export const describe: Command = {
         }
         isFirst = false
       } catch (error) {
-        if (!(error instanceof Failure)) throw error
+        if (!(error instanceof CliFailure)) throw error
         failures.push(error)
       }
     }
-    if (failures.length > 0) throw new Failure(failures.map(({ message }) => message).join('\n'))
+    if (failures.length > 0) throw new CliFailure(failures.map(({ message }) => message).join('\n'))
     if (isFirst) {
       const isAllNamespaces = flags.is('all-namespaces')
       const namespaceSuffix = isAllNamespaces ? '' : ` in ${call.namespace} namespace`

@@ -4,9 +4,9 @@ import { lastAppliedAnnotationKey } from '../../../api/apply/last-applied'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import { sortKeys } from '../../../std/go-text'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure, formatFailure, ServerFailure, throwAll } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
+import { formatFailure, ServerFailure, throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { omitManagedFields } from '../printers/print-objects'
 import { yamlText } from '../printers/yaml'
@@ -23,7 +23,7 @@ export const diff: Command = {
     try {
       return yield* compare(call)
     } catch (error) {
-      if (!(error instanceof Failure)) throw error
+      if (!(error instanceof CliFailure)) throw error
       yield* call.printError(formatFailure(error))
       return errorExitCode
     }
@@ -40,7 +40,7 @@ function* compare(call: Call): Task<number> {
   if (call.args.length > 0) throw call.usageError(`Unexpected args: [${call.args.join(' ')}]`)
   const files = requiredFiles(call)
   if (flags.is('force-conflicts') && !flags.is('server-side')) {
-    throw new Failure('--force-conflicts only works with --server-side')
+    throw new CliFailure('--force-conflicts only works with --server-side')
   }
   const directories = [temporaryName(env, 'LIVE-'), temporaryName(env, 'MERGED-')] as const
   for (const directory of directories) env.files.makeDirectory(directory, 0o700)

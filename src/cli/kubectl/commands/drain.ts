@@ -3,11 +3,11 @@ import type { Node, Pod } from '../../../api/generated/core-v1'
 import { parseLabelSelector } from '../../../api/machinery/selectors'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import type { Call } from '../call'
-import type { Command } from '../command'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { podsForDeletion } from '../drain-filters'
 import { evictPods } from '../evicting'
-import { Failure, JoinedFailure, UnprefixedFailure } from '../failure'
+import { JoinedFailure, UnprefixedFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { createObjectWriter, type ObjectWriter } from '../writing/writing'
@@ -19,13 +19,13 @@ export const drain: Command = {
     const { flags } = call
     const selector = flags.text('pod-selector')
     if (selector && !parseLabelSelector(selector).ok) {
-      throw new Failure('--pod-selector=<pod_selector> must be a valid label selector')
+      throw new CliFailure('--pod-selector=<pod_selector> must be a valid label selector')
     }
     const nodes = yield* selectNodes(call)
     const writer = yield* createObjectWriter(call)
     yield* setSchedulable(call, writer, nodes, false)
     const printer = new ObjectPrinter(call, { operation: 'drained' })
-    const failures: Failure[] = []
+    const failures: CliFailure[] = []
     const pendingNodes: string[] = []
     for (const node of nodes) {
       const { name } = node.metadata
@@ -33,7 +33,7 @@ export const drain: Command = {
         yield* drainNode(call, writer, node)
         yield* printer.print(node)
       } catch (error) {
-        if (!(error instanceof Failure)) throw error
+        if (!(error instanceof CliFailure)) throw error
         yield* call.printError(
           `error: unable to drain node "${name}" due to error: ${error.message}, continuing command...`,
         )
@@ -65,7 +65,7 @@ function* drainNode(call: Call, writer: ObjectWriter, node: Node): Task<void> {
   try {
     yield* evictPods(call, writer, pods)
   } catch (error) {
-    if (!(error instanceof Failure)) throw error
+    if (!(error instanceof CliFailure)) throw error
     const podsOnNode = yield* call.client.list<Pod>(PODS, undefined, {
       fieldSelector: `spec.nodeName=${name}`,
     })

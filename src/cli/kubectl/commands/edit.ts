@@ -3,9 +3,9 @@
 import { withLastApplied } from '../../../api/apply/last-applied'
 import type { KubeObject } from '../../../api/object'
 import { mergeDiff, strategicDiff } from '../../../api/patch/strategic-diff'
-import type { Command } from '../command'
+import { CliFailure } from '../../cobra/failure'
+import type { Command } from '../call'
 import { editHeading, editObjects } from '../editing'
-import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { omitManagedFields } from '../printers/print-objects'
 import { targetsOf } from '../select'
@@ -24,7 +24,7 @@ export const edit: Command = {
       const location = objectLocation(namespace, name)
       objects.push(omitManagedFields(call, yield* call.client.get(resource, location)))
     }
-    if (objects.length === 0) throw new Failure('edit cancelled, no objects found')
+    if (objects.length === 0) throw new CliFailure('edit cancelled, no objects found')
     const subresource = flags.text('subresource')
     return yield* editObjects(call, objects, {
       heading: editHeading,

@@ -2,9 +2,8 @@
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { containerOf, resolvePods } from '../pods/find-pod'
 import { checkRemoteExitCode, streamRemoteCommand } from '../pods/remote-command'
@@ -20,16 +19,16 @@ export const exec: Command = {
       )
     }
     if (podArg === undefined || flags.dash === 0) {
-      throw new Failure('pod, type/name or --filename must be specified')
+      throw new CliFailure('pod, type/name or --filename must be specified')
     }
     if (command.length === 0) {
-      throw new Failure('you must specify at least one command for the container')
+      throw new CliFailure('you must specify at least one command for the container')
     }
     const [pod] = (yield* resolvePods(call, podArg, 'attach')).pods
-    if (!pod) throw new Failure('timed out waiting for the condition')
+    if (!pod) throw new CliFailure('timed out waiting for the condition')
     const { phase } = pod.status
     if (phase === 'Succeeded' || phase === 'Failed') {
-      throw new Failure(
+      throw new CliFailure(
         `cannot exec into a container in a completed pod; current phase is ${phase}`,
       )
     }

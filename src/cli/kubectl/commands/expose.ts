@@ -5,9 +5,8 @@ import type { Pod, ReplicationController, Service } from '../../../api/generated
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import type { KubeObject } from '../../../api/object'
 import { SERVICES } from '../../../api/resources'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { forEachFetched } from '../writing/change'
@@ -47,13 +46,13 @@ function serviceFor({ flags }: Call, object: KubeObject): KubeObject {
     ? flag('port').split(',')
     : [...new Set(exposedObject.ports.map(numberOf))]
   if (numbers.length === 0 && clusterIP !== 'None') {
-    throw new Failure("couldn't find port via --port flag or introspection")
+    throw new CliFailure("couldn't find port via --port flag or introspection")
   }
   const labels = flag('labels') ? parseLabels(flag('labels')) : object.metadata.labels
   const type = flag('type')
   const affinity = flag('session-affinity')
   if (affinity && affinity !== 'None' && affinity !== 'ClientIP') {
-    throw new Failure(`unknown session affinity: ${affinity}`)
+    throw new CliFailure(`unknown session affinity: ${affinity}`)
   }
   const ports = numbers.flatMap((port, index) =>
     portsFor(port, index, numbers.length, exposedObject.ports, flag),
@@ -100,7 +99,7 @@ function portsFor(
 ): readonly object[] {
   const port = Number(text)
   if (!/^[-+]?\d+$/.test(text)) {
-    throw new Failure(`strconv.Atoi: parsing "${text}": invalid syntax`)
+    throw new CliFailure(`strconv.Atoi: parsing "${text}": invalid syntax`)
   }
   const target = flag('target-port')
   const targetPort = target === '' ? port : /^\d+$/.test(target) ? Number(target) : target
@@ -142,7 +141,7 @@ function introspect(object: KubeObject): ExposedObject {
       ports: ports.map(({ port, protocol = 'TCP' }) => ({ port, protocol })),
       selector() {
         if (selector && Object.keys(selector).length > 0) return selector
-        throw new Failure(`${errorPrefix}the service has no pod selector set`)
+        throw new CliFailure(`${errorPrefix}the service has no pod selector set`)
       },
     }
   }
@@ -152,7 +151,7 @@ function introspect(object: KubeObject): ExposedObject {
       ports: portsOf(object as Pod),
       selector() {
         if (Object.keys(labels).length > 0) return labels
-        throw new Failure(`${errorPrefix}the pod has no labels and cannot be exposed`)
+        throw new CliFailure(`${errorPrefix}the pod has no labels and cannot be exposed`)
       },
     }
   }
@@ -160,7 +159,8 @@ function introspect(object: KubeObject): ExposedObject {
     const { spec } = object as ReplicationController
     return { ports: portsOf(spec?.template as Pod), selector: () => spec?.selector ?? {} }
   }
-  if (kind !== 'Deployment' && kind !== 'ReplicaSet') throw new Failure(`cannot expose a ${kind}`)
+  if (kind !== 'Deployment' && kind !== 'ReplicaSet')
+    throw new CliFailure(`cannot expose a ${kind}`)
   const { selector, template } = (object as Workload).spec
   return {
     ports: portsOf(template),
@@ -168,7 +168,7 @@ function introspect(object: KubeObject): ExposedObject {
       const { matchLabels = {}, matchExpressions = [] } = selector ?? {}
       if (matchExpressions.length === 0) return matchLabels
       const formatted = JSON.stringify(matchExpressions)
-      throw new Failure(
+      throw new CliFailure(
         `${errorPrefix}couldn't convert expressions - "${formatted}" to map-based selector format`,
       )
     },

@@ -1,4 +1,4 @@
-import type { Command } from '../command'
+import type { Command } from '../call'
 import { annotate } from './annotate'
 import { apiResources } from './api-resources'
 import { apiVersions } from './api-versions'

@@ -2,9 +2,8 @@
 // k8s.io/kubectl/pkg/cmd/kuberc.
 import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../std/bytes'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import {
   type Alias,
@@ -72,7 +71,7 @@ function* save(call: Call, path: string, preferences: Preferences): Task<void> {
   const directory = path.slice(0, path.lastIndexOf('/'))
   if (directory && !files.stat(directory).ok) files.makeDirectory(directory)
   const written = files.write(path, bytesOf(yamlText(preferences)))
-  if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)
+  if (!written.ok) throw new CliFailure(`open ${path}: ${written.error}`)
   yield* call.print(`Updated ${path}\n`)
 }
 
@@ -81,9 +80,9 @@ const set: Command = {
   *run(call) {
     const { env, flags } = call
     const section = flags.text('section')
-    if (section === '') throw new Failure('required flag(s) "section" not set')
+    if (section === '') throw new CliFailure('required flag(s) "section" not set')
     if (!sections.includes(section)) {
-      throw new Failure(
+      throw new CliFailure(
         `--section must be "defaults", "aliases", or "credentialplugin", got: ${section}`,
       )
     }
@@ -98,7 +97,7 @@ const set: Command = {
 const withPolicy = ({ flags }: Call, existing: Preferences): Preferences => {
   const policy = flags.text('policy')
   if (!['AllowAll', 'DenyAll', 'Allowlist'].includes(policy)) {
-    throw new Failure(
+    throw new CliFailure(
       `invalid policy "${policy}", must be one of 'AllowAll', 'DenyAll' or 'Allowlist'`,
     )
   }
@@ -122,16 +121,16 @@ const withRequiredFields = (existing: Preferences): Preferences => ({
 
 function parseKeyValue(text: string): readonly [string, string] {
   const index = text.indexOf('=')
-  if (index < 1) throw new Failure(`invalid option format "${text}", expected flag=value`)
+  if (index < 1) throw new CliFailure(`invalid option format "${text}", expected flag=value`)
   return [text.slice(0, index), text.slice(index + 1)]
 }
 
 function withEntry({ flags }: Call, existing: Preferences): Preferences {
   const isAlias = flags.text('section') === 'aliases'
   const [name, command] = [flags.text('name'), flags.text('command')]
-  if (isAlias && name === '') throw new Failure('--name is required when --section=aliases')
+  if (isAlias && name === '') throw new CliFailure('--name is required when --section=aliases')
   if (command === '') {
-    throw new Failure('--command is required when --section=aliases or --section=defaults')
+    throw new CliFailure('--command is required when --section=aliases or --section=defaults')
   }
   const options = flags.list('option').map((option) => {
     const [flag, value] = parseKeyValue(option)
@@ -141,7 +140,7 @@ function withEntry({ flags }: Call, existing: Preferences): Preferences {
   if (!isAlias) {
     const others = (existing.defaults ?? []).filter((defaults) => defaults.command !== command)
     if (others.length < (existing.defaults ?? []).length && !flags.is('overwrite')) {
-      throw new Failure(
+      throw new CliFailure(
         `defaults for command "${command}" already exist, use --overwrite to replace`,
       )
     }
@@ -149,7 +148,7 @@ function withEntry({ flags }: Call, existing: Preferences): Preferences {
   }
   const others = (existing.aliases ?? []).filter((alias) => alias.name !== name)
   if (others.length < (existing.aliases ?? []).length && !flags.is('overwrite')) {
-    throw new Failure(`alias "${name}" already exists, use --overwrite to replace`)
+    throw new CliFailure(`alias "${name}" already exists, use --overwrite to replace`)
   }
   const [prependArgs, appendArgs] = [flags.list('prependarg'), flags.list('appendarg')]
   const alias: Alias = {

@@ -2,8 +2,8 @@
 
 import { bytesOf } from '../../../std/bytes'
 import { sortKeys } from '../../../std/go-text'
-import type { Command } from '../command'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { buildKustomization } from '../kustomize/build'
 import { yamlText } from '../printers/yaml'
@@ -13,7 +13,7 @@ export const kustomize: Command = {
   *run(call) {
     const [directory = '.', ...more] = call.args
     if (more.length > 0) {
-      throw new Failure('specify one path to a kustomization.yaml')
+      throw new CliFailure('specify one path to a kustomization.yaml')
     }
     const objects = yield* buildKustomization(call, directory)
     const text = objects.map((object) => yamlText(sortKeys(object))).join('---\n')
@@ -23,6 +23,6 @@ export const kustomize: Command = {
       return
     }
     const written = call.env.files.write(path, bytesOf(text))
-    if (!written.ok) throw new Failure(`open ${path}: no such file or directory`)
+    if (!written.ok) throw new CliFailure(`open ${path}: no such file or directory`)
   },
 }

@@ -4,9 +4,9 @@ import { isValidLabelValue } from '../../../api/machinery/names'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure, throwAll } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
+import { throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { type FetchedObject, fetchAllObjects, isLocal, sendChange } from '../writing/change'
@@ -26,7 +26,7 @@ export const label: Command = {
     const found = yield* fetchAllObjects(call, resources)
     const version = flags.text('resource-version')
     if (version && found.length !== 1) {
-      throw new Failure('--resource-version may only be used with a single resource')
+      throw new CliFailure('--resource-version may only be used with a single resource')
     }
     for (const fetchedObject of found) {
       const isClientOnly = writer.dryRun === 'client' || isLocal(call) || flags.is('list')
@@ -55,15 +55,15 @@ function parseLabelChanges(labelArgs: readonly string[]): Changes {
       removed.push(arg.slice(0, -1))
       continue
     }
-    if (more.length > 0) throw new Failure(`invalid label spec: ${arg}`)
+    if (more.length > 0) throw new CliFailure(`invalid label spec: ${arg}`)
     const errors = isValidLabelValue(value)
     if (errors.length > 0) {
-      throw new Failure(`invalid label value: ${goQuote(arg)}: ${errors.join(';')}`)
+      throw new CliFailure(`invalid label value: ${goQuote(arg)}: ${errors.join(';')}`)
     }
     set.set(key, value)
   }
   if (removed.some((key) => set.has(key))) {
-    throw new Failure('can not both modify and remove a label in the same command')
+    throw new CliFailure('can not both modify and remove a label in the same command')
   }
   return { set, removed }
 }
@@ -96,7 +96,7 @@ function updateLabels(
     throwAll(
       overwritten.map(
         ([key]) =>
-          new Failure(`'${key}' already has a value (${labels[key]}), and --overwrite is false`),
+          new CliFailure(`'${key}' already has a value (${labels[key]}), and --overwrite is false`),
       ),
     )
   }

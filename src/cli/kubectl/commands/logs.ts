@@ -8,9 +8,9 @@ import type { WatchHandle } from '../../../client/transport'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure, ServerFailure, statusOf } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
+import { ServerFailure, statusOf } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import {
   annotatedDefaultContainer,
@@ -38,7 +38,7 @@ export const logs: Command = {
     const sources = yield* sourcesOf(call, yield* podsOf(call))
     const max = flags.number('max-log-requests')
     if (flags.is('follow') && sources.length > 1 && sources.length > max) {
-      throw new Failure(
+      throw new CliFailure(
         `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${max}, use --max-log-requests to increase the limit`,
       )
     }
@@ -58,20 +58,20 @@ function validateFlags(call: Call): void {
     throw call.usageError('only a selector (-l) or a POD name is allowed')
   }
   if (flags.text('since-time') && flags.duration('since') !== 0) {
-    throw new Failure('at most one of `sinceTime` or `sinceSeconds` may be specified')
+    throw new CliFailure('at most one of `sinceTime` or `sinceSeconds` may be specified')
   }
   const container = args[1] ?? flags.text('container')
   if (flags.is('all-containers') && container) {
-    throw new Failure(
+    throw new CliFailure(
       `--all-containers=true should not be specified with container name ${container}`,
     )
   }
   if (flags.has('container') && args.length === 2) {
-    throw new Failure('only one of -c or an inline [CONTAINER] arg is allowed')
+    throw new CliFailure('only one of -c or an inline [CONTAINER] arg is allowed')
   }
-  if (flags.number('limit-bytes') < 0) throw new Failure('--limit-bytes must be greater than 0')
-  if (flags.duration('since') < 0) throw new Failure('--since must be greater than 0')
-  if (flags.number('tail') < -1) throw new Failure('--tail must be greater than or equal to -1')
+  if (flags.number('limit-bytes') < 0) throw new CliFailure('--limit-bytes must be greater than 0')
+  if (flags.duration('since') < 0) throw new CliFailure('--since must be greater than 0')
+  if (flags.number('tail') < -1) throw new CliFailure('--tail must be greater than or equal to -1')
 }
 
 function* podsOf(call: Call): Task<readonly Pod[]> {
@@ -84,7 +84,7 @@ function* podsOf(call: Call): Task<readonly Pod[]> {
   }
   const { pods, isNamed } = yield* podsForArg(call, args[0] as string)
   const [first] = pods
-  if (!first) throw new Failure('timed out waiting for the condition')
+  if (!first) throw new CliFailure('timed out waiting for the condition')
   if (flags.is('all-pods')) return pods
   if (pods.length > 1 && !isNamed) {
     yield* call.printError(`Found ${pods.length} pods, using pod/${first.metadata.name}`)
@@ -98,7 +98,7 @@ function* podsForArg(call: Call, arg: string): Task<FoundPods> {
   } catch (error) {
     if (!(error instanceof ServerFailure) || !error.isNotFound) throw error
     const namespaceSuffix = `in namespace "${call.namespace}"`
-    throw new Failure(`error from server (NotFound): ${error.status.message} ${namespaceSuffix}`)
+    throw new CliFailure(`error from server (NotFound): ${error.status.message} ${namespaceSuffix}`)
   }
 }
 
@@ -204,10 +204,10 @@ function* followLogs(call: Call, sources: readonly LogSource[]): Task<void> {
           open--
           continue
         }
-        if (end.status === 0 && opened.has(source)) throw new Failure('unexpected EOF')
+        if (end.status === 0 && opened.has(source)) throw new CliFailure('unexpected EOF')
         if (end.status === 0) throw new ServerFailure(status)
         yield* call.printError(status.message ?? '')
-        if (env.now() + retryPeriod > deadline) throw new Failure('context deadline exceeded')
+        if (env.now() + retryPeriod > deadline) throw new CliFailure('context deadline exceeded')
         env.sleep(retryPeriod).onDone(() => events.push({ retry: source }))
       }
     }

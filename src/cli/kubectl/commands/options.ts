@@ -1,5 +1,5 @@
 // `kubectl options`. Mirrors `NewCmdOptions` in k8s.io/kubectl.
-import type { Command } from '../command'
+import type { Command } from '../call'
 import { optionHelp } from '../help'
 import { globalFlags } from '../interface/interface'
 

@@ -5,9 +5,9 @@ import { JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH } from '../../../api/pat
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
 import { parseYaml } from '../../../std/yaml-text'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure, ServerFailure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
+import { ServerFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { forEachFetched, isLocal } from '../writing/change'
@@ -26,7 +26,7 @@ export const patch: Command = {
     const { flags, args } = call
     const writer = yield* createObjectWriter(call)
     if (isLocal(call) && args.length > 0) {
-      throw new Failure('cannot specify --local and server resources')
+      throw new CliFailure('cannot specify --local and server resources')
     }
     const body = yield* readPatch(call)
     const type = parsePatchType(call)
@@ -43,7 +43,7 @@ export const patch: Command = {
         } catch (error) {
           if (!(error instanceof ServerFailure) || error.status.code !== 415) throw error
           const kind = `${target.resource.group}/${target.resource.version}, Kind=${target.resource.kind}`
-          throw new Failure(
+          throw new CliFailure(
             `${mediaTypes[type]} is not supported by ${kind}: ${error.status.message}`,
           )
         }
@@ -57,16 +57,18 @@ export const patch: Command = {
       const isSame = semanticEqual(object, changed)
       yield* printer.print(changed, isSame ? 'patched (no change)' : 'patched')
     })
-    if (count === 0) throw new Failure('no objects passed to patch')
+    if (count === 0) throw new CliFailure('no objects passed to patch')
   },
 }
 
 function* readPatch(call: Call): Task<unknown> {
   const { flags } = call
   const [inlinePatch, file] = [flags.text('patch'), flags.text('patch-file')]
-  if (inlinePatch && file) throw new Failure('cannot specify --patch and --patch-file together')
+  if (inlinePatch && file) throw new CliFailure('cannot specify --patch and --patch-file together')
   if (!inlinePatch && !file) {
-    throw new Failure('must specify --patch or --patch-file containing the contents of the patch')
+    throw new CliFailure(
+      'must specify --patch or --patch-file containing the contents of the patch',
+    )
   }
   const text = file ? yield* readPatchFile(call, file) : inlinePatch
   const parsed = parseYaml(text)
@@ -74,15 +76,15 @@ function* readPatch(call: Call): Task<unknown> {
   // A malformed patch that looks like JSON is sent unparsed, so that the error comes from the
   // server.
   if (text.trimStart().startsWith('{') && !isLocal(call)) return text
-  throw new Failure(`unable to parse ${goQuote(inlinePatch)}: ${parsed.error}`)
+  throw new CliFailure(`unable to parse ${goQuote(inlinePatch)}: ${parsed.error}`)
 }
 
 function* readPatchFile(call: Call, path: string): Task<string> {
   try {
     return yield* readFileOrStdin(call, path)
   } catch (error) {
-    if (!(error instanceof Failure)) throw error
-    throw new Failure(`unable to read patch file: ${error.message}`)
+    if (!(error instanceof CliFailure)) throw error
+    throw new CliFailure(`unable to read patch file: ${error.message}`)
   }
 }
 
@@ -90,5 +92,5 @@ function parsePatchType({ flags }: Call): PatchType {
   const input = flags.text('type')
   const type = patchTypes.find((candidate) => candidate === input.toLowerCase())
   if (type) return type
-  throw new Failure(`--type must be one of [${patchTypes.join(' ')}], not ${goQuote(input)}`)
+  throw new CliFailure(`--type must be one of [${patchTypes.join(' ')}], not ${goQuote(input)}`)
 }

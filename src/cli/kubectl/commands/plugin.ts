@@ -1,6 +1,7 @@
 // `kubectl plugin list`. Mirrors `PluginListOptions.Run` in k8s.io/kubectl.
-import type { Command } from '../command'
-import { Failure } from '../failure'
+
+import { CliFailure } from '../../cobra/failure'
+import type { Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 
 const prefix = /^kubectl-./
@@ -18,7 +19,7 @@ const list: Command = {
       const plugins = names.ok ? names.value.filter((name) => prefix.test(name)) : []
       return plugins.map((name) => (call.flags.is('name-only') ? name : `${directory}/${name}`))
     })
-    if (found.length === 0) throw new Failure('unable to find any kubectl plugins in your PATH')
+    if (found.length === 0) throw new CliFailure('unable to find any kubectl plugins in your PATH')
     yield* call.print('The following compatible plugins are available:\n\n')
     yield* call.print(found.map((path) => `${path}\n`).join(''))
   },

@@ -9,10 +9,9 @@ import type { Bytes } from '../../../std/bytes'
 import { goQuote } from '../../../std/go-text'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { formatHttpRequest, parseHttpResponse } from '../../../userland/net/raw-http'
-import type { Call } from '../call'
-import type { Command } from '../command'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import type { Environment } from '../environment'
-import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { resolvePods } from '../pods/find-pod'
 import { parseResourceArgs } from '../select'
@@ -40,9 +39,9 @@ export const portForward: Command = {
       throw call.usageError('TYPE/NAME and list of ports are required for port-forward')
     }
     const [pod] = (yield* resolvePods(call, podArg, 'attach')).pods
-    if (!pod) throw new Failure('timed out waiting for the condition')
+    if (!pod) throw new CliFailure('timed out waiting for the condition')
     if (pod.status.phase !== 'Running') {
-      throw new Failure(
+      throw new CliFailure(
         `unable to forward port because pod is not running. Current status=${pod.status.phase}`,
       )
     }
@@ -71,7 +70,9 @@ function parseForwardedPort(text: string, pod: Pod, service: Service | undefined
     ({ port, name }) => String(port) === requested || name === requested,
   )
   if (service && !spec) {
-    throw new Failure(`Service ${service.metadata.name} does not have a service port ${requested}`)
+    throw new CliFailure(
+      `Service ${service.metadata.name} does not have a service port ${requested}`,
+    )
   }
   const target = String(spec ? (spec.targetPort ?? spec.port) : requested)
   const all = pod.spec.containers.flatMap(({ ports = [] }) => ports)
@@ -79,7 +80,7 @@ function parseForwardedPort(text: string, pod: Pod, service: Service | undefined
     ? Number(target)
     : all.find(({ name }) => name === target)?.containerPort
   if (!remote || remote > 65_535) {
-    throw new Failure(`Pod '${pod.metadata.name}' does not have a named port '${target}'`)
+    throw new CliFailure(`Pod '${pod.metadata.name}' does not have a named port '${target}'`)
   }
   const local = second === undefined ? (spec?.port ?? remote) : Number(first || 0)
   return { local, remote }
@@ -96,7 +97,7 @@ function* serve(call: Call, pod: Pod, forwarded: readonly ForwardedPort[]): Task
   )
   const refusal = yield* wait(tunnel.refusal)
   if (refusal !== undefined) {
-    throw new Failure(`error upgrading connection: unable to upgrade connection: ${refusal}`)
+    throw new CliFailure(`error upgrading connection: unable to upgrade connection: ${refusal}`)
   }
   let open = 0
   for (const { local, remote } of forwarded) {
@@ -121,7 +122,7 @@ function* serve(call: Call, pod: Pod, forwarded: readonly ForwardedPort[]): Task
   }
   if (open === 0) {
     const pairs = forwarded.map(({ local, remote }) => `{${local} ${remote}}`).join(' ')
-    throw new Failure(`unable to listen on any of the requested ports: [${pairs}]`)
+    throw new CliFailure(`unable to listen on any of the requested ports: [${pairs}]`)
   }
   for (;;) {
     const event = yield* wait(events.receive())
@@ -130,7 +131,7 @@ function* serve(call: Call, pod: Pod, forwarded: readonly ForwardedPort[]): Task
       const header = klogHeader(env, 'E', 'portforward.go:424')
       if (event.error)
         yield* call.printError(`${header} "Unhandled Error" err=${goQuote(event.error)}`)
-      throw new Failure('lost connection to pod')
+      throw new CliFailure('lost connection to pod')
     }
   }
 }

@@ -2,12 +2,12 @@
 
 import { refuseWatch, toApiRequest, toHttpResponse } from '../../../client/http-conversion'
 import { Future, wait } from '../../../sim/task'
+import type { Flags } from '../../../std/pflag/flags'
 import { compileGoRegexp } from '../../../std/regex/go-regexp'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
-import type { Command } from '../command'
+import { CliFailure } from '../../cobra/failure'
+import type { Command } from '../call'
 import type { Server } from '../environment'
-import { Failure } from '../failure'
-import type { Flags } from '../flags'
 import { interfaceOf } from '../interface/interface'
 import { randomPort } from './port-forward'
 
@@ -25,7 +25,7 @@ export const proxy: Command = {
       http: (request) => (accepts(request) ? forwardRequest(server, request) : forbidden),
     })
     if (!isListening) {
-      throw new Failure(`listen tcp 127.0.0.1:${port}: bind: address already in use`)
+      throw new CliFailure(`listen tcp 127.0.0.1:${port}: bind: address already in use`)
     }
     yield* call.print(`Starting to serve on 127.0.0.1:${port}\n`)
     yield* wait(new Future<void>())
@@ -51,7 +51,7 @@ function matcherOf(flags: Flags, name: string): (text: string) => boolean {
     .split(',')
     .map((pattern) => {
       const expression = compileGoRegexp(pattern)
-      if (typeof expression === 'string') throw new Failure(`--${name}: ${expression}`)
+      if (typeof expression === 'string') throw new CliFailure(`--${name}: ${expression}`)
       return expression
     })
   return (text) => expressions.some((expression) => expression.test(text))

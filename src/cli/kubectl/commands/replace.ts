@@ -3,10 +3,10 @@
 import { withLastApplied } from '../../../api/apply/last-applied'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
-import type { Call } from '../call'
-import type { Command } from '../command'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { deleteAll, parseDeletionFlags } from '../deleting'
-import { Failure, tryEach } from '../failure'
+import { tryEach } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { manifestTargets, type Target } from '../select'
@@ -29,16 +29,16 @@ export const replace: Command = {
     const files = requiredFiles(call)
     if (flags.text('raw')) return yield* sendRaw(call, 'PUT', files)
     if (flags.number('grace-period') >= 0 && !isForced) {
-      throw new Failure('--grace-period must have --force specified')
+      throw new CliFailure('--grace-period must have --force specified')
     }
     if (flags.duration('timeout') !== 0 && !isForced) {
-      throw new Failure('--timeout must have --force specified')
+      throw new CliFailure('--timeout must have --force specified')
     }
     if (isForced && writer.dryRun !== 'none') {
-      throw new Failure('--dry-run can not be used when --force is set')
+      throw new CliFailure('--dry-run can not be used when --force is set')
     }
     const targets = yield* manifestTargets(call, files)
-    if (targets.length === 0) throw new Failure('no objects passed to replace')
+    if (targets.length === 0) throw new CliFailure('no objects passed to replace')
     if (isForced) yield* forceReplace(call, writer, targets)
     else yield* replaceAll(call, writer, targets)
   },

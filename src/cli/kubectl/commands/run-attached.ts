@@ -5,9 +5,10 @@ import { isReady } from '../../../api/machinery/conditions'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
 import { deleteAll } from '../deleting'
-import { Failure, UnprefixedFailure } from '../failure'
+import { UnprefixedFailure } from '../failure'
 import type { Target } from '../select'
 import { watchObject, watchTimedOut } from '../watch-object'
 import type { ObjectWriter } from '../writing/writing'
@@ -53,10 +54,10 @@ function* waitForPod(call: Call, target: Target, predicate: (pod: Pod) => boolea
   // biome-ignore lint/correctness/useYield: the callback must be a task but never waits
   const found = yield* watchObject(call, target, timeout, function* ({ type, object }) {
     if (type === 'DELETED' || type === 'MISSING')
-      throw new Failure(`pods "${target.name}" not found`)
+      throw new CliFailure(`pods "${target.name}" not found`)
     return object && predicate(object as Pod) ? (object as Pod) : undefined
   })
-  if (found === watchTimedOut) throw new Failure('timed out waiting for the condition')
+  if (found === watchTimedOut) throw new CliFailure('timed out waiting for the condition')
   return found
 }
 
@@ -78,7 +79,7 @@ function exitCodeOf({ metadata: { namespace, name }, status }: Pod): number {
   if (status.phase === 'Succeeded') return 0
   const terminated = status.containerStatuses?.[0]?.state?.terminated
   if (!terminated?.exitCode)
-    throw new Failure(`pod ${namespace}/${name} failed with unknown exit code`)
+    throw new CliFailure(`pod ${namespace}/${name} failed with unknown exit code`)
   const { exitCode, reason = '', message = '' } = terminated
   throw new UnprefixedFailure(
     `pod ${namespace}/${name} terminated (${reason})\n${message}`,

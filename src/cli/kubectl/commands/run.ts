@@ -8,9 +8,8 @@ import type { KubeObject } from '../../../api/object'
 import { PODS, SERVICES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import { sortKeys } from '../../../std/go-text'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { applyOverrides } from '../writing/override'
@@ -45,14 +44,14 @@ function validateFlags(call: Call): void {
   const image = flags.text('image')
   if (args.length === 0 || flags.dash === 0) throw call.usageError('NAME is required for run')
   if (!isImageReference(image)) {
-    throw new Failure(`Invalid image name "${image}": invalid reference format`)
+    throw new CliFailure(`Invalid image name "${image}": invalid reference format`)
   }
   if (flags.is('tty') && !flags.is('stdin')) {
     throw call.usageError('-i/--stdin is required for containers with -t/--tty=true')
   }
   const port = flags.text('port')
   if (port && !/^[-+]?\d+$/.test(port)) {
-    throw new Failure(`strconv.Atoi: parsing "${port}": invalid syntax`)
+    throw new CliFailure(`strconv.Atoi: parsing "${port}": invalid syntax`)
   }
   if (flags.is('expose') && !port) {
     throw call.usageError('--port must be set when exposing a service')
@@ -158,8 +157,8 @@ function labelsOf({ flags }: Call): { readonly [name: string]: string } | undefi
 export function parseLabels(text: string): { readonly [name: string]: string } {
   const pairs = text.split(',').map((arg) => {
     const parts = arg.split('=')
-    if (parts.length !== 2) throw new Failure(`unexpected label spec: ${arg}`)
-    if (parts[0] === '') throw new Failure('unexpected empty label key')
+    if (parts.length !== 2) throw new CliFailure(`unexpected label spec: ${arg}`)
+    if (parts[0] === '') throw new CliFailure('unexpected empty label key')
     return parts
   })
   return sortKeys(Object.fromEntries(pairs))
@@ -167,14 +166,14 @@ export function parseLabels(text: string): { readonly [name: string]: string } {
 
 function parseAnnotation(arg: string): readonly [string, string] {
   const index = arg.indexOf('=')
-  if (index < 1) throw new Failure(`unknown annotation spec: ${arg}`)
+  if (index < 1) throw new CliFailure(`unknown annotation spec: ${arg}`)
   return [arg.slice(0, index), arg.slice(index + 1)]
 }
 
 function parseEnvVar(arg: string): { readonly name: string; readonly value?: string } {
   const index = arg.indexOf('=')
   const name = arg.slice(0, index)
-  if (index < 1 || isRelaxedEnvVarName(name).length > 0) throw new Failure(`invalid env: ${arg}`)
+  if (index < 1 || isRelaxedEnvVarName(name).length > 0) throw new CliFailure(`invalid env: ${arg}`)
   const value = arg.slice(index + 1)
   return value ? { name, value } : { name }
 }

@@ -3,9 +3,9 @@ import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import { wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure, throwAll } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
+import { throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import type { Target } from '../select'
@@ -27,21 +27,21 @@ export const scale: Command = {
     const writer = yield* createObjectWriter(call)
     const replicas = flags.number('replicas')
     if (replicas < 0) {
-      throw new Failure(
+      throw new CliFailure(
         'The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
       )
     }
     if (flags.number('current-replicas') < -1) {
-      throw new Failure('The --current-replicas must specify an integer of -1 or greater')
+      throw new CliFailure('The --current-replicas must specify an integer of -1 or greater')
     }
     const printer = new ObjectPrinter(call, { operation: 'scaled' })
     const { all: found, failures } = yield* tryFetchObjects(call, call.args)
     if (flags.text('resource-version') && found.length > 1) {
-      throw new Failure('cannot use --resource-version with multiple resources')
+      throw new CliFailure('cannot use --resource-version with multiple resources')
     }
     if (found.length === 0) {
       throwAll(failures)
-      throw new Failure('no objects passed to scale')
+      throw new CliFailure('no objects passed to scale')
     }
     for (const { target, object } of found) {
       if (writer.dryRun !== 'client') yield* scaleTo(call, writer, target, replicas)
@@ -94,7 +94,7 @@ export function* scaleTo(
 
 function checkPrecondition(field: string, expected: string, actual: string): void {
   if (expected && expected !== actual) {
-    throw new Failure(`Expected ${field} to be ${expected}, was ${actual}`)
+    throw new CliFailure(`Expected ${field} to be ${expected}, was ${actual}`)
   }
 }
 
@@ -116,5 +116,5 @@ function* waitForReplicas(
     if (spec?.replicas !== replicas || (status?.replicas ?? 0) === replicas) return
     yield* wait(call.env.sleep(pollInterval))
   }
-  throw new Failure(`timed out waiting for "${name}" to be synced`)
+  throw new CliFailure(`timed out waiting for "${name}" to be synced`)
 }

@@ -2,9 +2,9 @@
 import type { Node, Taint } from '../../../api/generated/core-v1'
 import { isQualifiedName, isValidLabelValue } from '../../../api/machinery/names'
 import { goQuote } from '../../../std/go-text'
-import type { Call } from '../call'
-import type { Command } from '../command'
-import { Failure, throwAll } from '../failure'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
+import { throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { forEachFetched, sendChange } from '../writing/change'
@@ -22,7 +22,7 @@ export const taint: Command = {
     const [type = ''] = resources
     const resource = yield* call.client.resource(type)
     if (resource.kind !== 'Node') {
-      throw new Failure(`invalid resource type ${type}, only node types are supported`)
+      throw new CliFailure(`invalid resource type ${type}, only node types are supported`)
     }
     validateTaints(call, resources, changes)
     const printer = new ObjectPrinter(call, { operation: 'tainted', isBuilt: true })
@@ -47,11 +47,11 @@ function splitTaints({ args }: Call) {
   const taintArgs = first < 0 ? [] : args.slice(first)
   const misplaced = taintArgs.find((arg) => !isTaint(arg))
   if (misplaced)
-    throw new Failure(`all resources must be specified before taint changes: ${misplaced}`)
+    throw new CliFailure(`all resources must be specified before taint changes: ${misplaced}`)
   if (resources.length === 0) {
-    throw new Failure('one or more resources must be specified as <resource> <name>')
+    throw new CliFailure('one or more resources must be specified as <resource> <name>')
   }
-  if (taintArgs.length === 0) throw new Failure('at least one taint update is required')
+  if (taintArgs.length === 0) throw new CliFailure('at least one taint update is required')
   return { resources, words: taintArgs }
 }
 
@@ -102,15 +102,15 @@ function validateTaints(
   const both = removed.filter((removal) => added.some((taint) => matchesTaint(taint, removal)))
   if (both.length > 0) {
     const formatted = both.map(({ key, effect = '' }) => `${key}=${effect}`).join(', ')
-    throw new Failure(
+    throw new CliFailure(
       `can not both modify and remove the following taint(s) in the same command: ${formatted}`,
     )
   }
   if (flags.is('all') && flags.text('selector')) {
-    throw new Failure("setting 'all' parameter with a non empty selector is prohibited")
+    throw new CliFailure("setting 'all' parameter with a non empty selector is prohibited")
   }
   if (!flags.is('all') && !flags.text('selector') && resources.length < 2) {
-    throw new Failure(
+    throw new CliFailure(
       "at least one resource name must be specified since 'all' parameter is not set",
     )
   }
@@ -125,7 +125,7 @@ function updateTaints(node: Node, { added, removed }: TaintChanges, mayOverwrite
   const overwritten = added.filter((taint) => before.some((old) => matchesTaint(old, taint)))
   if (overwritten.length > 0 && !mayOverwrite) {
     const keys = overwritten.map(({ key }) => key).join(',')
-    throw new Failure(
+    throw new CliFailure(
       `node ${node.metadata.name} already has ${keys} taint(s) with same effect(s) and --overwrite is false`,
     )
   }
@@ -136,7 +136,7 @@ function updateTaints(node: Node, { added, removed }: TaintChanges, mayOverwrite
   throwAll(
     missing.map(({ key, effect }) => {
       const name = effect ? `${key}:${effect}` : key
-      return new Failure(`taint ${goQuote(name)} not found`)
+      return new CliFailure(`taint ${goQuote(name)} not found`)
     }),
   )
   const isAdded = all.length !== before.length

@@ -1,6 +1,7 @@
 // `kubectl version`. Mirrors `Options.Run` in k8s.io/kubectl/pkg/cmd/version.
-import type { Command } from '../command'
-import { Failure } from '../failure'
+
+import { CliFailure } from '../../cobra/failure'
+import type { Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { jsonText } from '../printers/json'
 import { yamlText } from '../printers/yaml'
@@ -34,18 +35,18 @@ export const version: Command = {
   ...interfaceOf('version'),
   *run(call) {
     const { flags, args } = call
-    if (args.length > 0) throw new Failure(`extra arguments: [${args.join(' ')}]`)
+    if (args.length > 0) throw new CliFailure(`extra arguments: [${args.join(' ')}]`)
     const output = flags.text('output')
     if (!['', 'yaml', 'json'].includes(output)) {
-      throw new Failure("--output must be 'yaml' or 'json'")
+      throw new CliFailure("--output must be 'yaml' or 'json'")
     }
     let serverVersion: BuildInfo | undefined
-    let failure: Failure | undefined
+    let failure: CliFailure | undefined
     if (!flags.is('client')) {
       try {
         serverVersion = yield* call.client.request<BuildInfo>({ method: 'GET', path: '/version' })
       } catch (error) {
-        if (!(error instanceof Failure)) throw error
+        if (!(error instanceof CliFailure)) throw error
         failure = error
       }
     }

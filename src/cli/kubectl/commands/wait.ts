@@ -6,10 +6,10 @@ import type { KubeObject } from '../../../api/object'
 import { wait as pause, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { goQuote } from '../../../std/go-text'
-import type { Call } from '../call'
-import type { Command } from '../command'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Command } from '../call'
 import { oneWeek, waitForDeletion } from '../deleting'
-import { Failure, ServerFailure } from '../failure'
+import { ServerFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { relaxedPath, valueText } from '../printers/json-path'
 import { ObjectPrinter } from '../printers/print-objects'
@@ -33,13 +33,13 @@ export const wait: Command = {
     const timeoutFlag = flags.duration('timeout')
     const timeout = timeoutFlag < 0 ? oneWeek : timeoutFlag
     const conditions = flags.list('for').map(parseCondition)
-    if (conditions.length === 0) throw new Failure('unrecognized condition: []')
+    if (conditions.length === 0) throw new CliFailure('unrecognized condition: []')
     const printer = new ObjectPrinter(call, { operation: 'condition met' })
     const has = (type: Condition['type']) => conditions.some((condition) => condition.type === type)
     const deadline = call.env.now() + timeout
     if (has('create')) yield* waitForCreation(call, deadline)
     const targets = yield* targetsOf(call)
-    if (targets.length === 0 && !has('delete')) throw new Failure('no matching resources found')
+    if (targets.length === 0 && !has('delete')) throw new CliFailure('no matching resources found')
     for (const target of targets) {
       const object = yield* getLiveObject(call, target)
       if (!object) {
@@ -71,7 +71,7 @@ function parseCondition(text: string): Condition {
     }
   }
   if (text.startsWith('jsonpath=')) return parseJsonPathCondition(text.slice('jsonpath='.length))
-  throw new Failure(`unrecognized condition: ${goQuote(text)}`)
+  throw new CliFailure(`unrecognized condition: ${goQuote(text)}`)
 }
 
 interface WithConditions extends KubeObject {
@@ -110,15 +110,15 @@ function hasCondition(object: KubeObject, name: string, value: string): boolean 
 function parseJsonPathCondition(text: string): Condition {
   const parts = text.split(/(?<!=)=(?!=)/)
   if (parts.length > 2) {
-    throw new Failure(
+    throw new CliFailure(
       "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
     )
   }
   const path = withPathErrors(() => relaxedPath(parts[0] ?? ''))
-  if (path === '') throw new Failure('jsonpath expression cannot be empty')
+  if (path === '') throw new CliFailure('jsonpath expression cannot be empty')
   const expected = parts[1]?.replace(/^['"]+|['"]+$/g, '')
   if (expected === '') {
-    throw new Failure(
+    throw new CliFailure(
       "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
     )
   }
@@ -130,14 +130,14 @@ function matchesJsonPath(object: KubeObject, path: string, expected: string | un
   const [first = []] = found
   if (first.length === 0) return false
   if (found.length > 1) {
-    throw new Failure('given jsonpath expression matches more than one list')
+    throw new CliFailure('given jsonpath expression matches more than one list')
   }
   if (first.length > 1) {
-    throw new Failure('given jsonpath expression matches more than one value')
+    throw new CliFailure('given jsonpath expression matches more than one value')
   }
   if (expected === undefined) return true
   if (typeof first[0] === 'object' && first[0] !== null) {
-    throw new Failure('jsonpath leads to a nested object or list which is not supported')
+    throw new CliFailure('jsonpath leads to a nested object or list which is not supported')
   }
   return valueText(first[0]).trim() === expected.trim()
 }
@@ -146,7 +146,7 @@ function withPathErrors<T>(read: () => T): T {
   try {
     return read()
   } catch (error) {
-    if (error instanceof JsonPathError) throw new Failure(error.message)
+    if (error instanceof JsonPathError) throw new CliFailure(error.message)
     throw error
   }
 }
@@ -163,7 +163,7 @@ function* waitForCreation(call: Call, deadline: number): Task<void> {
     } catch (error) {
       if (!(error instanceof ServerFailure && error.isNotFound)) throw error
     }
-    if (call.env.now() >= deadline) throw new Failure('timed out waiting for the condition')
+    if (call.env.now() >= deadline) throw new CliFailure('timed out waiting for the condition')
     yield* pause(call.env.sleep(createPollInterval))
   }
 }
@@ -176,11 +176,11 @@ function* waitForCondition(
 ): Task<KubeObject> {
   const { resource, namespace, name } = target
   const displayName = `${resource.resource}/${name}`
-  const timeoutError = new Failure(`timed out waiting for the condition on ${displayName}`)
+  const timeoutError = new CliFailure(`timed out waiting for the condition on ${displayName}`)
   if (timeout === 0) {
     const object = yield* call.client.get(resource, { namespace, name })
     if (condition.isMet(object)) return object
-    throw new Failure(`condition not met for ${displayName}`)
+    throw new CliFailure(`condition not met for ${displayName}`)
   }
   if (timeout < 0) throw timeoutError
   const met = yield* watchObject(call, target, timeout, function* ({ type, object }) {

@@ -1,9 +1,10 @@
 import type { Task } from '../../../sim/task'
+import { type Flag, Flags } from '../../../std/pflag/flags'
+import { parseFlagSet } from '../../../std/pflag/parse'
+import { CliFailure } from '../../cobra/failure'
+import type { Command } from '../call'
 import { Call } from '../call'
-import type { Command } from '../command'
 import type { Environment } from '../environment'
-import { Failure } from '../failure'
-import { type Flag, Flags, parseFlagSet } from '../flags'
 import { globalFlags } from '../interface/interface'
 import { type Suggestion, suggest, suggestValue } from './suggest'
 
@@ -36,7 +37,7 @@ export function* complete(
   try {
     found = pending ? yield* suggestValue(call, pending.flag) : yield* suggest(call, prefix)
   } catch (error) {
-    if (!(error instanceof Failure)) throw error
+    if (!(error instanceof CliFailure)) throw error
     found = []
   }
   const typedPrefix = pending ? pending.valuePrefix : prefix
@@ -84,7 +85,7 @@ function parseFlagsLeniently(definitions: readonly Flag[], args: readonly string
   try {
     return parseFlagSet(definitions, args)
   } catch (error) {
-    if (!(error instanceof Failure)) throw error
+    if (!(error instanceof CliFailure)) throw error
     return new Flags(new Map(definitions.map((flag) => [flag.name, flag])))
   }
 }

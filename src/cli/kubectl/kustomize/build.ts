@@ -2,8 +2,8 @@ import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import { type Bytes, bytesOf, textOf } from '../../../std/bytes'
 import { parseYaml } from '../../../std/yaml-text'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import { objectsInManifest } from '../manifest'
 import { isUrl, readManifestUrl } from '../manifest-url'
 import { nameSuffixHash } from '../writing/name-hash'
@@ -47,7 +47,7 @@ export function* buildKustomization(call: Call, directory: string): Task<readonl
   if (!real.ok && (isUrl(directory) || isGitRepository(directory))) throw gitFailure(directory)
   if (!real.ok) {
     const path = directory.startsWith('/') ? directory : `${files.cwd}/${directory}`
-    throw new Failure(
+    throw new CliFailure(
       `must build at directory: not a valid directory: evalsymlink failure on '${directory}' : lstat ${path}: no such file or directory`,
     )
   }
@@ -75,7 +75,7 @@ function* accumulate(
   depth: number,
   inherited: readonly KustomizeResource[] = [],
 ): Task<readonly KustomizeResource[]> {
-  if (depth > depthMax) throw new Failure(`cycle detected: ${directory}`)
+  if (depth > depthMax) throw new CliFailure(`cycle detected: ${directory}`)
   const kustomization = readKustomization(call, directory)
   yield* warnOfDeprecatedFields(call, kustomization)
   const built = [...inherited]
@@ -137,7 +137,7 @@ function* resourcesAt(
   if (isUrl(path)) return parseResources(yield* readManifestUrl(call, path), path)
   if (!found.ok) {
     const cause = `evalsymlink failure on '${absolutePath}' : lstat ${absolutePath}: no such file or directory`
-    throw new Failure(
+    throw new CliFailure(
       `accumulating resources: accumulation err='accumulating resources from '${path}': ${cause}': must build at directory: not a valid directory: ${cause}`,
     )
   }
@@ -148,12 +148,13 @@ function* resourcesAt(
   const real = files.realPath(absolutePath)
   if (real.ok && !real.value.startsWith(`${directory}/`)) {
     const { value } = real
-    throw new Failure(
+    throw new CliFailure(
       `accumulating resources: accumulation err='accumulating resources from '${path}': security; file '${value}' is not in or below '${directory}'': must build at directory: '${value}': file is not directory`,
     )
   }
   const read = files.read(absolutePath)
-  if (!read.ok) throw new Failure(`accumulating resources: open ${absolutePath}: permission denied`)
+  if (!read.ok)
+    throw new CliFailure(`accumulating resources: open ${absolutePath}: permission denied`)
   return parseResources(read.value, path)
 }
 
@@ -167,20 +168,20 @@ function parseResources(bytes: Bytes, path: string): readonly KustomizeResource[
 function readKustomization({ env: { files } }: Call, directory: string): Kustomization {
   const name = fileNames.find((candidate) => files.exists(`${directory}/${candidate}`))
   if (!name) {
-    throw new Failure(
+    throw new CliFailure(
       `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${directory}'`,
     )
   }
   const read = files.read(`${directory}/${name}`)
   const parsed = parseYaml(read.ok ? textOf(read.value) : '')
-  if (!parsed.ok) throw new Failure(`invalid Kustomization: ${parsed.error}`)
-  if (parsed.value === null) throw new Failure(`${name} is empty`)
+  if (!parsed.ok) throw new CliFailure(`invalid Kustomization: ${parsed.error}`)
+  if (parsed.value === null) throw new CliFailure(`${name} is empty`)
   const kustomization = parsed.value as Kustomization
   const unknown = Object.keys(kustomization).find((field) => !supportedFields.includes(field))
   if (unknown && unsimulatedFields.includes(unknown)) {
-    throw new Failure(`Kubarium doesn't simulate the field ${unknown} of a kustomization`)
+    throw new CliFailure(`Kubarium doesn't simulate the field ${unknown} of a kustomization`)
   }
-  if (unknown) throw new Failure(`invalid Kustomization: json: unknown field "${unknown}"`)
+  if (unknown) throw new CliFailure(`invalid Kustomization: json: unknown field "${unknown}"`)
   return {
     ...kustomization,
     resources: [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])],

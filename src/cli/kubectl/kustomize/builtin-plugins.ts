@@ -1,7 +1,7 @@
 // Runs the entries of a kustomization's `transformers`. kustomize's `builtins` package.
 import type { KubeObject } from '../../../api/object'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import type { KustomizeResource } from './build'
 import { idText, withFields } from './field-specs'
 import type { TransformerConfig } from './kustomization'
@@ -18,13 +18,13 @@ export function applyPlugin(
 ): readonly KustomizeResource[] {
   const { apiVersion, kind = '', metadata, fieldSpecs = [], prefix, suffix } = config
   if (apiVersion !== 'builtin')
-    throw new Failure(`external plugins disabled; unable to load external plugin '${kind}'`)
+    throw new CliFailure(`external plugins disabled; unable to load external plugin '${kind}'`)
   const isAffix = /^(Prefix|Suffix|PrefixSuffix)Transformer$/.test(kind)
   const invalid = `plugin ${idText(config)} fails configuration`
   if (isAffix && !config.fieldSpecs)
-    throw new Failure(`${invalid}: fieldSpecs is not expected to be nil`)
+    throw new CliFailure(`${invalid}: fieldSpecs is not expected to be nil`)
   if (!Array.isArray(fieldSpecs) || fieldSpecs.some((spec) => typeof spec?.path !== 'string'))
-    throw new Failure(`${invalid}: fieldSpecs must be a list of objects with a path`)
+    throw new CliFailure(`${invalid}: fieldSpecs must be a list of objects with a path`)
   switch (kind) {
     case 'LabelTransformer':
       return withPairs(all, config.labels, fieldSpecs)
@@ -60,8 +60,8 @@ export function applyPlugin(
       return applyReplacements(call, directory, config.replacements, all)
     case 'HashTransformer':
     case 'ValueAddTransformer':
-      throw new Failure(`Kubarium doesn't simulate kustomize's ${kind}`)
+      throw new CliFailure(`Kubarium doesn't simulate kustomize's ${kind}`)
     default:
-      throw new Failure(`unable to load builtin ${kind}.builtin.[noGrp]`)
+      throw new CliFailure(`unable to load builtin ${kind}.builtin.[noGrp]`)
   }
 }

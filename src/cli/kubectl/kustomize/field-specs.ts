@@ -1,6 +1,6 @@
 // Changes the fields that a transformer's `fieldSpecs` name, like kustomize's `fsslice.Filter`.
 import type { KubeObject } from '../../../api/object'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
 import type { KustomizeResource } from './build'
 import type { FieldSpec } from './kustomization'
 
@@ -39,7 +39,7 @@ export function withFields(
       if (Array.isArray(node)) return node.map((item) => visit(item, segments))
       if (typeof node !== 'object') {
         const where = `considering field '${path}' of object ${idText(object)}`
-        throw new Failure(`${where}: expected sequence or mapping node`)
+        throw new CliFailure(`${where}: expected sequence or mapping node`)
       }
       const name = segment.replace(/\[\]$/, '').replaceAll('\\/', '/')
       const old = Object.hasOwn(node ?? {}, name) ? (node as Fields)[name] : undefined

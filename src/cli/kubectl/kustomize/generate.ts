@@ -2,8 +2,8 @@ import type { KubeObject } from '../../../api/object'
 import { encodeBase64 } from '../../../std/base64'
 import { type Bytes, bytesOf, textOf } from '../../../std/bytes'
 import { compareText } from '../../../std/go-text'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import type { KustomizeResource } from './build'
 import type { GeneratorRule, Kustomization } from './kustomization'
 
@@ -36,12 +36,12 @@ export function generate(
     const old = all.find(isSame)
     if (behavior === 'create') {
       if (!old) return all.concat({ object, originalName: rule.name, needsHashSuffix })
-      throw new Failure(
+      throw new CliFailure(
         `id '${kind}.v1.[noGrp]/${rule.name}.[noNs]' exists; behavior must be merge or replace`,
       )
     }
     if (!old) {
-      throw new Failure(
+      throw new CliFailure(
         `id '${kind}.v1.[noGrp]/${rule.name}.[noNs]' does not exist; cannot merge or replace`,
       )
     }
@@ -82,7 +82,7 @@ function generateObject(
   const entries = new Map<string, Bytes>()
   for (const [key, value] of entriesOf(call, directory, rule)) {
     if (entries.has(key))
-      throw new Failure(`cannot add key ${key}, another key by that name already exists: map`)
+      throw new CliFailure(`cannot add key ${key}, another key by that name already exists: map`)
     entries.set(key, value)
   }
   const isSecret = kind === 'Secret'
@@ -120,7 +120,7 @@ function entriesOf(
   const read = (path: string): Bytes => {
     const found = call.env.files.read(`${directory}/${path}`)
     if (found.ok) return found.value
-    throw new Failure(
+    throw new CliFailure(
       `loading KV pairs: file sources: [${files.join(' ')}]: evalsymlink failure on '${directory}/${path}' : lstat ${directory}/${path}: no such file or directory`,
     )
   }
@@ -148,7 +148,7 @@ function entriesOf(
 
 function parsePair(text: string): readonly [string, Bytes] {
   const index = text.indexOf('=')
-  if (index < 1) throw new Failure(`invalid literal source ${text}, expected key=value`)
+  if (index < 1) throw new CliFailure(`invalid literal source ${text}, expected key=value`)
   return [text.slice(0, index), bytesOf(text.slice(index + 1))]
 }
 

@@ -1,5 +1,5 @@
 // kustomize's remote targets (`git.NewRepoSpecFromURL`), which it clones with git.
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
 
 /** Whether a resource names a git repository, and not a file on disk or behind a plain URL. */
 export function isGitRepository(path: string): boolean {
@@ -8,8 +8,8 @@ export function isGitRepository(path: string): boolean {
   return /^https?:\/\/(github\.com\/|.*(\/\/|\.git(\/|$)|[?&]ref=))/.test(path)
 }
 
-export const gitFailure = (path: string): Failure =>
-  new Failure(
+export const gitFailure = (path: string): CliFailure =>
+  new CliFailure(
     `Kubarium doesn't simulate git, which kustomize needs for the remote directory "${path}". ` +
       'List the URLs of its YAML files under "resources" in your own kustomization.yaml, ' +
       'or apply each with "kubectl apply -f URL".',

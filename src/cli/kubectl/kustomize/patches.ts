@@ -4,8 +4,8 @@ import { applyMergePatch } from '../../../api/patch/merge-patch'
 import { textOf } from '../../../std/bytes'
 import { Expression } from '../../../std/regex/expression'
 import { parseYamlDocuments } from '../../../std/yaml-text'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import { patchLocally, typeOfObject } from '../writing/local-patch'
 import type { KustomizeResource } from './build'
 import { idText } from './field-specs'
@@ -39,18 +39,18 @@ function applyPatchRule(
 ): readonly KustomizeResource[] {
   const text = path === undefined ? (patch ?? '') : readPatch(call, directory, path)
   const parsed = parseYamlDocuments(text)
-  if (!parsed.ok) throw new Failure(`unable to parse SM or JSON patch from [${text}]`)
+  if (!parsed.ok) throw new CliFailure(`unable to parse SM or JSON patch from [${text}]`)
   return parsed.value
     .filter((value) => value !== null)
     .reduce((resources: readonly KustomizeResource[], value) => {
       const isJson = Array.isArray(value)
       if (isJson && !target) {
-        throw new Failure(`must specify a target for JSON patch [${text}]`)
+        throw new CliFailure(`must specify a target for JSON patch [${text}]`)
       }
       const isTarget = target ? matcherOfTarget(target) : matcherOfPatch(value as KubeObject)
       if (!target && !resources.some(isTarget)) {
         const id = idText(value as KubeObject)
-        throw new Failure(
+        throw new CliFailure(
           `no resource matches strategic merge patch "${id}": no matches for Id ${id}; failed to find unique target for patch ${id}`,
         )
       }
@@ -63,7 +63,7 @@ function applyPatchRule(
 export function readPatch({ env }: Call, directory: string, path: string): string {
   const read = env.files.read(`${directory}/${path}`)
   if (read.ok) return textOf(read.value)
-  throw new Failure(
+  throw new CliFailure(
     `failed to get the patch file from path(${path}): evalsymlink failure on '${directory}/${path}' : lstat ${directory}/${path}: no such file or directory`,
   )
 }
@@ -76,8 +76,8 @@ function patchWithJson(object: KubeObject, patch: unknown): KubeObject {
   try {
     return patchLocally('json', object, patch)
   } catch (error) {
-    if (!(error instanceof Failure)) throw error
-    throw new Failure(error.message.replace(/missing path: "([^"]*)"/, 'missing key: $1'))
+    if (!(error instanceof CliFailure)) throw error
+    throw new CliFailure(error.message.replace(/missing path: "([^"]*)"/, 'missing key: $1'))
   }
 }
 
@@ -111,7 +111,7 @@ export function matcherOfTarget(target: PatchTarget): (resource: KustomizeResour
     if (pattern === undefined) return true
     const regex = Expression.compile(pattern, { kind: 're2', whole: 'line' })
     if (regex instanceof Expression) return values.some((text) => regex.exec(text))
-    throw new Failure(`error parsing regexp: ${regex.message}: \`^(?:${pattern})$\``)
+    throw new CliFailure(`error parsing regexp: ${regex.message}: \`^(?:${pattern})$\``)
   }
   const selects = (text: string | undefined, pairs: { readonly [key: string]: string } = {}) => {
     if (text === undefined) return true

@@ -1,8 +1,8 @@
 // Copies a field of one object into others. kustomize's `ReplacementTransformer`.
 import type { KubeObject } from '../../../api/object'
 import { parseYaml } from '../../../std/yaml-text'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import type { KustomizeResource } from './build'
 import type { FieldOptions, Replacement } from './kustomization'
 import { matcherOfTarget, readPatch } from './patches'
@@ -20,7 +20,7 @@ export function applyReplacements(
 ): readonly KustomizeResource[] {
   const read = (path: string) => {
     const parsed = parseYaml(readPatch(call, directory, path))
-    if (!parsed.ok) throw new Failure(parsed.error)
+    if (!parsed.ok) throw new CliFailure(parsed.error)
     return parsed.value as Replacement | Replacement[]
   }
   return (entries ?? [])
@@ -34,13 +34,13 @@ export function applyReplacement(
 ): readonly KustomizeResource[] {
   const { source, sourceValue, targets } = replacement
   if ((!source && sourceValue === undefined) || !Array.isArray(targets)) {
-    throw new Failure('replacements must specify a source and at least one target')
+    throw new CliFailure('replacements must specify a source and at least one target')
   }
   const value = source ? readSource(all, source) : sourceValue
   let resources = all
   for (const target of targets as NonNullable<Replacement['targets']>) {
     const { select, reject = [], fieldPaths = [defaultPath], options = {} } = target
-    if (!select) throw new Failure('target must specify resources to select')
+    if (!select) throw new CliFailure('target must specify resources to select')
     const isSelected = matcherOfTarget(select)
     resources = resources.map((resource) => {
       if (!isSelected(resource) || reject.some((rule) => matcherOfTarget(rule)(resource))) {
@@ -65,19 +65,19 @@ function readSource(
   const id = `${kind}.${version}.${group}/${name}.${namespace}`
   const [match, ...others] = all.filter(matcherOfTarget(source))
   const selector = source.fieldPath ? `${id}:${fieldPath}` : id
-  if (!match) throw new Failure(`nothing selected by ${selector}`)
-  if (others.length > 0) throw new Failure(`multiple matches for selector ${selector}`)
+  if (!match) throw new CliFailure(`nothing selected by ${selector}`)
+  if (others.length > 0) throw new CliFailure(`multiple matches for selector ${selector}`)
   const value = segmentsOf(fieldPath).reduce<unknown>((node, segment) => {
     const [key] = keysOf(node, segment)
     return key === undefined ? undefined : (node as Fields)[key]
   }, match.object)
   if (value === undefined) {
-    throw new Failure(`fieldPath \`${fieldPath}\` is missing for replacement source ${id}`)
+    throw new CliFailure(`fieldPath \`${fieldPath}\` is missing for replacement source ${id}`)
   }
   const { delimiter, index = 0 } = options
   const part = delimiter ? String(value).split(delimiter)[index] : value
   if (part !== undefined) return part
-  throw new Failure(`options.index ${index} is out of bounds for value ${value}`)
+  throw new CliFailure(`options.index ${index} is out of bounds for value ${value}`)
 }
 
 /** Splits a field path at the dots that are neither escaped nor in brackets. */
@@ -112,7 +112,7 @@ function withField(node: unknown, [segment, ...rest]: readonly string[], change:
     return Array.isArray(node) ? entries.map(([, item]) => item) : Object.fromEntries(entries)
   }
   if (!change.options.create) {
-    throw new Failure(`unable to find field "${change.path}" in replacement target`)
+    throw new CliFailure(`unable to find field "${change.path}" in replacement target`)
   }
   const [isItem, field, wanted] = /^\d+$|^\[([^=]+)=(.*)\]$/.exec(segment) ?? []
   const added = withField(field === undefined ? undefined : { [field]: wanted }, rest, change)

@@ -2,7 +2,7 @@
 import type { Subject } from '../../../api/generated/rbac-v1'
 import { API_GROUPS } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
 import type { KustomizeResource } from './build'
 import { appliesTo, kindText, withFields } from './field-specs'
 import type {
@@ -95,7 +95,7 @@ export function withReplicas(
     [originalName, ...formerNames, object.metadata.name].includes(name) &&
     fieldSpecs.some((spec) => appliesTo(spec, object))
   if (!all.some(isTarget)) {
-    throw new Failure(
+    throw new CliFailure(
       `resource with name ${name} does not match a config with the following GVK [${fieldSpecs.map(kindText).join(' ')}]`,
     )
   }

@@ -10,8 +10,8 @@ import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import { wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import { parseResourceArgs, type Target } from '../select'
 
 const pollInterval = millis(500)
@@ -46,7 +46,7 @@ export function* resolvePods(
   for (;;) {
     const pods = yield* client.list<Pod>(PODS, namespace, { labelSelector })
     if (pods.length > 0) return { pods: pods.toSorted(comparisonFor(order)), isNamed: false }
-    if (call.env.now() >= deadline) throw new Failure('timed out waiting for the condition')
+    if (call.env.now() >= deadline) throw new CliFailure('timed out waiting for the condition')
     yield* wait(call.env.sleep(pollInterval))
   }
 }
@@ -61,11 +61,11 @@ function selectorOf(object: KubeObject, order: 'logs' | 'attach'): string {
   const type = `*${apiVersion.slice(apiVersion.indexOf('/') + 1)}.${kind}`
   const action = order === 'logs' ? 'get the logs from' : 'attach to'
   if (!isMapSelector && !labelSelectorKinds.includes(kind)) {
-    throw new Failure(`cannot ${action} ${type}: selector for ${type} not implemented`)
+    throw new CliFailure(`cannot ${action} ${type}: selector for ${type} not implemented`)
   }
   if (kind === 'Service' && Object.keys(selector ?? {}).length === 0) {
     const reason = `invalid service '${metadata.name}': Service is defined without a selector`
-    throw new Failure(`cannot ${action} ${type}: ${reason}`)
+    throw new CliFailure(`cannot ${action} ${type}: ${reason}`)
   }
   const labelSelector = (isMapSelector ? { matchLabels: selector } : selector) as LabelSelector
   const requirements = selectorRequirements(labelSelector)
@@ -123,7 +123,7 @@ export function hasContainer({ spec }: Pod, containerName: string): boolean {
 /** Returns `containerName` if the pod has that container, and throws otherwise. */
 export function requireContainer(pod: Pod, containerName: string): string {
   if (hasContainer(pod, containerName)) return containerName
-  throw new Failure(
+  throw new CliFailure(
     `container ${containerName} is not valid for pod ${pod.metadata.name} out of: ${formatContainerNames(pod)}`,
   )
 }

@@ -6,8 +6,9 @@ import type { ApiRequest, ApiResponse } from '../../../client/request'
 import { type Future, firstOf, type Task, wait } from '../../../sim/task'
 import type { Bytes } from '../../../std/bytes'
 import type { Input, Output } from '../../../userland/shell/streams'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure, ServerFailure, statusOf } from '../failure'
+import { ServerFailure, statusOf } from '../failure'
 import { BackgroundRead } from './background-read'
 
 export interface LocalStreams {
@@ -101,9 +102,9 @@ function sendInput(
  * Returns kubectl's error for an exec or attach request that failed before its connection was
  * upgraded to a stream.
  */
-function upgradeFailureOf({ status, body }: ApiResponse): Failure {
+function upgradeFailureOf({ status, body }: ApiResponse): CliFailure {
   if (status === 0) return new ServerFailure(statusOf(status, body))
-  return new Failure(`unable to upgrade connection: ${statusOf(status, body).message}`)
+  return new CliFailure(`unable to upgrade connection: ${statusOf(status, body).message}`)
 }
 
 function exitCodeOf({ status: httpStatus, body }: ApiResponse): number {
@@ -111,7 +112,7 @@ function exitCodeOf({ status: httpStatus, body }: ApiResponse): number {
   const status = body as Status
   if (status.status === 'Success') return 0
   const code = status.details?.causes?.find(({ reason }) => reason === 'ExitCode')?.message
-  if (code === undefined) throw new Failure(status.message ?? '')
+  if (code === undefined) throw new CliFailure(status.message ?? '')
   return Number(code)
 }
 
@@ -121,5 +122,5 @@ function exitCodeOf({ status: httpStatus, body }: ApiResponse): number {
  */
 export function checkRemoteExitCode(code: number): number {
   if (code === 0) return 0
-  throw new Failure(`command terminated with exit code ${code}`, code)
+  throw new CliFailure(`command terminated with exit code ${code}`, code)
 }

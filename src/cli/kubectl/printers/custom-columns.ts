@@ -5,8 +5,8 @@ import { JsonPathError, parseJsonPath } from '../../../api/json-path/syntax'
 import type { KubeObject } from '../../../api/object'
 import { textOf } from '../../../std/bytes'
 import { goValue } from '../../../std/go-text'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import { relaxedPath } from './json-path'
 import { withoutEscapes } from './table'
 
@@ -25,7 +25,7 @@ export function customColumnsOf(call: Call): readonly CustomColumn[] | undefined
   if (name === undefined) return undefined
   const argument = inlineArgument || call.flags.text('template')
   if (argument === '')
-    throw new Failure('custom-columns format specified but no custom columns given')
+    throw new CliFailure('custom-columns format specified but no custom columns given')
   return name === 'custom-columns' ? parseColumns(argument) : readColumnsFile(call, argument)
 }
 
@@ -33,7 +33,7 @@ function parseColumns(text: string): readonly CustomColumn[] {
   return text.split(',').map((part) => {
     const colon = part.indexOf(':')
     if (colon < 0) {
-      throw new Failure(
+      throw new CliFailure(
         `unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`,
       )
     }
@@ -48,14 +48,16 @@ function parseColumns(text: string): readonly CustomColumn[] {
 function readColumnsFile({ env }: Call, path: string): readonly CustomColumn[] {
   const read = env.files.read(path)
   if (!read.ok) {
-    throw new Failure(`error reading template ${path}, open ${path}: no such file or directory\n`)
+    throw new CliFailure(
+      `error reading template ${path}, open ${path}: no such file or directory\n`,
+    )
   }
   const [first = '', second = ''] = textOf(read.value).split('\n')
   const splitFields = (line: string) => line.split(/\s+/).filter((field) => field !== '')
   const headings = splitFields(first)
   const paths = splitFields(second)
   if (headings.length !== paths.length) {
-    throw new Failure(
+    throw new CliFailure(
       `number of headers (${headings.length}) and field specifications (${paths.length}) don't match`,
     )
   }
@@ -71,7 +73,7 @@ function parseColumnPath(text: string): string {
     parseJsonPath(path)
     return path
   } catch (error) {
-    throw error instanceof JsonPathError ? new Failure(error.message) : error
+    throw error instanceof JsonPathError ? new CliFailure(error.message) : error
   }
 }
 
@@ -82,7 +84,7 @@ export function customCells(columns: readonly CustomColumn[], object: KubeObject
       const values = findByPath(path, object, { allowsMissing: true })[0] ?? []
       return values.length === 0 ? '<none>' : values.map(cellText).join(',')
     } catch (error) {
-      throw error instanceof JsonPathError ? new Failure(error.message) : error
+      throw error instanceof JsonPathError ? new CliFailure(error.message) : error
     }
   })
 }

@@ -8,8 +8,8 @@ import { textOf } from '../../../std/bytes'
 import { TemplateError } from '../../../std/go-template/syntax'
 import { formatTemplateValue, fromUnstructured } from '../../../std/go-template/values'
 import { goQuote, sortKeys } from '../../../std/go-text'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import { goSyntax } from './go-syntax'
 import { goTemplatePrinter } from './go-template'
 import { compactJson, jsonText } from './json'
@@ -23,7 +23,7 @@ import { yamlText } from './yaml'
  */
 interface Formatted {
   readonly text: string
-  readonly failure?: Failure
+  readonly failure?: CliFailure
 }
 
 /**
@@ -82,7 +82,7 @@ export function formatOf(call: Call): Format | undefined {
   const template = templateFormats[isFile ? (fileFormats[name] as string) : name]
   if (!template || !(isFile || Object.hasOwn(templateFormats, name))) return undefined
   const argument = inlineArgument || call.flags.text('template')
-  if (argument === '') throw new Failure('template format specified but no template given')
+  if (argument === '') throw new CliFailure('template format specified but no template given')
   return template(isFile ? readTemplateFile(call, argument) : argument, call)
 }
 
@@ -95,7 +95,9 @@ export function outputOf({ flags }: Call): string {
 function readTemplateFile({ env }: Call, path: string): string {
   const read = env.files.read(path)
   if (read.ok) return textOf(read.value)
-  throw new Failure(`error reading --template ${path}, open ${path}: no such file or directory\n`)
+  throw new CliFailure(
+    `error reading --template ${path}, open ${path}: no such file or directory\n`,
+  )
 }
 
 function jsonPathFormat(print: typeof pathText) {
@@ -105,7 +107,7 @@ function jsonPathFormat(print: typeof pathText) {
       parseJsonPath(template)
     } catch (error) {
       if (!(error instanceof JsonPathError)) throw error
-      throw new Failure(`error parsing jsonpath ${template}, ${error.message}\n`)
+      throw new CliFailure(`error parsing jsonpath ${template}, ${error.message}\n`)
     }
     return (object) => {
       const sorted = sortKeys(object)
@@ -113,7 +115,7 @@ function jsonPathFormat(print: typeof pathText) {
         return { text: print(findByPath(template, sorted, { allowsMissing })) }
       } catch (error) {
         if (!(error instanceof JsonPathError)) throw error
-        throw new Failure(
+        throw new CliFailure(
           `error executing jsonpath ${goQuote(template)}: Error executing template: ${error.message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(sorted)}\n\n\n`,
         )
       }
@@ -129,7 +131,9 @@ function goTemplateFormat(template: string, { flags }: Call): Format {
     if (error === undefined) return { text }
     const sorted = sortKeys(object)
     const debugInfo = `Error executing template: ${error.message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${compactJson(sorted)}\n\tobject given to template engine was:\n\t\t${formatTemplateValue(fromUnstructured(object))}\n\n`
-    const failure = new Failure(`error executing template ${goQuote(template)}: ${error.message}`)
+    const failure = new CliFailure(
+      `error executing template ${goQuote(template)}: ${error.message}`,
+    )
     return { text: `${text}${debugInfo}`, failure }
   }
 }
@@ -139,7 +143,7 @@ function parseTemplateOrFail(template: string, allowsMissing: boolean) {
     return goTemplatePrinter(template, allowsMissing)
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error
-    throw new Failure(`error parsing template ${template}, ${error.message}\n`)
+    throw new CliFailure(`error parsing template ${template}, ${error.message}\n`)
   }
 }
 

@@ -2,8 +2,8 @@ import type { KubeObject } from '../../../api/object'
 import { nameOf } from '../../../client/discovery'
 import type { Task } from '../../../sim/task'
 import { compareText, sortKeys } from '../../../std/go-text'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import { dryRunOf } from '../writing/dry-run'
 import { type Format, formatNames, formatOf, outputOf, printFormatted } from './output-format'
 import { typedOrder } from './typed-order'
@@ -87,13 +87,13 @@ function dryRunNote({ flags }: Call): string {
   return mode === 'server' ? ' (server dry run)' : mode === 'client' ? ' (dry run)' : ''
 }
 
-export function unknownFormat(output: string, extraFormats: readonly string[] = []): Failure {
+export function unknownFormat(output: string, extraFormats: readonly string[] = []): CliFailure {
   return unknownFormatOf(output, [...formatNames, 'name', ...extraFormats])
 }
 
-export function unknownFormatOf(output: string, allowed: readonly string[]): Failure {
+export function unknownFormatOf(output: string, allowed: readonly string[]): CliFailure {
   const names = allowed.toSorted(compareText).join(',')
-  return new Failure(
+  return new CliFailure(
     `unable to match a printer suitable for the output format "${output}", allowed formats are: ${names}`,
   )
 }

@@ -1,7 +1,7 @@
 import { findByPath } from '../../../api/json-path/evaluate'
 import { JsonPathError } from '../../../api/json-path/syntax'
 import { compareQuantity, parseQuantity } from '../../../api/machinery/quantity'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
 import { goSort } from './go-sort'
 import { relaxedPath } from './json-path'
 import { compareNaturally } from './natural-order'
@@ -20,11 +20,11 @@ export function sortByPath<T>(
     const keyOf = (item: T) => findByPath(path, objectOf(item), { allowsMissing: true })[0]?.[0]
     const keyed = items.map((item) => ({ item, value: keyOf(item) }))
     if (items.length > 0 && keyed.every(({ value }) => value === undefined)) {
-      throw new Failure(`couldn't find any field with path "${path}" in the list of objects`)
+      throw new CliFailure(`couldn't find any field with path "${path}" in the list of objects`)
     }
     return goSort(keyed, (a, b) => compareValues(a.value, b.value)).map(({ item }) => item)
   } catch (error) {
-    throw error instanceof JsonPathError ? new Failure(error.message) : error
+    throw error instanceof JsonPathError ? new CliFailure(error.message) : error
   }
 }
 

@@ -4,8 +4,9 @@
 import type { KubeObject } from '../../../api/object'
 import { mergeDiff, strategicDiff } from '../../../api/patch/strategic-diff'
 import type { Task } from '../../../sim/task'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure, throwAll, tryEach } from '../failure'
+import { throwAll, tryEach } from '../failure'
 import { manifestTargets, type Target, targetsOf } from '../select'
 import { typeOfObject } from './local-patch'
 import { withChangeCause } from './record'
@@ -40,11 +41,11 @@ function* resolveTargets(
 ): Task<readonly (FetchedObject | Target)[]> {
   if (!isLocal(call)) return yield* targetsOf(call, args)
   if (call.flags.text('dry-run') === 'server') {
-    throw new Failure(
+    throw new CliFailure(
       'cannot specify --local and --dry-run=server - did you mean --dry-run=client?',
     )
   }
-  if (args.length > 0) throw new Failure(localHint)
+  if (args.length > 0) throw new CliFailure(localHint)
   const targets = yield* manifestTargets(call, call.flags.list('filename'))
   return targets.map((target) => ({ target, object: target.written! }))
 }
@@ -85,14 +86,14 @@ export function* fetchAllObjects(
 export function* tryFetchObjects(
   call: Call,
   args: readonly string[],
-): Task<{ readonly all: readonly FetchedObject[]; readonly failures: readonly Failure[] }> {
+): Task<{ readonly all: readonly FetchedObject[]; readonly failures: readonly CliFailure[] }> {
   const all: FetchedObject[] = []
-  const failures: Failure[] = []
+  const failures: CliFailure[] = []
   for (const item of yield* resolveTargets(call, args)) {
     try {
       all.push('object' in item ? item : yield* fetchObject(call, item))
     } catch (error) {
-      if (!(error instanceof Failure)) throw error
+      if (!(error instanceof CliFailure)) throw error
       failures.push(error)
     }
   }

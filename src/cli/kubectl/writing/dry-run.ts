@@ -1,7 +1,7 @@
 import type { Task } from '../../../sim/task'
+import type { Flags } from '../../../std/pflag/flags'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
-import type { Flags } from '../flags'
 import { logWarning } from './log'
 
 export type DryRun = 'none' | 'client' | 'server'
@@ -27,7 +27,7 @@ export function* parseDryRunFlag(call: Call): Task<DryRun> {
   const mode = dryRunOf(call.flags)
   const value = call.flags.text('dry-run')
   if (!mode) {
-    throw new Failure(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`)
+    throw new CliFailure(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`)
   }
   if (value === mode) return mode
   const [line, usage, note] =

@@ -1,8 +1,8 @@
 import type { Task } from '../../../sim/task'
 import { textOf } from '../../../std/bytes'
 import { readAll, readPath } from '../../../userland/shell/streams'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 
 /**
  * Returns the `-f` paths of a command that requires exactly one of `-f` and `-k`. cli-runtime's
@@ -11,9 +11,9 @@ import { Failure } from '../failure'
 export function requiredFiles({ flags }: Call): readonly string[] {
   const files = flags.list('filename')
   const hasKustomization = flags.text('kustomize') !== ''
-  if (files.length === 0 && !hasKustomization) throw new Failure('must specify one of -f and -k')
+  if (files.length === 0 && !hasKustomization) throw new CliFailure('must specify one of -f and -k')
   if (files.length > 0 && hasKustomization)
-    throw new Failure('only one of -f or -k can be specified')
+    throw new CliFailure('only one of -f or -k can be specified')
   return files
 }
 
@@ -22,7 +22,7 @@ export function* readFileOrStdin({ env }: Call, path: string): Task<string> {
   if (path === '-') return textOf(yield* readAll(env.input))
   const read = yield* readPath(env.files, path)
   if (read.ok) return textOf(read.value)
-  throw new Failure(
+  throw new CliFailure(
     `open ${path}: ${read.error === 'ENOENT' ? 'no such file or directory' : 'permission denied'}`,
   )
 }

@@ -1,7 +1,7 @@
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import type { Requirements } from '../../../api/machinery/selectors'
 import { goQuote } from '../../../std/go-text'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
 
 const operators: { readonly [operator: string]: string } = {
   in: 'In',
@@ -25,7 +25,7 @@ export function toLabelSelector(requirements: Requirements): LabelSelector {
     }
     const apiOperator = operators[operator]
     if (!apiOperator)
-      throw new Failure(`${goQuote(operator)} is not a valid label selector operator`)
+      throw new CliFailure(`${goQuote(operator)} is not a valid label selector operator`)
     matchExpressions.push({ key, operator: apiOperator, ...(values.length > 0 ? { values } : {}) })
   }
   return {

@@ -3,7 +3,7 @@ import { applyJsonPatch } from '../../../api/patch/json-patch'
 import { applyMergePatch } from '../../../api/patch/merge-patch'
 import { applyStrategicPatch } from '../../../api/patch/strategic-patch'
 import { structOfKind } from '../../../api/schema/schema'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
 import type { PatchType } from './writing'
 
 /** Applies a patch on the client, without the API server. kubectl's `getPatchedJSON`. */
@@ -16,19 +16,19 @@ export function patchLocally<T extends KubeObject>(
   if (type === 'json') {
     const patched = applyJsonPatch(object, patch)
     if (patched.ok) return patched.value as T
-    throw new Failure(patched.error)
+    throw new CliFailure(patched.error)
   }
   const struct = typeOfObject(object)
   if (!struct) {
     const { apiVersion = '', kind = '' } = object
     const name = `${apiVersion}, Kind=${kind}`
-    throw new Failure(
+    throw new CliFailure(
       `strategic merge patch is not supported for ${name} locally, try --type merge`,
     )
   }
   const patched = applyStrategicPatch(struct, object, patch)
   if (patched.ok) return patched.value as T
-  throw new Failure(patched.error)
+  throw new CliFailure(patched.error)
 }
 
 /** Returns the schema of an object's kind. Undefined if the kind is not built in. */

@@ -2,8 +2,8 @@
 // `AnnotateOptions`.
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import { isLocal } from './change'
 import type { Changes } from './pairs'
 
@@ -22,26 +22,26 @@ export function validateMetadataChange(
 ): void {
   const { flags } = call
   if (flags.is('list') && flags.text('output')) {
-    throw new Failure('--list and --output may not be specified together')
+    throw new CliFailure('--list and --output may not be specified together')
   }
   for (const selector of ['selector', 'field-selector']) {
     if (!flags.is('all') || !flags.text(selector)) continue
-    throw new Failure(`cannot set --all and --${selector} at the same time`)
+    throw new CliFailure(`cannot set --all and --${selector} at the same time`)
   }
   const hasFiles = flags.list('filename').length > 0 || flags.text('kustomize') !== ''
   const fileHint = `-f ${file}.yaml or --filename=${file}.json`
   if (isLocal(call)) {
     if (resources.length > 0) {
-      throw new Failure(`can only use local files by ${fileHint} when --local=true is set`)
+      throw new CliFailure(`can only use local files by ${fileHint} when --local=true is set`)
     }
-    if (!hasFiles) throw new Failure(`one or more files must be specified as ${fileHint}`)
+    if (!hasFiles) throw new CliFailure(`one or more files must be specified as ${fileHint}`)
   } else if (resources.length === 0 && !hasFiles) {
-    throw new Failure(
+    throw new CliFailure(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     )
   }
   if (changes.set.size === 0 && changes.removed.length === 0 && !flags.is('list')) {
-    throw new Failure(`at least one ${what} update is required`)
+    throw new CliFailure(`at least one ${what} update is required`)
   }
 }
 

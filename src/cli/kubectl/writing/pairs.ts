@@ -1,5 +1,5 @@
 // Parses `key=value` and `key-` arguments: kubectl's `GetResourcesAndPairs` and `ParsePairs`.
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
 
 /**
  * The arguments of `label`, `annotate` or `set image`, split into the leading resource arguments
@@ -18,7 +18,7 @@ export function splitPairs(args: readonly string[], what: string): ResourcesAndP
   const pairArgs = args.slice(first)
   const misplaced = pairArgs.find((arg) => !isPair(arg))
   if (misplaced === undefined) return { resources: args.slice(0, first), pairArgs }
-  throw new Failure(`all resources must be specified before ${what} changes: ${misplaced}`)
+  throw new CliFailure(`all resources must be specified before ${what} changes: ${misplaced}`)
 }
 
 export interface Changes {
@@ -40,7 +40,7 @@ export function parsePairArgs(
     else if (mayRemove && arg.endsWith('-')) removed.push(arg.slice(0, -1))
     else invalid.push(arg)
   }
-  if (invalid.length > 0) throw new Failure(`invalid ${what} format: ${invalid.join(', ')}`)
+  if (invalid.length > 0) throw new CliFailure(`invalid ${what} format: ${invalid.join(', ')}`)
   return { set, removed }
 }
 

@@ -1,7 +1,7 @@
 import type { Container, PodSpec } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
 import { globMatcher } from '../../../std/regex/glob'
-import { Failure } from '../failure'
+import { CliFailure } from '../../cobra/failure'
 
 type Fields = { readonly [field: string]: unknown }
 
@@ -32,7 +32,9 @@ export function withPodSpec<T extends KubeObject>(
   const path = templateKinds.includes(kind) ? templatePath : podSpecPaths[kind]
   if (path) return updateAtPath(object as unknown as Fields, path, change) as unknown as T
   const version = apiVersion.slice(apiVersion.indexOf('/') + 1)
-  throw new Failure(`the object is not a pod or does not have a pod template: *${version}.${kind}`)
+  throw new CliFailure(
+    `the object is not a pod or does not have a pod template: *${version}.${kind}`,
+  )
 }
 
 function updateAtPath(

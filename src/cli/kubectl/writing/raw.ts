@@ -1,6 +1,6 @@
 import type { Task } from '../../../sim/task'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import { Failure } from '../failure'
 import { objectsInManifest } from '../manifest'
 import { readFileOrStdin } from './files'
 
@@ -9,7 +9,7 @@ import { readFileOrStdin } from './files'
  * an arbitrary API server path.
  */
 export function* sendRaw(call: Call, method: 'POST' | 'PUT', files: readonly string[]): Task<void> {
-  if (files.length !== 1) throw new Failure('--raw can only use a single local file or stdin')
+  if (files.length !== 1) throw new CliFailure('--raw can only use a single local file or stdin')
   const [file = ''] = files
   const [manifest] = objectsInManifest(yield* readFileOrStdin(call, file), file)
   const path = call.flags.text('raw')

@@ -1,6 +1,6 @@
 import { bytesOf } from '../../../std/bytes'
+import { CliFailure } from '../../cobra/failure'
 import type { Environment } from '../environment'
-import { Failure } from '../failure'
 
 const tenDigitsMin = 1_000_000_000
 
@@ -19,5 +19,5 @@ export function temporaryName(
 
 export function writeText({ files }: Environment, path: string, text: string): void {
   const written = files.write(path, bytesOf(text), 0o600)
-  if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)
+  if (!written.ok) throw new CliFailure(`open ${path}: ${written.error}`)
 }

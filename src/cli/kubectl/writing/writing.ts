@@ -2,9 +2,10 @@ import { type KubeObject, type ResourceRef, resourcePath } from '../../../api/ob
 import type { ApiRequest } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
+import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
 import { type ObjectLocation, requireName } from '../client'
-import { Failure, ServerFailure } from '../failure'
+import { ServerFailure } from '../failure'
 import { type DryRun, parseDryRunFlag } from './dry-run'
 
 type Query = { readonly [name: string]: string }
@@ -124,7 +125,7 @@ function validationOf(value: string): string {
   const found = Object.hasOwn(validations, value) ? validations[value] : undefined
   if (found) return found
   const allowed = 'must be one of: strict (or true), warn, ignore (or false)'
-  throw new Failure(`invalid - validate option ${goQuote(value)}; ${allowed}`)
+  throw new CliFailure(`invalid - validate option ${goQuote(value)}; ${allowed}`)
 }
 
 /** Returns an object's location for a request. A cluster-scoped object has no namespace. */
@@ -143,9 +144,9 @@ export function* withSourceInErrors<T>(
   try {
     return yield* task
   } catch (error) {
-    if (!source || !(error instanceof Failure)) throw error
+    if (!source || !(error instanceof CliFailure)) throw error
     const prefix = `error when ${verb} ${goQuote(source)}: `
-    if (!(error instanceof ServerFailure)) throw new Failure(prefix + error.message, error.code)
+    if (!(error instanceof ServerFailure)) throw new CliFailure(prefix + error.message, error.code)
     const { status } = error
     if (status.code === 0) throw error
     throw new ServerFailure(

@@ -10,6 +10,7 @@ import { toYaml } from '../../../std/yaml-text'
 import type { Options } from '../../../userland/shell/getopt'
 import type { OptionRules } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
+import { CliFailure } from '../../cobra/failure'
 
 export interface Call {
   readonly process: Process
@@ -22,9 +23,6 @@ export interface Command {
   readonly rules: OptionRules
   run(call: Call): Task<void>
 }
-
-/** Ends `crictl` with a `FATA` line and exit code 1. */
-export class FatalError extends Error {}
 
 export type Labels = { readonly [name: string]: string | undefined }
 
@@ -75,20 +73,20 @@ export function findById<T extends { readonly id: string }>(
   prefix: string | undefined,
   kind: 'container' | 'sandbox',
 ): T {
-  if (!prefix) throw new FatalError('ID cannot be empty')
+  if (!prefix) throw new CliFailure('ID cannot be empty')
   const [found, other] = items.filter(({ id }) => id.startsWith(prefix))
   if (found && !other) return found
   const [code, reason] = other
     ? ['Unknown', `multiple IDs found with provided prefix: ${prefix}`]
     : ['NotFound', 'not found']
-  throw new FatalError(
+  throw new CliFailure(
     `rpc error: code = ${code} desc = an error occurred when try to find ${kind} "${prefix}": ${reason}`,
   )
 }
 
 /** Returns the operands. Throws if there are none. */
 export function requireOperands({ options }: Call): readonly string[] {
-  if (options.operands.length === 0) throw new FatalError('ID cannot be empty')
+  if (options.operands.length === 0) throw new CliFailure('ID cannot be empty')
   return options.operands
 }
 
@@ -103,7 +101,7 @@ export function matchesLabels(options: Options, labels: Labels): boolean {
   return options.values('label').every((entry) => {
     const [name = '', value, extra] = entry.split('=')
     if (value !== undefined && extra === undefined) return labels[name] === value
-    throw new FatalError(`incorrectly specified label: ${entry}`)
+    throw new CliFailure(`incorrectly specified label: ${entry}`)
   })
 }
 
@@ -119,14 +117,14 @@ export function* printObject({ process, options }: Call, object: object): Task<v
   else if (format === 'yaml') yield* process.print(`${toYaml(JSON.parse(json))}\n`)
   else if (format === 'go-template' && options.has('template')) {
     yield* process.print(`${expandTemplate(options.value('template') ?? '', object)}\n`)
-  } else throw new FatalError(`unsupported output format "${format}"`)
+  } else throw new CliFailure(`unsupported output format "${format}"`)
 }
 
 function expandTemplate(template: string, object: object): string {
   return template.replace(/\{\{([^{}]*)\}\}/g, (_, action: string) => {
     const path = action.trim()
     if (!/^(\.\w+)+$/.test(path)) {
-      throw new FatalError("Kubarium doesn't simulate template actions other than {{.a.b}}")
+      throw new CliFailure("Kubarium doesn't simulate template actions other than {{.a.b}}")
     }
     let value: unknown = object
     for (const name of path.slice(1).split('.')) {

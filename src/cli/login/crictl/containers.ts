@@ -6,13 +6,13 @@ import type { ContainerStatus, Cri, SandboxConfig } from '../../../node/runtime/
 import { noPid } from '../../../node/runtime/resources/memory-cgroup'
 import { wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { CliFailure } from '../../cobra/failure'
 import { formatColumns } from '../programs/columns'
 import { shimOf } from '../system-processes'
 import {
   type Call,
   type Command,
   containersOf,
-  FatalError,
   findById,
   formatAge,
   hasTableOutput,
@@ -61,7 +61,7 @@ function selectContainers({ cri, options }: Call): readonly ContainerStatus[] {
   const limit = limitOf(options)
   const state = options.value('s')?.toLowerCase() ?? (options.has('a') ? undefined : 'running')
   if (state !== undefined && !/^(created|running|exited|unknown)$/.test(state)) {
-    throw new FatalError('--state should be one of created, running, exited or unknown')
+    throw new CliFailure('--state should be one of created, running, exited or unknown')
   }
   const image = options.value('image')
   const isSelected = (status: ContainerStatus) =>
@@ -235,7 +235,7 @@ const rm: Command = {
       yield* wait(cri.removeContainer(id))
       yield* process.print(`${prefix}\n`)
     }
-    if (errors.length > 0) throw new FatalError(errors.join(', '))
+    if (errors.length > 0) throw new CliFailure(errors.join(', '))
   },
 }
 

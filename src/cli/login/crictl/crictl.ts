@@ -8,7 +8,8 @@ import { bytesOf, textOf } from '../../../std/bytes'
 import { Options, parseOptionsInto } from '../../../userland/shell/getopt'
 import { type OptionRules, unsimulatedSpellings } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
-import { type Command, FatalError, printLines, printObject } from './call'
+import { CliFailure } from '../../cobra/failure'
+import { type Command, printLines, printObject } from './call'
 import { containerCommands } from './containers'
 import { imageCommands } from './images'
 import { podCommands } from './pods'
@@ -91,7 +92,7 @@ export function crictl(env: ProcessEnv): Program {
     try {
       return yield* runCommand(env, process)
     } catch (error) {
-      if (!(error instanceof FatalError)) throw error
+      if (!(error instanceof CliFailure)) throw error
       yield* process.errors.write(bytesOf(`FATA[0000] ${error.message.replaceAll('\n', ' ')}\n`))
       return 1
     }
@@ -103,7 +104,7 @@ function* parseFlags(process: Process, rules: OptionRules, args: readonly string
   const error = parseOptionsInto(options, args, rules)?.busybox
   if (error !== undefined) {
     const reason = error.includes('requires') ? 'needs an argument' : 'provided but not defined'
-    throw new FatalError(`flag ${reason}: -${/: ([^=]*)/.exec(error)?.[1]}`)
+    throw new CliFailure(`flag ${reason}: -${/: ([^=]*)/.exec(error)?.[1]}`)
   }
   const notice = notSimulatedNotice(unsimulatedSpellings(options, rules))
   if (notice) yield* process.errors.write(`WARN[0000] ${notice}\n`)
@@ -116,7 +117,7 @@ function* runCommand(env: ProcessEnv, process: Process): Task<number> {
   const name = /^(image|img)$/.test(word) ? 'images' : word
   const command = commands.get(name)
   if (unsimulatedCommands.includes(name)) {
-    throw new FatalError(`Kubarium doesn't simulate crictl ${name}`)
+    throw new CliFailure(`Kubarium doesn't simulate crictl ${name}`)
   }
   if (global.has('v') || global.has('h') || !command) {
     yield* process.print(global.has('v') ? 'crictl version v1.36.0\n' : usageOf('', globalRules))
@@ -140,11 +141,11 @@ function connect({ host }: ProcessEnv, { files, variables }: Process, global: Op
   const cri = host.find<Cri>(criServiceName)
   if (!cri || files.user.uid !== 0) {
     const reason = cri ? 'permission denied' : 'connection refused'
-    throw new FatalError(`validate service connection: connect: ${reason}`)
+    throw new CliFailure(`validate service connection: connect: ${reason}`)
   }
   const { socket } = runtimeKinds[cri.name as keyof typeof runtimeKinds]
   const error =
     validateEndpoint(endpoint ?? '', socket) ?? validateEndpoint(global.value('i') ?? '', socket)
-  if (error !== undefined) throw new FatalError(error)
+  if (error !== undefined) throw new CliFailure(error)
   return cri
 }

@@ -3,11 +3,11 @@
 import type { Cri, ImageStatus } from '../../../node/runtime/cri'
 import { parseImageName, repositoryOf } from '../../../node/runtime/images/image-name'
 import { wait } from '../../../sim/task'
+import { CliFailure } from '../../cobra/failure'
 import { formatColumns } from '../programs/columns'
 import {
   type Command,
   containersOf,
-  FatalError,
   formatSize,
   hasTableOutput,
   printLines,
@@ -24,7 +24,7 @@ const isPinned = ({ names }: ImageStatus): boolean => names.some((name) => name.
 function findImage(cri: Cri, name: string): ImageStatus {
   const prefix = `sha256:${name.replace(/^sha256:/, '')}`
   const found = cri.images().find((image) => digestOf(image).startsWith(prefix)) ?? cri.image(name)
-  if (!found || name === '') throw new FatalError(`no such image ${name}`)
+  if (!found || name === '') throw new CliFailure(`no such image ${name}`)
   return found
 }
 
@@ -89,9 +89,9 @@ const pull: Command = {
   },
   *run({ process, cri, options }) {
     const [name] = options.operands
-    if (!name) throw new FatalError('image name cannot be empty')
+    if (!name) throw new CliFailure('image name cannot be empty')
     const pulled = yield* wait(cri.pullImage(name))
-    if (!pulled.ok) throw new FatalError(`pulling image: ${pulled.error}`)
+    if (!pulled.ok) throw new CliFailure(`pulling image: ${pulled.error}`)
     yield* process.print(`Image is up to date for ${digestOf(pulled.value)}\n`)
   },
 }

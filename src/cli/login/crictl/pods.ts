@@ -3,12 +3,12 @@
 import { formatMicroTime } from '../../../api/machinery/time'
 import type { SandboxStatus } from '../../../node/runtime/cri'
 import { wait } from '../../../sim/task'
+import { CliFailure } from '../../cobra/failure'
 import { formatColumns } from '../programs/columns'
 import { shimOf } from '../system-processes'
 import {
   type Call,
   type Command,
-  FatalError,
   findById,
   formatAge,
   hasTableOutput,
@@ -48,7 +48,7 @@ const filters = {
 function selectSandboxes({ cri, options }: Call): readonly SandboxStatus[] {
   const state = options.value('s')?.toLowerCase()
   if (state !== undefined && state !== 'ready' && state !== 'notready') {
-    throw new FatalError('--state should be ready or notready')
+    throw new CliFailure('--state should be ready or notready')
   }
   const isSelected = (sandbox: SandboxStatus) =>
     (state === undefined || sandbox.ready === (state === 'ready')) &&
@@ -161,7 +161,7 @@ const rmp: Command = {
       yield* wait(cri.removePodSandbox(id))
       yield* process.print(`Removed sandbox ${prefix}\n`)
     }
-    if (errors.length > 0) throw new FatalError(errors.join(', '))
+    if (errors.length > 0) throw new CliFailure(errors.join(', '))
   },
 }
 

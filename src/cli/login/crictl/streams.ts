@@ -8,8 +8,9 @@ import type { Micros } from '../../../sim/time'
 import { type Bytes, bytesOf } from '../../../std/bytes'
 import { parseGoDuration } from '../../../std/go-duration'
 import type { Process } from '../../../userland/shell/process'
+import { CliFailure } from '../../cobra/failure'
 import { BackgroundRead } from '../../kubectl/pods/background-read'
-import { type Call, type Command, containersOf, FatalError, findById } from './call'
+import { type Call, type Command, containersOf, findById } from './call'
 
 /** Returns the time that `--since` names, as a duration or a timestamp. */
 function sinceOf({ options, process }: Call): Micros {
@@ -19,7 +20,7 @@ function sinceOf({ options, process }: Call): Micros {
   if (typeof duration === 'number') return process.computer.now() - duration
   const time = parseTime(text) ?? parseTime(`${text}Z`)
   if (time === undefined)
-    throw new FatalError(`failed to parse value as time or duration: "${text}"`)
+    throw new CliFailure(`failed to parse value as time or duration: "${text}"`)
   return time
 }
 
@@ -32,7 +33,7 @@ function findLogSource({ cri, options }: Call): ContainerStatus {
     ({ podUid, config }) =>
       podUid === found.podUid && config.name === name && config.attempt === attempt - 1,
   )
-  if (!previous) throw new FatalError(`previous terminated container ${name} not found`)
+  if (!previous) throw new CliFailure(`previous terminated container ${name} not found`)
   return previous
 }
 
@@ -123,11 +124,11 @@ const exec: Command = {
   *run({ process, cri, options }) {
     const [prefix, ...command] = options.operands
     const { id } = findById(containersOf(cri), prefix, 'container')
-    if (command.length === 0) throw new FatalError('please specify a command to execute')
+    if (command.length === 0) throw new CliFailure('please specify a command to execute')
     const [stdin, tty] = [options.has('i'), options.has('t')]
     const opened = cri.openExec(id, { command, stdin, tty })
     const context = `execing command in container ${prefix}`
-    if (!opened.ok) throw new FatalError(`${context}: ${opened.error}`)
+    if (!opened.ok) throw new CliFailure(`${context}: ${opened.error}`)
     const terminal = tty && stdin ? process.terminal : undefined
     if (terminal) {
       terminal.isRaw = true
@@ -135,7 +136,7 @@ const exec: Command = {
     }
     try {
       const code = yield* relay(process, opened.value, stdin)
-      if (code !== 0) throw new FatalError(`${context}: command terminated with exit code ${code}`)
+      if (code !== 0) throw new CliFailure(`${context}: command terminated with exit code ${code}`)
     } finally {
       if (terminal) terminal.isRaw = false
       if (!opened.value.exited.done) opened.value.kill()

@@ -2,7 +2,8 @@
 import { type EtcdClient, prefixEnd } from '../../../control-plane/etcd/client'
 import { type Future, type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
-import { type Call, type Command, CommandError, exitCodes } from './command-line'
+import { CliFailure } from '../../cobra/failure'
+import { type Call, type Command, exitCodes } from './command-line'
 import { Connection } from './connection'
 import { defragment } from './maintenance-commands'
 
@@ -40,7 +41,7 @@ export const checkPerf: Command = {
     const existing = yield* connection.send({ type: 'range', request: { ...range, limit: 1 } })
     if (existing.count > 0 || prefix.startsWith('/registry')) {
       const hint = `Delete with 'etcdctl del --prefix ${prefix}' first`
-      throw new CommandError(`prefix "${prefix}" has keys. ${hint}`, exitCodes.invalidInput)
+      throw new CliFailure(`prefix "${prefix}" has keys. ${hint}`, exitCodes.invalidInput)
     }
     const start = env.clock.monotonic()
     const results = yield* writeKeys(call, connection.client(writeTimeout), { ...load, prefix })
@@ -64,7 +65,7 @@ function loadOf(name: string): Load {
   const message = /^(l|large|xl|xLarge)$/.test(name)
     ? `Kubarium doesn't simulate the load ${name}, because its keys would not fit in memory`
     : `unknown load option ${name}`
-  throw new CommandError(message, exitCodes.badFeature)
+  throw new CliFailure(message, exitCodes.badFeature)
 }
 
 /** Writes keys at the load's rate. Each of its clients waits for one write before the next. */

@@ -9,22 +9,12 @@ import { parseGoDuration } from '../../../std/go-duration'
 import { goQuote } from '../../../std/go-text'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
+import { CliFailure } from '../../cobra/failure'
 
 export const etcdVersion = '3.6.8'
 export const exitCodes = { invalidInput: 3, badFeature: 4, interrupted: 5, badArgs: 128 } as const
 
-/** Ends a command with `Error: message`. */
-export class CommandError extends Error {
-  readonly exitCode: number
-
-  constructor(message: string, exitCode = 1) {
-    super(message)
-    this.exitCode = exitCode
-  }
-}
-
-export const badArgs = (message: string): CommandError =>
-  new CommandError(message, exitCodes.badArgs)
+export const badArgs = (message: string): CliFailure => new CliFailure(message, exitCodes.badArgs)
 
 export type FlagTypes = { readonly [name: string]: 'boolean' | 'integer' | 'duration' | 'text' }
 
@@ -69,9 +59,9 @@ export function toolProgram(env: ProcessEnv, tool: Tool): Program {
     try {
       return yield* runTool(env, process, tool)
     } catch (error) {
-      if (!(error instanceof CommandError)) throw error
+      if (!(error instanceof CliFailure)) throw error
       yield* process.errors.write(bytesOf(`Error: ${error.message}\n`))
-      return error.exitCode
+      return error.code
     }
   }
 }
@@ -81,14 +71,14 @@ function* runTool(env: ProcessEnv, process: Process, tool: Tool): Task<number> {
   const words = findWords(args, tool)
   const [first] = words
   if (first !== undefined && tool.notSimulated.includes(first)) {
-    throw new CommandError(`Kubarium doesn't simulate ${tool.name} ${first}`)
+    throw new CliFailure(`Kubarium doesn't simulate ${tool.name} ${first}`)
   }
   const names = Object.keys(tool.commands)
   const name = names.find((each) => each.split(' ').every((word, i) => words[i] === word))
   const group = names.filter((each) => first === undefined || each.split(' ')[0] === first)
   if (group.length === 0) {
     const hint = `Run '${tool.name} --help' for usage.`
-    throw new CommandError(`unknown command ${goQuote(first ?? '')} for "${tool.name}"\n${hint}`)
+    throw new CliFailure(`unknown command ${goQuote(first ?? '')} for "${tool.name}"\n${hint}`)
   }
   const command = name === undefined ? undefined : tool.commands[name]
   const { operands, flags } = parseArgs(args, { ...tool.flags, ...command?.flags, help: 'boolean' })
@@ -136,11 +126,11 @@ function parseArgs(args: readonly string[], types: FlagTypes) {
       continue
     }
     const name = long ?? shortFlags[letter]
-    if (name === undefined) throw new CommandError(`unknown shorthand flag: '${letter}' in ${arg}`)
-    if (!Object.hasOwn(types, name)) throw new CommandError(`unknown flag: --${name}`)
+    if (name === undefined) throw new CliFailure(`unknown shorthand flag: '${letter}' in ${arg}`)
+    if (!Object.hasOwn(types, name)) throw new CliFailure(`unknown flag: --${name}`)
     const implied = arg.endsWith('=') ? '' : types[name] === 'boolean' ? 'true' : undefined
     const text = inline ?? implied ?? rest.shift()
-    if (text === undefined) throw new CommandError(`flag needs an argument: ${arg}`)
+    if (text === undefined) throw new CliFailure(`flag needs an argument: ${arg}`)
     const before = name === 'endpoints' ? flags.get(name) : undefined
     setFlag(flags, { name, text: before ? `${before},${text}` : text }, types)
   }
@@ -153,7 +143,7 @@ function setFlag(
   types: FlagTypes,
 ): void {
   const invalid = (reason: string) =>
-    new CommandError(`invalid argument ${goQuote(text)} for "--${name}" flag: ${reason}`)
+    new CliFailure(`invalid argument ${goQuote(text)} for "--${name}" flag: ${reason}`)
   const syntaxError = (parser: string) =>
     invalid(`strconv.${parser}: parsing ${goQuote(text)}: invalid syntax`)
   const type = types[name]
@@ -176,7 +166,7 @@ function addVariables(
     const text = variables.get(variable)
     if (!text) continue
     if (flags.has(name)) {
-      throw new CommandError(
+      throw new CliFailure(
         `conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag)): ${variable}`,
       )
     }

@@ -15,7 +15,8 @@ import { type Micros, seconds } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
 import { errorText } from '../../../userland/files/errno'
 import { lazyReader } from '../../../userland/files/lazy-file'
-import { badArgs, type Call, CommandError, type FlagTypes } from './command-line'
+import { CliFailure } from '../../cobra/failure'
+import { badArgs, type Call, type FlagTypes } from './command-line'
 
 export const connectionFlags: FlagTypes = {
   cacert: 'text',
@@ -48,7 +49,7 @@ export function* selectEndpoints(call: Call): Task<readonly string[]> {
   const result = yield* new Connection(call).try({ type: 'memberList' })
   if (result.ok) return sortMembers(result.value.members).flatMap(({ clientUrls }) => clientUrls)
   const reason = result.message
-  throw new CommandError(`failed to fetch endpoints from etcd cluster member list: ${reason}`)
+  throw new CliFailure(`failed to fetch endpoints from etcd cluster member list: ${reason}`)
 }
 
 export const sortMembers = (members: readonly Member[]): Member[] =>
@@ -79,7 +80,7 @@ export class Connection {
   /** Sends a request, and ends the command if it fails. */
   *send<R extends EtcdRequest>(request: R, exitCode = 1): Task<EtcdResponses[R['type']]> {
     const result = yield* this.try(request)
-    if (!result.ok) throw new CommandError(result.message, exitCode)
+    if (!result.ok) throw new CliFailure(result.message, exitCode)
     return result.value
   }
 

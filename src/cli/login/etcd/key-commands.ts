@@ -14,7 +14,8 @@ import { seconds } from '../../../sim/time'
 import { encodeBase64 } from '../../../std/base64'
 import { type Bytes, bytesOf } from '../../../std/bytes'
 import { readAll } from '../../../userland/shell/streams'
-import { badArgs, type Call, CommandError, type Commands, exitCodes } from './command-line'
+import { CliFailure } from '../../cobra/failure'
+import { badArgs, type Call, type Commands, exitCodes } from './command-line'
 import { Connection } from './connection'
 import { parseLeaseId } from './lease-commands'
 import { formatFields, formatOf, headerFields, headerJson, omitEmpty, printOutput } from './output'
@@ -86,7 +87,7 @@ function compaction(): Commands[string] {
       const [text = ''] = call.operands
       if (call.operands.length !== 1) throw badArgs('compaction command needs 1 argument')
       if (!/^\d{1,16}$/.test(text)) {
-        throw new CommandError(`strconv.ParseInt: parsing "${text}": invalid syntax`)
+        throw new CliFailure(`strconv.ParseInt: parsing "${text}": invalid syntax`)
       }
       yield* new Connection(call).send({ type: 'compact', revision: Number(text) })
       yield* call.process.print(`compacted revision ${text}\n`)
@@ -114,7 +115,7 @@ function rangeOf({ operands, flags }: Call, name: string): { key: string; rangeE
 export function isSerializable({ flags }: Call): boolean {
   const consistency = flags.get('consistency') ?? 'l'
   if (consistency === 's' || consistency === 'l') return consistency === 's'
-  throw new CommandError(`unknown consistency flag "${consistency}"`, exitCodes.badFeature)
+  throw new CliFailure(`unknown consistency flag "${consistency}"`, exitCodes.badFeature)
 }
 
 function* get(call: Call): Task<void> {
@@ -160,10 +161,9 @@ function comparisonOf({ flags }: Call): ((a: KeyValue, b: KeyValue) => number) |
   const target = flags.get('sort-by')?.toUpperCase() ?? 'KEY'
   const field = Object.hasOwn(sortTargets, target) ? sortTargets[target] : undefined
   if (order !== 'ASCEND' && order !== 'DESCEND') {
-    throw new CommandError(`bad sort order ${flags.get('order')}`, exitCodes.badFeature)
+    throw new CliFailure(`bad sort order ${flags.get('order')}`, exitCodes.badFeature)
   }
-  if (!field)
-    throw new CommandError(`bad sort target ${flags.get('sort-by')}`, exitCodes.badFeature)
+  if (!field) throw new CliFailure(`bad sort target ${flags.get('sort-by')}`, exitCodes.badFeature)
   if (order === 'ASCEND' && target === 'KEY') return undefined
   const sign = order === 'ASCEND' ? 1 : -1
   return (a, b) => sign * (Number(field(a) > field(b)) - Number(field(a) < field(b)))
@@ -175,7 +175,7 @@ function* put(call: Call): Task<void> {
   const usage = 'put command needs 1 argument and input from stdin or 2 arguments'
   if (key === undefined) throw badArgs(usage)
   if (key.startsWith(registryPrefix)) {
-    throw new CommandError(
+    throw new CliFailure(
       `Kubarium doesn't simulate writing the API server's keys (${registryPrefix})`,
     )
   }
@@ -214,7 +214,7 @@ function* watch(call: Call): Task<void> {
         yield* printEvents(call, { ...header, revision }, message)
       } else if (message.reason === 'compacted' || message.reason === 'no leader') {
         yield* process.errors.write(`watch was canceled (${etcdErrorMessages[message.reason]})\n`)
-        throw new CommandError('watch is canceled by the server', exitCodes.interrupted)
+        throw new CliFailure('watch is canceled by the server', exitCodes.interrupted)
       } else {
         yield* wait(process.computer.sleep(seconds(1)))
         handle = client.watch({ ...range, startRevision }, sink)

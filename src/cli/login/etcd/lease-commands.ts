@@ -1,5 +1,7 @@
 // `etcdctl lease`: etcdctl's `lease_command.go`.
-import { badArgs, type Call, CommandError, type Commands } from './command-line'
+
+import { CliFailure } from '../../cobra/failure'
+import { badArgs, type Call, type Commands } from './command-line'
 import { Connection } from './connection'
 import { headerJson, printOutput } from './output'
 
@@ -26,7 +28,7 @@ export const leaseCommands: Commands = {
       }
       const request = { ttlSeconds: Number(text) }
       const result = yield* new Connection(call).try({ type: 'leaseGrant', request })
-      if (!result.ok) throw new CommandError(`failed to grant lease (${result.message})`)
+      if (!result.ok) throw new CliFailure(`failed to grant lease (${result.message})`)
       const { header, id, ttlSeconds } = result.value
       yield* printOutput(call, {
         simple: `lease ${formatId(id)} granted with TTL(${ttlSeconds}s)\n`,
@@ -49,7 +51,7 @@ export const leaseCommands: Commands = {
     *run(call) {
       const id = parseLeaseId(onlyOperand(call, 'lease revoke command needs 1 argument'))
       const result = yield* new Connection(call).try({ type: 'leaseRevoke', id })
-      if (!result.ok) throw new CommandError(`failed to revoke lease (${result.message})`)
+      if (!result.ok) throw new CliFailure(`failed to revoke lease (${result.message})`)
       const json = { header: headerJson(result.value.header) }
       yield* printOutput(call, { simple: `lease ${formatId(id)} revoked\n`, json })
     },
@@ -62,7 +64,7 @@ export const leaseCommands: Commands = {
         onlyOperand(call, 'lease timetolive command needs lease ID as argument'),
       )
       const { result } = yield* new Connection(call).attempt({ type: 'leaseTimeToLive', id })
-      if (!result.ok && result.error !== 'lease not found') throw new CommandError(result.message)
+      if (!result.ok && result.error !== 'lease not found') throw new CliFailure(result.message)
       if (!result.ok) return yield* call.process.print(`lease ${formatId(id)} already expired\n`)
       const { grantedTtlSeconds, ttlSeconds, keys } = result.value
       const attached = call.flags.has('keys') ? `, attached keys([${keys.join(' ')}])` : ''

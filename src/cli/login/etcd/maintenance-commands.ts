@@ -11,7 +11,8 @@ import type {
 import { type Task, wait } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import { formatGoDuration } from '../../../std/go-duration'
-import { type Call, CommandError, type Commands } from './command-line'
+import { CliFailure } from '../../cobra/failure'
+import type { Call, Commands } from './command-line'
 import { Connection, selectEndpoints } from './connection'
 import { formatBytes, formatOf, headerJson, idToNumber, omitEmpty, printOutput } from './output'
 
@@ -149,7 +150,7 @@ function* checkHealth(call: Call): Task<void> {
     const titles = ['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR']
     yield* printOutput(call, { table: { titles, rows }, json: results })
   } else for (const result of results) yield* printHealth(call, result)
-  if (results.some(({ health }) => !health)) throw new CommandError('unhealthy cluster')
+  if (results.some(({ health }) => !health)) throw new CliFailure('unhealthy cluster')
 }
 
 function* printHealth({ process }: Call, { endpoint, took, error }: Health): Task<void> {

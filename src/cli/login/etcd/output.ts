@@ -2,7 +2,8 @@
 import type { ResponseHeader } from '../../../control-plane/etcd/rpc'
 import type { Task } from '../../../sim/task'
 import { type Bytes, bytesOf } from '../../../std/bytes'
-import { type Call, CommandError, exitCodes } from './command-line'
+import { CliFailure } from '../../cobra/failure'
+import { type Call, exitCodes } from './command-line'
 
 export interface Table {
   readonly titles: readonly string[]
@@ -22,7 +23,7 @@ export interface Output {
 export function formatOf({ flags }: Call): string {
   const format = flags.get('write-out') ?? 'simple'
   if (['simple', 'json', 'table', 'fields', 'protobuf'].includes(format)) return format
-  throw new CommandError('unsupported output format', exitCodes.badFeature)
+  throw new CliFailure('unsupported output format', exitCodes.badFeature)
 }
 
 export function* printOutput(call: Call, output: Output): Task<void> {
@@ -33,7 +34,7 @@ export function* printOutput(call: Call, output: Output): Task<void> {
       format === 'table'
         ? 'table not supported as output format'
         : `Kubarium doesn't simulate the format ${format} for this command`
-    throw new CommandError(message, exitCodes.badFeature)
+    throw new CliFailure(message, exitCodes.badFeature)
   }
   yield* call.process.write(bytes)
 }

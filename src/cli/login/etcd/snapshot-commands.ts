@@ -22,7 +22,8 @@ import { hash32 } from '../../../sim/random'
 import type { Task } from '../../../sim/task'
 import { type Bytes, bytesOf, fromByteArray, toByteArray } from '../../../std/bytes'
 import { errorText, type FileResult } from '../../../userland/files/errno'
-import { badArgs, type Call, type Command, CommandError, exitCodes } from './command-line'
+import { CliFailure } from '../../cobra/failure'
+import { badArgs, type Call, type Command, exitCodes } from './command-line'
 import { Connection, endpointsOf } from './connection'
 import { startStopwatch, storageVersion } from './maintenance-commands'
 import { formatBytes, formatFields, printOutput } from './output'
@@ -37,12 +38,12 @@ const checksumOf = (bytes: Bytes): Bytes => fromByteArray(sha256(toByteArray(byt
 /** Returns the result of a file operation, and ends the command with Go's error if it failed. */
 function unwrap<T>(result: FileResult<T>, operation: string): T {
   if (result.ok) return result.value
-  throw new CommandError(`${operation}: ${errorText(result.error).toLowerCase()}`)
+  throw new CliFailure(`${operation}: ${errorText(result.error).toLowerCase()}`)
 }
 
 function decode(file: Bytes): Database {
   const database = decodeDatabase(file)
-  if (!database) throw new CommandError('invalid database')
+  if (!database) throw new CliFailure('invalid database')
   return database
 }
 
@@ -53,7 +54,7 @@ export const snapshotSave: Command = {
     const { files } = process
     const [path = ''] = operands
     if (operands.length !== 1) throw badArgs('snapshot save expects one argument <filename>')
-    const fail = (message: string) => new CommandError(message, exitCodes.interrupted)
+    const fail = (message: string) => new CliFailure(message, exitCodes.interrupted)
     const endpoints = endpointsOf(call)
     const [endpoint] = endpoints
     if (endpoints.length > 1) {
@@ -143,7 +144,7 @@ function* restore(call: Call): Task<void> {
   const directory = flags.get('data-dir') || `${flags.get('name') ?? 'default'}.etcd`
   const entries = process.files.list(directory)
   if (entries.ok ? entries.value.length > 0 : entries.error !== 'ENOENT') {
-    throw new CommandError(`data-dir "${directory}" not empty or could not be read`)
+    throw new CliFailure(`data-dir "${directory}" not empty or could not be read`)
   }
   // A snapshot from another cluster may have expressions that no API server of this run has written.
   call.env.preload(celModule)
@@ -180,19 +181,19 @@ function clusterOf({ flags }: Call): InitialCluster {
     cluster: flags.get('initial-cluster') ?? `default=${defaultPeerUrl}`,
     token: flags.get('initial-cluster-token') ?? defaultClusterToken,
   })
-  if (typeof cluster === 'string') throw new CommandError(cluster)
+  if (typeof cluster === 'string') throw new CliFailure(cluster)
   return cluster
 }
 
 function verifyChecksum(file: Bytes): void {
   if (file.length % sectorBytes !== checksumBytes) {
-    throw new CommandError('snapshot missing hash but --skip-hash-check=false')
+    throw new CliFailure('snapshot missing hash but --skip-hash-check=false')
   }
   const expected = file.slice(-checksumBytes)
   const actual = checksumOf(file.slice(0, -checksumBytes))
   if (expected === actual) return
   const format = (bytes: Bytes) => `[${toByteArray(bytes).join(' ')}]`
-  throw new CommandError(`expected sha256 ${format(expected)}, got ${format(actual)}`)
+  throw new CliFailure(`expected sha256 ${format(expected)}, got ${format(actual)}`)
 }
 
 /** Writes a private file, and creates the missing directories on its path. */

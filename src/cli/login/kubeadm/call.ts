@@ -1,4 +1,5 @@
 // The context and helpers that all kubeadm subcommands share.
+
 import type { ResourceRef } from '../../../api/object'
 import type { CertificateHost, KubeadmKubeconfig } from '../../../api/pki/kubeadm'
 import { type KubeconfigFields, loadKubeconfig } from '../../../api/pki/kubeconfig'
@@ -14,6 +15,7 @@ import { makePath } from '../../../userland/files/make-path'
 import { newLineReader } from '../../../userland/images/servers/lines'
 import { formatDate } from '../../../userland/shell/dates'
 import type { Process } from '../../../userland/shell/process'
+import { CliFailure } from '../../cobra/failure'
 import { formatColumns } from '../programs/columns'
 import type { Networking } from './networking'
 
@@ -68,9 +70,6 @@ export interface KubeadmCall {
   readonly documents: ReadonlyMap<string, { readonly [field: string]: unknown }>
 }
 
-/** An error that makes kubeadm print the message and exit with code 1. */
-export class KubeadmFailure extends Error {}
-
 export const kubernetesDirectory = '/etc/kubernetes'
 export const caPath = `${kubernetesDirectory}/pki/ca.crt`
 export const adminKubeconfigPath = `${kubernetesDirectory}/admin.conf`
@@ -100,20 +99,20 @@ export function* runPhase<T>(name: string, phase: Task<T>): Task<T> {
   try {
     return yield* phase
   } catch (error) {
-    if (!(error instanceof KubeadmFailure)) throw error
-    throw new KubeadmFailure(`error execution phase ${name}: ${error.message}`)
+    if (!(error instanceof CliFailure)) throw error
+    throw new CliFailure(`error execution phase ${name}: ${error.message}`)
   }
 }
 
 /** Returns the value of an API response, or throws its error after `context`, if there is one. */
 export function unwrapResponse<T>(result: Result<T>, context?: string): T {
   if (result.ok) return result.value
-  throw new KubeadmFailure(`${context ? `${context}: ` : ''}${result.error.message}`)
+  throw new CliFailure(`${context ? `${context}: ` : ''}${result.error.message}`)
 }
 
 export function unwrapFile<T>(result: FileResult<T>, path: string): T {
   if (result.ok) return result.value
-  throw new KubeadmFailure(`open ${path}: ${errorText(result.error).toLowerCase()}`)
+  throw new CliFailure(`open ${path}: ${errorText(result.error).toLowerCase()}`)
 }
 
 export const readFile = ({ process }: KubeadmCall, path: string): string =>
@@ -149,9 +148,7 @@ export function findKubeconfig(call: KubeadmCall, paths = [adminKubeconfigPath])
   const path = call.flags.get('kubeconfig') ?? paths.find((name) => files.exists(name)) ?? paths[0]
   const kubeconfig = loadKubeconfig(path ?? '', lazyReader(files))
   if (typeof kubeconfig !== 'string') return kubeconfig
-  throw new KubeadmFailure(
-    `failed to load admin kubeconfig: ${kubeconfig.replace(/^stat /, 'open ')}`,
-  )
+  throw new CliFailure(`failed to load admin kubeconfig: ${kubeconfig.replace(/^stat /, 'open ')}`)
 }
 
 export const connect = (call: KubeadmCall, paths?: string[]): ApiClient =>
@@ -171,7 +168,7 @@ export function* retry(
     const started = attempt()
     const error = typeof started === 'object' ? yield* started : started
     if (error === undefined) return
-    if (env.clock.monotonic() >= deadline) throw new KubeadmFailure(error)
+    if (env.clock.monotonic() >= deadline) throw new CliFailure(error)
     yield* wait(process.computer.sleep(pollInterval))
   }
 }
@@ -203,7 +200,7 @@ export function* confirm({ process }: KubeadmCall, phase: string): Task<void> {
   yield* process.print(`[${phase}] Are you sure you want to proceed? [y/N]: `)
   const answer = yield* newLineReader(process.input)()
   if (/^y(es)?$/i.test(answer?.trim() ?? '')) return
-  throw new KubeadmFailure("won't proceed; the user didn't answer (Y|y) in order to continue")
+  throw new CliFailure("won't proceed; the user didn't answer (Y|y) in order to continue")
 }
 
 /** Logs a warning in klog's format. `source` is the upstream file and line. */

@@ -8,13 +8,8 @@ import { CONFIGMAPS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import { parseGoDuration } from '../../../std/go-duration'
 import { formatDate } from '../../../userland/shell/dates'
-import {
-  connect,
-  formatKubeadmTable,
-  formatShortDuration,
-  type KubeadmCall,
-  KubeadmFailure,
-} from './call'
+import { CliFailure } from '../../cobra/failure'
+import { connect, formatKubeadmTable, formatShortDuration, type KubeadmCall } from './call'
 import {
   announceFetch,
   type ClusterConfiguration,
@@ -61,7 +56,7 @@ function* loadConfiguration(call: KubeadmCall, phase: string): Task<ClusterConfi
       `[${phase}] Error reading configuration from the Cluster. Falling back to default configuration\n`,
     )
   } catch (error) {
-    if (!(error instanceof KubeadmFailure)) throw error
+    if (!(error instanceof CliFailure)) throw error
   }
   return yield* localConfiguration(call)
 }
@@ -100,7 +95,7 @@ function select<T>(call: KubeadmCall, entries: readonly T[], nameOf: (entry: T) 
   const reason = requested
     ? `unknown subcommand, or Kubarium doesn't simulate it: ${requested}`
     : 'missing subcommand'
-  throw new KubeadmFailure(`${reason}; use all or one of ${entries.map(nameOf).join(', ')}`)
+  throw new CliFailure(`${reason}; use all or one of ${entries.map(nameOf).join(', ')}`)
 }
 
 export function* renewCertificates(call: KubeadmCall): Task<void> {
@@ -124,13 +119,11 @@ export function* renewCertificates(call: KubeadmCall): Task<void> {
 export function* printUserKubeconfig(call: KubeadmCall): Task<void> {
   const { flags, process } = call
   const user = flags.get('client-name')
-  if (user === undefined) throw new KubeadmFailure('required flag(s) "client-name" not set')
+  if (user === undefined) throw new CliFailure('required flag(s) "client-name" not set')
   const period = flags.get('validity-period')
   const validity = period === undefined ? undefined : parseGoDuration(period)
   if (typeof validity === 'string') {
-    throw new KubeadmFailure(
-      `invalid argument "${period}" for "--validity-period" flag: ${validity}`,
-    )
+    throw new CliFailure(`invalid argument "${period}" for "--validity-period" flag: ${validity}`)
   }
   const configuration = yield* localConfiguration(call)
   const defaults = issueOptions(call, configuration, { name: user, authority: 'ca' })

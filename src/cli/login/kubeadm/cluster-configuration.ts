@@ -10,13 +10,8 @@ import type { Micros } from '../../../sim/time'
 import { parseGoDuration } from '../../../std/go-duration'
 import { parseYaml } from '../../../std/yaml-text'
 import { reportUnsimulated } from '../../../userland/shell/options'
-import {
-  type ClusterSettings,
-  type KubeadmCall,
-  KubeadmFailure,
-  request,
-  unwrapResponse,
-} from './call'
+import { CliFailure } from '../../cobra/failure'
+import { type ClusterSettings, type KubeadmCall, request, unwrapResponse } from './call'
 import { type HostPathMount, withVolumes } from './extra-volumes'
 
 /** A flag of a component, without the leading dashes. */
@@ -54,7 +49,7 @@ export const kubeadmConfig = { namespace: 'kube-system', name: 'kubeadm-config' 
 export function listIn(section: unknown, field: string): readonly unknown[] {
   const value = (section as Section)?.[field] ?? []
   if (Array.isArray(value)) return value
-  throw new KubeadmFailure(`json: cannot unmarshal ${typeof value} into the list ${field}`)
+  throw new CliFailure(`json: cannot unmarshal ${typeof value} into the list ${field}`)
 }
 
 export const argumentsIn = (section: unknown, field = 'extraArgs'): readonly Argument[] =>
@@ -93,12 +88,12 @@ export function unsimulatedFields(
 export function parseClusterConfiguration(text: string): ClusterConfiguration {
   const parsed = parseYaml(text)
   if (!parsed.ok) {
-    throw new KubeadmFailure(`failed to decode cluster configuration data: ${parsed.error}`)
+    throw new CliFailure(`failed to decode cluster configuration data: ${parsed.error}`)
   }
   const fields = (parsed.value as Section) ?? {}
   const period = fields.certificateValidityPeriod
   const certificateValidity = period ? parseGoDuration(String(period)) : undefined
-  if (typeof certificateValidity === 'string') throw new KubeadmFailure(certificateValidity)
+  if (typeof certificateValidity === 'string') throw new CliFailure(certificateValidity)
   const etcd = fields.etcd as Section
   const networking = fields.networking as Section
   return {

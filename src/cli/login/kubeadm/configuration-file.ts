@@ -8,7 +8,8 @@ import { parseYaml, parseYamlDocuments, toYaml } from '../../../std/yaml-text'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import { readPath } from '../../../userland/shell/streams'
-import { type KubeadmCall, KubeadmFailure, kubeadmVersion, listFlag, unwrapFile } from './call'
+import { CliFailure } from '../../cobra/failure'
+import { type KubeadmCall, kubeadmVersion, listFlag, unwrapFile } from './call'
 import {
   type ClusterConfiguration,
   defaultServiceSubnet,
@@ -43,7 +44,7 @@ export function* readDocuments(files: UserFiles, path?: string): Task<KubeadmCal
   const bytes = unwrapFile(yield* readPath(files, path), path)
   const decoded = decodeText(toByteArray(bytes))
   const parsed = parseYamlDocuments('text' in decoded ? decoded.text : textOf(bytes))
-  if (!parsed.ok) throw new KubeadmFailure(`unable to read config from "${path}": ${parsed.error}`)
+  if (!parsed.ok) throw new CliFailure(`unable to read config from "${path}": ${parsed.error}`)
   const documents = parsed.value.filter(Boolean) as readonly NonNullable<Section>[]
   return new Map(documents.map((document) => [String(document.kind ?? ''), document]))
 }

@@ -10,15 +10,8 @@ import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
 import { decodeBase64, encodeBase64 } from '../../../std/base64'
 import { type Bytes, fromByteArray, toByteArray } from '../../../std/bytes'
-import {
-  connect,
-  isSet,
-  type KubeadmCall,
-  KubeadmFailure,
-  readFile,
-  unwrapResponse,
-  writeFile,
-} from './call'
+import { CliFailure } from '../../cobra/failure'
+import { connect, isSet, type KubeadmCall, readFile, unwrapResponse, writeFile } from './call'
 import { createOrUpdate } from './objects'
 import { createToken, nodeTokenGroup, randomString } from './tokens'
 
@@ -78,7 +71,7 @@ export const randomKey = (call: KubeadmCall): string =>
 export function certificateKeyOf({ flags }: KubeadmCall): string | undefined {
   const key = flags.get('certificate-key')
   if (key === undefined || /^[\da-f]{64}$/i.test(key)) return key?.toLowerCase()
-  throw new KubeadmFailure(
+  throw new CliFailure(
     `certificateKey: Invalid value: "${key}": the certificate key must be a hex encoded string that is an AES key of size 32 bytes`,
   )
 }
@@ -148,7 +141,7 @@ export function* downloadCertificates(
   const context = 'error downloading certs: error downloading the secret'
   const result = yield* client.get<Secret>(SECRETS, metadata)
   if (!result.ok && isNotFound(result.error)) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `${context}: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`,
     )
   }
@@ -156,7 +149,7 @@ export function* downloadCertificates(
   const files = sharedFiles(hasExternalEtcd).map(([name, path]) => {
     const text = decrypt(key, decodeBase64(data[name] ?? ''))
     if (text !== undefined) return { path, text }
-    throw new KubeadmFailure(
+    throw new CliFailure(
       'error downloading certs: error decoding secret data with provided key: cipher: message authentication failed',
     )
   })

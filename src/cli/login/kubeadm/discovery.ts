@@ -14,7 +14,8 @@ import type { ApiClient } from '../../../client/api-client'
 import { type Task, wait } from '../../../sim/task'
 import { minutes, seconds } from '../../../sim/time'
 import { decodeBase64 } from '../../../std/base64'
-import { createClient, isSet, type KubeadmCall, KubeadmFailure } from './call'
+import { CliFailure } from '../../cobra/failure'
+import { createClient, isSet, type KubeadmCall } from './call'
 import { parseToken, publicKeyPin } from './tokens'
 
 const discoveryTimeout = minutes(5)
@@ -35,10 +36,10 @@ export function parseDiscovery(call: KubeadmCall): Discovery {
   const { operands, flags } = call
   const [endpoint] = operands
   if (endpoint === undefined) {
-    throw new KubeadmFailure('discovery: Invalid value: "": bootstrapToken or file must be set')
+    throw new CliFailure('discovery: Invalid value: "": bootstrapToken or file must be set')
   }
   if (!/^[^/]+:\d+$/.test(endpoint)) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `discovery.bootstrapToken.apiServerEndpoint: Invalid value: "${endpoint}": address ${endpoint}: missing port in address`,
     )
   }
@@ -48,7 +49,7 @@ export function parseDiscovery(call: KubeadmCall): Discovery {
   parseToken(tlsToken)
   const pins = flags.get('discovery-token-ca-cert-hash')?.toLowerCase().split(',') ?? []
   if (pins.length === 0 && !isSet(call, 'discovery-token-unsafe-skip-ca-verification')) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       'discovery.bootstrapToken.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
     )
   }
@@ -56,7 +57,7 @@ export function parseDiscovery(call: KubeadmCall): Discovery {
 }
 
 const distrust = (reason: string) =>
-  new KubeadmFailure(`couldn't validate the identity of the API Server: ${reason}`)
+  new CliFailure(`couldn't validate the identity of the API Server: ${reason}`)
 
 /** Reads `cluster-info` until it has a signature for the token, and checks that signature. */
 function* readSignedKubeconfig(

@@ -7,11 +7,11 @@ import { EtcdClient } from '../../../control-plane/etcd/client'
 import type { EtcdRequest, EtcdResponses } from '../../../control-plane/etcd/rpc'
 import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
+import { CliFailure } from '../../cobra/failure'
 import {
   connect,
   etcdDirectory,
   type KubeadmCall,
-  KubeadmFailure,
   manifestPath,
   request,
   retry,
@@ -41,7 +41,7 @@ function* connectToEtcd(call: KubeadmCall): Task<EtcdClient> {
   const context = 'could not retrieve the list of etcd endpoints'
   const pods = unwrapResponse(yield* request(call, () => client.list<Pod>(PODS, selector)), context)
   const urls = pods.items.flatMap(({ metadata }) => metadata.annotations?.[urlsAnnotation] ?? [])
-  if (urls.length === 0) throw new KubeadmFailure(`${context}: no etcd pods were found`)
+  if (urls.length === 0) throw new CliFailure(`${context}: no etcd pods were found`)
   const isOwn = (url: string) => Number(url.includes(`//${call.host.machine.ip}:`))
   return createEtcdClient(
     call,
@@ -75,13 +75,13 @@ export function* checkEtcd(call: KubeadmCall): Task<void> {
     try {
       yield* callEtcd(call, createEtcdClient(call, [url]), { type: 'status' })
     } catch (error) {
-      if (!(error instanceof KubeadmFailure)) throw error
+      if (!(error instanceof CliFailure)) throw error
       errors.push(`the status of member ${url} is not available: context deadline exceeded`)
     }
   }
   if (errors.length * 2 < urls.length) return
   const all = errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`
-  throw new KubeadmFailure(`etcd cluster is not healthy: ${all}`)
+  throw new CliFailure(`etcd cluster is not healthy: ${all}`)
 }
 
 /** Adds the machine's member as a learner, starts it, and promotes it when it has caught up. */

@@ -9,12 +9,12 @@ import { NODES } from '../../../api/resources'
 import { isNotFound } from '../../../client/result'
 import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
+import { CliFailure } from '../../cobra/failure'
 import {
   caPath,
   createClient,
   isSet,
   type KubeadmCall,
-  KubeadmFailure,
   manifestDirectory,
   request,
   retry,
@@ -97,7 +97,7 @@ export function* join(given: KubeadmCall): Task<void> {
   certificateKeyOf(call)
   yield* validateMachineFlags(call)
   if (isControlPlane && !call.host.isMaster) {
-    throw new KubeadmFailure('kubarium: only a master can join with --control-plane')
+    throw new CliFailure('kubarium: only a master can join with --control-plane')
   }
   const cluster = yield* runPhase('preflight', preflight(call))
   const etcdManifest = isControlPlane && manifestsFor(call, cluster.configuration).get('etcd')
@@ -133,7 +133,7 @@ function* preflight(call: KubeadmCall): Task<Cluster> {
     ? missing && `failure loading ${missing[0]}: open ${missing[1]}: no such file or directory`
     : "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address"
   if (obstacle) {
-    throw new KubeadmFailure(`
+    throw new CliFailure(`
 One or more conditions for hosting a new control plane instance is not satisfied.
 
 ${obstacle}
@@ -194,7 +194,7 @@ function* bootstrapKubelet(
   const node = yield* request(call, () => client.get<Node>(NODES, { name }))
   if (!node.ok && !isNotFound(node.error)) unwrapResponse(node, `cannot get Node "${name}"`)
   if (node.ok && isReady(node.value)) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     )
   }

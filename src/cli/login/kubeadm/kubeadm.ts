@@ -6,7 +6,8 @@ import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Program } from '../../../userland/shell/process'
-import { type KubeadmCall, KubeadmFailure, type KubeadmHost } from './call'
+import { CliFailure } from '../../cobra/failure'
+import type { KubeadmCall, KubeadmHost } from './call'
 import { checkExpiration, printUserKubeconfig, renewCertificates } from './certificates'
 import { localConfiguration, readDocuments } from './configuration-file'
 import { printCertificateKey } from './copy-certificates'
@@ -94,9 +95,7 @@ export function kubeadm(env: ProcessEnv, host: KubeadmHost): Program {
     try {
       if (flags.has('help')) yield* process.print(help)
       else if (unknown !== undefined) {
-        throw new KubeadmFailure(
-          `unknown flag, or Kubarium doesn't simulate it: --${unknown}\n${help}`,
-        )
+        throw new CliFailure(`unknown flag, or Kubarium doesn't simulate it: --${unknown}\n${help}`)
       } else {
         yield* reportUnsimulated(process, flags.has('v') ? ['--v'] : [])
         const documents = yield* readDocuments(process.files, flags.get('config'))
@@ -108,7 +107,7 @@ export function kubeadm(env: ProcessEnv, host: KubeadmHost): Program {
       }
       return 0
     } catch (error) {
-      if (!(error instanceof KubeadmFailure)) throw error
+      if (!(error instanceof CliFailure)) throw error
       const hint = 'To see the stack trace of this error execute with --v=5 or higher'
       yield* process.errors.write(bytesOf(`error: ${error.message}\n${hint}\n`))
       return 1
@@ -149,7 +148,7 @@ function* printVersion({ process, host: { build }, flags }: KubeadmCall): Task<v
     })
     yield* process.print(`clientVersion:\n${lines.join('')}`)
   } else if (output !== undefined) {
-    throw new KubeadmFailure(`invalid output format: ${output}`)
+    throw new CliFailure(`invalid output format: ${output}`)
   } else {
     const fields = Object.entries(build).map(
       ([name, value]) => `${name.charAt(0).toUpperCase()}${name.slice(1)}:"${value}"`,
@@ -159,7 +158,7 @@ function* printVersion({ process, host: { build }, flags }: KubeadmCall): Task<v
 }
 
 function* validateConfiguration(call: KubeadmCall): Task<void> {
-  if (!call.flags.has('config')) throw new KubeadmFailure('the --config flag is mandatory')
+  if (!call.flags.has('config')) throw new CliFailure('the --config flag is mandatory')
   const has = (kind: string) => call.documents.has(`${kind}Configuration`)
   if (has('Join')) parseDiscovery(yield* loadJoinCall(call))
   if (has('Init') || has('Cluster') || !has('Join')) yield* loadInitData(call)
@@ -177,7 +176,7 @@ function* listImages(call: KubeadmCall): Task<void> {
 function* pullImages(call: KubeadmCall): Task<void> {
   for (const image of yield* imagesOf(call)) {
     const error = yield* pullImage(call, image)
-    if (error !== undefined) throw new KubeadmFailure(error)
+    if (error !== undefined) throw new CliFailure(error)
     yield* call.process.print(`[config/images] Pulled ${image}\n`)
   }
 }

@@ -4,14 +4,8 @@ import { CONFIGMAPS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
 import { parseYaml } from '../../../std/yaml-text'
-import {
-  type KubeadmCall,
-  KubeadmFailure,
-  readFile,
-  request,
-  unwrapResponse,
-  writeFile,
-} from './call'
+import { CliFailure } from '../../cobra/failure'
+import { type KubeadmCall, readFile, request, unwrapResponse, writeFile } from './call'
 import type { Argument } from './cluster-configuration'
 import { patchYaml } from './configuration-file'
 
@@ -45,7 +39,7 @@ export function writeInstanceConfiguration(call: KubeadmCall): Task<void> {
 export function* writeKubeletConfiguration(call: KubeadmCall, shared: string): Task<void> {
   const patch = parseYaml(readFile(call, instanceConfigurationPath))
   if (!patch.ok) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `could not apply kubelet instance configuration as a patch from "${instanceConfigurationPath}": ${patch.error}`,
     )
   }

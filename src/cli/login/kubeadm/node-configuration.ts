@@ -4,7 +4,8 @@ import { optionNames } from '../../../api/machinery/not-simulated'
 import type { Task } from '../../../sim/task'
 import { toYaml } from '../../../std/yaml-text'
 import { reportUnsimulated } from '../../../userland/shell/options'
-import { caPath, type KubeadmCall, KubeadmFailure } from './call'
+import { CliFailure } from '../../cobra/failure'
+import { caPath, type KubeadmCall } from './call'
 import {
   type Argument,
   argumentsIn,
@@ -61,7 +62,7 @@ export function* mergeFlags(
   document: Section,
   flagFields: { readonly [flag: string]: string },
 ): Task<Map<string, string>> {
-  if (document?.dryRun) throw new KubeadmFailure("Kubarium doesn't simulate dryRun")
+  if (document?.dryRun) throw new CliFailure("Kubarium doesn't simulate dryRun")
   const paths = { ...sharedFlagFields, ...flagFields }
   const silent = [...silentFields, ...Object.values(paths)]
   yield* reportUnsimulated(call.process, unsimulatedFields(document, silent), 'field')
@@ -100,7 +101,7 @@ export function* loadJoinCall(call: KubeadmCall): Task<KubeadmCall> {
   yield* validateDocuments(call, 'join')
   const document = call.documents.get('JoinConfiguration')
   if ((document?.discovery as Section)?.file) {
-    throw new KubeadmFailure("Kubarium doesn't simulate discovery.file; use bootstrapToken")
+    throw new CliFailure("Kubarium doesn't simulate discovery.file; use bootstrapToken")
   }
   const flags = yield* mergeFlags(call, document, joinFlagFields)
   if (document?.controlPlane) flags.set('control-plane', 'true')

@@ -4,8 +4,9 @@ import type { Node, Taint } from '../../../api/generated/core-v1'
 import { NODES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { CliFailure } from '../../cobra/failure'
 import { restartUnit } from '../programs/systemctl'
-import { connect, type KubeadmCall, KubeadmFailure, manifestPath, retry, writeFile } from './call'
+import { connect, type KubeadmCall, manifestPath, retry, writeFile } from './call'
 import { type ClusterConfiguration, manifestsFor } from './cluster-configuration'
 import { ensureKubeconfig } from './pki'
 
@@ -17,12 +18,12 @@ export function* validateMachineFlags({ flags, host, process }: KubeadmCall): Ta
   const { name, ip } = host.machine
   const address = flags.get('apiserver-advertise-address') || ip
   if (address !== ip && address !== '0.0.0.0') {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `kubarium: the API server can't advertise ${address}; use this machine's address, ${ip}`,
     )
   }
   if ((flags.get('apiserver-bind-port') ?? '6443') !== '6443') {
-    throw new KubeadmFailure("Kubarium doesn't simulate a bind port other than 6443")
+    throw new CliFailure("Kubarium doesn't simulate a bind port other than 6443")
   }
   if ((flags.get('node-name') || name) === name) return
   yield* process.reportError(`Kubarium doesn't simulate another node name; using "${name}"`)

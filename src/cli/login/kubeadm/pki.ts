@@ -20,7 +20,8 @@ import { Kubeconfig, loadKubeconfig } from '../../../api/pki/kubeconfig'
 import { generateKey, PublicKeyFile } from '../../../api/pki/private-key'
 import type { Task } from '../../../sim/task'
 import { lazyReader } from '../../../userland/files/lazy-file'
-import { type KubeadmCall, KubeadmFailure, kubernetesDirectory, writeFile } from './call'
+import { CliFailure } from '../../cobra/failure'
+import { type KubeadmCall, kubernetesDirectory, writeFile } from './call'
 import { type ClusterConfiguration, settingsOf } from './cluster-configuration'
 import { certificateHost } from './networking'
 
@@ -71,7 +72,7 @@ export function readKeyPair(call: KubeadmCall, file: string): KeyPair {
     ? `open ${pathOf(missing)}: no such file or directory`
     : loadKeyPair(open(call, `${file}.crt`), open(call, `${file}.key`))
   if (typeof keyPair !== 'string') return keyPair
-  throw new KubeadmFailure(`couldn't load the certificate ${pathOf(file)}.crt: ${keyPair}`)
+  throw new CliFailure(`couldn't load the certificate ${pathOf(file)}.crt: ${keyPair}`)
 }
 
 export const hostOf = (
@@ -185,7 +186,7 @@ export function* ensureKubeconfig(
   if (call.process.files.exists(path)) {
     const [ca, roots] = [readCertificate(call, 'pki/ca'), readKubeconfig(call, entry.name)?.roots]
     if (roots && !roots.some(({ pem }) => pem === ca?.pem)) {
-      throw new KubeadmFailure(
+      throw new CliFailure(
         `a kubeconfig file "${path}" exists but does not contain a trusted CA in its current context's cluster. Total CA certificates found: ${roots.length}`,
       )
     }

@@ -6,8 +6,9 @@ import { type Cri, criServiceName, validateEndpoint } from '../../../node/runtim
 import { type Task, wait } from '../../../sim/task'
 import { linuxKernel } from '../../../userland/linux/kernel'
 import { forwardingSysctls } from '../../../userland/linux/sysctls'
+import { CliFailure } from '../../cobra/failure'
 import { isEnabled } from '../unit-files'
-import { isListening, type KubeadmCall, KubeadmFailure, manifestPath } from './call'
+import { isListening, type KubeadmCall, manifestPath } from './call'
 import { listIn } from './cluster-configuration'
 
 /** A failed check. `--ignore-preflight-errors` takes its name. */
@@ -123,7 +124,7 @@ export function ignoredChecks({ flags, documents }: KubeadmCall): readonly strin
   const given = [...configured, flags.get('ignore-preflight-errors')].join().toLowerCase()
   const names = [...new Set(given.split(','))].filter(Boolean).sort()
   if (names.length < 2 || !names.includes('all')) return names
-  throw new KubeadmFailure(
+  throw new CliFailure(
     `ignore-preflight-errors: Invalid value: "${names.join()}": don't specify individual checks if 'all' is used`,
   )
 }
@@ -141,7 +142,7 @@ export function* reportProblems(call: KubeadmCall, problems: readonly Problem[])
   yield* call.process.errors.write(`[preflight] Some fatal errors occurred:
 ${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\`
 `)
-  throw new KubeadmFailure('preflight checks failed')
+  throw new CliFailure('preflight checks failed')
 }
 
 /** Pulls an image unless the machine has it. Returns the runtime's error if that fails. */

@@ -4,6 +4,7 @@ import { CONFIGMAPS } from '../../../api/resources'
 import { type Task, wait } from '../../../sim/task'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { machineFiles } from '../../../userland/files/machine-files'
+import { CliFailure } from '../../cobra/failure'
 import { stopUnit } from '../programs/systemctl'
 import {
   confirm,
@@ -11,7 +12,6 @@ import {
   etcdDirectory,
   isSet,
   type KubeadmCall,
-  KubeadmFailure,
   kubernetesDirectory,
   manifestDirectory,
   recordStep,
@@ -80,7 +80,7 @@ function* warnOnFailure<T>(call: KubeadmCall, step: Task<T>, context: string): T
   try {
     return yield* step
   } catch (error) {
-    if (!(error instanceof KubeadmFailure)) throw error
+    if (!(error instanceof CliFailure)) throw error
     yield* warn(call, 'reset.go:137', `${context}: ${error.message}`)
     return undefined
   }
@@ -113,7 +113,7 @@ function* preflight(call: KubeadmCall): Task<void> {
 /** Stops and removes every pod in the runtime, without a grace period. */
 function* removePods(call: KubeadmCall): Task<void> {
   const cri = runtimeOf(call)
-  if (!cri) throw new KubeadmFailure('failed to create new CRI runtime service: connection refused')
+  if (!cri) throw new CliFailure('failed to create new CRI runtime service: connection refused')
   for (const { id } of cri.podUids().flatMap((uid) => cri.pod(uid).sandboxes)) {
     yield* wait(cri.stopPodSandbox(id))
     yield* wait(cri.removePodSandbox(id))

@@ -10,11 +10,11 @@ import { parseYaml } from '../../../std/yaml-text'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { makePath } from '../../../userland/files/make-path'
 import { formatDate } from '../../../userland/shell/dates'
+import { CliFailure } from '../../cobra/failure'
 import {
   etcdDirectory,
   isListening,
   type KubeadmCall,
-  KubeadmFailure,
   kubernetesDirectory,
   manifestPath,
   readFile,
@@ -84,9 +84,9 @@ export function* upgradeStaticPods(upgrade: PhaseData): Task<void> {
       yield* upgradeComponent(upgrade, change)
     }
   } catch (error) {
-    if (!(error instanceof KubeadmFailure)) throw error
+    if (!(error instanceof CliFailure)) throw error
     for (const [path, text] of replaced) writeFile(call, path, text)
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${error.message}`,
     )
   }

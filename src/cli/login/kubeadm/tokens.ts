@@ -13,6 +13,7 @@ import type { Micros } from '../../../sim/time'
 import { decodeBase64, encodeBase64 } from '../../../std/base64'
 import { bytesOf, toByteArray } from '../../../std/bytes'
 import { parseGoDuration } from '../../../std/go-duration'
+import { CliFailure } from '../../cobra/failure'
 import {
   adminKubeconfigPath,
   connect,
@@ -21,7 +22,6 @@ import {
   formatShortDuration,
   isSet,
   type KubeadmCall,
-  KubeadmFailure,
   unwrapResponse,
 } from './call'
 
@@ -39,7 +39,7 @@ function kubeconfigPaths({ process: { variables } }: KubeadmCall): string[] {
 export function parseToken(text: string): BootstrapToken {
   const [, id, secret] = /^([a-z0-9]{6})\.([a-z0-9]{16})$/.exec(text) ?? []
   if (id !== undefined && secret !== undefined) return { id, secret }
-  throw new KubeadmFailure(
+  throw new CliFailure(
     `the bootstrap token "${text}" was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`,
   )
 }
@@ -121,9 +121,7 @@ export function* createToken(
 export function nodeTokenOptions({ flags }: KubeadmCall, ttlFlag: string): NewToken {
   const ttl = parseGoDuration(flags.get(ttlFlag) ?? '24h')
   if (typeof ttl === 'string') {
-    throw new KubeadmFailure(
-      `invalid argument "${flags.get(ttlFlag)}" for "--${ttlFlag}" flag: ${ttl}`,
-    )
+    throw new CliFailure(`invalid argument "${flags.get(ttlFlag)}" for "--${ttlFlag}" flag: ${ttl}`)
   }
   const usages = (flags.get('usages') ?? 'signing,authentication').split(',')
   const fields = {
@@ -150,7 +148,7 @@ export function* runCreateToken(call: KubeadmCall): Task<void> {
 
 export function* runDeleteTokens(call: KubeadmCall): Task<void> {
   if (call.operands.length === 0) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       'missing argument; \'token delete\' is missing token of form ["^([a-z0-9]{6})$"]',
     )
   }

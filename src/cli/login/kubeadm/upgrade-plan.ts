@@ -8,11 +8,11 @@ import { JOBS, NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { CliFailure } from '../../cobra/failure'
 import {
   connect,
   formatKubeadmTable,
   type KubeadmCall,
-  KubeadmFailure,
   kubeadmVersion,
   manifestPath,
   request,
@@ -79,7 +79,7 @@ function* checkJob(call: KubeadmCall, client: ApiClient, nodes: readonly Node[])
     })
     return []
   } catch (error) {
-    if (!(error instanceof KubeadmFailure)) throw error
+    if (!(error instanceof CliFailure)) throw error
     return [{ name: 'CreateJob', message: error.message }]
   }
 }

@@ -5,6 +5,7 @@ import { releases } from '../../../api/machinery/releases'
 import { kubeletKubeconfigPath } from '../../../api/pki/kubelet-files'
 import { CONFIGMAPS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { CliFailure } from '../../cobra/failure'
 import { restartUnit } from '../programs/systemctl'
 import {
   adminKubeconfigPath,
@@ -13,7 +14,6 @@ import {
   isControlPlane,
   isSet,
   type KubeadmCall,
-  KubeadmFailure,
   kubeadmVersion,
   readFile,
   request,
@@ -39,12 +39,10 @@ export function* applyUpgrade(call: KubeadmCall): Task<void> {
   const { process, operands } = call
   const [requested] = operands
   if (requested === undefined) {
-    throw new KubeadmFailure(
-      'missing one or more required arguments. Required arguments: [version]',
-    )
+    throw new CliFailure('missing one or more required arguments. Required arguments: [version]')
   }
   if (!parseVersion(requested)) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `version "${requested}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
     )
   }
@@ -99,12 +97,12 @@ function* preflight({ call, client, configuration }: PhaseData): Task<void> {
   const list = (errors: readonly string[]) => errors.map((error) => `\t- ${error}\n`).join('')
   const invalid = 'the version argument is invalid due to these'
   if (mandatory.length > 0) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `${invalid} fatal errors:\n\n${list(mandatory)}\nPlease fix the misalignments highlighted above and try upgrading again`,
     )
   }
   if (skippable.length > 0 && !isSet(call, 'force')) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `${invalid} errors:\n\n${list(skippable)}\nCan be bypassed if you pass the --force flag`,
     )
   }
@@ -115,7 +113,7 @@ function* preflight({ call, client, configuration }: PhaseData): Task<void> {
 
 function assertSimulated(version: string): void {
   if (releases.includes(version)) return
-  throw new KubeadmFailure(`kubarium: the simulated releases are ${releases.join(' and ')}`)
+  throw new CliFailure(`kubarium: the simulated releases are ${releases.join(' and ')}`)
 }
 
 /** Runs `kubeadm upgrade node`, which brings a node to the version in `kubeadm-config`. */

@@ -7,7 +7,8 @@ import { type Task, wait } from '../../../sim/task'
 import { minutes, seconds } from '../../../sim/time'
 import { parseOptions } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
-import { bodyOf, Failure, statusOf } from '../../kubectl/failure'
+import { CliFailure } from '../../cobra/failure'
+import { bodyOf, statusOf } from '../../kubectl/failure'
 import { type AddOn, type Manifests, type MinikubeHost, primaryNode } from './host'
 import { formatTable } from './table'
 
@@ -40,14 +41,14 @@ export function* addons(
     return 0
   }
   if ((verb !== 'enable' && verb !== 'disable') || name === undefined || others.length > 0) {
-    throw new Failure(`usage: minikube ${rules.usage}`)
+    throw new CliFailure(`usage: minikube ${rules.usage}`)
   }
   if (!Object.hasOwn(all, name)) {
     const names = Object.keys(all).join(', ')
-    throw new Failure(`Kubarium doesn't simulate the addon ${name}. It has ${names}.`)
+    throw new CliFailure(`Kubarium doesn't simulate the addon ${name}. It has ${names}.`)
   }
   const addOn = all[name] as AddOn | string
-  if (typeof addOn === 'string') throw new Failure(addOn)
+  if (typeof addOn === 'string') throw new CliFailure(addOn)
   yield* verb === 'enable' ? enable(host, process, addOn) : disable(host, process, addOn)
   yield* process.print(`The '${name}' addon is ${verb}d\n`)
   if (verb === 'enable' && addOn.note) yield* process.print(`${addOn.note}\n`)
@@ -98,7 +99,7 @@ function* disable(host: MinikubeHost, process: Process, addOn: AddOn): Task<void
 function* poll(process: Process, goal: string, isDone: () => Task<boolean>): Task<void> {
   for (let waited = 0; !(yield* isDone()); waited += pollInterval) {
     if (waited === 0) yield* process.print(`Waiting for ${goal}...\n`)
-    if (waited >= waitTimeout) throw new Failure(`timed out waiting for ${goal}`)
+    if (waited >= waitTimeout) throw new CliFailure(`timed out waiting for ${goal}`)
     yield* wait(process.computer.sleep(pollInterval))
   }
 }

@@ -4,7 +4,7 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
-import { Failure } from '../../kubectl/failure'
+import { CliFailure } from '../../cobra/failure'
 import { kubectlAlias } from '../kubectl-alias'
 import { advice } from '../missing-programs'
 import { addons } from './addons'
@@ -69,9 +69,9 @@ export function minikubeProgram(host: MinikubeHost): Program {
       if (subcommand) return yield* subcommand(host, process, rest)
       const [, sentence = 'Run "minikube help" for the commands that work.'] =
         alternatives.find(([names]) => names.split(' ').includes(name)) ?? []
-      throw new Failure(`Kubarium doesn't simulate "minikube ${name}". ${sentence}`)
+      throw new CliFailure(`Kubarium doesn't simulate "minikube ${name}". ${sentence}`)
     } catch (error) {
-      if (!(error instanceof Failure)) throw error
+      if (!(error instanceof CliFailure)) throw error
       yield* process.reportError(error.message)
       return error.code
     }
@@ -100,7 +100,7 @@ function* start(host: MinikubeHost, process: Process, args: readonly string[]): 
   if (notice) yield* process.reportError(`${notice}. ${advice.newCluster}`)
   const nodes = host.nodes()
   const stopped = nodes.find(({ isOn }) => !isOn)
-  if (stopped) throw new Failure(`${stopped.name} is off. Run "lab powerOn ${stopped.name}".`)
+  if (stopped) throw new CliFailure(`${stopped.name} is off. Run "lab powerOn ${stopped.name}".`)
   const count = `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`
   yield* process.print(`The cluster is already running with ${count}, and kubectl is set up.\n`)
   return 0
@@ -108,7 +108,7 @@ function* start(host: MinikubeHost, process: Process, args: readonly string[]): 
 
 function* tunnel(host: MinikubeHost, process: Process): Task<number> {
   if (!host.hasLoadBalancers) {
-    throw new Failure(
+    throw new CliFailure(
       'Kubarium doesn\'t simulate "minikube tunnel". Run "minikube service NAME --url", or "minikube addons enable metallb".',
     )
   }

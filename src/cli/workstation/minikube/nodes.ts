@@ -4,7 +4,7 @@ import type { Task } from '../../../sim/task'
 import { execProgram } from '../../../userland/shell/child'
 import { parseOptions } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
-import { Failure } from '../../kubectl/failure'
+import { CliFailure } from '../../cobra/failure'
 import { type MinikubeHost, type NodeMachine, primaryNode } from './host'
 
 const statusRules = {
@@ -20,11 +20,12 @@ const statusBits = { hostStopped: 1, clusterStopped: 2 }
 export function selectNode(host: MinikubeHost, name?: string): NodeMachine {
   if (name === undefined || name === 'minikube') {
     const node = primaryNode(host)
-    if (!node) throw new Failure('No node is running. Power one on first.')
+    if (!node) throw new CliFailure('No node is running. Power one on first.')
     return node
   }
   const node = host.nodes().find((node) => node.name === name)
-  if (!node) throw new Failure(`Node ${name} does not exist. "minikube node list" lists the nodes.`)
+  if (!node)
+    throw new CliFailure(`Node ${name} does not exist. "minikube node list" lists the nodes.`)
   return node
 }
 
@@ -50,7 +51,7 @@ export function* ssh(host: MinikubeHost, process: Process, args: readonly string
   }
   const result = yield* execProgram(process, ['/usr/bin/ssh', name, ...options.operands])
   if (typeof result === 'number') return result
-  throw new Failure(`ssh: ${result.why}`, result.code)
+  throw new CliFailure(`ssh: ${result.why}`, result.code)
 }
 
 export function* status(
@@ -81,7 +82,7 @@ const stateOf = (isRunning: boolean) => (isRunning ? 'Running' : 'Stopped')
 
 export function* node(host: MinikubeHost, process: Process, args: readonly string[]): Task<number> {
   if (args[0] !== 'list') {
-    throw new Failure('Add, remove, start and stop machines on the stage, or with "lab".')
+    throw new CliFailure('Add, remove, start and stop machines on the stage, or with "lab".')
   }
   for (const { name, ip } of host.nodes()) yield* process.print(`${name}\t${ip}\n`)
   return 0

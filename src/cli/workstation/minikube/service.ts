@@ -5,8 +5,9 @@ import { SERVICES } from '../../../api/resources'
 import { type Task, wait } from '../../../sim/task'
 import { parseOptions } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
+import { CliFailure } from '../../cobra/failure'
 import type { ObjectList } from '../../kubectl/client'
-import { bodyOf, Failure } from '../../kubectl/failure'
+import { bodyOf } from '../../kubectl/failure'
 import type { MinikubeHost } from './host'
 import { selectNode } from './nodes'
 import { formatTable } from './table'
@@ -28,7 +29,7 @@ export function* service(
   const names = options.operands
   const isList = names[0] === 'list'
   if (names.length === 0 && !options.has('all')) {
-    throw new Failure('Name a Service, or run "minikube service list".')
+    throw new CliFailure('Name a Service, or run "minikube service list".')
   }
   const namespace = options.value('n') ?? (isList ? undefined : 'default')
   const request = { method: 'GET', path: resourcePath(SERVICES, { namespace }) } as const
@@ -53,14 +54,14 @@ export function* service(
 function find(services: readonly Service[], name: string, namespace?: string): Service {
   const found = services.find(({ metadata }) => metadata.name === name)
   if (found) return found
-  throw new Failure(
+  throw new CliFailure(
     `Service '${name}' was not found in '${namespace}' namespace. Choose another with -n, or run "minikube service list".`,
   )
 }
 
-function noNodePort(service: Service | undefined): Failure {
-  if (!service) return new Failure('The namespace has no Services.')
-  return new Failure(
+function noNodePort(service: Service | undefined): CliFailure {
+  if (!service) return new CliFailure('The namespace has no Services.')
+  return new CliFailure(
     `service ${keyOf(service)} has no node port. Change its type to NodePort, or use "kubectl port-forward".`,
   )
 }

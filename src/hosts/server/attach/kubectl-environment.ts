@@ -1,8 +1,8 @@
 // The computer on which kubectl runs for `kubarium attach`: the real clock, files in memory, and one
 // API server.
 import { randomInt } from 'node:crypto'
+import { CliFailure } from '../../../cli/cobra/failure'
 import type { Environment, Server } from '../../../cli/kubectl/environment'
-import { Failure } from '../../../cli/kubectl/failure'
 import type { ApiRequest, ApiResponse } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
 import { Future, wait } from '../../../sim/task'
@@ -49,7 +49,7 @@ export function createEnvironment(options: EnvironmentOptions): Environment {
       return handle
     },
     connect: () => {
-      throw new Failure("kubarium attach doesn't open streams to pods")
+      throw new CliFailure("kubarium attach doesn't open streams to pods")
     },
   }
   return {
@@ -67,7 +67,7 @@ export function createEnvironment(options: EnvironmentOptions): Environment {
     listen: () => false,
     // biome-ignore lint/correctness/useYield: there are no programs to wait for
     *run([name]) {
-      throw new Failure(`kubarium attach doesn't run "${name}"`)
+      throw new CliFailure(`kubarium attach doesn't run "${name}"`)
     },
     onInterrupt: () => {},
     onOutcome,
@@ -123,7 +123,7 @@ function filesInMemory(texts: EnvironmentOptions['files']): UserFiles {
   const files = new FileSystem([{ at: '', tree: new FileTree() }], now).for(root)
   for (const [path, text] of Object.entries(texts)) {
     const written = files.write(path, bytesOf(text))
-    if (!written.ok) throw new Failure(`${path}: ${errorText(written.error)}`)
+    if (!written.ok) throw new CliFailure(`${path}: ${errorText(written.error)}`)
   }
   return files
 }

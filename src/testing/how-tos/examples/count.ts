@@ -1,5 +1,5 @@
 import { NODES } from '../../../api/resources'
-import type { Command } from '../../../cli/kubectl/command'
+import type { Command } from '../../../cli/kubectl/call'
 
 export const count: Command = {
   name: 'count',

@@ -1,10 +1,9 @@
 // `kubectl apply`. Mirrors `ApplyOptions.Run` and `applyOneObject` in k8s.io/kubectl.
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { parseCascadeFlag } from '../../deleting'
-import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { forEachTarget } from '../../outcomes'
 import { ObjectPrinter } from '../../printers/print-objects'
@@ -33,7 +32,7 @@ export const apply: Command = {
     validateFlags(call, writer)
     const propagationPolicy = yield* parseCascadeFlag(call)
     const targets = yield* manifestTargets(call, files)
-    if (targets.length === 0) throw new Failure('no objects passed to apply')
+    if (targets.length === 0) throw new CliFailure('no objects passed to apply')
     const output = flags.text('output')
     const printsObjects = output !== '' && output !== 'name'
     const printer = new ObjectPrinter(call, { operation: 'configured' })
@@ -60,7 +59,7 @@ export function* applyOne(call: Call, writer: ObjectWriter, target: Target): Tas
   const manifest = withChangeCause(call, target.written!)
   const { generateName } = manifest.metadata ?? {}
   if (!target.name && generateName) {
-    throw new Failure(`from ${generateName}: cannot use generate name with apply`)
+    throw new CliFailure(`from ${generateName}: cannot use generate name with apply`)
   }
   const recordedTarget = { ...target, written: manifest }
   return yield* call.flags.is('server-side')
@@ -100,5 +99,5 @@ function validateFlags({ flags }: Call, { dryRun }: ObjectWriter): void {
     ],
   ]
   const found = rules.find(([isViolated]) => isViolated)
-  if (found) throw new Failure(found[1])
+  if (found) throw new CliFailure(found[1])
 }

@@ -5,9 +5,10 @@
 import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
 import type { KubeObject } from '../../../../api/object'
 import { parseYaml } from '../../../../std/yaml-text'
-import type { Command } from '../../command'
+import { CliFailure } from '../../../cobra/failure'
+import type { Command } from '../../call'
 import { editObjects } from '../../editing'
-import { Failure, tryEach } from '../../failure'
+import { tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { compactJson } from '../../printers/json'
 import { ObjectPrinter } from '../../printers/print-objects'
@@ -30,7 +31,7 @@ export const viewLastApplied: Command = {
     yield* forEachFetched(call, call.args, function* ({ object }) {
       const text = lastAppliedOf(object)
       if (text === undefined) {
-        throw new Failure(
+        throw new CliFailure(
           `no last-applied-configuration annotation found on resource: ${object.metadata.name}\n`,
         )
       }
@@ -43,7 +44,7 @@ export const viewLastApplied: Command = {
 function parseConfiguration(text: string): KubeObject {
   const parsed = parseYaml(text)
   if (parsed.ok) return parsed.value as KubeObject
-  throw new Failure(parsed.error)
+  throw new CliFailure(parsed.error)
 }
 
 export const setLastApplied: Command = {
@@ -59,7 +60,7 @@ export const setLastApplied: Command = {
       const live: KubeObject = yield* call.client.get(resource, location)
       const before = lastAppliedOf(live)
       if (before === undefined && !flags.is('create-annotation')) {
-        throw new Failure(
+        throw new CliFailure(
           `no last-applied-configuration annotation found on resource: ${name}, to create the annotation, run the command with --create-annotation`,
         )
       }
@@ -82,7 +83,7 @@ export const editLastApplied: Command = {
       return text === undefined ? [] : [parseConfiguration(text)]
     })
     if (applied.length === 0) {
-      throw new Failure(
+      throw new CliFailure(
         'no last-applied-configuration annotation found on resources, to create the annotation, use command `kubectl apply set-last-applied --create-annotation`',
       )
     }

@@ -4,8 +4,8 @@ import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
 import type { KubeObject } from '../../../../api/object'
 import { type ApiResource, findKind } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { ObjectPrinter } from '../../printers/print-objects'
 import type { Target } from '../../select'
 import { logWarning } from '../../writing/log'
@@ -77,12 +77,12 @@ function* resolveAllowlist(call: Call, names: readonly string[]): Task<readonly 
   return names.map((name) => {
     const [group = '', version = '', kind = '', ...more] = name.split('/')
     if (!kind || more.length > 0) {
-      throw new Failure(
+      throw new CliFailure(
         `invalid GroupVersionKind format: ${name}, please follow <group/version/kind>`,
       )
     }
     const found = findKind(all, group === 'core' ? version : `${group}/${version}`, kind)
     if (found) return found
-    throw new Failure(`no matches for kind "${kind}" in version "${group}/${version}"`)
+    throw new CliFailure(`no matches for kind "${kind}" in version "${group}/${version}"`)
   })
 }

@@ -8,8 +8,9 @@ import {
 import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure, ServerFailure } from '../../failure'
+import { ServerFailure } from '../../failure'
 import type { Target } from '../../select'
 import { type ObjectWriter, objectLocation } from '../../writing/writing'
 import type { ApplyResult } from './client-side'
@@ -47,7 +48,7 @@ export function* applyServerSide(
     return { object: migrated ? yield* send() : object, operation: 'serverside-applied' }
   } catch (error) {
     if (!(error instanceof ServerFailure) || error.status.code !== 409) throw error
-    throw new Failure(`${error.status.message}\n${conflictHelp}`)
+    throw new CliFailure(`${error.status.message}\n${conflictHelp}`)
   }
 }
 

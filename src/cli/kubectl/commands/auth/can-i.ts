@@ -6,10 +6,9 @@ import type {
 } from '../../../../api/generated/authorization-v1'
 import { findResource } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { ruleColumns, ruleRows } from '../../describers/access'
-import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { TabWriter } from '../../printers/tab-writer'
 
@@ -41,9 +40,9 @@ export const canI: Command = {
     if (flags.is('list')) {
       if (flags.is('quiet') || flags.is('all-namespaces') || flags.text('subresource')) {
         const options = 'quiet, all-namespaces nor subresource options'
-        throw new Failure(`list option can't be specified with neither ${options}`)
+        throw new CliFailure(`list option can't be specified with neither ${options}`)
       }
-      if (args.length > 0) throw new Failure('list option must be specified with no arguments')
+      if (args.length > 0) throw new CliFailure('list option must be specified with no arguments')
       yield* listRules(call)
       return 0
     }
@@ -71,12 +70,12 @@ function* specOf(call: Call): Task<SelfSubjectAccessReviewSpec> {
   const [verb = '', target = ''] = args
   const subresource = flags.text('subresource')
   if (args.length !== 2) {
-    throw new Failure(
+    throw new CliFailure(
       `you must specify two arguments: verb resource or verb resource/resourceName.\nSee '${call.path} -h' for help and examples.`,
     )
   }
   if (target.startsWith('/')) {
-    if (subresource) throw new Failure('--subresource can not be used with NonResourceURL')
+    if (subresource) throw new CliFailure('--subresource can not be used with NonResourceURL')
     if (!urlVerbs.includes(verb)) yield* warn(call, `verb '${verb}' is not a known verb`)
     return { nonResourceAttributes: { path: target, verb } }
   }

@@ -5,9 +5,8 @@ import { rbacGroup } from '../../../../api/rbac/policy'
 import { type RbacObject, type Reconciliation, reconcileRbac } from '../../../../api/rbac/reconcile'
 import { NAMESPACES } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { getLiveObject, manifestTargets, type Target } from '../../select'
@@ -20,11 +19,11 @@ export const reconcile: Command = {
   ...interfaceOf('auth reconcile'),
   *run(call) {
     const { flags, args } = call
-    if (args.length > 0) throw new Failure(`extra arguments: [${args.join(' ')}]`)
+    if (args.length > 0) throw new CliFailure(`extra arguments: [${args.join(' ')}]`)
     const files = flags.list('filename')
-    if (files.length === 0) throw new Failure('must specify one of -f and -k')
+    if (files.length === 0) throw new CliFailure('must specify one of -f and -k')
     if (flags.text('dry-run') === 'server') {
-      throw new Failure('--dry-run=server for command reconcile is not supported yet')
+      throw new CliFailure('--dry-run=server for command reconcile is not supported yet')
     }
     const printer = new ObjectPrinter(call, { operation: 'reconciled' })
     for (const target of yield* manifestTargets(call, files)) {

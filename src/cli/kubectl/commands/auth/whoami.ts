@@ -1,7 +1,7 @@
 // `kubectl auth whoami`. Mirrors `WhoAmIOptions.Run` in k8s.io/kubectl.
 import type { UserInfo } from '../../../../api/generated/authentication-v1'
 import type { KubeObject } from '../../../../api/object'
-import type { Command } from '../../command'
+import type { Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { outputOf } from '../../printers/output-format'
 import { printObjects } from '../../printers/print-objects'

@@ -1,6 +1,6 @@
 // `kubectl cluster-info`. Mirrors `ClusterInfoOptions.Run` in k8s.io/kubectl.
 import type { Service } from '../../../../api/generated/core-v1'
-import type { Command } from '../../command'
+import type { Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { dump } from './dump'
 

@@ -3,10 +3,9 @@ import type { Pod } from '../../../../api/generated/core-v1'
 import { type KubeObject, resourcePath } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../../std/bytes'
-import type { Call } from '../../call'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import type { ObjectList } from '../../client'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { type Format, formatOf } from '../../printers/output-format'
 import { typedOrder } from '../../printers/typed-order'
@@ -30,7 +29,7 @@ export const dump: Command = {
     const { flags } = call
     const format = formatOf(call)
     if (!format)
-      throw new Failure(
+      throw new CliFailure(
         `unable to match a printer suitable for the output format "${flags.text('output')}"`,
       )
     const writer = new DumpWriter(call, format)
@@ -118,7 +117,7 @@ class DumpWriter {
       if (part !== '' && !files.stat(path).ok) files.makeDirectory(path)
     }
     const written = files.write(`${path.replace(/\/$/, '')}/${name}`, bytesOf(text))
-    if (!written.ok) throw new Failure(`open ${path}/${name}: ${written.error}`)
+    if (!written.ok) throw new CliFailure(`open ${path}/${name}: ${written.error}`)
   }
 }
 

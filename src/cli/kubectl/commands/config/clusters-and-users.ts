@@ -1,9 +1,8 @@
 // The `kubectl config` subcommands that list, set and delete clusters and users. Mirrors
 // `setClusterOptions`, `setCredentialsOptions` and their siblings in k8s.io/kubectl/pkg/cmd/config.
 import { encodeBase64 } from '../../../../std/base64'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { absolutePath } from '../../kubeconfig'
 import { ConfigFiles, type Section } from './config-files'
@@ -24,7 +23,7 @@ const deleteCommand = (path: string, section: Section, noun: string): Command =>
     const [name = ''] = call.args
     const files = new ConfigFiles(call)
     if (!files.entries(section).has(name)) {
-      throw new Failure(`cannot delete ${noun} ${name}, not in ${files.path}`)
+      throw new CliFailure(`cannot delete ${noun} ${name}, not in ${files.path}`)
     }
     files.delete(section, name)
     files.save()
@@ -69,7 +68,7 @@ function changesOf(call: Call, names: readonly string[]): { [name: string]: unkn
 export function readBase64({ env }: Call, path: string): string {
   const read = env.files.read(path)
   if (read.ok) return encodeBase64(read.value)
-  throw new Failure(`could not stat ${path}: stat ${path}: no such file or directory`)
+  throw new CliFailure(`could not stat ${path}: stat ${path}: no such file or directory`)
 }
 
 export const setCluster: Command = {
@@ -102,7 +101,7 @@ export const setCredentials: Command = {
     const { flags, args } = call
     const [name = ''] = args
     if (flags.text('token') && (flags.text('username') || flags.text('password'))) {
-      throw new Failure(
+      throw new CliFailure(
         'you cannot specify more than one authentication method at the same time: --token, --username/--password',
       )
     }

@@ -1,7 +1,8 @@
 // Reads and edits kubeconfig files for `kubectl config`. The counterpart is
 // `clientcmd.ModifyConfig` in client-go.
+
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import {
   absolutePath,
   configPaths,
@@ -173,7 +174,7 @@ export class ConfigFiles {
     const { files } = this.#call.env
     if (directory === '' || files.stat(directory).ok) return
     const result = files.makeDirectory(directory)
-    if (!result.ok) throw new Failure(`mkdir ${directory}: ${result.error}`)
+    if (!result.ok) throw new CliFailure(`mkdir ${directory}: ${result.error}`)
   }
 }
 

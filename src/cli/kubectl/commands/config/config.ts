@@ -1,5 +1,5 @@
 // The `kubectl config` command group. Mirrors `NewCmdConfig` in k8s.io/kubectl.
-import type { Command } from '../../command'
+import type { Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import {
   deleteCluster,

@@ -1,8 +1,9 @@
 // The `kubectl config` subcommands for contexts. Mirrors `GetContextsOptions`, `useContextOptions`,
 // `setContextOptions` and their siblings in k8s.io/kubectl/pkg/cmd/config.
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure, throwAll } from '../../failure'
+
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
+import { throwAll } from '../../failure'
 import { helpOf } from '../../help'
 import { interfaceOf } from '../../interface/interface'
 import { TabWriter } from '../../printers/tab-writer'
@@ -17,7 +18,7 @@ export function* rejectWrongArgCount(call: Call, count: number) {
   if (args.length === count) return false
   yield* call.print(helpOf(command, path))
   if (!command.name.startsWith('delete-')) {
-    throw new Failure(`Unexpected args: [${args.join(' ')}]`)
+    throw new CliFailure(`Unexpected args: [${args.join(' ')}]`)
   }
   return true
 }
@@ -26,7 +27,7 @@ export const currentContext: Command = {
   ...interfaceOf('config current-context'),
   *run(call) {
     const { current } = new ConfigFiles(call)
-    if (current === '') throw new Failure('current-context is not set')
+    if (current === '') throw new CliFailure('current-context is not set')
     yield* call.print(`${current}\n`)
   },
 }
@@ -37,7 +38,7 @@ export const getContexts: Command = {
     const { flags, args } = call
     const output = flags.text('output')
     if (output !== '' && output !== 'name') {
-      throw new Failure(
+      throw new CliFailure(
         `--output ${output} is not available in kubectl config get-contexts; resetting to default output format`,
       )
     }
@@ -56,7 +57,7 @@ export const getContexts: Command = {
       const lines = flags.is('no-headers') ? rows : [heading, ...rows]
       yield* call.print(new TabWriter().text(lines))
     }
-    throwAll(missing.map((name) => new Failure(`context ${name} not found`)))
+    throwAll(missing.map((name) => new CliFailure(`context ${name} not found`)))
   },
 }
 
@@ -67,7 +68,7 @@ export const useContext: Command = {
     const [name = ''] = call.args
     const files = new ConfigFiles(call)
     if (!files.entries('contexts').has(name)) {
-      throw new Failure(`no context exists with the name: "${name}"`)
+      throw new CliFailure(`no context exists with the name: "${name}"`)
     }
     files.current = name
     files.save()
@@ -87,13 +88,13 @@ export const setContext: Command = {
     const files = new ConfigFiles(call)
     const isCurrent = flags.is('current')
     if (isCurrent && args.length > 0) {
-      throw new Failure('you cannot specify both a context name and --current')
+      throw new CliFailure('you cannot specify both a context name and --current')
     }
     if (!isCurrent && !args[0]) {
-      throw new Failure('you must specify a non-empty context name or --current')
+      throw new CliFailure('you must specify a non-empty context name or --current')
     }
     const name = isCurrent ? files.current : (args[0] as string)
-    if (name === '') throw new Failure('no current context is set')
+    if (name === '') throw new CliFailure('no current context is set')
     const existing = files.entries('contexts').get(name)
     const providedFlags = ['cluster', 'user', 'namespace'].filter((flag) => flags.has(flag))
     const changed = Object.fromEntries(providedFlags.map((flag) => [flag, flags.text(flag)]))
@@ -113,10 +114,10 @@ export const renameContext: Command = {
     const contexts = files.entries('contexts')
     const fields = contexts.get(name)
     if (!fields) {
-      throw new Failure(`cannot rename the context "${name}", it's not in ${files.path}`)
+      throw new CliFailure(`cannot rename the context "${name}", it's not in ${files.path}`)
     }
     if (contexts.has(newName)) {
-      throw new Failure(
+      throw new CliFailure(
         `cannot rename the context "${name}", the context "${newName}" already exists in ${files.path}`,
       )
     }
@@ -136,7 +137,7 @@ export const deleteContext: Command = {
     const [name = ''] = call.args
     const files = new ConfigFiles(call)
     if (!files.entries('contexts').has(name)) {
-      throw new Failure(`cannot delete context ${name}, not in ${files.path}`)
+      throw new CliFailure(`cannot delete context ${name}, not in ${files.path}`)
     }
     if (files.current === name) {
       yield* call.printError(

@@ -2,8 +2,8 @@
 // k8s.io/kubectl/pkg/cmd/config.
 import { encodeBase64 } from '../../../../std/base64'
 import { bytesOf } from '../../../../std/bytes'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { ConfigFiles, type Section } from './config-files'
 import { rejectWrongArgCount } from './contexts'
@@ -52,7 +52,7 @@ const settableFields: { readonly [section in Section]: readonly string[] } = {
 function parseProperty(files: ConfigFiles, path: string): Property {
   const [section = '', ...more] = path.split('.')
   if (!Object.hasOwn(goTypeNames, section) || more.length === 0) {
-    throw new Failure(`unable to parse ${path} after [] at api.Config`)
+    throw new CliFailure(`unable to parse ${path} after [] at api.Config`)
   }
   const rest = more.join('.')
   const entryNames = [...files.entries(section as Section).keys()]
@@ -62,7 +62,7 @@ function parseProperty(files: ConfigFiles, path: string): Property {
   const property = { section: section as Section, name }
   if (field === '') return property
   if (!settableFields[property.section].includes(field)) {
-    throw new Failure(`unable to parse ${path} after [] at api.${goTypeNames[property.section]}`)
+    throw new CliFailure(`unable to parse ${path} after [] at api.${goTypeNames[property.section]}`)
   }
   return { ...property, field }
 }
@@ -76,7 +76,7 @@ export const setProperty: Command = {
     if (path === 'current-context') files.current = value
     else {
       const { section, name, field } = parseProperty(files, path)
-      if (!field) throw new Failure(`unable to set ${path}: it has fields of its own`)
+      if (!field) throw new CliFailure(`unable to set ${path}: it has fields of its own`)
       const existing = files.entries(section).get(name)
       const parsedValue = parseValue(field, value, call.flags.is('set-raw-bytes'))
       files.set(section, name, { ...existing, [field]: parsedValue })

@@ -1,8 +1,7 @@
 // `kubectl config view`. Mirrors `ViewOptions.Run` in k8s.io/kubectl/pkg/cmd/config.
 import type { KubeObject } from '../../../../api/object'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { printObjects } from '../../printers/print-objects'
 import { fileFlags, readBase64 } from './clusters-and-users'
@@ -40,7 +39,7 @@ export const view: Command = {
     if (flags.is('minify')) {
       const context = sections.contexts.get(current)
       if (!context) {
-        throw new Failure(
+        throw new CliFailure(
           current === ''
             ? 'current-context must exist in order to minify'
             : `cannot locate context ${current}`,

@@ -2,8 +2,8 @@
 // `ClusterRoleBindingOptions` in k8s.io/kubectl.
 import type { Subject } from '../../../../api/generated/rbac-v1'
 import type { KubeObject } from '../../../../api/object'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { createSubcommand, metadataOf } from './subcommand'
 
 const rbacGroup = 'rbac.authorization.k8s.io'
@@ -15,7 +15,7 @@ export const createRoleBinding = createSubcommand('create rolebinding', {
   build(call, name) {
     const [role, clusterRole] = [call.flags.text('role'), call.flags.text('clusterrole')]
     if (Boolean(role) === Boolean(clusterRole)) {
-      throw new Failure('exactly one of clusterrole or role must be specified')
+      throw new CliFailure('exactly one of clusterrole or role must be specified')
     }
     return {
       kind: 'RoleBinding',
@@ -58,7 +58,7 @@ function subjectsOf({ flags }: Call): { readonly subjects?: readonly Subject[] }
 export function parseServiceAccountSubject(arg: string): Subject {
   const [namespace, name, ...more] = arg.split(':')
   if (!namespace || !name || more.length > 0) {
-    throw new Failure('serviceaccount must be <namespace>:<name>')
+    throw new CliFailure('serviceaccount must be <namespace>:<name>')
   }
   return { kind: 'ServiceAccount', name, namespace }
 }

@@ -4,7 +4,7 @@ import { isConfigMapKey } from '../../../../api/machinery/names'
 import { encodeBase64 } from '../../../../std/base64'
 import { bytesOf, textOf } from '../../../../std/bytes'
 import { goQuote, sortKeys } from '../../../../std/go-text'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
 import { nameSuffixHash } from '../../writing/name-hash'
 import { readKeys } from './key-sources'
 import { createSubcommand, metadataOf } from './subcommand'
@@ -18,7 +18,7 @@ export const createConfigMap = createSubcommand('create configmap', {
     for (const { key, value } of yield* readKeys(call, (one) => isConfigMapKey(one).length === 0)) {
       const errors = isConfigMapKey(key)
       if (errors.length > 0) {
-        throw new Failure(
+        throw new CliFailure(
           `${goQuote(key)} is not a valid key name for a ConfigMap: ${errors.join(',')}`,
         )
       }
@@ -27,7 +27,7 @@ export const createConfigMap = createSubcommand('create configmap', {
         [binaryData, 'BinaryData'],
       ] as const) {
         if (!Object.hasOwn(entries, key)) continue
-        throw new Failure(
+        throw new CliFailure(
           `cannot add key ${goQuote(key)}, another key by that name already exists in ${fieldName} for ConfigMap ${goQuote(name)}`,
         )
       }

@@ -3,10 +3,9 @@
 import { withLastApplied } from '../../../../api/apply/last-applied'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { editHeading, editObjects } from '../../editing'
-import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { forEachTarget } from '../../outcomes'
 import { ObjectPrinter } from '../../printers/print-objects'
@@ -88,6 +87,6 @@ export function* createFromFiles(call: Call): Task<number> {
     yield* printer.print(after)
     return { operation: 'created', after }
   })
-  if (targets.length === 0) throw new Failure('no objects passed to create')
+  if (targets.length === 0) throw new CliFailure('no objects passed to create')
   return 0
 }

@@ -1,8 +1,8 @@
 // `kubectl create deployment`. Mirrors `CreateDeploymentOptions.createDeployment` in
 // k8s.io/kubectl.
 import { randomSuffix } from '../../../../api/kinds/generate-name'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { commandFromArgs, createSubcommand, metadataOf } from './subcommand'
 
 export const createDeployment = createSubcommand('create deployment', {
@@ -31,7 +31,7 @@ function containersOf(call: Call): readonly object[] {
   const command = commandFromArgs(call)
   const port = call.flags.number('port')
   if (images.length > 1 && command.length > 0) {
-    throw new Failure('cannot specify multiple --image options and command')
+    throw new CliFailure('cannot specify multiple --image options and command')
   }
   return images.map((image, index) => ({
     name: containerName(call, image),

@@ -1,6 +1,7 @@
 // `kubectl create ingress`. Mirrors `CreateIngressOptions.createIngress` in k8s.io/kubectl.
+
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { createSubcommand, metadataOf } from './subcommand'
 
 /** Matches a `--rule` value such as `foo.com/bar=service:8080,tls=secret`. */
@@ -25,14 +26,14 @@ export const createIngress = createSubcommand('create ingress', {
     const backend = flags.text('default-backend')
     const ruleArgs = flags.list('rule')
     if (!backend && ruleArgs.length === 0) {
-      throw new Failure(
+      throw new CliFailure(
         'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
       )
     }
     const rules = ruleArgs.map(parseRule)
     const annotations = parseAnnotations(call)
     if (backend && backend.split(':').length !== 2) {
-      throw new Failure('default-backend should be in format servicename:serviceport')
+      throw new CliFailure('default-backend should be in format servicename:serviceport')
     }
     const [service = '', port = ''] = backend.split(':')
     const tls = tlsOf(rules)
@@ -55,7 +56,7 @@ function parseAnnotations({ flags }: Call): object {
   const pairs = flags.list('annotation').map((arg) => {
     const index = arg.indexOf('=')
     if (index >= 0) return [arg.slice(0, index), arg.slice(index + 1)]
-    throw new Failure(`annotation ${arg} is invalid and should be in format key=[value]`)
+    throw new CliFailure(`annotation ${arg} is invalid and should be in format key=[value]`)
   })
   return pairs.length > 0 ? { annotations: Object.fromEntries(pairs) } : {}
 }
@@ -63,7 +64,7 @@ function parseAnnotations({ flags }: Call): object {
 function parseRule(text: string): Rule {
   const [, host = '', path = '', service = '', port = '', secret] = ruleFormat.exec(text) ?? []
   if (service === '') {
-    throw new Failure(
+    throw new CliFailure(
       `rule ${text} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`,
     )
   }

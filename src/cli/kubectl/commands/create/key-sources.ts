@@ -6,8 +6,8 @@ import { type Bytes, bytesOf, textOf } from '../../../../std/bytes'
 import { goQuote } from '../../../../std/go-text'
 import { errorText } from '../../../../userland/files/errno'
 import { readPath } from '../../../../userland/shell/streams'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 
 /**
  * One data entry of a ConfigMap or Secret, from `--from-literal`, `--from-file` or
@@ -31,7 +31,7 @@ export function* readKeys(
   const envFiles = flags.defines('from-env-file') ? flags.list('from-env-file') : []
   const files = flags.list('from-file')
   if (envFiles.length > 0 && (literals.length > 0 || files.length > 0)) {
-    throw new Failure('from-env-file cannot be combined with from-file or from-literal')
+    throw new CliFailure('from-env-file cannot be combined with from-file or from-literal')
   }
   const entries: (readonly KeyValue[])[] = [literals.map(parseLiteralSource)]
   for (const source of files) entries.push(yield* readFileSource(call, source, isValidKey))
@@ -41,7 +41,7 @@ export function* readKeys(
 
 function parseLiteralSource(source: string): KeyValue {
   const index = source.indexOf('=')
-  if (index < 1) throw new Failure(`invalid literal source ${source}, expected key=value`)
+  if (index < 1) throw new CliFailure(`invalid literal source ${source}, expected key=value`)
   return { key: source.slice(0, index), value: bytesOf(source.slice(index + 1)) }
 }
 
@@ -52,13 +52,13 @@ function* readFileSource(
 ): Task<readonly KeyValue[]> {
   const { key, path } = parseFileSource(source)
   const found = files.stat(path)
-  if (!found.ok) throw new Failure(`error reading ${path}: no such file or directory`)
+  if (!found.ok) throw new CliFailure(`error reading ${path}: no such file or directory`)
   if (found.value.type !== 'folder') {
     return [
       { key: key ?? path.slice(path.lastIndexOf('/') + 1), value: yield* readFile(files, path) },
     ]
   }
-  if (key !== undefined) throw new Failure('cannot give a key name for a directory path')
+  if (key !== undefined) throw new CliFailure('cannot give a key name for a directory path')
   const names = files.list(path)
   const entries: KeyValue[] = []
   for (const name of names.ok ? names.value : []) {
@@ -74,15 +74,15 @@ function parseFileSource(source: string): { readonly key?: string; readonly path
   const parts = source.split('=')
   if (parts.length === 1) return { path: source }
   const [key = '', path = ''] = parts
-  if (parts.length > 2) throw new Failure("key names or file paths cannot contain '='")
-  if (key === '') throw new Failure(`key name for file path ${path} missing`)
-  if (path === '') throw new Failure(`file path for key name ${key} missing`)
+  if (parts.length > 2) throw new CliFailure("key names or file paths cannot contain '='")
+  if (key === '') throw new CliFailure(`key name for file path ${path} missing`)
+  if (path === '') throw new CliFailure(`file path for key name ${key} missing`)
   return { key, path }
 }
 
 function* readFile(files: Call['env']['files'], path: string): Task<Bytes> {
   const found = yield* readPath(files, path)
-  if (!found.ok) throw new Failure(`open ${path}: ${errorText(found.error).toLowerCase()}`)
+  if (!found.ok) throw new CliFailure(`open ${path}: ${errorText(found.error).toLowerCase()}`)
   return found.value
 }
 
@@ -97,15 +97,15 @@ function* readEnvFile(
   path: string,
 ): Task<readonly KeyValue[]> {
   const found = files.stat(path)
-  if (!found.ok) throw new Failure(`error reading ${path}: no such file or directory`)
-  if (found.value.type === 'folder') throw new Failure('env config file cannot be a directory')
+  if (!found.ok) throw new CliFailure(`error reading ${path}: no such file or directory`)
+  if (found.value.type === 'folder') throw new CliFailure('env config file cannot be a directory')
   const text = textOf(yield* readFile(files, path)).replace(/^\ufeff/, '')
   return text.split(/\r?\n/).flatMap((line) => {
     const trimmed = line.trimStart()
     if (trimmed === '' || trimmed.startsWith('#')) return []
     const index = trimmed.indexOf('=')
     const key = index < 0 ? trimmed : trimmed.slice(0, index)
-    if (!envVarNamePattern.test(key)) throw new Failure(invalidEnvVarMessage(key))
+    if (!envVarNamePattern.test(key)) throw new CliFailure(invalidEnvVarMessage(key))
     const value = index < 0 ? (variables.get(key) ?? '') : trimmed.slice(index + 1)
     return [{ key, value: bytesOf(value) }]
   })

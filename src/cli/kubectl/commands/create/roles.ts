@@ -5,8 +5,9 @@ import type { KubeObject } from '../../../../api/object'
 import { findResource } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import { compareText } from '../../../../std/go-text'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure, UnprefixedFailure } from '../../failure'
+import { UnprefixedFailure } from '../../failure'
 import { createSubcommand, metadataOf } from './subcommand'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
@@ -33,10 +34,10 @@ export const createRole = createSubcommand('create role', {
   resource: 'roles',
   *build(call, name) {
     const verbs = verbsFromFlags(call)
-    if (verbs.length === 0) throw new Failure('at least one verb must be specified')
+    if (verbs.length === 0) throw new CliFailure('at least one verb must be specified')
     yield* warnAboutUnknownVerbs(call, verbs)
     if (call.flags.list('resource').length === 0) {
-      throw new Failure('at least one resource must be specified')
+      throw new CliFailure('at least one resource must be specified')
     }
     const rules = yield* resourceRules(call, verbs)
     return { kind: 'Role', apiVersion, metadata: metadataOf(call, name), rules } as KubeObject
@@ -56,16 +57,16 @@ export const createClusterRole = createSubcommand('create clusterrole', {
     if (Object.keys(matchLabels).length > 0) {
       const others = [urls, verbs, resources, flags.list('resource-name')]
       if (others.some(({ length }) => length > 0)) {
-        throw new Failure(
+        throw new CliFailure(
           'aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames',
         )
       }
       const aggregationRule = { clusterRoleSelectors: [{ matchLabels }] }
       return { ...base, rules: null, aggregationRule } as KubeObject
     }
-    if (verbs.length === 0) throw new Failure('at least one verb must be specified')
+    if (verbs.length === 0) throw new CliFailure('at least one verb must be specified')
     if (resources.length === 0 && urls.length === 0) {
-      throw new Failure('one of resource or nonResourceURL must be specified')
+      throw new CliFailure('one of resource or nonResourceURL must be specified')
     }
     if (resources.length > 0) yield* warnAboutUnknownVerbs(call, verbs)
     const rules = resources.length > 0 ? yield* resourceRules(call, verbs) : []
@@ -90,12 +91,12 @@ function* warnAboutUnknownVerbs(call: Call, verbs: readonly string[]): Task<void
 function validateUrls(urls: readonly string[], verbs: readonly string[]): void {
   if (urls.length === 0) return
   const unknown = verbs.find((verb) => !urlVerbs.includes(verb))
-  if (unknown) throw new Failure(`invalid verb: '${unknown}' for nonResourceURL`)
+  if (unknown) throw new CliFailure(`invalid verb: '${unknown}' for nonResourceURL`)
   for (const url of urls) {
     if (url === '*') continue
-    if (!url.startsWith('/')) throw new Failure('nonResourceURL should start with /')
+    if (!url.startsWith('/')) throw new CliFailure('nonResourceURL should start with /')
     if (url.slice(0, -1).includes('*')) {
-      throw new Failure("nonResourceURL only supports wildcard matches when '*' is at the end")
+      throw new CliFailure("nonResourceURL only supports wildcard matches when '*' is at the end")
     }
   }
 }
@@ -136,7 +137,8 @@ function* resolveResource(
   const [name, groupArg] =
     dot < 0 ? [resourceArg, ''] : [resourceArg.slice(0, dot), resourceArg.slice(dot + 1)]
   const subresourceSuffix = slash < 0 ? '' : arg.slice(slash)
-  if (name === '') throw new Failure('resource must be specified if apiGroup/subresource specified')
+  if (name === '')
+    throw new CliFailure('resource must be specified if apiGroup/subresource specified')
   if (name === '*') return { resource: `*${subresourceSuffix}`, group: groupArg }
   const found = findResource(yield* call.client.resources(), resourceArg)
   const { resource, group } = found ?? { resource: name, group: groupArg }
@@ -145,7 +147,7 @@ function* resolveResource(
     if (!special) continue
     if (special.includes(`${resource}.${group}`))
       return { resource: resource + subresourceSuffix, group }
-    throw new Failure(`can not perform '${verb}' on '${resource}' in group '${group}'`)
+    throw new CliFailure(`can not perform '${verb}' on '${resource}' in group '${group}'`)
   }
   if (!found) {
     const inGroup = groupArg ? ` in group "${groupArg}"` : ''

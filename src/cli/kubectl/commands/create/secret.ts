@@ -8,9 +8,8 @@ import { encodeBase64 } from '../../../../std/base64'
 import { type Bytes, bytesOf } from '../../../../std/bytes'
 import { goJson, goQuote, sortKeys } from '../../../../std/go-text'
 import { readPath } from '../../../../userland/shell/streams'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { nameSuffixHash } from '../../writing/name-hash'
 import { type KeyValue, readKeys } from './key-sources'
@@ -37,7 +36,7 @@ const createDocker = createSubcommand('create secret docker-registry', {
       (field) => call.flags.text(`docker-${field}`),
     ) as [string, string, string, string]
     if (!username || !password || !server) {
-      throw new Failure(
+      throw new CliFailure(
         'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
       )
     }
@@ -57,13 +56,13 @@ const createTls = createSubcommand('create secret tls', {
   ...sharedSpec,
   *build(call, name) {
     const [cert, key] = [call.flags.text('cert'), call.flags.text('key')]
-    if (!cert || !key) throw new Failure('key and cert must be specified')
+    if (!cert || !key) throw new CliFailure('key and cert must be specified')
     const [certificate, privateKey] = [yield* readPem(call, cert), yield* readPem(call, key)]
     if (!/-----BEGIN CERTIFICATE-----/.test(certificate)) {
-      throw new Failure('tls: failed to find any PEM data in certificate input')
+      throw new CliFailure('tls: failed to find any PEM data in certificate input')
     }
     if (!/-----BEGIN (\w+ )?PRIVATE KEY-----/.test(privateKey)) {
-      throw new Failure('tls: failed to find any PEM data in key input')
+      throw new CliFailure('tls: failed to find any PEM data in key input')
     }
     return secretOf(call, name, 'kubernetes.io/tls', [
       { key: 'tls.crt', value: certificate },
@@ -82,7 +81,7 @@ const isValidKey = (key: string) => isConfigMapKey(key).length === 0
 function* readPem({ env }: Call, path: string): Task<Bytes> {
   const read = yield* readPath(env.files, path)
   if (read.ok) return read.value
-  throw new Failure(`Cannot read file ${path}, open ${path}: no such file or directory`)
+  throw new CliFailure(`Cannot read file ${path}, open ${path}: no such file or directory`)
 }
 
 function secretOf(call: Call, name: string, type: string, keys: readonly KeyValue[]): KubeObject {
@@ -90,10 +89,10 @@ function secretOf(call: Call, name: string, type: string, keys: readonly KeyValu
   for (const { key, value } of keys) {
     const errors = isConfigMapKey(key)
     if (errors.length > 0) {
-      throw new Failure(`${goQuote(key)} is not valid key name for a Secret ${errors.join(';')}`)
+      throw new CliFailure(`${goQuote(key)} is not valid key name for a Secret ${errors.join(';')}`)
     }
     if (Object.hasOwn(data, key)) {
-      throw new Failure(`cannot add key ${key}, another key by that name already exists`)
+      throw new CliFailure(`cannot add key ${key}, another key by that name already exists`)
     }
     data[key] = encodeBase64(value)
   }

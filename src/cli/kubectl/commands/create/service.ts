@@ -5,9 +5,8 @@ import {
   isValidPortName,
   isValidPortNum,
 } from '../../../../api/machinery/names'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { createSubcommand, metadataOf } from './subcommand'
 
@@ -35,10 +34,10 @@ function serviceSubcommand(type: ServiceType, requiredFlags: readonly string[] =
       const externalName = flags.defines('external-name') ? flags.text('external-name') : ''
       const ports = flags.list('tcp').map((pair) => parseServicePort(call, pair))
       if (ports.length === 0 && clusterIP !== 'None' && type !== 'ExternalName') {
-        throw new Failure('at least one tcp port specifier must be provided')
+        throw new CliFailure('at least one tcp port specifier must be provided')
       }
       if (externalName && isDNS1123Subdomain(externalName).length > 0) {
-        throw new Failure(`invalid service external name ${externalName}`)
+        throw new CliFailure(`invalid service external name ${externalName}`)
       }
       return {
         kind: 'Service',
@@ -72,9 +71,10 @@ function parseServicePort({ flags }: Call, pair: string): ServicePort {
 }
 
 function parsePortNumber(text: string): number {
-  if (!/^\d+$/.test(text)) throw new Failure(`strconv.ParseUint: parsing "${text}": invalid syntax`)
+  if (!/^\d+$/.test(text))
+    throw new CliFailure(`strconv.ParseUint: parsing "${text}": invalid syntax`)
   if (Number(text) > 65_535) {
-    throw new Failure(`strconv.ParseUint: parsing "${text}": value out of range`)
+    throw new CliFailure(`strconv.ParseUint: parsing "${text}": value out of range`)
   }
   return Number(text)
 }
@@ -82,6 +82,6 @@ function parsePortNumber(text: string): number {
 function parseTargetPort(text: string): number | string {
   const isNumber = /^[-+]?\d+$/.test(text)
   const errors = isNumber ? isValidPortNum(Number(text)) : isValidPortName(text)
-  if (errors.length > 0) throw new Failure(errors.join(','))
+  if (errors.length > 0) throw new CliFailure(errors.join(','))
   return isNumber ? Number(text) : text
 }

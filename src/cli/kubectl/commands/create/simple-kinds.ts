@@ -4,8 +4,8 @@
 import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quantity'
 import { parseLabelSelector } from '../../../../api/machinery/selectors'
 import type { KubeObject } from '../../../../api/object'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { toLabelSelector } from '../../writing/label-selector'
 import { createSubcommand, metadataOf } from './subcommand'
 
@@ -55,7 +55,7 @@ export const createQuota = createSubcommand('create quota', {
   build(call, name) {
     const hard = Object.fromEntries(splitFlag(call, 'hard').map(parseHardLimit))
     const scopes = splitFlag(call, 'scopes')
-    if (scopes.includes('')) throw new Failure('invalid resource quota scope ""')
+    if (scopes.includes('')) throw new CliFailure('invalid resource quota scope ""')
     return {
       kind: 'ResourceQuota',
       apiVersion: 'v1',
@@ -76,11 +76,11 @@ const splitFlag = ({ flags }: Call, name: string) =>
 function parseHardLimit(entry: string): readonly [string, string] {
   const parts = entry.split('=')
   if (parts.length !== 2) {
-    throw new Failure(`Invalid argument syntax ${entry}, expected <resource>=<value>`)
+    throw new CliFailure(`Invalid argument syntax ${entry}, expected <resource>=<value>`)
   }
   const [name = '', amount = ''] = parts
   const parsed = parseQuantity(amount)
-  if (!parsed.ok) throw new Failure(parsed.error)
+  if (!parsed.ok) throw new CliFailure(parsed.error)
   return [name, canonicalQuantity(amount) ?? amount]
 }
 
@@ -94,22 +94,22 @@ export const createPodDisruptionBudget = createSubcommand('create poddisruptionb
       flags.text('max-unavailable'),
     ]
     const selector = flags.text('selector')
-    if (!selector) throw new Failure('a selector must be specified')
+    if (!selector) throw new CliFailure('a selector must be specified')
     if (!minAvailable && !maxUnavailable) {
-      throw new Failure('one of min-available or max-unavailable must be specified')
+      throw new CliFailure('one of min-available or max-unavailable must be specified')
     }
     if (minAvailable && maxUnavailable) {
-      throw new Failure('min-available and max-unavailable cannot be both specified')
+      throw new CliFailure('min-available and max-unavailable cannot be both specified')
     }
     const count = minAvailable || maxUnavailable
     if (!/^\d+%?$/.test(count)) {
-      throw new Failure(
+      throw new CliFailure(
         `invalid format specified for ${minAvailable ? 'min-available' : 'max-unavailable'}`,
       )
     }
     const amount = count.endsWith('%') ? count : Number(count)
     const parsed = parseLabelSelector(selector)
-    if (!parsed.ok) throw new Failure(parsed.error)
+    if (!parsed.ok) throw new CliFailure(parsed.error)
     return {
       kind: 'PodDisruptionBudget',
       apiVersion: 'policy/v1',

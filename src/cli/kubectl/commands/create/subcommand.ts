@@ -4,9 +4,9 @@
 import { withLastApplied } from '../../../../api/apply/last-applied'
 import type { KubeObject, ResourceRef } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure, ServerFailure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
+import { ServerFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { createObjectWriter } from '../../writing/writing'
@@ -58,7 +58,7 @@ export function createSubcommand(path: string, spec: CreateSubcommandSpec): Comm
 
 export function requireFlags({ flags }: Call, names: readonly string[]): void {
   const missing = names.filter((name) => !flags.has(name)).map((name) => `"${name}"`)
-  if (missing.length > 0) throw new Failure(`required flag(s) ${missing.join(', ')} not set`)
+  if (missing.length > 0) throw new CliFailure(`required flag(s) ${missing.join(', ')} not set`)
 }
 
 /**
@@ -99,6 +99,6 @@ export function* withErrorPrefix<T>(task: Task<T>, errorPrefix: string | undefin
     return yield* task
   } catch (error) {
     if (!errorPrefix || !(error instanceof ServerFailure)) throw error
-    throw new Failure(`${errorPrefix}${error.status.message ?? ''}`)
+    throw new CliFailure(`${errorPrefix}${error.status.message ?? ''}`)
   }
 }

@@ -2,9 +2,8 @@
 import type { TokenRequest } from '../../../../api/generated/authentication-v1'
 import { SERVICEACCOUNTS } from '../../../../api/resources'
 import { seconds } from '../../../../sim/time'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { ObjectWriter } from '../../writing/writing'
@@ -42,23 +41,23 @@ function specOf({ flags }: Call): object {
   const audiences = flags.list('audience')
   const duration = flags.duration('duration')
   const [kind, name, uid] = ['kind', 'name', 'uid'].map((of) => flags.text(`bound-object-${of}`))
-  if (duration < 0) throw new Failure('--duration must be greater than or equal to 0')
+  if (duration < 0) throw new CliFailure('--duration must be greater than or equal to 0')
   if (duration % seconds(1) !== 0) {
-    throw new Failure('--duration cannot be expressed in units less than seconds')
+    throw new CliFailure('--duration cannot be expressed in units less than seconds')
   }
-  if (audiences.includes('')) throw new Failure('--audience must not be an empty string')
+  if (audiences.includes('')) throw new CliFailure('--audience must not be an empty string')
   if (!kind && name) {
-    throw new Failure('--bound-object-name can only be set if --bound-object-kind is provided')
+    throw new CliFailure('--bound-object-name can only be set if --bound-object-kind is provided')
   }
   if (!kind && uid) {
-    throw new Failure('--bound-object-uid can only be set if --bound-object-kind is provided')
+    throw new CliFailure('--bound-object-uid can only be set if --bound-object-kind is provided')
   }
   if (kind && !Object.hasOwn(boundKinds, kind)) {
     const supported = Object.keys(boundKinds).join(', ')
-    throw new Failure(`supported --bound-object-kind values are ${supported}`)
+    throw new CliFailure(`supported --bound-object-kind values are ${supported}`)
   }
   if (kind && !name) {
-    throw new Failure('--bound-object-name is required if --bound-object-kind is provided')
+    throw new CliFailure('--bound-object-name is required if --bound-object-kind is provided')
   }
   return {
     audiences: audiences.length > 0 ? audiences : null,

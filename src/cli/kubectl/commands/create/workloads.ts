@@ -3,8 +3,8 @@
 import type { JobSpec } from '../../../../api/generated/batch-v1'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { parseResourceArgs } from '../../select'
 import { commandFromArgs, createSubcommand, metadataOf } from './subcommand'
 
@@ -14,10 +14,10 @@ export const createJob = createSubcommand('create job', {
   build(call, name) {
     const [image, from] = [call.flags.text('image'), call.flags.text('from')]
     if (Boolean(image) === Boolean(from)) {
-      throw new Failure('either --image or --from must be specified')
+      throw new CliFailure('either --image or --from must be specified')
     }
     if (from && commandFromArgs(call).length > 0) {
-      throw new Failure('cannot specify --from and command')
+      throw new CliFailure('cannot specify --from and command')
     }
     if (from) return jobFromCronJob(call, name, from)
     return {
@@ -81,13 +81,13 @@ function* jobFromCronJob(call: Call, name: string, from: string): Task<KubeObjec
   const named = yield* parseResourceArgs(call, [from])
   const [first] = named
   if (named.length !== 1 || !first?.names?.[0]) {
-    throw new Failure('resource(s) were provided, but no name was specified')
+    throw new CliFailure('resource(s) were provided, but no name was specified')
   }
   const location = { namespace: call.namespace, name: first.names[0] }
   const found = (yield* call.client.get(first.resource, location)) as CronJobLike
   if (first.resource.kind !== 'CronJob') {
     const { group, version, kind } = first.resource
-    throw new Failure(`unknown object type *${group === '' ? 'v1' : version}.${kind}`)
+    throw new CliFailure(`unknown object type *${group === '' ? 'v1' : version}.${kind}`)
   }
   const { metadata, spec } = found.spec.jobTemplate
   return {

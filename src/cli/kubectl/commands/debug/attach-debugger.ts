@@ -4,8 +4,8 @@ import type { ContainerStatus, Pod } from '../../../../api/generated/core-v1'
 import { resourcePath } from '../../../../api/object'
 import { PODS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { watchObject, watchTimedOut } from '../../watch-object'
 import { attachTo } from '../attach'
 
@@ -21,7 +21,7 @@ export function* attachDebugger(call: Call, pod: Pod, container: string): Task<v
     { resource: PODS, namespace, name },
     undefined,
     function* ({ type, object }) {
-      if (!object || type === 'DELETED') throw new Failure('pods "" not found')
+      if (!object || type === 'DELETED') throw new CliFailure('pods "" not found')
       const { state } = statusOf(object as Pod, container) ?? {}
       if (state?.running || state?.terminated) return object as Pod
       const reason = state?.waiting?.message
@@ -38,7 +38,7 @@ export function* attachDebugger(call: Call, pod: Pod, container: string): Task<v
       yield* attachTo(call, startedPod, container)
       return
     } catch (error) {
-      if (!(error instanceof Failure)) throw error
+      if (!(error instanceof CliFailure)) throw error
       const reason = `couldn't attach to pod/${name}, falling back to streaming logs: ${error.message}`
       yield* call.printError(`warning: ${reason}`)
     }

@@ -5,8 +5,8 @@ import { resourcePath } from '../../../../api/object'
 import { strategicDiff } from '../../../../api/patch/strategic-diff'
 import { PODS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { hasContainer } from '../../pods/find-pod'
 import { patchLocally, typeOfObject } from '../../writing/local-patch'
 import { applyProfile, type DebugStyle, withContainer } from './profiles'
@@ -108,7 +108,7 @@ function* withDebugContainer(call: Call, copy: Pod, custom: CustomProfile): Task
   }
   if (!flags.text('image')) {
     if (flags.has('set-image')) return { pod: copy, container: '' }
-    throw new Failure('you must specify image when creating new container')
+    throw new CliFailure('you must specify image when creating new container')
   }
   const name = yield* debugContainerName(call, copy)
   const containers = [...copy.spec.containers, newContainer(call, name)]

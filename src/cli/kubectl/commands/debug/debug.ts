@@ -7,9 +7,8 @@ import type { Task } from '../../../../sim/task'
 import { textOf } from '../../../../std/bytes'
 import { goQuote } from '../../../../std/go-text'
 import { parseYaml } from '../../../../std/yaml-text'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { parseResourceArgs } from '../../select'
 import { objectLocation } from '../../writing/writing'
@@ -36,7 +35,7 @@ export const debug: Command = {
         if (resource.kind === 'Node') result = yield* debugNode(call, object as Node, custom)
         else if (resource.kind !== 'Pod') {
           const kind = `${groupVersionOf(resource)}, Kind=${resource.kind}`
-          throw new Failure(`${goQuote(kind)} not supported by debug`)
+          throw new CliFailure(`${goQuote(kind)} not supported by debug`)
         } else if (flags.text('copy-to')) result = yield* debugByCopy(call, object as Pod, custom)
         else result = yield* debugByEphemeralContainer(call, object as Pod, custom)
         const { pod, container } = result
@@ -97,18 +96,18 @@ function* validateFlags(
     ],
   ]
   const found = rules.find(([isViolated]) => isViolated)
-  if (found) throw new Failure(found[1])
+  if (found) throw new CliFailure(found[1])
   if (has('target') && !flags.is('quiet')) {
     yield* call.print(
       `Targeting container "${flags.text('target')}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`,
     )
   }
   if (flags.is('tty') && !flags.is('stdin')) {
-    throw new Failure('-i/--stdin is required for containers with -t/--tty=true')
+    throw new CliFailure('-i/--stdin is required for containers with -t/--tty=true')
   }
   const forbiddenFields = ['name', 'command', 'image', 'lifecycle', 'volumeDevices']
   if (forbiddenFields.some((field) => Object.hasOwn(custom, field))) {
-    throw new Failure(
+    throw new CliFailure(
       'name, command, image, lifecycle and volume devices are not modifiable via custom profile',
     )
   }
@@ -126,9 +125,9 @@ function readCustomProfile({ env, flags }: Call): Partial<Container> | undefined
   const read = env.files.read(path)
   if (!read.ok) {
     const reason = `open ${path}: no such file or directory`
-    throw new Failure(`must pass a container spec json file for custom profile: ${reason}`)
+    throw new CliFailure(`must pass a container spec json file for custom profile: ${reason}`)
   }
   const parsed = parseYaml(textOf(read.value))
   if (parsed.ok) return (parsed.value ?? {}) as Partial<Container>
-  throw new Failure(`${path} does not contain a valid container spec: ${parsed.error}`)
+  throw new CliFailure(`${path} does not contain a valid container spec: ${parsed.error}`)
 }

@@ -1,7 +1,7 @@
 // The profiles of `kubectl debug --profile`. Mirrors the `ProfileApplier` implementations in
 // k8s.io/kubectl.
 import type { Container, Pod, SecurityContext } from '../../../../api/generated/core-v1'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
 
 /**
  * The mode of `kubectl debug`: an ephemeral container in a running pod (`guest`), a copy of a pod
@@ -75,7 +75,7 @@ const profiles: { readonly [name: string]: Profile } = {
 }
 
 export function requireProfile(name: string): void {
-  if (!Object.hasOwn(profiles, name)) throw new Failure(`unknown profile: ${name}`)
+  if (!Object.hasOwn(profiles, name)) throw new CliFailure(`unknown profile: ${name}`)
 }
 
 interface ProfileOptions {

@@ -3,9 +3,8 @@ import type { Event } from '../../../../api/generated/core-v1'
 import { resourcePath } from '../../../../api/object'
 import type { WatchEvent } from '../../../../client/request'
 import type { Task } from '../../../../sim/task'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { goSort } from '../../printers/go-sort'
 import { formatOf, outputOf, printFormatted } from '../../printers/output-format'
@@ -25,7 +24,7 @@ export const events: Command = {
     const types = flags.list('types').filter((type) => type !== '')
     for (const type of types) {
       if (!validTypes.some((validType) => validType.toLowerCase() === type.toLowerCase())) {
-        throw new Failure('valid --types are Normal or Warning')
+        throw new CliFailure('valid --types are Normal or Warning')
       }
     }
     const resource = yield* call.client.resource('events')
@@ -77,7 +76,7 @@ function* involvedObjectQuery(call: Call): Task<{ readonly [name: string]: strin
   if (subject === '') return {}
   const [type = '', name = '', ...more] = subject.split('/')
   if (type === '' || name === '' || more.length > 0) {
-    throw new Failure('--for must be in resource/name form')
+    throw new CliFailure('--for must be in resource/name form')
   }
   const { kind, group, version } = yield* call.client.resource(type)
   const apiVersion = group ? `${group}/${version}` : version

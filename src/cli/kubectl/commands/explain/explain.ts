@@ -8,9 +8,9 @@ import {
   groupVersionOf,
 } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure, UnprefixedFailure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
+import { UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { formatOpenApiV2Text } from './openapi-v2-text'
 import { formatPlainText } from './plain-text'
@@ -23,17 +23,17 @@ export const explain: Command = {
   *run(call) {
     const { flags, args } = call
     if (args.length === 0) {
-      throw new Failure(
+      throw new CliFailure(
         'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
       )
     }
-    if (args.length > 1) throw new Failure('We accept only this format: explain RESOURCE')
+    if (args.length > 1) throw new CliFailure('We accept only this format: explain RESOURCE')
     const output = flags.text('output')
     const { resource, path } = yield* parseExplainTarget(
       call,
       (args[0] as string).replace(/\.$/, ''),
     )
-    if (!outputFormats.includes(output)) throw new Failure(`unrecognized format: ${output}`)
+    if (!outputFormats.includes(output)) throw new CliFailure(`unrecognized format: ${output}`)
     const schemas = yield* fetchSchemas(call, resource)
     const kind = schemas.ofKind(resource)
     const isRecursive = flags.is('recursive')
@@ -76,7 +76,7 @@ function* parseExplainTarget(call: Call, arg: string): Task<ExplainTarget> {
   const other = findKind(all, version, found.kind)
   if (other) return { resource: other, path }
   const [group, name] = version.includes('/') ? version.split('/') : ['', version]
-  throw new Failure(`couldn't find resource for "${group}/${name}, Resource=${found.resource}"`)
+  throw new CliFailure(`couldn't find resource for "${group}/${name}, Resource=${found.resource}"`)
 }
 
 /**
@@ -99,7 +99,9 @@ function fieldAt(
   for (const name of path) {
     const field = schemas.elementOf(schema).properties?.[name]
     if (!field) {
-      throw new Failure(`field "${reportedSegment === 'last' ? path.at(-1) : name}" does not exist`)
+      throw new CliFailure(
+        `field "${reportedSegment === 'last' ? path.at(-1) : name}" does not exist`,
+      )
     }
     schema = field
   }

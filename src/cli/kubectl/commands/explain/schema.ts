@@ -3,8 +3,8 @@
 
 import { type ApiResource, groupVersionOf } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 
 /** The parts of an OpenAPI v3 schema that `kubectl explain` reads. */
 export interface Schema {
@@ -47,7 +47,7 @@ export class Schemas {
       ),
     )
     if (found) return found
-    throw new Failure(`GVR (${group}/${version}, Resource=${kind}) not found in OpenAPI schema`)
+    throw new CliFailure(`GVR (${group}/${version}, Resource=${kind}) not found in OpenAPI schema`)
   }
 
   /**
@@ -112,7 +112,7 @@ export function* fetchSchemas(call: Call, resource: ApiResource): Task<Schemas> 
   const name = `${resource.group ? 'apis' : 'api'}/${groupVersionOf(resource)}`
   const url = paths[name]?.serverRelativeURL
   if (url === undefined) {
-    throw new Failure(
+    throw new CliFailure(
       `couldn't find resource for "${resource.group}/${resource.version}, Resource=${resource.resource}"`,
     )
   }

@@ -1,8 +1,9 @@
 // Sends the requests of `kubectl get`. Mirrors `GetOptions.transformRequests` in k8s.io/kubectl and
 // `Selector.Visit` in k8s.io/cli-runtime.
 import type { Task } from '../../../../sim/task'
+import type { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { type Failure, ServerFailure } from '../../failure'
+import { ServerFailure } from '../../failure'
 import { formatGroupVersionResource, type GetTarget, pathOf } from './targets'
 
 /** The `Accept` header that requests a server-side Table, with plain JSON as the fallback. */
@@ -20,7 +21,7 @@ interface Page {
 export function* fetchPages<T extends Page>(
   call: Call,
   target: GetTarget,
-  failures: Failure[],
+  failures: CliFailure[],
   accept?: string,
 ): Task<readonly T[]> {
   const pages: T[] = []
@@ -80,7 +81,7 @@ export function selectorQuery({ flags }: Call): { [name: string]: string } {
  * Adds the resource and the selectors to a BadRequest or NotFound error from a list request, since
  * the server's message names neither.
  */
-function listFailure({ flags }: Call, { resource }: GetTarget, failure: ServerFailure): Failure {
+function listFailure({ flags }: Call, { resource }: GetTarget, failure: ServerFailure): CliFailure {
   const { status } = failure
   if (status.reason !== 'BadRequest' && status.reason !== 'NotFound') return failure
   const [labels, fields] = [flags.text('selector'), flags.text('field-selector')]

@@ -1,6 +1,8 @@
 // `kubectl get`. Mirrors `GetOptions.Run` in k8s.io/kubectl.
-import type { Command } from '../../command'
-import { AggregateFailure, Failure } from '../../failure'
+
+import { CliFailure } from '../../../cobra/failure'
+import type { Command } from '../../call'
+import { AggregateFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { outputOf } from '../../printers/output-format'
 import { getObjects } from './objects'
@@ -29,10 +31,10 @@ export const get: Command = {
       throw call.usageError(noResourceMessage)
     }
     if (flags.is('show-labels') && !isTable) {
-      throw new Failure(`--show-labels option cannot be used with ${output} printer`)
+      throw new CliFailure(`--show-labels option cannot be used with ${output} printer`)
     }
     if (flags.is('output-watch-events') && !isWatch) {
-      throw new Failure(
+      throw new CliFailure(
         '--output-watch-events option can only be used with --watch or --watch-only',
       )
     }

@@ -3,8 +3,9 @@
 import type { KubeObject } from '../../../../api/object'
 import { groupVersionOf } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
+import type { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { AggregateFailure, type Failure } from '../../failure'
+import { AggregateFailure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
 import { fetchPages } from './fetch'
 import { printerOf } from './printer'
@@ -20,7 +21,7 @@ interface GetResponse extends KubeObject {
 export function* getObjects(call: Call): Task<void> {
   const targets = yield* resolveGetTargets(call)
   const isSingle = targets.length === 1 && targets[0]?.name !== undefined
-  const failures: Failure[] = []
+  const failures: CliFailure[] = []
   const items: KubeObject[] = []
   for (const target of targets) {
     for (const response of yield* fetchPages<GetResponse>(call, target, failures)) {

@@ -2,8 +2,8 @@
 
 import type { Task } from '../../../../sim/task'
 import { parseUrlQuery } from '../../../../std/url-query'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { compactJson } from '../../printers/json'
 
 /**
@@ -12,16 +12,16 @@ import { compactJson } from '../../printers/json'
  */
 export function* getRaw(call: Call): Task<void> {
   const { flags, args } = call
-  if (args.length > 0) throw new Failure('arguments may not be passed when --raw is specified')
+  if (args.length > 0) throw new CliFailure('arguments may not be passed when --raw is specified')
   if (flags.is('watch') || flags.is('watch-only') || flags.text('selector')) {
-    throw new Failure(
+    throw new CliFailure(
       '--raw may not be specified with other flags that filter the server request or alter the output',
     )
   }
-  if (flags.text('output')) throw new Failure('--raw and --output are mutually exclusive')
+  if (flags.text('output')) throw new CliFailure('--raw and --output are mutually exclusive')
   const url = flags.text('raw')
   if (!url.startsWith('/')) {
-    throw new Failure(`--raw must be a valid URL path: parse "${url}": invalid URI for request`)
+    throw new CliFailure(`--raw must be a valid URL path: parse "${url}": invalid URI for request`)
   }
   const [path = '', query = ''] = url.split('?')
   const body = yield* call.client.request<unknown>({

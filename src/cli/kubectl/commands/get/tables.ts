@@ -5,8 +5,9 @@ import type { KubeObject } from '../../../../api/object'
 import type { Table, TableRow } from '../../../../api/tables/table'
 import { fullKind } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { AggregateFailure, Failure } from '../../failure'
+import { AggregateFailure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
 import { TabWriter } from '../../printers/tab-writer'
 import { type TableOptions, TablePrinter } from '../../printers/table'
@@ -17,7 +18,7 @@ import { type GetTarget, resolveGetTargets } from './targets'
 /** Runs `kubectl get` without `-o`, or with `-o wide`: prints one table per resource. */
 export function* getTables(call: Call): Task<void> {
   const requested = yield* resolveGetTargets(call)
-  const failures: Failure[] = []
+  const failures: CliFailure[] = []
   const found: { readonly target: GetTarget; readonly table: Table }[] = []
   const accept = call.flags.is('server-print') ? tableAcceptHeader : undefined
   for (const target of requested) {
@@ -100,7 +101,7 @@ function sortTable(table: Table, field: string): Table {
     const objectOf = ({ object }: TableRow) => object as KubeObject
     return { ...table, rows: sortByPath(table.rows ?? [], field, objectOf) }
   } catch (failure) {
-    if (failure instanceof Failure) return { ...table, rows: [] }
+    if (failure instanceof CliFailure) return { ...table, rows: [] }
     throw failure
   }
 }

@@ -3,8 +3,8 @@
 import { type ResourceRef, resourcePath } from '../../../../api/object'
 import type { ApiResource } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { manifestTargets, noResourcesMessage, parseResourceArgs } from '../../select'
 
 /** One object, or one list of objects, that `kubectl get` requests. */
@@ -24,7 +24,7 @@ export function* resolveGetTargets(call: Call): Task<readonly GetTarget[]> {
   const files = flags.list('filename')
   if (files.length > 0 || flags.text('kustomize')) {
     if (args.length > 0) {
-      throw new Failure(
+      throw new CliFailure(
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       )
     }
@@ -37,21 +37,21 @@ export function* resolveGetTargets(call: Call): Task<readonly GetTarget[]> {
   }
   const isAllNamespaces = flags.is('all-namespaces')
   const named = yield* parseResourceArgs(call, args)
-  if (named.length === 0) throw new Failure(noResourcesMessage)
+  if (named.length === 0) throw new CliFailure(noResourcesMessage)
   return named.flatMap(({ resource, names }) => {
     const isInNamespace = resource.namespaced && !isAllNamespaces
     const scope = isInNamespace ? { namespace: call.namespace } : {}
     if (!names) {
       if (flags.text('subresource')) {
-        throw new Failure('subresource cannot be used when bulk resources are specified')
+        throw new CliFailure('subresource cannot be used when bulk resources are specified')
       }
       return [{ resource, ...scope }]
     }
     if (flags.text('selector') || flags.text('field-selector')) {
-      throw new Failure('name cannot be provided when a selector is specified')
+      throw new CliFailure('name cannot be provided when a selector is specified')
     }
     if (isAllNamespaces && resource.namespaced) {
-      throw new Failure('a resource cannot be retrieved by name across all namespaces')
+      throw new CliFailure('a resource cannot be retrieved by name across all namespaces')
     }
     return names.map((name) => ({ resource, name, ...scope }))
   })

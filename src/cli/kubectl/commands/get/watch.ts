@@ -5,8 +5,8 @@ import type { Table } from '../../../../api/tables/table'
 import type { WatchEvent } from '../../../../client/request'
 import type { Task } from '../../../../sim/task'
 import { sortKeys } from '../../../../std/go-text'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { TabWriter } from '../../printers/tab-writer'
 import { TablePrinter } from '../../printers/table'
 import { watchCollection } from '../../watch-collection'
@@ -41,15 +41,15 @@ export function* getAndWatch(call: Call, isTable: boolean): Task<number> {
   const targets = yield* resolveGetTargets(call)
   const [target] = targets as readonly [GetTarget, ...GetTarget[]]
   if (targets.some(({ resource }) => resource !== target.resource)) {
-    throw new Failure('you may only specify a single resource type')
+    throw new CliFailure('you may only specify a single resource type')
   }
   const accept = isTable && flags.is('server-print') ? tableAcceptHeader : undefined
-  const failures: Failure[] = []
+  const failures: CliFailure[] = []
   if (targets.length > 1) {
     for (const target of targets) yield* fetchPages(call, target, failures)
     throw (
       failures[0] ??
-      new Failure(
+      new CliFailure(
         'watch is only supported on individual resources and resource collections - more than 1 resource was found',
       )
     )

@@ -1,8 +1,9 @@
 // `kubectl rollout history`. Mirrors `RolloutHistoryOptions.Run` and `HistoryViewer` in
 // k8s.io/kubectl.
 import type { KubeObject } from '../../../../api/object'
-import type { Command } from '../../command'
-import { Failure, tryEach } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Command } from '../../call'
+import { tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { objectLocation } from '../../writing/writing'
@@ -19,18 +20,18 @@ export const history: Command = {
     const requestedRevision = flags.number('revision')
     const targets = yield* rolloutTargets(call)
     if (requestedRevision < 0)
-      throw new Failure(`revision must be a positive integer: ${requestedRevision}`)
+      throw new CliFailure(`revision must be a positive integer: ${requestedRevision}`)
     const printer = new ObjectPrinter(call, { operation: '', isBuilt: true })
     yield* tryEach(targets, function* (target) {
       const location = objectLocation(target.namespace, target.name)
       const object: KubeObject = yield* call.client.get(target.resource, location)
       if (!supportedKinds.includes(target.resource.kind)) {
-        throw new Failure(`no history viewer has been implemented for "${groupKind(target)}"`)
+        throw new CliFailure(`no history viewer has been implemented for "${groupKind(target)}"`)
       }
       const all = yield* listRevisions(call, object)
       const found = all.find(({ number }) => number === requestedRevision)
       if (requestedRevision > 0 && !found && (all.length > 0 || flags.has('output'))) {
-        throw new Failure('unable to find the specified revision')
+        throw new CliFailure('unable to find the specified revision')
       }
       if (flags.has('output')) {
         for (const revision of found ? [found] : all) yield* printer.print(revision.object)

@@ -6,9 +6,9 @@ import { formatTime } from '../../../../api/machinery/time'
 import type { KubeObject } from '../../../../api/object'
 import { fullName } from '../../../../client/discovery'
 import { goQuote } from '../../../../std/go-text'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure, ServerFailure, throwAll } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
+import { ServerFailure, throwAll } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { sendChange } from '../../writing/change'
@@ -19,7 +19,7 @@ export const restart = rolloutChangeCommand('restart', {
   done: 'restarted',
   change: (object, call) => withRestartAnnotation(object, formatTime(call.env.now())),
   unchangedError: (name) =>
-    new Failure(
+    new CliFailure(
       `failed to create patch for ${name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
     ),
 })
@@ -42,7 +42,7 @@ interface RolloutChange {
    * Returns the error to report if the `rollout` subcommand leaves the workload unchanged. If
    * undefined, the subcommand prints a line such as `already paused` instead.
    */
-  unchangedError?(name: string): Failure
+  unchangedError?(name: string): CliFailure
 }
 
 function rolloutChangeCommand(
@@ -57,7 +57,7 @@ function rolloutChangeCommand(
         fieldManager: call.flags.text('field-manager'),
       })
       const printer = new ObjectPrinter(call, { operation: done, isBuilt: true })
-      const failures: Failure[] = []
+      const failures: CliFailure[] = []
       for (const target of targets) {
         try {
           const location = objectLocation(target.namespace, target.name)
@@ -71,10 +71,10 @@ function rolloutChangeCommand(
             yield* printer.print(object, `already ${done}`)
           } else yield* printer.print(yield* sendChange(call, writer, { target, object }, after))
         } catch (error) {
-          if (!(error instanceof Failure)) throw error
+          if (!(error instanceof CliFailure)) throw error
           const isPatchError = error instanceof ServerFailure && !error.isNotFound
           failures.push(
-            isPatchError ? new Failure(`failed to patch: ${error.status.message}`) : error,
+            isPatchError ? new CliFailure(`failed to patch: ${error.status.message}`) : error,
           )
         }
       }
@@ -88,7 +88,7 @@ function withErrorSubject(change: () => KubeObject, subject: string): KubeObject
   try {
     return change()
   } catch (error) {
-    if (error instanceof Failure) throw new Failure(`error: ${subject} ${error.message}`)
+    if (error instanceof CliFailure) throw new CliFailure(`error: ${subject} ${error.message}`)
     throw error
   }
 }
@@ -99,11 +99,11 @@ function withErrorSubject(change: () => KubeObject, subject: string): KubeObject
  */
 export function withRestartAnnotation<T extends KubeObject>(object: T, time: string): T {
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(object.kind ?? '')) {
-    throw new Failure('restarting is not supported')
+    throw new CliFailure('restarting is not supported')
   }
   const { spec } = object as unknown as Deployment
   if (spec?.paused) {
-    throw new Failure("can't restart paused deployment (run rollout resume first)")
+    throw new CliFailure("can't restart paused deployment (run rollout resume first)")
   }
   const template = spec!.template
   const annotations = {
@@ -116,11 +116,11 @@ export function withRestartAnnotation<T extends KubeObject>(object: T, time: str
 
 function withPause(object: KubeObject, isPaused: boolean): KubeObject {
   if (object.kind !== 'Deployment') {
-    throw new Failure(`${isPaused ? 'pausing' : 'resuming'} is not supported`)
+    throw new CliFailure(`${isPaused ? 'pausing' : 'resuming'} is not supported`)
   }
   const { paused, ...spec } = (object as Deployment).spec!
   if (Boolean(paused) === isPaused) {
-    throw new Failure(isPaused ? 'is already paused' : 'is not paused')
+    throw new CliFailure(isPaused ? 'is already paused' : 'is not paused')
   }
   return { ...object, spec: isPaused ? { ...spec, paused: true } : spec } as KubeObject
 }

@@ -12,8 +12,9 @@ import { formatRequirements, selectorRequirements } from '../../../../api/machin
 import { controllerOf, type KubeObject } from '../../../../api/object'
 import { CONTROLLERREVISIONS, REPLICASETS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure, ServerFailure } from '../../failure'
+import { ServerFailure } from '../../failure'
 import { patchLocally } from '../../writing/local-patch'
 
 export const revisionAnnotation = 'deployment.kubernetes.io/revision'
@@ -104,6 +105,6 @@ function* listReplicaSets(
   } catch (error) {
     if (!(error instanceof ServerFailure)) throw error
     const context = `failed to retrieve replica sets from deployment ${metadata.name}`
-    throw new Failure(`${context}: ${error.status.message}`)
+    throw new CliFailure(`${context}: ${error.status.message}`)
   }
 }

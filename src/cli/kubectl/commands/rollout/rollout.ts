@@ -1,5 +1,5 @@
 // The `kubectl rollout` command group. Mirrors `NewCmdRollout` in k8s.io/kubectl.
-import type { Command } from '../../command'
+import type { Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { history } from './history'
 import { pause, restart, resume } from './restart'

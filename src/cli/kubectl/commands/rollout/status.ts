@@ -2,8 +2,8 @@
 // k8s.io/kubectl.
 import type { DaemonSet, Deployment, StatefulSet } from '../../../../api/generated/apps-v1'
 import type { KubeObject } from '../../../../api/object'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { watchObject, watchTimedOut } from '../../watch-object'
 import { groupKind, printNoResourcesFound, rolloutTargets } from './targets'
@@ -21,23 +21,23 @@ export const status: Command = {
     const { flags } = call
     const revision = flags.number('revision')
     const targets = yield* rolloutTargets(call)
-    if (revision < 0) throw new Failure(`revision must be a positive integer: ${revision}`)
+    if (revision < 0) throw new CliFailure(`revision must be a positive integer: ${revision}`)
     const timeout = flags.duration('timeout') || undefined
     for (const target of targets) {
       const { namespace, name } = target
       yield* call.client.get(target.resource, { namespace, name })
       if (!Object.hasOwn(viewers, target.resource.kind)) {
-        throw new Failure(`no status viewer has been implemented for ${groupKind(target)}`)
+        throw new CliFailure(`no status viewer has been implemented for ${groupKind(target)}`)
       }
       const end = yield* watchObject(call, target, timeout, function* ({ object }) {
         if (!object || object.metadata.deletionTimestamp === null) {
-          throw new Failure('object has been deleted')
+          throw new CliFailure('object has been deleted')
         }
         const { text, isDone } = progressOf(object, revision)
         yield* call.print(text)
         return isDone || !flags.is('watch') ? true : undefined
       })
-      if (end === watchTimedOut) throw new Failure('timed out waiting for the condition')
+      if (end === watchTimedOut) throw new CliFailure('timed out waiting for the condition')
     }
     if (targets.length === 0) yield* printNoResourcesFound(call)
   },
@@ -62,7 +62,7 @@ function deploymentProgress({ metadata, spec, status = {} }: Deployment, revisio
   const { name, generation = 0, annotations } = metadata
   const running = Number(annotations?.[revisionAnnotation] ?? 0)
   if (revision > 0 && revision !== running) {
-    throw new Failure(
+    throw new CliFailure(
       `desired revision (${revision}) is different from the running revision (${running})`,
     )
   }
@@ -71,7 +71,7 @@ function deploymentProgress({ metadata, spec, status = {} }: Deployment, revisio
   }
   const condition = status.conditions?.find(({ type }) => type === 'Progressing')
   if (condition?.reason === 'ProgressDeadlineExceeded') {
-    throw new Failure(`deployment "${name}" exceeded its progress deadline`)
+    throw new CliFailure(`deployment "${name}" exceeded its progress deadline`)
   }
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0 } = status
   const desired = spec?.replicas ?? 1
@@ -98,7 +98,7 @@ const rollingUpdateOnlyMessage = 'rollout status is only available for RollingUp
 
 function daemonSetProgress({ metadata, spec, status }: DaemonSet): Progress {
   const { name, generation = 0 } = metadata
-  if (spec?.updateStrategy?.type !== 'RollingUpdate') throw new Failure(rollingUpdateOnlyMessage)
+  if (spec?.updateStrategy?.type !== 'RollingUpdate') throw new CliFailure(rollingUpdateOnlyMessage)
   if (generation > (status?.observedGeneration ?? 0)) {
     return inProgress('Waiting for daemon set spec update to be observed')
   }
@@ -116,7 +116,7 @@ function daemonSetProgress({ metadata, spec, status }: DaemonSet): Progress {
 
 function statefulSetProgress({ metadata, spec, status }: StatefulSet): Progress {
   const { type, rollingUpdate } = spec?.updateStrategy ?? {}
-  if (type !== 'RollingUpdate') throw new Failure(rollingUpdateOnlyMessage)
+  if (type !== 'RollingUpdate') throw new CliFailure(rollingUpdateOnlyMessage)
   const observed = status?.observedGeneration ?? 0
   if (observed === 0 || (metadata.generation ?? 0) > observed) {
     return inProgress('Waiting for statefulset spec update to be observed')

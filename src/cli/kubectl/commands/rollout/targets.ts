@@ -1,7 +1,7 @@
 // Argument handling that the `kubectl rollout` subcommands share.
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure } from '../../failure'
 import { type Target, targetsOf } from '../../select'
 
 /**
@@ -11,7 +11,7 @@ import { type Target, targetsOf } from '../../select'
 export function* rolloutTargets(call: Call): Task<readonly Target[]> {
   const { flags, args } = call
   if (args.length === 0 && flags.list('filename').length === 0 && !flags.text('kustomize')) {
-    throw new Failure('required resource not specified')
+    throw new CliFailure('required resource not specified')
   }
   return yield* targetsOf(call, args, { selectsAll: true })
 }

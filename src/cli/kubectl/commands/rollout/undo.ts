@@ -6,9 +6,9 @@ import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
 import { semanticEqual } from '../../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure, ServerFailure, tryEach } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
+import { ServerFailure, tryEach } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import type { Target } from '../../select'
@@ -42,7 +42,7 @@ export const undo: Command = {
       const location = objectLocation(target.namespace, target.name)
       const object: KubeObject = yield* call.client.get(target.resource, location)
       if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(target.resource.kind)) {
-        throw new Failure(`no rollbacker has been implemented for "${groupKind(target)}"`)
+        throw new CliFailure(`no rollbacker has been implemented for "${groupKind(target)}"`)
       }
       if (object.metadata.annotations?.[lastAppliedAnnotationKey] !== undefined) {
         yield* call.printError(managedByApplyWarning(`${target.resource.resource}/${target.name}`))
@@ -74,7 +74,7 @@ function* rollBack(
   }
   const { paused, template } = (object as Deployment).spec!
   if (paused) {
-    throw new Failure(
+    throw new CliFailure(
       "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
     )
   }
@@ -88,7 +88,7 @@ function* rollBack(
     yield* writer.patch(target.resource, objectLocation(target.namespace, target.name), patch)
   } catch (error) {
     if (!(error instanceof ServerFailure)) throw error
-    throw new Failure(`failed restoring revision ${toRevision}: ${error.status.message}`)
+    throw new CliFailure(`failed restoring revision ${toRevision}: ${error.status.message}`)
   }
   return 'rolled back'
 }
@@ -98,8 +98,8 @@ function revisionFor(object: KubeObject, all: readonly Revision[], toRevision: n
   const found = toRevision === 0 ? all.at(-2) : all.find(({ number }) => number === toRevision)
   if (found) return found
   if (toRevision !== 0)
-    throw new Failure(`unable to find specified revision ${toRevision} in history`)
-  throw new Failure(
+    throw new CliFailure(`unable to find specified revision ${toRevision} in history`)
+  throw new CliFailure(
     object.kind === 'Deployment'
       ? `no rollout history found for deployment "${object.metadata.name}"`
       : 'no last revision to roll back to',

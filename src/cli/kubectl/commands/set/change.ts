@@ -3,8 +3,9 @@
 import { semanticEqual } from '../../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { Failure, ServerFailure, throwAll, UnprefixedFailure } from '../../failure'
+import { ServerFailure, throwAll, UnprefixedFailure } from '../../failure'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { type FetchedObject, sendChange } from '../../writing/change'
 import type { ObjectWriter } from '../../writing/writing'
@@ -31,14 +32,14 @@ export function* changeEach(
   { operation, errorPrefix, change }: SetChange,
 ): Task<void> {
   const printer = new ObjectPrinter(call, { operation, isBuilt: true })
-  const failures: Failure[] = []
+  const failures: CliFailure[] = []
   const changes: { readonly found: FetchedObject; readonly after: KubeObject }[] = []
   for (const found of all) {
     const { resource, name } = found.target
     const failure = catchFailure(() => changes.push({ found, after: change(found.object) }))
     if (failure instanceof UnprefixedFailure) failures.push(failure)
     else if (failure) {
-      failures.push(new Failure(`error: ${resource.resource}/${name} ${failure.message}\n`))
+      failures.push(new CliFailure(`error: ${resource.resource}/${name} ${failure.message}\n`))
     }
   }
   for (const { found, after } of changes) {
@@ -47,18 +48,18 @@ export function* changeEach(
       yield* printer.print(yield* sendChange(call, writer, found, after))
     } catch (error) {
       if (!(error instanceof ServerFailure)) throw error
-      failures.push(new Failure(errorPrefix + (error.status.message ?? '')))
+      failures.push(new CliFailure(errorPrefix + (error.status.message ?? '')))
     }
   }
   throwAll(failures)
 }
 
-function catchFailure(action: () => void): Failure | undefined {
+function catchFailure(action: () => void): CliFailure | undefined {
   try {
     action()
     return undefined
   } catch (error) {
-    if (error instanceof Failure) return error
+    if (error instanceof CliFailure) return error
     throw error
   }
 }
@@ -68,5 +69,5 @@ export const noResourcesMessage =
 
 export function validateSelection({ flags }: Call): void {
   if (!flags.is('all') || !flags.text('selector')) return
-  throw new Failure('cannot set --all and --selector at the same time')
+  throw new CliFailure('cannot set --all and --selector at the same time')
 }

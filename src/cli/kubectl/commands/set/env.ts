@@ -5,9 +5,8 @@ import type { Task } from '../../../../sim/task'
 import { textOf } from '../../../../std/bytes'
 import { compareText, goQuote } from '../../../../std/go-text'
 import { readAll } from '../../../../userland/shell/streams'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { targetsOf } from '../../select'
 import { fetchAllObjects } from '../../writing/change'
@@ -83,17 +82,21 @@ function splitEnvArgs(args: readonly string[]) {
   if (first < 0) return { resources: args, words: [] }
   const envArgs = args.slice(first)
   if (envArgs.every(isVariable)) return { resources: args.slice(0, first), words: envArgs }
-  throw new Failure(`all resources must be specified before environment changes: ${args.join(' ')}`)
+  throw new CliFailure(
+    `all resources must be specified before environment changes: ${args.join(' ')}`,
+  )
 }
 
 function validateFlags({ flags }: Call, resources: readonly string[]): void {
   if (flags.list('filename').length === 0 && resources.length === 0)
-    throw new Failure(noResourcesMessage)
+    throw new CliFailure(noResourcesMessage)
   if (flags.is('list') && flags.text('output')) {
-    throw new Failure('--list and --output may not be specified together')
+    throw new CliFailure('--list and --output may not be specified together')
   }
   if (flags.list('keys').length > 0 && !flags.text('from')) {
-    throw new Failure('when specifying --keys, a configmap or secret must be provided with --from')
+    throw new CliFailure(
+      'when specifying --keys, a configmap or secret must be provided with --from',
+    )
   }
 }
 
@@ -109,13 +112,13 @@ function* readEnvChanges(call: Call, envArgs: readonly string[]): Task<EnvChange
     if (arg === '-') set.push(...parseEnvLines(textOf(yield* readAll(call.env.input))))
     else if (index >= 0) {
       const name = arg.slice(0, index)
-      if (!envVarNamePattern.test(name)) throw new Failure(invalidEnvVarMessage(name))
+      if (!envVarNamePattern.test(name)) throw new CliFailure(invalidEnvVarMessage(name))
       set.push(variable(name, arg.slice(index + 1)))
     } else if (arg.endsWith('-')) removed.push(arg.slice(0, -1))
-    else throw new Failure(`unknown environment variable: ${arg}`)
+    else throw new CliFailure(`unknown environment variable: ${arg}`)
   }
   if (removed.some((name) => set.some((envVar) => envVar.name === name))) {
-    throw new Failure(
+    throw new CliFailure(
       'can not both modify and remove the same environment variable in the same command',
     )
   }
@@ -150,7 +153,7 @@ function* envVarsFromSource(call: Call): Task<readonly EnvVar[]> {
     )
     const isSecret = resource.kind === 'Secret'
     if (!isSecret && resource.kind !== 'ConfigMap') {
-      throw new Failure('unsupported resource specified in --from')
+      throw new CliFailure('unsupported resource specified in --from')
     }
     for (const key of Object.keys(source.data ?? {}).toSorted(compareText)) {
       if (keys.length > 0 && !keys.includes(key)) continue
@@ -175,7 +178,7 @@ function updateEnv({ flags }: Call, container: Container, { set, removed }: EnvC
   if (!flags.is('overwrite')) {
     const overwritten = before.find((old) => set.some(({ name }) => name === old.name))
     if (overwritten) {
-      throw new Failure(
+      throw new CliFailure(
         `'${overwritten.name}' already has a value (${overwritten.value ?? ''}), and --overwrite is false`,
       )
     }

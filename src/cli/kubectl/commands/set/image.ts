@@ -2,8 +2,9 @@
 
 import type { KubeObject } from '../../../../api/object'
 import { goQuote } from '../../../../std/go-text'
-import type { Command } from '../../command'
-import { Failure, throwAll, UnprefixedFailure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Command } from '../../call'
+import { throwAll, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { fetchAllObjects } from '../../writing/change'
 import { parsePairArgs, splitPairs } from '../../writing/pairs'
@@ -19,17 +20,17 @@ export const setImage: Command = {
     const { resources, pairArgs } = splitPairs(call.args, 'image')
     const { set: images } = parsePairArgs(pairArgs, 'image', false)
     const found = yield* fetchAllObjects(call, resources)
-    const failures: Failure[] = []
+    const failures: CliFailure[] = []
     if (flags.is('all') && flags.text('selector')) {
-      failures.push(new Failure('cannot set --all and --selector at the same time'))
+      failures.push(new CliFailure('cannot set --all and --selector at the same time'))
     }
     if (resources.length === 0 && flags.list('filename').length === 0 && !flags.text('kustomize')) {
-      failures.push(new Failure(noResourcesMessage))
+      failures.push(new CliFailure(noResourcesMessage))
     }
-    if (images.size === 0) failures.push(new Failure('at least one image update is required'))
+    if (images.size === 0) failures.push(new CliFailure('at least one image update is required'))
     if (images.size > 1 && images.has('*')) {
       failures.push(
-        new Failure(
+        new CliFailure(
           'all containers are already specified by *, but saw more than one container_name=container_image pairs',
         ),
       )

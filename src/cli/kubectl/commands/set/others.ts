@@ -4,9 +4,8 @@ import type { Service } from '../../../../api/generated/core-v1'
 import type { ClusterRoleBinding, Subject } from '../../../../api/generated/rbac-v1'
 import { parseLabelSelector } from '../../../../api/machinery/selectors'
 import type { KubeObject } from '../../../../api/object'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { fetchAllObjects, forEachFetched, sendChange } from '../../writing/change'
@@ -20,20 +19,20 @@ export const setSelector: Command = {
   *run(call) {
     const writer = yield* createObjectWriter(call)
     const last = call.args.at(-1)
-    if (last === undefined) throw new Failure('one selector is required')
+    if (last === undefined) throw new CliFailure('one selector is required')
     const parsed = parseLabelSelector(last)
-    if (!parsed.ok) throw new Failure(parsed.error)
+    if (!parsed.ok) throw new CliFailure(parsed.error)
     const { matchLabels, matchExpressions = [] } = toLabelSelector(parsed.selector)
     const printer = new ObjectPrinter(call, { operation: 'selector updated' })
     yield* forEachFetched(call, call.args.slice(0, -1), function* (found) {
       if (found.object.kind !== 'Service') {
-        throw new Failure('setting a selector is only supported for Services')
+        throw new CliFailure('setting a selector is only supported for Services')
       }
       if (matchExpressions.length > 0) {
         const formatted = matchExpressions
           .map(({ key, operator, values = [] }) => `{${key} ${operator} [${values.join(' ')}]}`)
           .join(' ')
-        throw new Failure(`match expression [${formatted}] not supported on this object`)
+        throw new CliFailure(`match expression [${formatted}] not supported on this object`)
       }
       const { spec } = found.object as Service
       const changed = { ...found.object, spec: { ...spec, selector: matchLabels } } as KubeObject
@@ -47,7 +46,7 @@ export const setServiceAccount: Command = {
   *run(call) {
     const writer = yield* createObjectWriter(call)
     const serviceAccountName = call.args.at(-1)
-    if (serviceAccountName === undefined) throw new Failure('serviceaccount is required')
+    if (serviceAccountName === undefined) throw new CliFailure('serviceaccount is required')
     const found = yield* fetchAllObjects(call, call.args.slice(0, -1))
     yield* changeEach(call, writer, found, {
       operation: 'serviceaccount updated',
@@ -71,7 +70,9 @@ export const setSubject: Command = {
       errorPrefix: 'failed to patch subjects to rolebinding: ',
       change(object) {
         if (object.kind !== 'RoleBinding' && object.kind !== 'ClusterRoleBinding') {
-          throw new Failure('setting subjects is only supported for RoleBinding/ClusterRoleBinding')
+          throw new CliFailure(
+            'setting subjects is only supported for RoleBinding/ClusterRoleBinding',
+          )
         }
         const { subjects = [] } = object as ClusterRoleBinding
         const isPresent = (subject: Subject) =>
@@ -93,7 +94,7 @@ function subjectsFromFlags({ flags, namespace: defaultNamespace }: Call): readon
   const sortedFlagValues = (name: string) => [...new Set(flags.list(name))].toSorted()
   const accounts = sortedFlagValues('serviceaccount').map((arg): Subject => {
     const [namespace, name, ...more] = arg.split(':')
-    if (!name || more.length > 0) throw new Failure('serviceaccount must be <namespace>:<name>')
+    if (!name || more.length > 0) throw new CliFailure('serviceaccount must be <namespace>:<name>')
     return { kind: 'ServiceAccount', namespace: namespace || defaultNamespace, name }
   })
   const subjects: readonly Subject[] = [
@@ -102,5 +103,5 @@ function subjectsFromFlags({ flags, namespace: defaultNamespace }: Call): readon
     ...accounts,
   ]
   if (subjects.length > 0) return subjects
-  throw new Failure('you must specify at least one value of user, group or serviceaccount')
+  throw new CliFailure('you must specify at least one value of user, group or serviceaccount')
 }

@@ -1,8 +1,9 @@
 // `kubectl set resources`. Mirrors `SetResourcesOptions.Run` in k8s.io/kubectl.
 import type { Container } from '../../../../api/generated/core-v1'
 import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quantity'
-import type { Command } from '../../command'
-import { Failure, UnprefixedFailure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Command } from '../../call'
+import { UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { fetchAllObjects } from '../../writing/change'
 import { containerNameMatcher, withContainers, withPodSpec } from '../../writing/pod-spec'
@@ -20,7 +21,7 @@ export const setResources: Command = {
     validateSelection(call)
     const [limits, requests] = [flags.text('limits'), flags.text('requests')]
     if (!limits && !requests) {
-      throw new Failure(
+      throw new CliFailure(
         'you must specify an update to requests or limits (in the form of --requests/--limits)',
       )
     }
@@ -69,10 +70,10 @@ function parseResourceList(text: string): ResourceList {
     const parts = entry.split('=')
     const [name = '', amount = ''] = parts
     if (parts.length !== 2) {
-      throw new Failure(`invalid argument syntax ${entry}, expected <resource>=<value>`)
+      throw new CliFailure(`invalid argument syntax ${entry}, expected <resource>=<value>`)
     }
     const parsed = parseQuantity(amount)
-    if (!parsed.ok) throw new Failure(parsed.error)
+    if (!parsed.ok) throw new CliFailure(parsed.error)
     return [name, canonicalQuantity(amount) ?? amount]
   })
   return Object.fromEntries(pairs)

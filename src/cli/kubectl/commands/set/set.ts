@@ -1,5 +1,5 @@
 // The `kubectl set` command group. Mirrors `NewCmdSet` in k8s.io/kubectl.
-import type { Command } from '../../command'
+import type { Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { setEnv } from './env'
 import { setImage } from './image'

@@ -5,8 +5,9 @@ import { type KubeObject, type ResourceRef, resourcePath } from '../../../../api
 import type { ObjectList } from '../../../../client/api-client'
 import { aggregatedErrorMessage } from '../../../../client/result'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import type { Call } from '../../call'
-import { bodyOf, Failure, ServerFailure } from '../../failure'
+import { bodyOf, ServerFailure } from '../../failure'
 
 /** The query parameters of a list request. */
 export type Selectors = { readonly [name: string]: string }
@@ -14,7 +15,7 @@ export type Selectors = { readonly [name: string]: string }
 /** Returns the selectors that are not empty. Throws if one is malformed. */
 export function parseSelectors(labelSelector: string, fieldSelector = ''): Selectors {
   for (const parsed of [parseLabelSelector(labelSelector), parseFieldSelector(fieldSelector)]) {
-    if (!parsed.ok) throw new Failure(parsed.error)
+    if (!parsed.ok) throw new CliFailure(parsed.error)
   }
   return { ...(labelSelector && { labelSelector }), ...(fieldSelector && { fieldSelector }) }
 }
@@ -30,7 +31,7 @@ export function* fetchMetrics<T extends KubeObject>(
 ): Task<readonly T[]> {
   const resources = yield* client.resources()
   if (!resources.some(({ group }) => group === ref.group)) {
-    throw new Failure('Metrics API not available')
+    throw new CliFailure('Metrics API not available')
   }
   const path = resourcePath(ref, { namespace, name })
   const response = yield* client.send<T | ObjectList<T>>({ method: 'GET', path, query })

@@ -8,9 +8,8 @@ import { NODES, PODS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
 import { minutes } from '../../../../sim/time'
 import { formatGoDuration } from '../../../../std/go-duration'
-import type { Call } from '../../call'
-import type { Command } from '../../command'
-import { Failure } from '../../failure'
+import { CliFailure } from '../../../cobra/failure'
+import type { Call, Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
 import { fetchMetrics, parseSelectors, type Selectors } from './metrics'
 import { formatNodeMetrics, formatPodMetrics } from './printer'
@@ -22,10 +21,12 @@ function validate(call: Call, kind: 'node' | 'pod', query: Selectors): void {
   const { flags, args } = call
   if (args.length > 1) throw call.usageError(`${kind} [NAME | -l label]`)
   if (!['', 'cpu', 'memory'].includes(flags.text('sort-by'))) {
-    throw new Failure('--sort-by accepts only cpu or memory')
+    throw new CliFailure('--sort-by accepts only cpu or memory')
   }
   if (args.length > 0 && Object.keys(query).length > 0) {
-    throw new Failure(`only one of NAME or ${kind === 'node' ? '--' : ''}selector can be provided`)
+    throw new CliFailure(
+      `only one of NAME or ${kind === 'node' ? '--' : ''}selector can be provided`,
+    )
   }
 }
 
@@ -36,7 +37,7 @@ const node: Command = {
     const query = parseSelectors(flags.text('selector'))
     validate(call, 'node', query)
     const metrics = yield* fetchMetrics(call, NODEMETRICS, { query })
-    if (metrics.length === 0) throw new Failure('metrics not available yet')
+    if (metrics.length === 0) throw new CliFailure('metrics not available yet')
     const [name] = args
     const nodes = name
       ? [yield* client.get(NODES, { name })]
@@ -52,9 +53,9 @@ function* verifyEmptyMetrics(call: Call, query: Selectors): Task<void> {
     const age = call.env.now() - (parseTime(pod.metadata.creationTimestamp ?? '') ?? 0)
     if (age <= metricsCreationDelay) continue
     const ageText = formatGoDuration(age * 1000)
-    throw new Failure(`Metrics not available for pod ${keyOf(pod)}, age: ${ageText}`)
+    throw new CliFailure(`Metrics not available for pod ${keyOf(pod)}, age: ${ageText}`)
   }
-  if (pods.length > 0) throw new Failure('metrics not available yet')
+  if (pods.length > 0) throw new CliFailure('metrics not available yet')
 }
 
 const pod: Command = {

@@ -2,7 +2,8 @@
 import type { ConfigMap } from '../../../../api/generated/core-v1'
 import type { Task } from '../../../../sim/task'
 import { toYaml } from '../../../../std/yaml-text'
-import { type KubeadmCall, KubeadmFailure, listFlag } from '../call'
+import { CliFailure } from '../../../cobra/failure'
+import { type KubeadmCall, listFlag } from '../call'
 import {
   type ClusterConfiguration,
   listIn,
@@ -103,7 +104,7 @@ export function* printInitDefaults(call: KubeadmCall): Task<void> {
   const components = listFlag(call, 'component-configs').map((kind) => {
     if (kind === 'KubeletConfiguration') return installed.kubelet
     if (kind !== 'KubeProxyConfiguration') {
-      throw new KubeadmFailure(
+      throw new CliFailure(
         '--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]',
       )
     }

@@ -1,6 +1,7 @@
 // `kubeadm init` and `kubeadm init phase`. Mirrors `newCmdInit` in cmd/kubeadm/app/cmd.
 import type { Task } from '../../../../sim/task'
-import { type KubeadmCall, KubeadmFailure, listFlag, runPhase } from '../call'
+import { CliFailure } from '../../../cobra/failure'
+import { type KubeadmCall, listFlag, runPhase } from '../call'
 import { validateMachineFlags } from '../node-setup'
 import { clusterPhases } from './cluster-phases'
 import { loadInitData } from './init-configuration'
@@ -13,7 +14,7 @@ function selectPhases(selector: string): typeof phases {
   const selected = phases.filter(([name]) => `${name}/`.startsWith(`${selector}/`))
   if (selected.length > 0) return selected
   const names = phases.map(([name]) => name).join(', ')
-  throw new KubeadmFailure(`invalid phase name: ${selector}; the phases are ${names}`)
+  throw new CliFailure(`invalid phase name: ${selector}; the phases are ${names}`)
 }
 
 export function* init(call: KubeadmCall): Task<void> {

@@ -7,12 +7,12 @@ import {
   kubeletKubeconfig,
 } from '../../../../api/pki/kubeadm'
 import type { Task } from '../../../../sim/task'
+import { CliFailure } from '../../../cobra/failure'
 import { stopUnit } from '../../programs/systemctl'
 import {
   etcdDirectory,
   isControlPlane,
   isListening,
-  KubeadmFailure,
   kubernetesDirectory,
   manifestDirectory,
   manifestPath,
@@ -57,11 +57,10 @@ function* preflight({ call, configuration }: InitData): Task<void> {
     ...missingResources(call),
     ...controlPlaneProblems(call, !hasExternalEtcd, common),
   ])
-  if (!call.host.isMaster)
-    throw new KubeadmFailure('kubarium: only a master can run a control plane')
+  if (!call.host.isMaster) throw new CliFailure('kubarium: only a master can run a control plane')
   if (hasExternalEtcd === manifestsFor(call, configuration).has('etcd')) {
     const field = hasExternalEtcd ? 'etcd.local' : 'etcd.external'
-    throw new KubeadmFailure(`kubarium: on these machines, the ClusterConfiguration needs ${field}`)
+    throw new CliFailure(`kubarium: on these machines, the ClusterConfiguration needs ${field}`)
   }
   yield* pullControlPlane(call, kubernetesVersion, 'preflight')
 }

@@ -1,7 +1,8 @@
 // Validates the input of `kubeadm init` and `join`: cmd/kubeadm/app/apis/kubeadm/validation.
 import { formatAddressRange, isInRange, parseRange } from '../../../../api/machinery/address-range'
 import type { Task } from '../../../../sim/task'
-import { type KubeadmCall, KubeadmFailure, warn } from '../call'
+import { CliFailure } from '../../../cobra/failure'
+import { type KubeadmCall, warn } from '../call'
 import type { ClusterConfiguration } from '../cluster-configuration'
 import { kubeadmApiVersion } from '../configuration-file'
 
@@ -16,12 +17,12 @@ const nodeMaskDifferenceMax = 16
 export function* validateDocuments(call: KubeadmCall, command: 'init' | 'join'): Task<void> {
   const mixed = [...call.flags.keys()].filter((flag) => !flagWithConfig.test(flag))
   if (mixed.length > 0) {
-    throw new KubeadmFailure(`can not mix '--config' with arguments [${mixed.sort().join(' ')}]`)
+    throw new CliFailure(`can not mix '--config' with arguments [${mixed.sort().join(' ')}]`)
   }
   const isJoin = command === 'join'
   const kinds = isJoin ? ['JoinConfiguration'] : ['InitConfiguration', 'ClusterConfiguration']
   if (!kinds.some((kind) => call.documents.has(kind))) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       isJoin
         ? 'no JoinConfiguration found in the supplied config'
         : 'no InitConfiguration or ClusterConfiguration kind was found in the YAML file',
@@ -40,7 +41,7 @@ export function* validateDocuments(call: KubeadmCall, command: 'init' | 'join'):
     } else if (apiVersion === 'kubeadm.k8s.io/v1beta3') {
       yield* warn(call, 'common.go:100', `your configuration file uses a deprecated ${spec}`)
     } else if (apiVersion !== kubeadmApiVersion) {
-      throw new KubeadmFailure(`your configuration file uses an old ${spec}`)
+      throw new CliFailure(`your configuration file uses an old ${spec}`)
     }
   }
 }
@@ -102,18 +103,18 @@ export function* validateCluster(
 ): Task<void> {
   const { kubernetesVersion, controlPlaneEndpoint: endpoint } = configuration
   if (!/^v1\.36\.\d+$/.test(kubernetesVersion)) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `Kubarium doesn't simulate the Kubernetes version "${kubernetesVersion}"; use ${host.build.gitVersion}`,
     )
   }
   if (endpoint && !/^[a-z\d.-]+:6443$/.test(endpoint)) {
-    throw new KubeadmFailure(
+    throw new CliFailure(
       `controlPlaneEndpoint: Invalid value: "${endpoint}": Kubarium needs an IPv4 address or a DNS name, and the port 6443`,
     )
   }
   const errors = subnetFields.flatMap((field) => subnetErrors(configuration, field))
   if (errors.length > 0) {
-    throw new KubeadmFailure(errors.length > 1 ? `[${errors.join(', ')}]` : errors[0])
+    throw new CliFailure(errors.length > 1 ? `[${errors.join(', ')}]` : errors[0])
   }
   for (const field of subnetFields) {
     for (const cidr of configuration[field].split(',')) {

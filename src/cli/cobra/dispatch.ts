@@ -1,7 +1,7 @@
 // Finds a subcommand, or suggests one, like cobra's `Find` and `SuggestionsFor`.
 
-import { Failure } from './failure'
-import type { Flag } from './flags'
+import type { Flag } from '../../std/pflag/flags'
+import { CliFailure } from '../cobra/failure'
 
 interface CommandTree<C> {
   readonly name: string
@@ -55,13 +55,13 @@ function takesValue(flags: readonly Flag[], arg: string): boolean {
 }
 
 /** Creates the failure for a name that is none of `root`'s commands. It lists similar names. */
-export function unknownCommand<C extends CommandTree<C>>(root: C, typedName: string): Failure {
+export function unknownCommand<C extends CommandTree<C>>(root: C, typedName: string): CliFailure {
   const similar = (root.commands ?? []).filter(
     ({ name }) => name.startsWith(typedName) || isSimilar(name, typedName),
   )
   const suggestions = similar.map(({ name }) => `\t${name}\n`).join('')
   const hint = suggestions ? `\n\nDid you mean this?\n${suggestions}` : ''
-  return new Failure(`unknown command "${typedName}" for "${root.name}"${hint}`)
+  return new CliFailure(`unknown command "${typedName}" for "${root.name}"${hint}`)
 }
 
 /**
