@@ -28,6 +28,7 @@ const table = {
     'lessons',
     'cluster',
     'kubectl',
+    'cobra/failure',
     'shell/streams',
     'files',
     'lab',
@@ -89,6 +90,7 @@ const table = {
     'login',
     'helm',
     'kubectl',
+    'cobra',
     'runtime',
     'images',
     'shell',
@@ -101,6 +103,7 @@ const table = {
   ],
   'cli/login': [
     'kubectl/pods/background-read',
+    'cobra',
     'runtime',
     'network/(endpoints|kernel|proxy-settings|rules|rule-table|virtual-servers)',
     'images/(bases/base|packages/apt|servers/lines)',
@@ -113,8 +116,20 @@ const table = {
     'api',
     'sim',
   ],
-  'cli/helm': ['kubectl', 'lab/charts', 'shell', 'net', 'codecs', 'files', 'client', 'api', 'sim'],
+  'cli/helm': [
+    'kubectl',
+    'cobra',
+    'lab/charts',
+    'shell',
+    'net',
+    'codecs',
+    'files',
+    'client',
+    'api',
+    'sim',
+  ],
   'cli/kubectl': [
+    'cobra',
     'shell/(process|streams)',
     'net',
     'codecs',
@@ -123,6 +138,7 @@ const table = {
     'api',
     'sim/(task|time)',
   ],
+  'cli/cobra': ['shell/streams', 'sim/task'],
 
   'add-ons/coredns': ['runtime/pod-program', 'net', 'dns', 'client', 'api', 'sim'],
   'add-ons/flannel': [

@@ -1,9 +1,11 @@
 // Parses and validates metrics-server's command line: its `Options` and `KubeletClientOptions`.
+
 import { aggregateMessages } from '../../api/machinery/field'
 import { parseLabelSelector, type Requirements } from '../../api/machinery/selectors'
 import { type Micros, seconds } from '../../sim/time'
-import { formatGoDuration, parseGoDuration } from '../../std/go-duration'
-import { goQuote } from '../../std/go-text'
+import { formatGoDuration } from '../../std/go-duration'
+import { defineFlags, type Flags } from '../../std/pflag/flags'
+import { parseFlagSet } from '../../std/pflag/parse'
 import { serviceAccountDirectory } from '../in-cluster/client'
 
 export interface Options {
@@ -24,75 +26,29 @@ export interface Options {
   readonly alwaysAllowedPaths: readonly string[]
 }
 
-const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
-
-const booleanFlags = words(`authentication-skip-lookup authentication-tolerate-lookup-failure
-  contention-profiling deprecated-kubelet-completely-insecure disable-http2-serving
-  enable-priority-and-fairness kubelet-insecure-tls kubelet-use-node-status-port logtostderr
-  permit-address-sharing permit-port-sharing profiling`)
-
-const valueFlags = words(`advertise-address authentication-kubeconfig authorization-kubeconfig
-  authentication-token-webhook-cache-ttl authorization-always-allow-paths
-  authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl
-  bind-address cert-dir client-ca-file feature-gates http2-max-streams-per-connection kubeconfig
-  kubelet-certificate-authority kubelet-client-certificate kubelet-client-key kubelet-port
-  kubelet-preferred-address-types kubelet-request-timeout log-flush-frequency logging-format
-  metric-resolution node-selector request-timeout requestheader-allowed-names
-  requestheader-client-ca-file requestheader-extra-headers-prefix requestheader-group-headers
-  requestheader-username-headers secure-port shutdown-delay-duration stderrthreshold tls-cert-file
-  tls-cipher-suites tls-min-version tls-private-key-file v vmodule`)
-
-const shorthands: ReadonlyMap<string, string> = new Map([
-  ['l', 'node-selector'],
-  ['v', 'v'],
-])
-
-const defaults: ReadonlyMap<string, string> = new Map([
-  ['authorization-always-allow-paths', '/healthz,/readyz,/livez'],
-  ['cert-dir', 'apiserver.local.config/certificates'],
-  ['kubelet-port', '10250'],
-  ['kubelet-preferred-address-types', 'Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP'],
-  ['kubelet-request-timeout', '10s'],
-  ['metric-resolution', '1m'],
-  ['secure-port', '443'],
-])
+const definitions = defineFlags({
+  bool: `authentication-skip-lookup authentication-tolerate-lookup-failure contention-profiling
+    deprecated-kubelet-completely-insecure disable-http2-serving enable-priority-and-fairness
+    kubelet-insecure-tls kubelet-use-node-status-port logtostderr permit-address-sharing
+    permit-port-sharing profiling`,
+  duration: 'kubelet-request-timeout=10s metric-resolution=1m',
+  int: 'kubelet-port=10250 secure-port=443',
+  string: `advertise-address authentication-kubeconfig authentication-token-webhook-cache-ttl
+    authorization-kubeconfig authorization-always-allow-paths=/healthz,/readyz,/livez
+    authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl
+    bind-address cert-dir=apiserver.local.config/certificates client-ca-file feature-gates
+    http2-max-streams-per-connection kubeconfig kubelet-certificate-authority
+    kubelet-client-certificate kubelet-client-key
+    kubelet-preferred-address-types=Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP
+    log-flush-frequency logging-format l|node-selector request-timeout requestheader-allowed-names
+    requestheader-client-ca-file requestheader-extra-headers-prefix requestheader-group-headers
+    requestheader-username-headers shutdown-delay-duration stderrthreshold tls-cert-file
+    tls-cipher-suites tls-min-version tls-private-key-file v|v vmodule`,
+})
 
 const resolutionMin = seconds(10)
 
-/** Returns pflag's message for an invalid value. Undefined if the value is valid. */
-function validateValue(name: string, value: string): string | undefined {
-  let error: string | undefined
-  if (booleanFlags.has(name) && !/^([01tf]|true|false)$/i.test(value)) {
-    error = `strconv.ParseBool: parsing ${goQuote(value)}: invalid syntax`
-  } else if (/^(kubelet|secure)-port$/.test(name) && !/^\d{1,5}$/.test(value)) {
-    error = `strconv.ParseInt: parsing ${goQuote(value)}: invalid syntax`
-  } else if (name === 'metric-resolution' || name === 'kubelet-request-timeout') {
-    const duration = parseGoDuration(value)
-    if (typeof duration === 'string') error = duration
-  }
-  return error && `invalid argument ${goQuote(value)} for "--${name}" flag: ${error}`
-}
-
-function parseFlags(args: readonly string[]): ReadonlyMap<string, string> | string {
-  const flags = new Map(defaults)
-  for (let index = 0; index < args.length; index++) {
-    const arg = args[index] as string
-    const [, long, short, attached] = /^(?:--([^=]+)|-([^-]))(?:=?(.+)|=)?$/s.exec(arg) ?? []
-    if (long === undefined && short === undefined) continue
-    const name = long ?? shorthands.get(short as string)
-    if (name === undefined) return `unknown shorthand flag: '${short}' in ${arg}`
-    if (!booleanFlags.has(name) && !valueFlags.has(name)) return `unknown flag: --${name}`
-    const implied = () => (booleanFlags.has(name) ? 'true' : args[++index])
-    const value = attached ?? (arg.endsWith('=') ? '' : implied())
-    if (value === undefined) return `flag needs an argument: ${arg}`
-    const error = validateValue(name, value)
-    if (error) return error
-    flags.set(name, value)
-  }
-  return flags
-}
-
-function validate(options: Options, flags: ReadonlyMap<string, string>): readonly string[] {
+function validate(options: Options, flags: Flags): readonly string[] {
   const { resolution, kubeletTimeout, skipsKubeletVerification } = options
   const [period, timeout] = [resolution, kubeletTimeout].map((t) => formatGoDuration(t * 1000))
   const checks: readonly (readonly [isInvalid: boolean, message: string])[] = [
@@ -115,27 +71,24 @@ function validate(options: Options, flags: ReadonlyMap<string, string>): readonl
 
 /** Returns the error message if a flag is unknown or invalid. */
 export function parseOptions(args: readonly string[]): Options | string {
-  const flags = parseFlags(args)
-  if (typeof flags === 'string') return flags
-  const text = (name: string) => flags.get(name) ?? ''
-  const isSet = (name: string) => /^[1t]/i.test(text(name))
-  const duration = (name: string) => parseGoDuration(text(name)) as Micros
-  const selector = parseLabelSelector(text('node-selector'))
+  const { flags, error } = parseFlagSet(definitions, args)
+  if (error) return error.message
+  const selector = parseLabelSelector(flags.text('node-selector'))
   if (!selector.ok) return selector.error
   const options: Options = {
-    securePort: Number(text('secure-port')),
-    certDir: text('cert-dir'),
-    resolution: duration('metric-resolution'),
+    securePort: flags.number('secure-port'),
+    certDir: flags.text('cert-dir'),
+    resolution: flags.duration('metric-resolution'),
     nodeSelector: selector.selector,
-    addressTypes: text('kubelet-preferred-address-types').split(','),
-    kubeletPort: Number(text('kubelet-port')),
-    usesNodeStatusPort: isSet('kubelet-use-node-status-port'),
-    kubeletTimeout: duration('kubelet-request-timeout'),
-    skipsKubeletVerification: isSet('kubelet-insecure-tls'),
+    addressTypes: flags.text('kubelet-preferred-address-types').split(','),
+    kubeletPort: flags.number('kubelet-port'),
+    usesNodeStatusPort: flags.is('kubelet-use-node-status-port'),
+    kubeletTimeout: flags.duration('kubelet-request-timeout'),
+    skipsKubeletVerification: flags.is('kubelet-insecure-tls'),
     kubeletCaFile:
       flags.get('kubelet-certificate-authority') ?? `${serviceAccountDirectory}/ca.crt`,
-    tlsCertFile: text('tls-cert-file'),
-    alwaysAllowedPaths: text('authorization-always-allow-paths').split(','),
+    tlsCertFile: flags.text('tls-cert-file'),
+    alwaysAllowedPaths: flags.text('authorization-always-allow-paths').split(','),
   }
   const errors = validate(options, flags)
   return errors.length > 0 ? aggregateMessages(errors) : options

@@ -1,7 +1,8 @@
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
 import { goQuote } from '../../std/go-text'
-import type { Flag, Flags } from '../../std/pflag/flags'
+import type { Flags } from '../../std/pflag/flags'
+import type { Command as CobraCommand } from '../cobra/command'
 import { CliFailure } from '../cobra/failure'
 import { Client } from '../kubectl/client'
 import type { Environment, Server } from '../kubectl/environment'
@@ -55,11 +56,6 @@ export class Call {
     return this.#namespace || 'default'
   }
 
-  /** Whether one of the boolean flags is true. The command doesn't need to define them. */
-  isSet(...names: readonly string[]): boolean {
-    return names.some((name) => this.flags.has(name) && this.flags.is(name))
-  }
-
   /** Requests the API server's version once. This is also Helm's `IsReachable`. */
   *serverVersion(): Task<ServerVersion> {
     try {
@@ -104,20 +100,8 @@ function withUserAgent(server: Server): Server {
   }
 }
 
-/** A command or a group of subcommands, such as `install`, `get` or `get values`. */
-export interface Command {
-  readonly name: string
-  readonly aliases?: readonly string[]
-  /** The one-line summary in the help. */
+export interface Command extends CobraCommand<Call> {
   readonly short: string
-  /** The operands in the Usage line, such as `[NAME] [CHART]`. */
-  readonly usage?: string
-  /** Command lines for the help. */
-  readonly examples?: readonly string[]
   /** The number of operands. Without `max`, there is no limit. Undefined if it takes none. */
   readonly args?: readonly [min: number, max?: number]
-  readonly flags?: readonly Flag[]
-  readonly commands?: readonly Command[]
-  /** Runs the command. It fails by throwing a `HelmError`, which is printed after `Error: `. */
-  run?(call: Call): Task<void>
 }

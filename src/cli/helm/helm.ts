@@ -3,9 +3,8 @@
 import { notSimulatedNotice } from '../../api/machinery/not-simulated'
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
-import { parseFlagSet } from '../../std/pflag/parse'
-import { findSubcommand, unknownCommand } from '../cobra/dispatch'
-import { CliFailure } from '../cobra/failure'
+import { type Cli, parseCommandLine, unknownCommandMessage } from '../cobra/dispatch'
+import { CliFailure, exitCodeOf } from '../cobra/failure'
 import type { Environment } from '../kubectl/environment'
 import type { Command } from './call'
 import { Call } from './call'
@@ -18,54 +17,45 @@ import { addBuiltIn } from './repository/built-in'
 const root: Command = {
   name: 'helm',
   short: 'Helm installs packages of manifests, called charts. An installed chart is a release.',
-  examples: [addBuiltIn, 'helm search repo', 'helm install demo kubarium/web', 'helm create mine'],
+  examples: `${addBuiltIn}\nhelm search repo\nhelm install demo kubarium/web\nhelm create mine`,
   commands,
 }
 
 const unsimulatedCommands = ['completion', 'plugin', 'push', 'registry', 'verify']
 
+const helm: Cli<Command> = {
+  root,
+  globalFlags,
+  describeUnknownCommand(word, { command }) {
+    if (command !== root) return undefined
+    return unsimulatedCommands.includes(word)
+      ? `Kubarium doesn't simulate "helm ${word}". To use your own Helm with this cluster, choose "Use my own kubectl" or run "kubarium serve".`
+      : `${unknownCommandMessage(root, word)}\nRun 'helm --help' for usage.`
+  },
+}
+
 /** Runs `helm` and returns its exit code. `args` doesn't include the program name. */
-export function* runHelm(env: Environment, args: readonly string[]): Task<number> {
-  try {
-    yield* run(env, args[0] === 'help' ? [...args.slice(1), '--help'] : args)
-    return 0
-  } catch (error) {
-    yield* env.errors.write(bytesOf(`Error: ${messageOf(error)}\n`))
-    return 1
-  }
+export function runHelm(env: Environment, args: readonly string[]): Task<number> {
+  return exitCodeOf(run(env, args), (failure) =>
+    env.errors.write(bytesOf(`Error: ${messageOf(failure)}\n`)),
+  )
 }
 
 function* run(env: Environment, args: readonly string[]): Task<void> {
-  const { command, path, remainingArgs } = findSubcommand(root, globalFlags, args)
-  if (command === root && /^[^-]/.test(args[0] ?? '')) throw missingCommand(args[0] as string)
-  const definitions = [...globalFlags, ...(command.flags ?? [])]
-  const call = new Call(env, parseFlagSet(definitions, remainingArgs))
-  if (command === root && call.args[0]) throw missingCommand(call.args[0])
-  for (const { name, deprecated } of definitions) {
-    if (deprecated && call.flags.has(name)) {
-      yield* call.printError(`Flag --${name} has been deprecated, ${deprecated}`)
-    }
-  }
-  if (call.flags.is('help') || !command.run) {
+  const { command, path, definitions, flags } = yield* parseCommandLine(helm, args, env.errors)
+  const call = new Call(env, flags)
+  if (flags.is('help') || !command.run) {
     yield* call.print(helpOf(command, path))
     return
   }
   const problem = validateOperandCount(command, call.args.length)
   if (problem) throw new CliFailure(`"${path}" ${problem}\n\nUsage:  ${usageLine(command, path)}`)
-  const notice = unsimulatedNotice(definitions, call.flags)
+  const notice = unsimulatedNotice(definitions, flags)
   if (notice) yield* call.printError(`Warning: ${notice}`)
   if (!/^(secrets?)?$/.test(env.variables.get('HELM_DRIVER') ?? '')) {
     yield* call.printError(`Warning: ${notSimulatedNotice(['HELM_DRIVER'])}`)
   }
   yield* command.run(call)
-}
-
-function missingCommand(name: string): CliFailure {
-  return new CliFailure(
-    unsimulatedCommands.includes(name)
-      ? `Kubarium doesn't simulate "helm ${name}". To use your own Helm with this cluster, choose "Use my own kubectl" or run "kubarium serve".`
-      : `${unknownCommand(root, name).message}\nRun 'helm --help' for usage.`,
-  )
 }
 
 /** Returns the message of Helm's `require` package. Undefined if the count is valid. */

@@ -11,11 +11,11 @@ export function usageLine({ usage, run }: Command, path: string): string {
 }
 
 export function helpOf(command: Command, path: string): string {
-  const { name, short, aliases, examples = [], commands = [], flags = [] } = command
+  const { name, short, aliases, examples, commands = [], flags = [] } = command
   const sections = {
     Usage: [usageLine(command, path)],
     Aliases: aliases ? [[name, ...aliases].join(', ')] : [],
-    Examples: examples,
+    Examples: examples?.split('\n') ?? [],
     'Available Commands': align(sortByName(commands).map(({ name, short }) => [name, short])),
     Flags: flagLines(flags),
     'Global Flags': flagLines(globalFlags),

@@ -1,7 +1,6 @@
 // Helm's `cli.EnvSettings`: a global flag overrides a `HELM_` variable, which overrides a default.
 
-import type { Flags } from '../../std/pflag/flags'
-import { parseFlagSet } from '../../std/pflag/parse'
+import { Flags } from '../../std/pflag/flags'
 import type { Environment } from '../kubectl/environment'
 import { globalFlags as kubectlFlags } from '../kubectl/interface/interface'
 
@@ -10,7 +9,7 @@ export type Settings = ReturnType<typeof readSettings>
 
 export function readSettings({ variables }: Environment, flags: Flags) {
   const read = (variable: string, flag = '') =>
-    (flags.has(flag) ? flags.text(flag) : variables.get(`HELM_${variable}`)) ?? ''
+    flags.get(flag) ?? variables.get(`HELM_${variable}`) ?? ''
   const home = (kind: string, directory: string) =>
     read(`${kind}_HOME`) ||
     `${variables.get(`XDG_${kind}_HOME`) || `${variables.get('HOME') ?? ''}/${directory}`}/helm`
@@ -22,7 +21,7 @@ export function readSettings({ variables }: Environment, flags: Flags) {
     HELM_CONFIG_HOME: config,
     HELM_DATA_HOME: home('DATA', '.local/share'),
     HELM_KUBEAPISERVER: read('KUBEAPISERVER', 'kube-apiserver'),
-    HELM_KUBEASGROUPS: flags.list('kube-as-group').join(',') || read('KUBEASGROUPS'),
+    HELM_KUBEASGROUPS: flags.get('kube-as-group') || read('KUBEASGROUPS'),
     HELM_KUBEASUSER: read('KUBEASUSER', 'kube-as-user'),
     HELM_KUBECAFILE: read('KUBECAFILE', 'kube-ca-file'),
     HELM_KUBECONTEXT: read('KUBECONTEXT', 'kube-context'),
@@ -40,11 +39,11 @@ export function readSettings({ variables }: Environment, flags: Flags) {
 
 /** Translates the connection settings to kubectl's flags, which its kubeconfig loader reads. */
 export function connectionFlags(settings: Settings, kubeconfig: string): Flags {
-  const pairs = [
+  const pairs: readonly (readonly [name: string, value: string])[] = [
     ['kubeconfig', kubeconfig],
     ['server', settings.HELM_KUBEAPISERVER],
     ['as', settings.HELM_KUBEASUSER],
-    ...settings.HELM_KUBEASGROUPS.split(',').map((group) => ['as-group', group]),
+    ...settings.HELM_KUBEASGROUPS.split(',').map((group) => ['as-group', group] as const),
     ['certificate-authority', settings.HELM_KUBECAFILE],
     ['context', settings.HELM_KUBECONTEXT],
     ['insecure-skip-tls-verify', settings.HELM_KUBEINSECURE_SKIP_TLS_VERIFY],
@@ -52,8 +51,7 @@ export function connectionFlags(settings: Settings, kubeconfig: string): Flags {
     ['token', settings.HELM_KUBETOKEN],
     ['namespace', settings.HELM_NAMESPACE],
   ]
-  return parseFlagSet(
-    kubectlFlags,
-    pairs.flatMap(([name, value]) => (value ? `--${name}=${value}` : [])),
-  )
+  const flags = new Flags(kubectlFlags)
+  for (const [name, value] of pairs) if (value) flags.add(name, value)
+  return flags
 }

@@ -38,15 +38,13 @@ export function* parseDeletionFlags(call: Call): Task<DeletionOptions> {
   const propagationPolicy = yield* parseCascadeFlag(call)
   const isForced = flags.is('force')
   let grace = flags.number('grace-period')
-  if (flags.defines('now') && flags.is('now')) {
+  if (flags.is('now')) {
     if (grace !== -1) throw new CliFailure('--now and --grace-period cannot be specified together')
     grace = 1
   }
   if (grace === 0 && !isForced) grace = 1
   if (grace < 0 && isForced) grace = 0
-  const usesSelector = ['all', 'selector', 'field-selector'].some(
-    (name) => flags.defines(name) && flags.has(name),
-  )
+  const usesSelector = ['all', 'selector', 'field-selector'].some((name) => flags.has(name))
   return {
     propagationPolicy,
     gracePeriodSeconds: grace,
@@ -129,8 +127,7 @@ export function* deleteAll(
   return targets.length
 }
 
-const isAllNamespaces = ({ flags }: Call) =>
-  flags.defines('all-namespaces') && flags.is('all-namespaces')
+const isAllNamespaces = ({ flags }: Call) => flags.is('all-namespaces')
 
 function uidOf(response: KubeObject | Status): string | undefined {
   if (response.kind === 'Status') return (response as Status).details?.uid

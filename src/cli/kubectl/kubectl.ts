@@ -1,11 +1,10 @@
-// The entry point of kubectl: finds the command, parses its flags and runs it. Corresponds to
-// kubectl's `NewKubectlCommand` and to cobra's dispatch.
+// The entry point of kubectl: finds the command, parses its flags and runs it. kubectl's
+// `NewKubectlCommand`.
+
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
-import type { Flag } from '../../std/pflag/flags'
-import { parseFlagSet } from '../../std/pflag/parse'
-import { findSubcommand, unknownCommand } from '../cobra/dispatch'
-import { CliFailure } from '../cobra/failure'
+import { type Cli, findCommand, parseCommandLine, unknownCommandMessage } from '../cobra/dispatch'
+import { CliFailure, exitCodeOf } from '../cobra/failure'
 import type { Command } from './call'
 import { Call } from './call'
 import { commands } from './commands'
@@ -20,46 +19,38 @@ import { unsimulatedFlagsNotice } from './unsimulated-flags'
 
 const root: Command = { ...interfaceOf(''), commands }
 
-const helpFlag: Flag = { name: 'help', short: 'h', kind: 'bool', usage: 'help', isHidden: true }
+const kubectl: Cli<Command> = {
+  root,
+  globalFlags,
+  describeUnknownCommand: (word, { command }) =>
+    command === root ? unknownCommandMessage(root, word) : undefined,
+  describeFlagError: ({ message }, { path }) => `${message}\nSee '${path} --help' for usage.`,
+}
 
 /** Runs `kubectl` and returns its exit code. `args` doesn't include the program name. */
-export function* runKubectl(env: Environment, args: readonly string[]): Task<number> {
-  try {
-    return yield* run(env, args)
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    if (error.message !== '')
-      yield* env.errors.write(bytesOf(`${formatFailure(error).replace(/\n$/, '')}\n`))
-    return error.code
-  }
+export function runKubectl(env: Environment, args: readonly string[]): Task<number> {
+  return exitCodeOf(run(env, args), function* (failure) {
+    if (failure.message === '') return
+    yield* env.errors.write(bytesOf(`${formatFailure(failure).replace(/\n$/, '')}\n`))
+  })
 }
 
 function* run(env: Environment, args: readonly string[]): Task<number> {
   if (args[0] === '__complete') {
-    return yield* complete(env, findCommand(args.slice(1, -1)), args.at(-1) as string)
+    return yield* complete(env, findCommand(kubectl, args.slice(1, -1)), args.at(-1) as string)
   }
   if (args[0] === 'help') return yield* help(env, args.slice(1))
   const preferences = preferencesFor(env, args)
   const alias = commands.some(({ name }) => name === args[0])
     ? undefined
     : preferences.aliases?.find(({ name }) => name === args[0])
-  const { command, path, remainingArgs } = findCommand(
-    alias ? expandAlias(alias, args.slice(1)) : args,
-  )
-  const definitions = [...globalFlags, helpFlag, ...(command.flags ?? [])]
-  let flags: ReturnType<typeof parseFlagSet>
-  try {
-    flags = parseFlagSet(definitions, remainingArgs)
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    const message = `${error.message}\nSee '${path} --help' for usage.`
-    throw new CliFailure(message, error.code)
-  }
+  const expanded = alias ? expandAlias(alias, args.slice(1)) : args
+  const { command, path, flags } = yield* parseCommandLine(kubectl, expanded, env.errors)
   const commandDefaults = preferences.defaults?.find(
     (defaults) => path === `${root.name} ${defaults.command}`,
   )
-  addDefaults(flags, definitions, alias?.options)
-  addDefaults(flags, definitions, commandDefaults?.options)
+  addDefaults(flags, alias?.options)
+  addDefaults(flags, commandDefaults?.options)
   const level = flags.number('v')
   const call = new Call(
     level < verbosity.urls ? env : withRequestLog(env, level),
@@ -67,11 +58,6 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
     path,
     flags,
   )
-  for (const { name, deprecated } of definitions) {
-    if (deprecated && flags.has(name)) {
-      yield* call.printError(`Flag --${name} has been deprecated, ${deprecated}`)
-    }
-  }
   if (flags.is('help')) {
     yield* call.print(helpOf(command, path))
     return 0
@@ -108,7 +94,7 @@ function* runToCompletion(call: Call, task: Task<unknown>): Task<number> {
 
 /** Runs `kubectl help [COMMAND]`, such as `kubectl help rollout status`. */
 function* help(env: Environment, args: readonly string[]): Task<number> {
-  const { command, path, remainingArgs } = findCommand(args)
+  const { command, path, remainingArgs } = findCommand(kubectl, args)
   const text = helpOf(command, path)
   const topics = remainingArgs.filter((word) => !word.startsWith('-'))
   if (command !== root || topics.length === 0) {
@@ -129,18 +115,13 @@ const stdoutHelpGroups = ['kubectl', 'kubectl certificate', 'kubectl rollout']
 
 function* printGroupHelp(call: Call): Task<number> {
   const { command, path, args } = call
-  if (args.length > 0) {
-    if (path === root.name) throw unknownCommand(root, args[0] as string)
-    if (path !== 'kubectl certificate') {
-      throw call.usageError(`unknown command "${args.join(' ')}"`)
-    }
+  if (args.length > 0 && path !== 'kubectl certificate') {
+    throw call.usageError(`unknown command "${args.join(' ')}"`)
   }
   const help = bytesOf(helpOf(command, path))
   yield* (stdoutHelpGroups.includes(path) ? call.env.output : call.env.errors).write(help)
   return path === root.name || path === 'kubectl certificate' ? 0 : 1
 }
 
-const findCommand = (args: readonly string[]) => findSubcommand(root, globalFlags, args)
-
 /** Returns the full name of the command that `args` select, such as `kubectl rollout undo`. */
-export const commandPathOf = (args: readonly string[]): string => findCommand(args).path
+export const commandPathOf = (args: readonly string[]): string => findCommand(kubectl, args).path

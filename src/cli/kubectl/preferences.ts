@@ -1,7 +1,7 @@
 // User preferences (aliases and flag defaults) from the kuberc file: kubectl's `pkg/kuberc`.
 
 import { textOf } from '../../std/bytes'
-import type { Flag, Flags } from '../../std/pflag/flags'
+import type { Flags } from '../../std/pflag/flags'
 import { parseYaml } from '../../std/yaml-text'
 import { CliFailure } from '../cobra/failure'
 import type { Environment } from './environment'
@@ -68,13 +68,8 @@ export function expandAlias(
 }
 
 /** Sets each flag in `options` to its default, unless the flag is already set. */
-export function addDefaults(
-  flags: Flags,
-  definitions: readonly Flag[],
-  options: readonly Option[] = [],
-): void {
+export function addDefaults(flags: Flags, options: readonly Option[] = []): void {
   for (const { name, default: value } of options) {
-    const flag = definitions.find((definition) => definition.name === name)
-    if (flag && !flags.has(name)) flags.add(flag, value)
+    if (flags.defines(name) && !flags.has(name)) flags.add(name, value)
   }
 }

@@ -181,8 +181,8 @@ function* listTargets(call: Call, resource: ApiResource, query: Query): Task<rea
  * becomes a deferred failure.
  */
 export function* manifestTargets(call: Call, paths: readonly string[]): Task<readonly Target[]> {
-  const isRecursive = call.flags.defines('recursive') && call.flags.is('recursive')
-  const directory = call.flags.defines('kustomize') ? call.flags.text('kustomize') : ''
+  const isRecursive = call.flags.is('recursive')
+  const directory = call.flags.text('kustomize')
   const manifestObjects: readonly ManifestObject[] = directory
     ? (yield* buildKustomization(call, directory)).map((object) => ({ object, source: directory }))
     : yield* readManifests(call, paths, isRecursive)

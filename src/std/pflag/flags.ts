@@ -1,15 +1,18 @@
-import type { Micros } from '../../sim/time'
+// The flags of a Go program and their values: spf13/pflag's `Flag` and `FlagSet`.
+
 import { parseGoDuration } from '../go-duration'
+
+/**
+ * The type of a flag's value. `strings` values are split at commas and accumulate, `array` values
+ * accumulate without splitting, and `pairs` values have the form `a=1,b=2`.
+ */
+type FlagKind = 'bool' | 'string' | 'int' | 'duration' | 'strings' | 'array' | 'pairs'
 
 export interface Flag {
   readonly name: string
   /** The flag's one-letter shorthand, such as `n` for `--namespace`. */
   readonly short?: string
-  /**
-   * The flag's value type. `strings` values are split at commas and accumulate, `array` values
-   * accumulate without splitting, and `pairs` values have the form `a=1,b=2`.
-   */
-  readonly kind: 'bool' | 'string' | 'int' | 'duration' | 'strings' | 'array' | 'pairs'
+  readonly kind: FlagKind
   /**
    * The default value as the help shows it. If omitted, the default is false, '', 0 or an empty
    * list.
@@ -27,8 +30,24 @@ export interface Flag {
 }
 
 /**
- * The parsed flags and operands of a command line. Reading the value of an undefined flag is a
- * programming error, and throws a `RangeError`.
+ * Defines flags without help texts, from a list of names for each kind. A name may have a shorthand
+ * and a default: `{ bool: 'force y|yes', string: 'o|output=json' }`.
+ */
+export function defineFlags(lists: { readonly [kind in FlagKind]?: string }): Flag[] {
+  return Object.entries(lists).flatMap(([kind, list]) =>
+    Array.from(list.matchAll(/(?:(\w)\|)?([^\s=]+)(?:=(\S+))?/g), ([, short, name = '', value]) => {
+      return { name, short, kind: kind as FlagKind, default: value, usage: '' }
+    }),
+  )
+}
+
+/** Returns the value of a flag that is passed without one. Undefined if the flag needs a value. */
+export const impliedValueOf = ({ kind, bare }: Flag): string | undefined =>
+  bare ?? (kind === 'bool' ? 'true' : undefined)
+
+/**
+ * The parsed flags and operands of a command line. A flag that the command doesn't define is unset,
+ * so that code which several commands share can read it.
  */
 export class Flags {
   readonly operands: string[] = []
@@ -40,11 +59,13 @@ export class Flags {
   readonly #definitions: ReadonlyMap<string, Flag>
   readonly #values = new Map<string, string[]>()
 
-  constructor(definitions: ReadonlyMap<string, Flag>) {
-    this.#definitions = definitions
+  /** Of two definitions with the same name, the later one wins. */
+  constructor(definitions: readonly Flag[]) {
+    this.#definitions = new Map(definitions.map((flag) => [flag.name, flag]))
   }
 
-  add({ name }: Flag, value: string): void {
+  /** Adds an occurrence of a flag, without validating the value. */
+  add(name: string, value: string): void {
     const values = this.#values.get(name)
     if (values) values.push(value)
     else this.#values.set(name, [value])
@@ -61,35 +82,42 @@ export class Flags {
    */
   subset(selected: readonly Flag[]): Flags {
     const unshadowed = selected.filter((flag) => this.#definitions.get(flag.name) === flag)
-    const flags = new Flags(new Map(selected.map((flag) => [flag.name, flag])))
-    for (const flag of unshadowed) {
-      for (const value of this.#values.get(flag.name) ?? []) flags.add(flag, value)
+    const flags = new Flags(selected)
+    for (const { name } of unshadowed) {
+      for (const value of this.#values.get(name) ?? []) flags.add(name, value)
     }
     return flags
   }
 
-  /** All flags that were set, each formatted as `--name=value`. */
-  get asArguments(): readonly string[] {
-    return [...this.#values].map(([name, values]) => {
-      const isList = ['array', 'strings'].includes(this.#flag(name).kind)
-      return `--${name}=${isList ? values.join(',') : values.at(-1)}`
-    })
+  /** The names of the flags that are set. */
+  get names(): readonly string[] {
+    return [...this.#values.keys()]
   }
 
-  /** Whether the flag was set, on the command line or by kuberc. pflag's `Changed`. */
+  /** Whether the flag is set. pflag's `Changed`. */
   has(name: string): boolean {
     return this.#values.has(name)
   }
 
   /** Whether the flag is unset, or set to the value that it has anyway. */
   isDefault(name: string): boolean {
-    const { kind, default: value } = this.#flag(name)
+    const { kind, default: value } = this.#definitions.get(name) ?? {}
     const zero = kind === 'bool' ? 'false' : kind === 'int' ? '0' : ''
     return !this.has(name) || this.text(name) === (value ?? zero)
   }
 
+  /**
+   * Returns the flag's last value, or all values of a list, joined with commas. Undefined if the
+   * flag is unset, even if it has a default.
+   */
+  get(name: string): string | undefined {
+    const kind = this.#definitions.get(name)?.kind
+    const values = this.#values.get(name)
+    return kind === 'array' || kind === 'strings' ? values?.join(',') : values?.at(-1)
+  }
+
   text(name: string): string {
-    return this.#values.get(name)?.at(-1) ?? this.#flag(name).default ?? ''
+    return this.#values.get(name)?.at(-1) ?? this.#definitions.get(name)?.default ?? ''
   }
 
   is(name: string): boolean {
@@ -100,13 +128,13 @@ export class Flags {
     return Number(this.text(name) || '0')
   }
 
-  /** Returns the value of a duration flag, or 0 if it is unset and has no default. */
-  duration(name: string): Micros {
+  /** Returns the value of a duration flag in microseconds, or 0 if it has none. */
+  duration(name: string): number {
     return Math.round(Number(parseGoDuration(this.text(name) || '0')))
   }
 
   list(name: string): readonly string[] {
-    const { kind, default: defaultValue } = this.#flag(name)
+    const { kind, default: defaultValue } = this.#definitions.get(name) ?? {}
     const values = this.#values.get(name) ?? (defaultValue ? [defaultValue] : [])
     return kind === 'array' ? values : values.flatMap((value) => value.split(','))
   }
@@ -115,12 +143,6 @@ export class Flags {
   pairs(name: string): ReadonlyMap<string, string> {
     const entries = this.list(name).filter((entry) => entry !== '')
     return new Map(entries.map((entry) => splitPair(entry)))
-  }
-
-  #flag(name: string): Flag {
-    const flag = this.#definitions.get(name)
-    if (!flag) throw new RangeError(`the command has no flag ${name}`)
-    return flag
   }
 }
 

@@ -1,96 +1,99 @@
-// Flag parsing with the syntax and error messages of spf13/pflag, the library that kubectl uses.
+// Flag parsing with the syntax and error messages of spf13/pflag's `FlagSet.Parse`.
 
-import { CliFailure } from '../../cli/cobra/failure'
 import { parseGoDuration } from '../go-duration'
-import { type Flag, Flags } from './flags'
+import { goQuote } from '../go-text'
+import { type Flag, Flags, impliedValueOf } from './flags'
 
-/** Parses a command line. Flags may appear before, between and after the operands, up to `--`. */
-export function parseFlagSet(definitions: readonly Flag[], args: readonly string[]): Flags {
-  const byName = new Map(definitions.map((flag) => [flag.name, flag]))
-  const byShorthand = new Map(
-    definitions.flatMap((flag) => (flag.short ? [[flag.short, flag]] : [])),
-  )
-  const flags = new Flags(byName)
+export interface FlagError {
+  readonly message: string
+  /** The flag that isn't defined, such as `--force` or `-f`. Undefined for other errors. */
+  readonly unknownFlag?: string
+}
+
+interface Parser {
+  readonly definitions: readonly Flag[]
+  readonly flags: Flags
+  /** The arguments that remain, last first. */
+  readonly rest: string[]
+}
+
+/**
+ * Parses a command line, up to its first error. Flags may appear before, between and after the
+ * operands, up to `--`. Without `isInterspersed`, the first operand also ends the flags.
+ */
+export function parseFlagSet(
+  definitions: readonly Flag[],
+  args: readonly string[],
+  { isInterspersed = true } = {},
+): { readonly flags: Flags; readonly error?: FlagError } {
+  const flags = new Flags(definitions)
   const rest = args.toReversed()
+  const parser = { definitions, flags, rest }
   for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
     if (arg === '--') {
       flags.dash = flags.operands.length
-      flags.operands.push(...rest.reverse())
-      return flags
+      break
     }
-    if (arg.startsWith('--')) parseLongFlag(flags, byName, arg, rest)
-    else if (arg.startsWith('-') && arg !== '-')
-      parseShortFlags(flags, byShorthand, arg.slice(1), rest)
-    else flags.operands.push(arg)
+    if (arg.startsWith('-') && arg !== '-') {
+      const error = arg[1] === '-' ? parseLong(parser, arg) : parseShort(parser, arg.slice(1))
+      if (error) return { flags, error }
+      continue
+    }
+    flags.operands.push(arg)
+    if (!isInterspersed) break
   }
-  return flags
+  flags.operands.push(...rest.reverse())
+  return { flags }
 }
 
-function parseLongFlag(
-  flags: Flags,
-  definitions: ReadonlyMap<string, Flag>,
-  arg: string,
-  rest: string[],
-): void {
-  const index = arg.indexOf('=')
-  const name = index < 0 ? arg.slice(2) : arg.slice(2, index)
-  if (name === '' || name.startsWith('-')) throw new CliFailure(`bad flag syntax: ${arg}`)
-  const flag = definitions.get(name)
-  if (!flag) throw new CliFailure(`unknown flag: --${name}`)
-  if (index >= 0) setFlag(flags, flag, arg.slice(index + 1))
-  else if (impliedValueOf(flag) !== undefined) setFlag(flags, flag, impliedValueOf(flag) as string)
-  else if (rest.length > 0) setFlag(flags, flag, rest.pop() as string)
-  else throw new CliFailure(`flag needs an argument: --${name}`)
+function parseLong({ definitions, flags, rest }: Parser, arg: string): FlagError | undefined {
+  const [name = '', attached] = arg.slice(2).split(/=(.*)/s)
+  if (name === '' || name.startsWith('-')) return { message: `bad flag syntax: ${arg}` }
+  const flag = definitions.findLast((each) => each.name === name)
+  if (!flag) return { message: `unknown flag: --${name}`, unknownFlag: `--${name}` }
+  const value = attached ?? impliedValueOf(flag) ?? rest.pop()
+  if (value === undefined) return { message: `flag needs an argument: --${name}` }
+  return setFlag(flags, flag, value)
 }
 
-function parseShortFlags(
-  flags: Flags,
-  definitions: ReadonlyMap<string, Flag>,
-  shorthands: string,
-  rest: string[],
-): void {
-  for (let i = 0; i < shorthands.length; i++) {
-    const shorthand = shorthands[i] as string
-    const flag = definitions.get(shorthand)
-    if (!flag)
-      throw new CliFailure(`unknown shorthand flag: '${shorthand}' in -${shorthands.slice(i)}`)
-    const after = shorthands.slice(i + 1)
-    if (after.startsWith('=')) {
-      setFlag(flags, flag, after.slice(1))
-      return
-    }
-    const bare = impliedValueOf(flag)
-    if (bare !== undefined) {
-      setFlag(flags, flag, bare)
+/** Parses the letters after a single dash, as in `-it`, `-nweb` or `-n=web`. */
+function parseShort({ definitions, flags, rest }: Parser, letters: string): FlagError | undefined {
+  for (let i = 0; i < letters.length; i++) {
+    const place = `'${letters[i]}' in -${letters.slice(i)}`
+    const flag = definitions.findLast(({ short }) => short === letters[i])
+    if (!flag) return { message: `unknown shorthand flag: ${place}`, unknownFlag: `-${letters[i]}` }
+    const after = letters.slice(i + 1)
+    if (after.startsWith('=')) return setFlag(flags, flag, after.slice(1))
+    const implied = impliedValueOf(flag)
+    if (implied !== undefined) {
+      flags.add(flag.name, implied)
       continue
     }
     const value = after || rest.pop()
-    if (value === undefined) {
-      throw new CliFailure(`flag needs an argument: '${shorthand}' in -${shorthands.slice(i)}`)
-    }
-    setFlag(flags, flag, value)
-    return
+    if (value === undefined) return { message: `flag needs an argument: ${place}` }
+    return setFlag(flags, flag, value)
   }
+  return undefined
 }
 
-const impliedValueOf = ({ kind, bare }: Flag) => bare ?? (kind === 'bool' ? 'true' : undefined)
-
-function setFlag(flags: Flags, flag: Flag, value: string): void {
-  const error = validateValue(flag, value)
-  if (error === undefined) {
-    flags.add(flag, value)
-    return
+/** Sets a flag, unless the value is invalid for its kind. pflag's `FlagSet.Set`. */
+export function setFlag(flags: Flags, flag: Flag, value: string): FlagError | undefined {
+  const reason = validateValue(flag, value)
+  if (reason === undefined) {
+    flags.add(flag.name, value)
+    return undefined
   }
   const name = flag.short ? `-${flag.short}, --${flag.name}` : `--${flag.name}`
-  throw new CliFailure(`invalid argument "${value}" for "${name}" flag: ${error}`)
+  return { message: `invalid argument ${goQuote(value)} for "${name}" flag: ${reason}` }
 }
 
 function validateValue({ kind }: Flag, value: string): string | undefined {
   if (kind === 'bool' && !/^(1|0|t|f|true|false)$/i.test(value)) {
-    return `strconv.ParseBool: parsing "${value}": invalid syntax`
+    return `strconv.ParseBool: parsing ${goQuote(value)}: invalid syntax`
   }
-  if (kind === 'int' && !/^[-+]?\d+$/.test(value)) {
-    return `strconv.ParseInt: parsing "${value}": invalid syntax`
+  if (kind === 'int' && !/^[-+]?0*\d{1,19}$/.test(value)) {
+    const reason = /^[-+]?\d+$/.test(value) ? 'value out of range' : 'invalid syntax'
+    return `strconv.ParseInt: parsing ${goQuote(value)}: ${reason}`
   }
   if (kind === 'duration') {
     const duration = parseGoDuration(value)

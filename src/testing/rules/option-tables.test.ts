@@ -7,6 +7,7 @@ import ts from 'typescript'
 import { expect, it } from 'vitest'
 import { optionNames } from '../../api/machinery/not-simulated'
 import { unreadFlags } from '../../cli/login/etcd/command-line'
+import { etcdctl, etcdutl } from '../../cli/login/etcd/tools'
 import * as servers from '../../userland/images/servers/option-support'
 import { curlSupport } from '../../userland/shell/programs/network/curl/options'
 import { digSupport } from '../../userland/shell/programs/network/dig'
@@ -50,8 +51,9 @@ function acceptedOptions(table: ts.Node | undefined): string[] {
   return table ? [...letters, ...longOnly, ...acceptedOptions(propertyOf(table, 'gnu'))] : []
 }
 
+/** A cobra command also has a `short`, but that is a sentence. */
 const isTable = (node: ts.Node): boolean =>
-  Boolean(propertyOf(node, 'short')) &&
+  propertyOf(node, 'short')?.getText().includes(' ') === false &&
   !(ts.isPropertyAssignment(node.parent) && node.parent.name.getText() === 'gnu')
 
 const optionMethod = /(^|\.)(has|values?|last)$/
@@ -199,8 +201,11 @@ it("etcd's tools read every flag that their table doesn't list as unread", () =>
   const code = sourceFilesAt('cli/login/etcd')
     .map((name) => fs.readFileSync(name, 'utf8'))
     .join('')
-  const declared = code.matchAll(/([a-z-]+)'?: '(?:boolean|integer|duration|text)'/g)
-  const names = new Set(Array.from(declared, ([, name]) => name))
+  const flags = [etcdctl, etcdutl].flatMap(({ globalFlags, commands }) => [
+    ...globalFlags,
+    ...Object.values(commands).flatMap(({ flags = [] }) => flags),
+  ])
+  const names = new Set(flags.map(({ name }) => name))
   const isRead = (name = '') => ['(', ', ', '['].some((start) => code.includes(`${start}'${name}'`))
   const listed = optionNames(Object.values(unreadFlags).join(' '))
   expect([...names].filter((name) => !isRead(name)).sort()).toEqual(listed.sort())

@@ -1,5 +1,5 @@
 import type { Ingress, IngressClass } from '../../../api/generated/networking-v1'
-import type { Flags } from './controller-flags'
+import type { Flags } from '../../../std/pflag/flags'
 
 const annotation = 'kubernetes.io/ingress.class'
 
@@ -32,8 +32,8 @@ export interface ClassConfig {
 
 export function classConfigOf(flags: Flags): ClassConfig {
   return {
-    controller: flags.text('controller-class', 'k8s.io/ingress-nginx'),
-    annotationValue: flags.text('ingress-class', 'nginx'),
+    controller: flags.text('controller-class'),
+    annotationValue: flags.text('ingress-class'),
     watchesWithoutClass: flags.is('watch-ingress-without-class'),
     matchesByName: flags.is('ingress-class-by-name'),
   }

@@ -14,8 +14,9 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
-import { parseGoDuration } from '../../../std/go-duration'
 import { goQuote } from '../../../std/go-text'
+import type { Flags } from '../../../std/pflag/flags'
+import { type FlagError, parseFlagSet } from '../../../std/pflag/parse'
 import { serverCertificate } from '../../../userland/images/servers/certificate'
 import { klogTime } from '../../../userland/images/servers/times'
 import type { HttpResponse, PortService } from '../../../userland/net/network'
@@ -24,7 +25,7 @@ import { ReferencedObjects } from '../referenced-objects'
 import { type ClassConfig, classConfigOf, classOf } from './classes'
 import { renderNginxConf } from './conf'
 import { buildNginxConfig, type IngressSnapshot, type NginxConfig, parseIngress } from './config'
-import { Flags } from './controller-flags'
+import { controllerFlags } from './controller-flags'
 import type { NginxRecorderOptions } from './hop-recorder'
 import { findIgnoredIngress } from './ignored-ingress'
 import { Nginx } from './nginx'
@@ -76,6 +77,7 @@ class IngressNginx implements Process {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
   readonly #flags: Flags
+  readonly #flagError: FlagError | undefined
   readonly #classConfig: ClassConfig
   readonly #client: ApiClient
   readonly #informers: InformerSet
@@ -107,7 +109,9 @@ class IngressNginx implements Process {
   constructor(env: ProcessEnv, context: PodProgramContext, server: string) {
     this.#env = env
     this.#context = context
-    this.#flags = new Flags(context.args)
+    const { flags, error } = parseFlagSet(controllerFlags, context.args)
+    this.#flags = flags
+    this.#flagError = error
     this.#classConfig = classConfigOf(this.#flags)
     const userAgent = `nginx-ingress-controller/${version} (linux/amd64) ingress-nginx`
     this.#client = inClusterClient(env, context, { server, userAgent })
@@ -142,8 +146,8 @@ class IngressNginx implements Process {
 
   start(): void {
     for (const line of banner.split('\n')) this.#context.print(line)
-    if (this.#flags.error !== undefined) {
-      this.#context.print(this.#flags.error)
+    if (this.#flagError) {
+      this.#context.print(this.#flagError.message)
       this.#env.exit(2)
       return
     }
@@ -377,11 +381,11 @@ class IngressNginx implements Process {
       name: 'nginx',
       http: (request, from) => this.#nginx.handle({ request, from, isSecure }),
     })
-    network.listen(this.#flags.number('http-port', 80), nginxPid, serve(false))
-    network.listen(this.#flags.number('https-port', 443), nginxPid, serve(true))
-    const health = this.#flags.text('health-check-path', '/healthz')
+    network.listen(this.#flags.number('http-port'), nginxPid, serve(false))
+    network.listen(this.#flags.number('https-port'), nginxPid, serve(true))
+    const health = this.#flags.text('health-check-path')
     const response = (status: number, body: string): HttpResponse => ({ status, body })
-    network.listen(this.#flags.number('healthz-port', 10_254), ownPid, {
+    network.listen(this.#flags.number('healthz-port'), ownPid, {
       name: 'nginx-ingress-controller',
       http: ({ path }) =>
         path.startsWith(health) ? response(200, 'ok') : response(404, '404 page not found\n'),
@@ -424,11 +428,10 @@ class IngressNginx implements Process {
 
   #startElection(): void {
     const { pod } = this.#context
-    const name = this.#flags.text('election-id', 'ingress-controller-leader')
+    const name = this.#flags.text('election-id')
     const lock = `${pod.namespace}/${name}`
     this.#info('leaderelection.go:258', `attempting to acquire leader lease ${lock}...`)
-    const parsed = parseGoDuration(this.#flags.text('election-ttl', '30s'))
-    const ttl = typeof parsed === 'string' ? seconds(30) : parsed
+    const ttl = this.#flags.duration('election-ttl')
     this.#election = new LeaderElection(this.#env, this.#client, {
       namespace: pod.namespace,
       name,
@@ -461,7 +464,7 @@ class IngressNginx implements Process {
       return
     this.#isStatusUpdateScheduled = true
     const { clock } = this.#env
-    const period = seconds(this.#flags.number('status-update-interval', 60))
+    const period = seconds(this.#flags.number('status-update-interval'))
     const elapsed = clock.monotonic() - this.#leaderSince
     const delay = (period - (elapsed % period)) % period
     clock.after(delay, () => this.#env.spawn(this.#updateStatus()), 'ingress.status')
@@ -491,7 +494,7 @@ class IngressNginx implements Process {
   }
 
   get #statusDeps(): StatusDeps | undefined {
-    if (!this.#pod || !this.#flags.is('update-status', true)) return undefined
+    if (!this.#pod || !this.#flags.is('update-status')) return undefined
     const print = (source: string, text: string) => this.#info(source, text)
     return { client: this.#client, flags: this.#flags, pod: this.#pod, print }
   }
@@ -499,19 +502,15 @@ class IngressNginx implements Process {
   *#shutDown(): Task<void> {
     this.#info('nginx.go:393', '"Shutting down controller queues"')
     const deps = this.#statusDeps
-    if (
-      deps &&
-      this.#leaderSince !== undefined &&
-      this.#flags.is('update-status-on-shutdown', true)
-    ) {
+    if (deps && this.#leaderSince !== undefined && this.#flags.is('update-status-on-shutdown')) {
       yield* this.#removeAddresses(deps)
     }
     this.#info('nginx.go:409', '"Stopping NGINX process"')
-    for (const port of [this.#flags.number('http-port', 80), this.#flags.number('https-port', 443)])
+    for (const port of [this.#flags.number('http-port'), this.#flags.number('https-port')])
       this.#context.network.close(port)
     yield* wait(this.#env.clock.sleep(startTime, 'ingress.stop'))
     this.#info('nginx.go:422', '"NGINX process has stopped"')
-    const delay = this.#flags.number('post-shutdown-grace-period', 10)
+    const delay = this.#flags.number('post-shutdown-grace-period')
     this.#info('sigterm.go:44', `Handled quit, delaying controller exit for ${delay} seconds`)
     yield* wait(this.#env.clock.sleep(seconds(delay), 'ingress.stop'))
     this.#info('sigterm.go:47', '"Exiting" code=0')

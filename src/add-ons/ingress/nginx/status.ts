@@ -6,7 +6,7 @@ import { isReady } from '../../../api/machinery/conditions'
 import { INGRESSES, NODES, PODS, SERVICES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
-import type { Flags } from './controller-flags'
+import type { Flags } from '../../../std/pflag/flags'
 
 interface IngressAddress {
   readonly ip?: string

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { unreadOptions } from '../../../testing/rules/option-reads'
-import { Flags } from './controller-flags'
 import {
   annotationNotice,
   annotationPrefix,
@@ -33,7 +32,7 @@ it('has a notice for the ConfigMap keys and flags that it ignores', () => {
   expect(configMapNotice({ 'use-gzip': 'true', 'ssl-redirect': 'false', typo: '' })).toBe(
     "Kubarium doesn't simulate the ConfigMap key use-gzip, so it has no effect",
   )
-  expect(flagNotice(new Flags(['--enable-ssl-passthrough', '--watch-namespace', 'a']).names)).toBe(
+  expect(flagNotice(['enable-ssl-passthrough', 'watch-namespace'])).toBe(
     "Kubarium doesn't simulate --enable-ssl-passthrough, so it has no effect",
   )
 })

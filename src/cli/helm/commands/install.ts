@@ -37,7 +37,7 @@ export const install: Command = {
   name: 'install',
   short: "create a chart's objects in the cluster, as a new release",
   usage: '[NAME] [CHART]',
-  examples: ['helm install demo ./web --set replicaCount=3 --wait'],
+  examples: 'helm install demo ./web --set replicaCount=3 --wait',
   args: [1],
   flags: [
     ...chartFlags,
@@ -118,7 +118,8 @@ function* checkName(call: Call, { name, dryRun }: ReleaseInput): Task<Release[]>
     const history = dryRun === 'none' ? yield* readHistory(call, name) : []
     const status = history.at(-1)?.info.status
     const isReplaceable = status === 'uninstalled' || status === 'failed'
-    if (!status || (isReplaceable && call.isSet('replace', 'install'))) return history
+    if (!status || (isReplaceable && (call.flags.is('replace') || call.flags.is('install'))))
+      return history
     error = 'cannot reuse a name that is still in use'
   }
   yield* call.log('ERROR', 'release name check failed', { error })

@@ -17,7 +17,7 @@ export const lint: Command = {
   name: 'lint',
   short: 'check a chart for mistakes',
   usage: 'PATH',
-  examples: ['helm lint ./web', 'helm lint ./web -f production.yaml --strict'],
+  examples: 'helm lint ./web\nhelm lint ./web -f production.yaml --strict',
   args: [1],
   flags: [
     ...valueFlags,

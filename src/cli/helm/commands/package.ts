@@ -15,7 +15,7 @@ export const packageCommand: Command = {
   name: 'package',
   short: "pack a chart's directory into a .tgz",
   usage: '[CHART_PATH] [...]',
-  examples: ['helm package ./web', 'helm package ./web --version 1.2.0 -d repository'],
+  examples: 'helm package ./web\nhelm package ./web --version 1.2.0 -d repository',
   args: [0],
   flags: [
     stringFlag('app-version', "replace the chart's appVersion"),

@@ -12,7 +12,7 @@ export const pull: Command = {
   aliases: ['fetch'],
   short: 'download a chart from a repository',
   usage: '[chart URL | repo/chartname] [...]',
-  examples: ['helm pull kubarium/web --untar'],
+  examples: 'helm pull kubarium/web --untar',
   args: [1],
   flags: [
     ...chartPathFlags,

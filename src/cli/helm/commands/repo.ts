@@ -30,7 +30,7 @@ const add: Command = {
   name: 'add',
   short: 'add a repository, and download its index',
   usage: '[NAME] [URL]',
-  examples: [addBuiltIn],
+  examples: addBuiltIn,
   args: [2, 2],
   flags: [
     boolFlag('force-update', 'replace a repository of the same name'),
@@ -169,6 +169,6 @@ function indexDirectory({ env, flags }: Call, directory: string): IndexEntry[] {
 export const repo: Command = {
   name: 'repo',
   short: 'add, list, update, remove or index chart repositories',
-  examples: [addBuiltIn],
+  examples: addBuiltIn,
   commands: [add, list, update, remove, index],
 }

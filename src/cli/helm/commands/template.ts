@@ -21,7 +21,7 @@ export const template: Command = {
   name: 'template',
   short: "print a chart's manifests without installing them",
   usage: '[NAME] [CHART]',
-  examples: ['helm template demo ./web --set replicaCount=3 -s templates/deployment.yaml'],
+  examples: 'helm template demo ./web --set replicaCount=3 -s templates/deployment.yaml',
   args: [1],
   flags: [
     ...chartFlags,

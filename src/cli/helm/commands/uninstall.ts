@@ -68,7 +68,7 @@ export function* uninstallRelease(
   const release = history.at(-1)
   if (!release) return []
   const { name, info } = release
-  const keepsHistory = call.isSet('keep-history')
+  const keepsHistory = call.flags.is('keep-history')
   if (info.status === 'uninstalled') {
     if (keepsHistory) throw new HelmError(`the release named "${name}" is already deleted`)
     yield* deleteRevisions(call, history)

@@ -29,7 +29,7 @@ export const upgrade: Command = {
   name: 'upgrade',
   short: "change a release's chart or values, as a new revision",
   usage: '[RELEASE] [CHART]',
-  examples: ['helm upgrade demo ./web --reuse-values --set replicaCount=2'],
+  examples: 'helm upgrade demo ./web --reuse-values --set replicaCount=2',
   args: [2, 2],
   flags: [
     ...chartFlags,

@@ -37,12 +37,12 @@ export class Applier {
   /** Creates or updates `targets`, and then deletes the `originals` that are not among them. */
   *update(originals: readonly Target[], targets: readonly Target[]): Task<void> {
     const call = this.#call
-    if (this.#isServerSide && call.isSet('force-replace', 'force')) {
+    if (this.#isServerSide && (call.flags.is('force-replace') || call.flags.is('force'))) {
       throw new HelmError(
         'invalid operation: cannot use server-side apply and force replace together',
       )
     }
-    if (!this.#isServerSide && call.isSet('force-conflicts')) {
+    if (!this.#isServerSide && call.flags.is('force-conflicts')) {
       throw new HelmError(
         'invalid client update option(s): forceConflicts enabled when serverSideApply disabled',
       )
@@ -79,7 +79,7 @@ export class Applier {
     if (this.#isServerSide) {
       yield* this.#migrateToServerSide(target, live)
       yield* this.#apply(target)
-    } else if (this.#call.isSet('force-replace', 'force')) {
+    } else if (this.#call.flags.is('force-replace') || this.#call.flags.is('force')) {
       const { resourceVersion } = live.metadata
       const body = { ...object, metadata: { ...object.metadata, resourceVersion } }
       yield* inContext(
@@ -89,7 +89,7 @@ export class Applier {
     } else {
       const type = typeOfObject(object)
       // The patch of a custom resource ignores changes to the live object, unless Helm adopts it.
-      const current = type || this.#call.isSet('take-ownership') ? live : original
+      const current = type || this.#call.flags.is('take-ownership') ? live : original
       const sides = { original, modified: object, current }
       const patch = type
         ? this.#patch(target, 'strategic', threeWayPatch(type, sides))
@@ -99,7 +99,7 @@ export class Applier {
   }
 
   *#apply(target: Target): Task<KubeObject> {
-    const force = String(this.#call.isSet('force-conflicts'))
+    const force = String(this.#call.flags.is('force-conflicts'))
     const { status, body } = yield* this.#call.client.send<KubeObject>({
       method: 'PATCH',
       path: pathOf(target),

@@ -77,7 +77,8 @@ export const deployFlags: readonly Flag[] = [
   ...redundantFlags('disable-openapi-validation'),
 ]
 
-export const shouldRollBack = (call: Call): boolean => call.isSet('rollback-on-failure', 'atomic')
+export const shouldRollBack = (call: Call): boolean =>
+  call.flags.is('rollback-on-failure') || call.flags.is('atomic')
 
 export const shouldWait = (call: Call): boolean =>
   !['hookOnly', 'false'].includes(call.flags.text('wait')) || shouldRollBack(call)

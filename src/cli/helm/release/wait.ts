@@ -89,7 +89,8 @@ function problemOf(call: Call, live: KubeObject | undefined, goal: Goal): Proble
   if (goal === 'deleted')
     return live?.metadata.deletionTimestamp ? readinessProblem(live, call.env.now()) : undefined
   if (!live) return { status: 'NotFound', message: 'Resource not found' }
-  const mustComplete = goal === 'complete' || (live.kind === 'Job' && call.isSet('wait-for-jobs'))
+  const mustComplete =
+    goal === 'complete' || (live.kind === 'Job' && call.flags.is('wait-for-jobs'))
   return mustComplete ? completionProblem(live) : readinessProblem(live, call.env.now())
 }
 

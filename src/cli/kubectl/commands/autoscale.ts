@@ -71,7 +71,7 @@ function validateFlags({ flags }: Call): void {
       `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`,
     )
   }
-  if (flags.defines('cpu-percent') && flags.number('cpu-percent') > 0 && flags.text('cpu')) {
+  if (flags.number('cpu-percent') > 0 && flags.text('cpu')) {
     throw new CliFailure('--cpu-percent and --cpu are mutually exclusive')
   }
 }
@@ -79,7 +79,7 @@ function validateFlags({ flags }: Call): void {
 function autoscalerOf(call: Call, { resource, name }: Target): KubeObject {
   const { flags } = call
   const min = flags.number('min')
-  const percent = flags.defines('cpu-percent') ? flags.number('cpu-percent') : -1
+  const percent = flags.number('cpu-percent')
   const metrics = [
     ...(percent > 0 ? [parseMetric('cpu', `${percent}%`)] : []),
     ...(flags.text('cpu') ? [parseMetric('cpu', flags.text('cpu'))] : []),

@@ -1,19 +1,12 @@
 import type { Task } from '../../../sim/task'
-import { type Flag, Flags } from '../../../std/pflag/flags'
+import { type Flag, impliedValueOf } from '../../../std/pflag/flags'
 import { parseFlagSet } from '../../../std/pflag/parse'
+import { type FoundCommand, isSpellingOf } from '../../cobra/dispatch'
 import { CliFailure } from '../../cobra/failure'
 import type { Command } from '../call'
 import { Call } from '../call'
 import type { Environment } from '../environment'
-import { globalFlags } from '../interface/interface'
 import { type Suggestion, suggest, suggestValue } from './suggest'
-
-/** The command being completed, and the arguments that remain after removing the command names. */
-export interface CompletionTarget {
-  readonly command: Command
-  readonly path: string
-  readonly remainingArgs: readonly string[]
-}
 
 const noFilesDirective = ':4\n'
 const filesDirective = ':0\n'
@@ -25,14 +18,14 @@ const filesDirective = ':0\n'
  */
 export function* complete(
   env: Environment,
-  target: CompletionTarget,
+  target: FoundCommand<Command>,
   prefix: string,
 ): Task<number> {
-  const { command, path, remainingArgs } = target
-  const definitions = [...globalFlags, ...(command.flags ?? [])]
+  const { command, path, definitions, remainingArgs } = target
   const pending = findPendingFlag(definitions, remainingArgs.at(-1), prefix)
   const completeArgs = pending?.isSeparate ? remainingArgs.slice(0, -1) : remainingArgs
-  const call = new Call(env, command, path, parseFlagsLeniently(definitions, completeArgs))
+  // An invalid flag doesn't prevent completion.
+  const call = new Call(env, command, path, parseFlagSet(definitions, completeArgs).flags)
   let found: readonly Suggestion[] | undefined
   try {
     found = pending ? yield* suggestValue(call, pending.flag) : yield* suggest(call, prefix)
@@ -66,26 +59,11 @@ function findPendingFlag(
   last = '',
   prefix: string,
 ): PendingFlag | undefined {
-  const takesValue = ({ kind, bare }: Flag) => kind !== 'bool' && bare === undefined
   const [, name, valuePrefix = ''] = /^--([\w-]+)=(.*)$/.exec(prefix) ?? []
   const inlineFlag = definitions.find((flag) => flag.name === name)
   if (inlineFlag) return { flag: inlineFlag, valuePrefix, isSeparate: false }
-  const precedingFlag = definitions.find(
-    ({ name, short }) => last === `--${name}` || last === `-${short}`,
-  )
-  return precedingFlag && takesValue(precedingFlag)
+  const precedingFlag = definitions.find((flag) => isSpellingOf(flag, last))
+  return precedingFlag && impliedValueOf(precedingFlag) === undefined
     ? { flag: precedingFlag, valuePrefix: prefix, isSeparate: true }
     : undefined
-}
-
-/**
- * Parses the flags typed so far. If they are invalid, returns no flag values instead of failing.
- */
-function parseFlagsLeniently(definitions: readonly Flag[], args: readonly string[]): Flags {
-  try {
-    return parseFlagSet(definitions, args)
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    return new Flags(new Map(definitions.map((flag) => [flag.name, flag])))
-  }
 }

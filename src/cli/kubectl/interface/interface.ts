@@ -1,5 +1,5 @@
 import type { Flag } from '../../../std/pflag/flags'
-import type { Command } from '../call'
+import type { CommandInterface } from '../../cobra/command'
 import data from './data/commands.json'
 
 interface RecordedCommand {
@@ -33,7 +33,7 @@ export const globalFlags: readonly Flag[] = flagsOf(globalNames)
  * caller adds only the behaviour. `path` is a name such as `rollout status`, or `''` for kubectl
  * itself.
  */
-export function interfaceOf(path: string): Command {
+export function interfaceOf(path: string): CommandInterface {
   const recorded = commands[path]
   if (!recorded) throw new RangeError(`kubectl has no command ${path}`)
   const name = path.slice(path.lastIndexOf(' ') + 1) || 'kubectl'

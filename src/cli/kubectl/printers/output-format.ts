@@ -88,8 +88,7 @@ export function formatOf(call: Call): Format | undefined {
 
 /** Returns the value of `-o`, or `go-template` if only `--template` is set. */
 export function outputOf({ flags }: Call): string {
-  const flagValue = (name: string) => (flags.defines(name) ? flags.text(name) : '')
-  return flagValue('output') || (flagValue('template') ? 'go-template' : '')
+  return flags.text('output') || (flags.text('template') ? 'go-template' : '')
 }
 
 function readTemplateFile({ env }: Call, path: string): string {

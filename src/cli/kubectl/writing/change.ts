@@ -24,7 +24,7 @@ export interface FetchedObject {
 /**
  * Whether `--local` is set, so that the command works on the manifests instead of the live objects.
  */
-export const isLocal = ({ flags }: Call) => flags.defines('local') && flags.is('local')
+export const isLocal = ({ flags }: Call) => flags.is('local')
 
 const localHint = `you must specify resources by --filename when --local is set.
 Example resource specifications include:
@@ -102,7 +102,7 @@ export function* tryFetchObjects(
 
 function* fetchObject(call: Call, target: Target): Task<FetchedObject> {
   const { resource, namespace, name } = target
-  const subresource = call.flags.defines('subresource') ? call.flags.text('subresource') : ''
+  const subresource = call.flags.text('subresource')
   const location = { ...objectLocation(namespace, name), ...(subresource ? { subresource } : {}) }
   return { target, object: yield* call.client.get(resource, location) }
 }

@@ -8,8 +8,9 @@ const changeCauseAnnotation = 'kubernetes.io/change-cause'
  * history`. Undefined without `--record`. cli-runtime's `ChangeCauseRecorder`.
  */
 export function changeCauseOf(call: Call): string | undefined {
-  if (!call.flags.defines('record') || !call.flags.is('record')) return undefined
-  return [call.path, ...call.args, ...call.flags.asArguments].join(' ')
+  if (!call.flags.is('record')) return undefined
+  const flags = call.flags.names.map((name) => `--${name}=${call.flags.get(name)}`)
+  return [call.path, ...call.args, ...flags].join(' ')
 }
 
 export function withChangeCause<T extends KubeObject>(call: Call, object: T): T {

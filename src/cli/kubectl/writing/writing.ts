@@ -112,7 +112,7 @@ const validations: Query = {
 export function* createObjectWriter(call: Call): Task<ObjectWriter> {
   const { flags } = call
   const dryRun = yield* parseDryRunFlag(call)
-  const fieldManager = flags.defines('field-manager') ? flags.text('field-manager') : ''
+  const fieldManager = flags.text('field-manager')
   const query = {
     ...(fieldManager ? { fieldManager } : {}),
     ...(flags.defines('validate') ? { fieldValidation: validationOf(flags.text('validate')) } : {}),

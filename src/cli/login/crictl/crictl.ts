@@ -1,4 +1,5 @@
-// The `crictl` program, after cmd/crictl/main.go in kubernetes-sigs/cri-tools.
+// The `crictl` program, after cmd/crictl/main.go in kubernetes-sigs/cri-tools. It uses urfave/cli,
+// whose syntax and messages differ from cobra's.
 import { notSimulatedNotice, optionNames } from '../../../api/machinery/not-simulated'
 import { type Cri, criServiceName, validateEndpoint } from '../../../node/runtime/cri'
 import { runtimeKinds } from '../../../node/runtime/runtime-kind'
@@ -8,7 +9,7 @@ import { bytesOf, textOf } from '../../../std/bytes'
 import { Options, parseOptionsInto } from '../../../userland/shell/getopt'
 import { type OptionRules, unsimulatedSpellings } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
-import { CliFailure } from '../../cobra/failure'
+import { CliFailure, exitCodeOf } from '../../cobra/failure'
 import { type Command, printLines, printObject } from './call'
 import { containerCommands } from './containers'
 import { imageCommands } from './images'
@@ -88,15 +89,10 @@ function usageOf(name: string, { usage, long = {} }: OptionRules): string {
  * kubelet does.
  */
 export function crictl(env: ProcessEnv): Program {
-  return function* (process) {
-    try {
-      return yield* runCommand(env, process)
-    } catch (error) {
-      if (!(error instanceof CliFailure)) throw error
-      yield* process.errors.write(bytesOf(`FATA[0000] ${error.message.replaceAll('\n', ' ')}\n`))
-      return 1
-    }
-  }
+  return (process) =>
+    exitCodeOf(runCommand(env, process), ({ message }) =>
+      process.errors.write(bytesOf(`FATA[0000] ${message.replaceAll('\n', ' ')}\n`)),
+    )
 }
 
 function* parseFlags(process: Process, rules: OptionRules, args: readonly string[]): Task<Options> {

@@ -1,9 +1,12 @@
 // `etcdctl check perf`, which writes keys at a fixed rate for a minute: etcdctl's `check.go`.
+
 import { type EtcdClient, prefixEnd } from '../../../control-plane/etcd/client'
 import { type Future, type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
+import { defineFlags } from '../../../std/pflag/flags'
 import { CliFailure } from '../../cobra/failure'
-import { type Call, type Command, exitCodes } from './command-line'
+import type { MachineCall } from '../machine-call'
+import { type Command, exitCodes } from './command-line'
 import { Connection } from './connection'
 import { defragment } from './maintenance-commands'
 
@@ -30,8 +33,8 @@ interface Results {
 }
 
 export const checkPerf: Command = {
-  summary: 'Check the performance of the etcd cluster',
-  flags: { 'auto-compact': 'boolean', 'auto-defrag': 'boolean', load: 'text', prefix: 'text' },
+  short: 'Check the performance of the etcd cluster',
+  flags: defineFlags({ bool: 'auto-compact auto-defrag', string: 'load prefix' }),
   *run(call) {
     const { flags, env, process } = call
     const load = loadOf(flags.get('load') ?? 's')
@@ -48,11 +51,11 @@ export const checkPerf: Command = {
     const lines = judge(results, load, env.clock.monotonic() - start)
     yield* process.errors.write(`60 / 60 [${'-'.repeat(50)}] 100.00% 1 p/s\n`)
     const { header } = yield* connection.send({ type: 'deleteRange', request: range })
-    if (flags.has('auto-compact')) {
+    if (flags.is('auto-compact')) {
       yield* connection.send({ type: 'compact', revision: header.revision })
       yield* process.print(`Compacted with revision ${header.revision}\n`)
     }
-    if (flags.has('auto-defrag')) yield* defragment(call)
+    if (flags.is('auto-defrag')) yield* defragment(call)
     const hasPassed = lines.every((line) => line.startsWith('PASS'))
     yield* process.print(`${lines.join('\n')}\n${hasPassed ? 'PASS' : 'FAIL'}\n`)
     return hasPassed ? 0 : 1
@@ -70,7 +73,7 @@ function loadOf(name: string): Load {
 
 /** Writes keys at the load's rate. Each of its clients waits for one write before the next. */
 function* writeKeys(
-  { env, process }: Call,
+  { env, process }: MachineCall,
   client: EtcdClient,
   { writesPerSecond, clients, prefix }: Load & { readonly prefix: string },
 ): Task<Results> {

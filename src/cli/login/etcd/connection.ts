@@ -1,4 +1,5 @@
 // How `etcdctl` reaches its endpoints: `clientConfigFromCmd`, and the retries of etcd's client.
+
 import { formatMicroTime } from '../../../api/machinery/time'
 import { loadCertificates, loadKeyPair } from '../../../api/pki/files'
 import { type ClientTls, EtcdClient } from '../../../control-plane/etcd/client'
@@ -13,39 +14,32 @@ import {
 import { Future, type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
+import { defineFlags } from '../../../std/pflag/flags'
 import { errorText } from '../../../userland/files/errno'
 import { lazyReader } from '../../../userland/files/lazy-file'
 import { CliFailure } from '../../cobra/failure'
-import { badArgs, type Call, type FlagTypes } from './command-line'
+import type { MachineCall } from '../machine-call'
+import { badArgs } from './command-line'
 
-export const connectionFlags: FlagTypes = {
-  cacert: 'text',
-  cert: 'text',
-  'command-timeout': 'duration',
-  debug: 'boolean',
-  'dial-timeout': 'duration',
-  endpoints: 'text',
-  'insecure-skip-tls-verify': 'boolean',
-  'insecure-transport': 'boolean',
-  'keepalive-time': 'duration',
-  'keepalive-timeout': 'duration',
-  key: 'text',
-}
+export const connectionFlags = defineFlags({
+  bool: 'debug insecure-skip-tls-verify insecure-transport',
+  duration: 'command-timeout=5s dial-timeout keepalive-time keepalive-timeout',
+  string: 'cacert cert key',
+  strings: `endpoints=127.0.0.1:${clientPort}`,
+})
 
 export const deadlineExceeded = 'context deadline exceeded'
-const defaultTimeout: Micros = seconds(5)
 const timeoutMax: Micros = seconds(3_600)
 const reconnectDelay: Micros = seconds(1)
 const loopback = /^(localhost|127\.[\d.]+)$/
 
 type ResultOf<R extends EtcdRequest> = EtcdResult<EtcdResponses[R['type']]>
 
-export const endpointsOf = ({ flags }: Call): readonly string[] =>
-  (flags.get('endpoints') ?? `127.0.0.1:${clientPort}`).split(',')
+export const endpointsOf = ({ flags }: MachineCall): readonly string[] => flags.list('endpoints')
 
 /** The endpoints of the command line or, with `--cluster`, the client URLs of all members. */
-export function* selectEndpoints(call: Call): Task<readonly string[]> {
-  if (!call.flags.has('cluster')) return endpointsOf(call)
+export function* selectEndpoints(call: MachineCall): Task<readonly string[]> {
+  if (!call.flags.is('cluster')) return endpointsOf(call)
   const result = yield* new Connection(call).try({ type: 'memberList' })
   if (result.ok) return sortMembers(result.value.members).flatMap(({ clientUrls }) => clientUrls)
   const reason = result.message
@@ -56,19 +50,18 @@ export const sortMembers = (members: readonly Member[]): Member[] =>
   [...members].sort((a, b) => a.id.length - b.id.length || (a.id < b.id ? -1 : 1))
 
 export class Connection {
-  readonly #call: Call
+  readonly #call: MachineCall
   readonly #endpoints: readonly string[]
   readonly #addresses: readonly string[]
   readonly #tls: ClientTls | undefined
   readonly #timeout: Micros
 
-  constructor(call: Call, endpoints = endpointsOf(call)) {
+  constructor(call: MachineCall, endpoints = endpointsOf(call)) {
     this.#call = call
     this.#endpoints = endpoints
     this.#addresses = endpoints.map((url) => url.replace(/^https?:\/\/|\/$/g, ''))
     this.#tls = loadTls(call, endpoints[0] ?? '')
-    const timeout = Number(call.flags.get('command-timeout') ?? defaultTimeout)
-    this.#timeout = Math.min(Math.round(timeout), timeoutMax)
+    this.#timeout = Math.min(call.flags.duration('command-timeout'), timeoutMax)
   }
 
   /** Returns a client without retries. */
@@ -177,7 +170,7 @@ function describeConnectionError(message: string): string {
 }
 
 /** Loads the files that the TLS flags name. Undefined if the endpoint is plain HTTP. */
-function loadTls({ process, flags }: Call, endpoint: string): ClientTls | undefined {
+function loadTls({ process, flags }: MachineCall, endpoint: string): ClientTls | undefined {
   const [ca, certificate, key] = ['cacert', 'cert', 'key'].map((name) => {
     const path = flags.get(name)
     if (path === undefined) return undefined
@@ -196,6 +189,6 @@ function loadTls({ process, flags }: Call, endpoint: string): ClientTls | undefi
   if (endpoint.startsWith('http://') || !(hasFiles || endpoint.startsWith('https://'))) {
     return undefined
   }
-  const authorities = flags.has('insecure-skip-tls-verify') ? undefined : loadCertificates(ca)
+  const authorities = flags.is('insecure-skip-tls-verify') ? undefined : loadCertificates(ca)
   return { certificate: pair?.certificate, authorities }
 }

@@ -13,9 +13,11 @@ import { Channel, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { encodeBase64 } from '../../../std/base64'
 import { type Bytes, bytesOf } from '../../../std/bytes'
+import { defineFlags } from '../../../std/pflag/flags'
 import { readAll } from '../../../userland/shell/streams'
 import { CliFailure } from '../../cobra/failure'
-import { badArgs, type Call, type Commands, exitCodes } from './command-line'
+import type { MachineCall } from '../machine-call'
+import { badArgs, type Commands, exitCodes } from './command-line'
 import { Connection } from './connection'
 import { parseLeaseId } from './lease-commands'
 import { formatFields, formatOf, headerFields, headerJson, omitEmpty, printOutput } from './output'
@@ -33,34 +35,26 @@ const sortTargets: { readonly [target: string]: (kv: KeyValue) => string | numbe
   VERSION: (kv) => kv.version,
 }
 
-const rangeFlags = { prefix: 'boolean', 'from-key': 'boolean' } as const
-
 export const keyCommands: Commands = {
   get: {
-    summary: 'Gets the key or a range of keys',
-    flags: {
-      ...rangeFlags,
-      consistency: 'text',
-      'count-only': 'boolean',
-      'keys-only': 'boolean',
-      limit: 'integer',
-      order: 'text',
-      'print-value-only': 'boolean',
-      rev: 'integer',
-      'sort-by': 'text',
-    },
+    short: 'Gets the key or a range of keys',
+    flags: defineFlags({
+      bool: 'prefix from-key count-only keys-only print-value-only',
+      string: 'consistency order sort-by',
+      int: 'limit rev',
+    }),
     run: get,
   },
   put: {
-    summary: 'Puts the given key into the store',
-    flags: { lease: 'text', 'prev-kv': 'boolean' },
+    short: 'Puts the given key into the store',
+    flags: defineFlags({ string: 'lease', bool: 'prev-kv' }),
     run: put,
   },
   del: {
-    summary: 'Removes the specified key or range of keys [key, range_end)',
-    flags: { ...rangeFlags, 'prev-kv': 'boolean', range: 'boolean' },
+    short: 'Removes the specified key or range of keys [key, range_end)',
+    flags: defineFlags({ bool: 'prefix from-key prev-kv range' }),
     *run(call) {
-      const request = { ...rangeOf(call, 'del'), prevKv: call.flags.has('prev-kv') }
+      const request = { ...rangeOf(call, 'del'), prevKv: call.flags.is('prev-kv') }
       const response = yield* new Connection(call).send({ type: 'deleteRange', request })
       const { header, deleted, prevKvs } = response
       yield* printOutput(call, {
@@ -70,8 +64,8 @@ export const keyCommands: Commands = {
     },
   },
   watch: {
-    summary: 'Watches events stream on keys or prefixes',
-    flags: { prefix: 'boolean', 'prev-kv': 'boolean', rev: 'integer' },
+    short: 'Watches events stream on keys or prefixes',
+    flags: defineFlags({ bool: 'prefix prev-kv', int: 'rev' }),
     run: watch,
   },
   compaction: compaction(),
@@ -81,8 +75,8 @@ export const keyCommands: Commands = {
 
 function compaction(): Commands[string] {
   return {
-    summary: 'Compacts the event history in etcd',
-    flags: { physical: 'boolean' },
+    short: 'Compacts the event history in etcd',
+    flags: defineFlags({ bool: 'physical' }),
     *run(call) {
       const [text = ''] = call.operands
       if (call.operands.length !== 1) throw badArgs('compaction command needs 1 argument')
@@ -95,13 +89,16 @@ function compaction(): Commands[string] {
   }
 }
 
-function rangeOf({ operands, flags }: Call, name: string): { key: string; rangeEnd?: string } {
+function rangeOf(
+  { operands, flags }: MachineCall,
+  name: string,
+): { key: string; rangeEnd?: string } {
   const [key, rangeEnd] = operands
-  const isOpen = flags.has('prefix') || flags.has('from-key')
+  const isOpen = flags.is('prefix') || flags.is('from-key')
   if (key === undefined || operands.length > 2) {
     throw badArgs(`${name} command needs one argument as key and an optional argument as range_end`)
   }
-  if (flags.has('prefix') && flags.has('from-key')) {
+  if (flags.is('prefix') && flags.is('from-key')) {
     throw badArgs('`--prefix` and `--from-key` cannot be set at the same time, choose one')
   }
   if (!isOpen) return { key, rangeEnd }
@@ -109,32 +106,32 @@ function rangeOf({ operands, flags }: Call, name: string): { key: string; rangeE
     const when = 'when `--prefix` or `--from-key` is set'
     throw badArgs(`too many arguments, only accept one argument ${when}`)
   }
-  return { key: key || '\0', rangeEnd: flags.has('prefix') ? prefixEnd(key) : fromKeyRangeEnd }
+  return { key: key || '\0', rangeEnd: flags.is('prefix') ? prefixEnd(key) : fromKeyRangeEnd }
 }
 
-export function isSerializable({ flags }: Call): boolean {
+export function isSerializable({ flags }: MachineCall): boolean {
   const consistency = flags.get('consistency') ?? 'l'
   if (consistency === 's' || consistency === 'l') return consistency === 's'
   throw new CliFailure(`unknown consistency flag "${consistency}"`, exitCodes.badFeature)
 }
 
-function* get(call: Call): Task<void> {
+function* get(call: MachineCall): Task<void> {
   const { flags } = call
   const format = formatOf(call)
-  const countOnly = flags.has('count-only')
+  const countOnly = flags.is('count-only')
   if (countOnly && format !== 'fields')
     throw badArgs('--count-only is only for `--write-out=fields`')
-  if (flags.has('print-value-only') && format !== 'simple') {
+  if (flags.is('print-value-only') && format !== 'simple') {
     throw badArgs('print-value-only is only for `--write-out=simple`')
   }
   const compare = comparisonOf(call)
-  const limit = Math.max(0, Number(flags.get('limit') ?? 0))
+  const limit = Math.max(0, flags.number('limit'))
   const request = {
     ...rangeOf(call, 'get'),
     limit: compare ? 0 : limit,
-    revision: Math.max(0, Number(flags.get('rev') ?? 0)),
+    revision: Math.max(0, flags.number('rev')),
     serializable: isSerializable(call),
-    keysOnly: flags.has('keys-only'),
+    keysOnly: flags.is('keys-only'),
     countOnly,
   }
   const { header, count, ...found } = yield* new Connection(call).send({ type: 'range', request })
@@ -156,7 +153,7 @@ function* get(call: Call): Task<void> {
 }
 
 /** Returns the order of `--sort-by` and `--order`. Undefined for etcd's own order, by key. */
-function comparisonOf({ flags }: Call): ((a: KeyValue, b: KeyValue) => number) | undefined {
+function comparisonOf({ flags }: MachineCall): ((a: KeyValue, b: KeyValue) => number) | undefined {
   const order = flags.get('order')?.toUpperCase() ?? 'ASCEND'
   const target = flags.get('sort-by')?.toUpperCase() ?? 'KEY'
   const field = Object.hasOwn(sortTargets, target) ? sortTargets[target] : undefined
@@ -169,7 +166,7 @@ function comparisonOf({ flags }: Call): ((a: KeyValue, b: KeyValue) => number) |
   return (a, b) => sign * (Number(field(a) > field(b)) - Number(field(a) < field(b)))
 }
 
-function* put(call: Call): Task<void> {
+function* put(call: MachineCall): Task<void> {
   const { operands, flags, process } = call
   const [key, text] = operands
   const usage = 'put command needs 1 argument and input from stdin or 2 arguments'
@@ -182,7 +179,7 @@ function* put(call: Call): Task<void> {
   const value = text === undefined ? yield* readAll(process.input, messageBytesMax) : bytesOf(text)
   if (text === undefined && value === '') throw badArgs(usage)
   const lease = parseLeaseId(flags.get('lease') ?? '0')
-  const request = { key, value, lease, prevKv: flags.has('prev-kv') }
+  const request = { key, value, lease, prevKv: flags.is('prev-kv') }
   const { header, prevKv } = yield* new Connection(call).send({ type: 'put', request })
   yield* printOutput(call, {
     simple: `OK\n${prevKv ? formatKv(call, prevKv) : ''}`,
@@ -191,9 +188,9 @@ function* put(call: Call): Task<void> {
   })
 }
 
-function* watch(call: Call): Task<void> {
+function* watch(call: MachineCall): Task<void> {
   const { flags, process } = call
-  const range = { ...rangeOf(call, 'watch'), prevKv: flags.has('prev-kv'), requireLeader: true }
+  const range = { ...rangeOf(call, 'watch'), prevKv: flags.is('prev-kv'), requireLeader: true }
   const connection = new Connection(call)
   const { header } = yield* connection.send({ type: 'status' })
   const client = connection.client()
@@ -203,7 +200,7 @@ function* watch(call: Call): Task<void> {
     onClosed: (closed: WatchClosed) => messages.send(closed),
     onProgress: () => {},
   }
-  let startRevision = Math.max(0, Number(flags.get('rev') ?? 0)) || header.revision + 1
+  let startRevision = Math.max(0, flags.number('rev')) || header.revision + 1
   let handle = client.watch({ ...range, startRevision }, sink)
   try {
     for (;;) {
@@ -226,7 +223,7 @@ function* watch(call: Call): Task<void> {
 }
 
 function printEvents(
-  call: Call,
+  call: MachineCall,
   header: ResponseHeader,
   events: readonly WatchEvent[],
 ): Task<void> {
@@ -247,10 +244,10 @@ function printEvents(
 
 const toHex = (byte: string) => byte.charCodeAt(0).toString(16).padStart(2, '0')
 
-function formatKv({ flags }: Call, { key, value }: KeyValue): Bytes {
-  const lines = [...(flags.has('print-value-only') ? [] : [bytesOf(key)]), encodeStoredValue(value)]
+function formatKv({ flags }: MachineCall, { key, value }: KeyValue): Bytes {
+  const lines = [...(flags.is('print-value-only') ? [] : [bytesOf(key)]), encodeStoredValue(value)]
   const escapeAll = (bytes: Bytes) => bytes.replace(/./gs, (byte) => `\\x${toHex(byte)}`)
-  return lines.map((line) => `${flags.has('hex') ? escapeAll(line) : line}\n`).join('')
+  return lines.map((line) => `${flags.is('hex') ? escapeAll(line) : line}\n`).join('')
 }
 
 function kvJson({ key, createRevision, modRevision, version, value, lease }: KeyValue): object {

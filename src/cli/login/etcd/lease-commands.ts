@@ -1,7 +1,9 @@
 // `etcdctl lease`: etcdctl's `lease_command.go`.
 
+import { defineFlags } from '../../../std/pflag/flags'
 import { CliFailure } from '../../cobra/failure'
-import { badArgs, type Call, type Commands } from './command-line'
+import type { MachineCall } from '../machine-call'
+import { badArgs, type Commands } from './command-line'
 import { Connection } from './connection'
 import { headerJson, printOutput } from './output'
 
@@ -13,14 +15,14 @@ export function parseLeaseId(text: string): number {
   throw badArgs(`bad lease ID (${reason}), expecting ID in Hex`)
 }
 
-function onlyOperand({ operands }: Call, usage: string): string {
+function onlyOperand({ operands }: MachineCall, usage: string): string {
   if (operands.length !== 1) throw badArgs(usage)
   return operands[0] as string
 }
 
 export const leaseCommands: Commands = {
   'lease grant': {
-    summary: 'Creates leases',
+    short: 'Creates leases',
     *run(call) {
       const text = onlyOperand(call, 'lease grant command needs TTL argument')
       if (!/^\d+$/.test(text)) {
@@ -37,7 +39,7 @@ export const leaseCommands: Commands = {
     },
   },
   'lease list': {
-    summary: 'List all active leases',
+    short: 'List all active leases',
     *run(call) {
       const { header, ids } = yield* new Connection(call).send({ type: 'leaseList' })
       yield* printOutput(call, {
@@ -47,7 +49,7 @@ export const leaseCommands: Commands = {
     },
   },
   'lease revoke': {
-    summary: 'Revokes leases',
+    short: 'Revokes leases',
     *run(call) {
       const id = parseLeaseId(onlyOperand(call, 'lease revoke command needs 1 argument'))
       const result = yield* new Connection(call).try({ type: 'leaseRevoke', id })
@@ -57,8 +59,8 @@ export const leaseCommands: Commands = {
     },
   },
   'lease timetolive': {
-    summary: 'Get lease information',
-    flags: { keys: 'boolean' },
+    short: 'Get lease information',
+    flags: defineFlags({ bool: 'keys' }),
     *run(call) {
       const id = parseLeaseId(
         onlyOperand(call, 'lease timetolive command needs lease ID as argument'),
@@ -67,7 +69,7 @@ export const leaseCommands: Commands = {
       if (!result.ok && result.error !== 'lease not found') throw new CliFailure(result.message)
       if (!result.ok) return yield* call.process.print(`lease ${formatId(id)} already expired\n`)
       const { grantedTtlSeconds, ttlSeconds, keys } = result.value
-      const attached = call.flags.has('keys') ? `, attached keys([${keys.join(' ')}])` : ''
+      const attached = call.flags.is('keys') ? `, attached keys([${keys.join(' ')}])` : ''
       const times = `TTL(${grantedTtlSeconds}s), remaining(${ttlSeconds}s)`
       yield* call.process.print(`lease ${formatId(id)} granted with ${times}${attached}\n`)
     },

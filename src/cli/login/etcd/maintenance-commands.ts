@@ -11,8 +11,10 @@ import type {
 import { type Task, wait } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import { formatGoDuration } from '../../../std/go-duration'
+import { defineFlags } from '../../../std/pflag/flags'
 import { CliFailure } from '../../cobra/failure'
-import type { Call, Commands } from './command-line'
+import type { MachineCall } from '../machine-call'
+import type { Commands } from './command-line'
 import { Connection, selectEndpoints } from './connection'
 import { formatBytes, formatOf, headerJson, idToNumber, omitEmpty, printOutput } from './output'
 
@@ -26,13 +28,13 @@ const statusTitles = [
 
 export const maintenanceCommands: Commands = {
   'endpoint health': {
-    summary: 'Checks the healthiness of endpoints specified in `--endpoints` flag',
-    flags: { cluster: 'boolean' },
+    short: 'Checks the healthiness of endpoints specified in `--endpoints` flag',
+    flags: defineFlags({ bool: 'cluster' }),
     run: checkHealth,
   },
   'endpoint status': {
-    summary: 'Prints out the status of endpoints specified in `--endpoints` flag',
-    flags: { cluster: 'boolean' },
+    short: 'Prints out the status of endpoints specified in `--endpoints` flag',
+    flags: defineFlags({ bool: 'cluster' }),
     *run(call) {
       const { responses, exitCode } = yield* askEach(call, { type: 'status' }, 'status')
       const rows = responses.map(([endpoint, status]) => [endpoint, ...statusCells(status)])
@@ -42,10 +44,10 @@ export const maintenanceCommands: Commands = {
     },
   },
   'endpoint hashkv': {
-    summary: 'Prints the KV history hash for each endpoint in --endpoints',
-    flags: { cluster: 'boolean', rev: 'integer' },
+    short: 'Prints the KV history hash for each endpoint in --endpoints',
+    flags: defineFlags({ bool: 'cluster', int: 'rev' }),
     *run(call) {
-      const revision = Math.max(0, Number(call.flags.get('rev') ?? 0))
+      const revision = Math.max(0, call.flags.number('rev'))
       const { responses, exitCode } = yield* askEach(call, { type: 'hashKv', revision }, 'hash')
       const json = responses.map(([Endpoint, { header, hash, compactRevision, hashRevision }]) => {
         const revisions = { compact_revision: compactRevision || -1, hash_revision: hashRevision }
@@ -59,31 +61,31 @@ export const maintenanceCommands: Commands = {
     },
   },
   'alarm list': {
-    summary: 'Lists all alarms',
+    short: 'Lists all alarms',
     *run(call) {
       yield* printAlarms(call, yield* new Connection(call).send({ type: 'alarmList' }))
     },
   },
   'alarm disarm': {
-    summary: 'Disarms all alarms',
+    short: 'Disarms all alarms',
     *run(call) {
       yield* printAlarms(call, yield* new Connection(call).send({ type: 'alarmDisarm' }))
     },
   },
   defrag: {
-    summary: 'Defragments the storage of the etcd members with given endpoints',
-    flags: { cluster: 'boolean' },
+    short: 'Defragments the storage of the etcd members with given endpoints',
+    flags: defineFlags({ bool: 'cluster' }),
     run: defragment,
   },
 }
 
 /** Starts a stopwatch. The returned function formats the elapsed time as Go does. */
-export function startStopwatch({ env: { clock } }: Call): () => string {
+export function startStopwatch({ env: { clock } }: MachineCall): () => string {
   const start = clock.monotonic()
   return () => formatGoDuration((clock.monotonic() - start) * 1_000)
 }
 
-export function* defragment(call: Call): Task<number> {
+export function* defragment(call: MachineCall): Task<number> {
   const { process } = call
   let exitCode = 0
   for (const endpoint of yield* selectEndpoints(call)) {
@@ -100,7 +102,7 @@ export function* defragment(call: Call): Task<number> {
 }
 
 /** Sends a request to each endpoint in turn, and reports those that fail. */
-function* askEach<R extends EtcdRequest>(call: Call, request: R, what: string) {
+function* askEach<R extends EtcdRequest>(call: MachineCall, request: R, what: string) {
   const responses: [endpoint: string, response: EtcdResponses[R['type']]][] = []
   let exitCode = 0
   for (const endpoint of yield* selectEndpoints(call)) {
@@ -123,7 +125,7 @@ interface Health {
 }
 
 /** Checks all endpoints at once, and prints them in the order of their responses. */
-function* checkHealth(call: Call): Task<void> {
+function* checkHealth(call: MachineCall): Task<void> {
   const { env, process } = call
   const results: Health[] = []
   let warnings = ''
@@ -153,7 +155,7 @@ function* checkHealth(call: Call): Task<void> {
   if (results.some(({ health }) => !health)) throw new CliFailure('unhealthy cluster')
 }
 
-function* printHealth({ process }: Call, { endpoint, took, error }: Health): Task<void> {
+function* printHealth({ process }: MachineCall, { endpoint, took, error }: Health): Task<void> {
   const text = error
     ? `is unhealthy: failed to commit proposal: ${error}`
     : `is healthy: successfully committed proposal: took = ${took}`
@@ -170,7 +172,7 @@ function* describeAlarms(connection: Connection): Task<string | undefined> {
 
 const formatAlarm = ({ memberId, type }: Alarm) => `memberID:${idToNumber(memberId)} alarm:${type} `
 
-function printAlarms(call: Call, { header, alarms }: AlarmResponse): Task<void> {
+function printAlarms(call: MachineCall, { header, alarms }: AlarmResponse): Task<void> {
   const list = alarms.map(({ memberId }) => ({ memberID: idToNumber(memberId), alarm: 1 }))
   return printOutput(call, {
     simple: alarms.map((alarm) => `${formatAlarm(alarm)}\n`).join(''),

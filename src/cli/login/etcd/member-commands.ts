@@ -4,20 +4,22 @@ import type { Member, MemberListResponse } from '../../../control-plane/etcd/rpc
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import { goQuote } from '../../../std/go-text'
-import { badArgs, type Call, type Commands } from './command-line'
+import { defineFlags } from '../../../std/pflag/flags'
+import type { MachineCall } from '../machine-call'
+import { badArgs, type Commands } from './command-line'
 import { Connection, endpointsOf, sortMembers } from './connection'
 import { isSerializable } from './key-commands'
 import { headerJson, idToNumber, omitEmpty, printOutput } from './output'
 
 export const memberCommands: Commands = {
   'member add': {
-    summary: 'Adds a member into the cluster',
-    flags: { learner: 'boolean', 'peer-urls': 'text' },
+    short: 'Adds a member into the cluster',
+    flags: defineFlags({ bool: 'learner', string: 'peer-urls' }),
     run: addMember,
   },
   'member list': {
-    summary: 'Lists all members in the cluster',
-    flags: { consistency: 'text' },
+    short: 'Lists all members in the cluster',
+    flags: defineFlags({ string: 'consistency' }),
     *run(call) {
       const serializable = isSerializable(call)
       const response = yield* new Connection(call).send({ type: 'memberList', serializable })
@@ -30,29 +32,29 @@ export const memberCommands: Commands = {
     },
   },
   'member promote': {
-    summary: 'Promotes a non-voting member in the cluster',
+    short: 'Promotes a non-voting member in the cluster',
     *run(call) {
       const response = yield* new Connection(call).send({ type: 'memberPromote', id: idOf(call) })
       yield* printChange(call, 'promoted in', response)
     },
   },
   'member remove': {
-    summary: 'Removes a member from the cluster',
+    short: 'Removes a member from the cluster',
     *run(call) {
       const response = yield* new Connection(call).send({ type: 'memberRemove', id: idOf(call) })
       yield* printChange(call, 'removed from', response)
     },
   },
   'member update': {
-    summary: 'Updates a member in the cluster',
-    flags: { 'peer-urls': 'text' },
+    short: 'Updates a member in the cluster',
+    flags: defineFlags({ string: 'peer-urls' }),
     *run(call) {
       const request = { type: 'memberUpdate', id: idOf(call), peerUrls: peerUrlsOf(call) } as const
       yield* printChange(call, 'updated in', yield* new Connection(call).send(request))
     },
   },
   'move-leader': {
-    summary: 'Transfers leadership to another etcd cluster member.',
+    short: 'Transfers leadership to another etcd cluster member.',
     *run(call) {
       const id = idOf(call)
       for (const endpoint of endpointsOf(call)) {
@@ -67,7 +69,7 @@ export const memberCommands: Commands = {
   },
 }
 
-function idOf({ operands }: Call): string {
+function idOf({ operands }: MachineCall): string {
   const [text = ''] = operands
   if (operands.length !== 1) throw badArgs('member ID is not provided')
   if (/^[\da-f]{1,16}$/i.test(text)) return idToNumber(text).toString(16)
@@ -76,18 +78,18 @@ function idOf({ operands }: Call): string {
   throw badArgs(`bad member ID arg (${error}), expecting ID in Hex`)
 }
 
-function peerUrlsOf({ flags }: Call): readonly string[] {
+function peerUrlsOf({ flags }: MachineCall): readonly string[] {
   const urls = flags.get('peer-urls')
   if (!urls) throw badArgs('member peer urls not provided')
   return urls.split(',')
 }
 
-function* addMember(call: Call): Task<void> {
+function* addMember(call: MachineCall): Task<void> {
   const [name] = call.operands
   if (name === undefined) throw badArgs('member name not provided')
   if (call.operands.length > 1) throw badArgs('too many arguments')
   const peerUrls = peerUrlsOf(call)
-  const isLearner = call.flags.has('learner')
+  const isLearner = call.flags.is('learner')
   const response = yield* new Connection(call).send({ type: 'memberAdd', peerUrls, isLearner })
   const { header, member, members } = response
   const cluster = sortMembers(members).flatMap((each) =>
@@ -106,15 +108,19 @@ function* addMember(call: Call): Task<void> {
   yield* printOutput(call, { simple: bytesOf(`${lines.join('\n')}\n`), json })
 }
 
-function printChange(call: Call, action: string, response: MemberListResponse): Task<void> {
+function printChange(call: MachineCall, action: string, response: MemberListResponse): Task<void> {
   const cluster = response.header.clusterId.padStart(16)
   const simple = `Member ${idOf(call).padStart(16)} ${action} cluster ${cluster}\n`
   return printOutput(call, { simple, json: membersJson(call, response) })
 }
 
-function membersJson({ flags }: Call, { header, members }: MemberListResponse, added?: Member) {
+function membersJson(
+  { flags }: MachineCall,
+  { header, members }: MemberListResponse,
+  added?: Member,
+) {
   const toJson = ({ id, name, peerUrls, clientUrls, isLearner }: Member) => {
-    const ID = flags.has('hex') ? id : idToNumber(id)
+    const ID = flags.is('hex') ? id : idToNumber(id)
     return omitEmpty({ ID, name, peerURLs: peerUrls, clientURLs: clientUrls, isLearner })
   }
   return {

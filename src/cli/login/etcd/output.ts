@@ -1,9 +1,11 @@
 // The output formats of `--write-out`: the printers of `etcdctl` and `etcdutl`.
+
 import type { ResponseHeader } from '../../../control-plane/etcd/rpc'
 import type { Task } from '../../../sim/task'
 import { type Bytes, bytesOf } from '../../../std/bytes'
 import { CliFailure } from '../../cobra/failure'
-import { type Call, exitCodes } from './command-line'
+import type { MachineCall } from '../machine-call'
+import { exitCodes } from './command-line'
 
 export interface Table {
   readonly titles: readonly string[]
@@ -20,13 +22,13 @@ export interface Output {
 }
 
 /** Returns the value of `--write-out`, and ends the command if it is unknown. */
-export function formatOf({ flags }: Call): string {
+export function formatOf({ flags }: MachineCall): string {
   const format = flags.get('write-out') ?? 'simple'
   if (['simple', 'json', 'table', 'fields', 'protobuf'].includes(format)) return format
   throw new CliFailure('unsupported output format', exitCodes.badFeature)
 }
 
-export function* printOutput(call: Call, output: Output): Task<void> {
+export function* printOutput(call: MachineCall, output: Output): Task<void> {
   const format = formatOf(call)
   const bytes = render(format, output)
   if (bytes === undefined) {

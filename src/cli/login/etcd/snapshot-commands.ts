@@ -21,9 +21,11 @@ import { bumpRevision, liveVersionsOf } from '../../../control-plane/etcd/mvcc/v
 import { hash32 } from '../../../sim/random'
 import type { Task } from '../../../sim/task'
 import { type Bytes, bytesOf, fromByteArray, toByteArray } from '../../../std/bytes'
+import { defineFlags } from '../../../std/pflag/flags'
 import { errorText, type FileResult } from '../../../userland/files/errno'
 import { CliFailure } from '../../cobra/failure'
-import { badArgs, type Call, type Command, exitCodes } from './command-line'
+import type { MachineCall } from '../machine-call'
+import { badArgs, type Command, exitCodes } from './command-line'
 import { Connection, endpointsOf } from './connection'
 import { startStopwatch, storageVersion } from './maintenance-commands'
 import { formatBytes, formatFields, printOutput } from './output'
@@ -48,7 +50,7 @@ function decode(file: Bytes): Database {
 }
 
 export const snapshotSave: Command = {
-  summary: 'Stores an etcd node backend snapshot to a given file',
+  short: 'Stores an etcd node backend snapshot to a given file',
   *run(call) {
     const { process, operands } = call
     const { files } = process
@@ -96,7 +98,7 @@ export const snapshotSave: Command = {
 }
 
 export const snapshotStatus: Command = {
-  summary: 'Gets backend snapshot status of a given file',
+  short: 'Gets backend snapshot status of a given file',
   *run(call) {
     const [path = ''] = call.operands
     if (call.operands.length !== 1) throw badArgs('snapshot status requires exactly one argument')
@@ -117,27 +119,21 @@ export const snapshotStatus: Command = {
 }
 
 export const snapshotRestore: Command = {
-  summary: 'Restores an etcd member snapshot to an etcd directory',
-  flags: {
-    'bump-revision': 'integer',
-    'data-dir': 'text',
-    'initial-advertise-peer-urls': 'text',
-    'initial-cluster': 'text',
-    'initial-cluster-token': 'text',
-    'initial-memory-map-size': 'integer',
-    'mark-compacted': 'boolean',
-    name: 'text',
-    'skip-hash-check': 'boolean',
-  },
+  short: 'Restores an etcd member snapshot to an etcd directory',
+  flags: defineFlags({
+    int: 'bump-revision initial-memory-map-size',
+    string: 'data-dir initial-advertise-peer-urls initial-cluster initial-cluster-token name',
+    bool: 'mark-compacted skip-hash-check',
+  }),
   run: restore,
 }
 
-function* restore(call: Call): Task<void> {
+function* restore(call: MachineCall): Task<void> {
   const { process, operands, flags } = call
   const [path = ''] = operands
-  const bump = Number(flags.get('bump-revision') ?? 0)
+  const bump = flags.number('bump-revision')
   if (operands.length !== 1) throw badArgs('snapshot restore requires exactly one argument')
-  if (bump > 0 !== flags.has('mark-compacted')) {
+  if (bump > 0 !== flags.is('mark-compacted')) {
     throw badArgs('--mark-compacted required if --revision-bump > 0')
   }
   const cluster = clusterOf(call)
@@ -157,7 +153,7 @@ function* restore(call: Call): Task<void> {
   }
   yield* logRestore(call, 'restoring snapshot', paths)
   const file = unwrap(process.files.read(path), `open ${path}`)
-  if (!flags.has('skip-hash-check')) verifyChecksum(file)
+  if (!flags.is('skip-hash-check')) verifyChecksum(file)
   const database = decode(file)
   for (const { id, peerUrls } of cluster.members) {
     const peer = { 'added-peer-id': id, 'added-peer-peer-urls': peerUrls }
@@ -174,7 +170,7 @@ function* restore(call: Call): Task<void> {
   yield* logRestore(call, 'restored snapshot', paths)
 }
 
-function clusterOf({ flags }: Call): InitialCluster {
+function clusterOf({ flags }: MachineCall): InitialCluster {
   const cluster = parseInitialCluster({
     name: flags.get('name') ?? 'default',
     peerUrls: (flags.get('initial-advertise-peer-urls') ?? defaultPeerUrl).split(','),
@@ -197,7 +193,7 @@ function verifyChecksum(file: Bytes): void {
 }
 
 /** Writes a private file, and creates the missing directories on its path. */
-function writeFile({ process: { files } }: Call, path: string, content: Bytes): void {
+function writeFile({ process: { files } }: MachineCall, path: string, content: Bytes): void {
   for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1)) {
     const directory = path.slice(0, end)
     if (!files.exists(directory))
@@ -207,7 +203,7 @@ function writeFile({ process: { files } }: Call, path: string, content: Bytes): 
 }
 
 /** Logs a line in zap's console format. */
-function logRestore({ process }: Call, message: string, fields: object): Task<boolean> {
+function logRestore({ process }: MachineCall, message: string, fields: object): Task<boolean> {
   const pairs = Object.entries(fields).map(([name, value]) => `"${name}": ${JSON.stringify(value)}`)
   const line = `${formatTime(process.computer.now())}\tinfo\t${message}\t{${pairs.join(', ')}}\n`
   return process.errors.write(bytesOf(line))

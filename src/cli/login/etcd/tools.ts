@@ -1,5 +1,7 @@
 // etcd's two command-line tools. `etcdctl` talks to members, and `etcdutl` works only on files.
+
 import type { ProcessEnv } from '../../../sim/process'
+import { defineFlags } from '../../../std/pflag/flags'
 import type { Program } from '../../../userland/shell/process'
 import { checkPerf } from './check-perf'
 import { type Tool, toolProgram, versionCommand } from './command-line'
@@ -10,10 +12,10 @@ import { maintenanceCommands } from './maintenance-commands'
 import { memberCommands } from './member-commands'
 import { snapshotRestore, snapshotSave, snapshotStatus } from './snapshot-commands'
 
-const etcdctl: Tool = {
+export const etcdctl: Tool = {
   name: 'etcdctl',
-  summary: 'A simple command line client for etcd3.',
-  flags: { ...connectionFlags, hex: 'boolean', 'write-out': 'text' },
+  short: 'A simple command line client for etcd3.',
+  globalFlags: [...connectionFlags, ...defineFlags({ bool: 'hex', string: 'w|write-out' })],
   commands: {
     ...keyCommands,
     ...leaseCommands,
@@ -26,10 +28,10 @@ const etcdctl: Tool = {
   notSimulated: 'auth completion downgrade elect lock make-mirror role txn user'.split(' '),
 }
 
-const etcdutl: Tool = {
+export const etcdutl: Tool = {
   name: 'etcdutl',
-  summary: 'An administrative command line tool for etcd3.',
-  flags: { 'write-out': 'text' },
+  short: 'An administrative command line tool for etcd3.',
+  globalFlags: defineFlags({ string: 'w|write-out' }),
   commands: {
     'snapshot restore': snapshotRestore,
     'snapshot status': snapshotStatus,

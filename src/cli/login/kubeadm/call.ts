@@ -5,7 +5,6 @@ import type { CertificateHost, KubeadmKubeconfig } from '../../../api/pki/kubead
 import { type KubeconfigFields, loadKubeconfig } from '../../../api/pki/kubeconfig'
 import { ApiClient } from '../../../client/api-client'
 import type { Result } from '../../../client/request'
-import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import { bytesOf, textOf } from '../../../std/bytes'
@@ -14,8 +13,8 @@ import { lazyReader } from '../../../userland/files/lazy-file'
 import { makePath } from '../../../userland/files/make-path'
 import { newLineReader } from '../../../userland/images/servers/lines'
 import { formatDate } from '../../../userland/shell/dates'
-import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
+import type { MachineCall } from '../machine-call'
 import { formatColumns } from '../programs/columns'
 import type { Networking } from './networking'
 
@@ -59,13 +58,8 @@ export interface KubeadmHost {
   readonly kubeletFiles: { readonly [path: string]: string }
 }
 
-export interface KubeadmCall {
-  readonly env: ProcessEnv
-  readonly process: Process
+export interface KubeadmCall extends MachineCall {
   readonly host: KubeadmHost
-  readonly operands: readonly string[]
-  /** The flags by long name. The values of a repeated flag are joined with commas. */
-  readonly flags: ReadonlyMap<string, string>
   /** The documents in `--config`, by kind. */
   readonly documents: ReadonlyMap<string, { readonly [field: string]: unknown }>
 }
@@ -81,10 +75,8 @@ const requestTimeout = seconds(10)
 const pollInterval = millis(500)
 const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 
-export const isSet = ({ flags }: KubeadmCall, name: string): boolean => flags.get(name) === 'true'
-
 export const listFlag = ({ flags }: KubeadmCall, name: string): readonly string[] =>
-  flags.get(name)?.split(',').filter(Boolean) ?? []
+  flags.list(name).filter(Boolean)
 
 export const kubeadmVersion = ({ host }: KubeadmCall): string => host.build.gitVersion ?? ''
 

@@ -6,7 +6,6 @@ import type { Certificate } from '../../../api/pki/certificate'
 import { issueKubeconfig, kubeadmAuthorities } from '../../../api/pki/kubeadm'
 import { CONFIGMAPS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import { parseGoDuration } from '../../../std/go-duration'
 import { formatDate } from '../../../userland/shell/dates'
 import { CliFailure } from '../../cobra/failure'
 import { connect, formatKubeadmTable, formatShortDuration, type KubeadmCall } from './call'
@@ -120,14 +119,10 @@ export function* printUserKubeconfig(call: KubeadmCall): Task<void> {
   const { flags, process } = call
   const user = flags.get('client-name')
   if (user === undefined) throw new CliFailure('required flag(s) "client-name" not set')
-  const period = flags.get('validity-period')
-  const validity = period === undefined ? undefined : parseGoDuration(period)
-  if (typeof validity === 'string') {
-    throw new CliFailure(`invalid argument "${period}" for "--validity-period" flag: ${validity}`)
-  }
   const configuration = yield* localConfiguration(call)
   const defaults = issueOptions(call, configuration, { name: user, authority: 'ca' })
-  const options = validity === undefined ? defaults : { ...defaults, validity }
-  const entry = { name: '', user, groups: flags.get('org')?.split(',') ?? [] }
+  const validity = flags.duration('validity-period')
+  const options = flags.has('validity-period') ? { ...defaults, validity } : defaults
+  const entry = { name: '', user, groups: flags.list('org') }
   yield* process.print(issueKubeconfig(entry, hostOf(call, configuration), options).toString())
 }

@@ -11,7 +11,7 @@ import { minutes } from '../../../sim/time'
 import { decodeBase64, encodeBase64 } from '../../../std/base64'
 import { type Bytes, fromByteArray, toByteArray } from '../../../std/bytes'
 import { CliFailure } from '../../cobra/failure'
-import { connect, isSet, type KubeadmCall, readFile, unwrapResponse, writeFile } from './call'
+import { connect, type KubeadmCall, readFile, unwrapResponse, writeFile } from './call'
 import { createOrUpdate } from './objects'
 import { createToken, nodeTokenGroup, randomString } from './tokens'
 
@@ -102,7 +102,7 @@ function* allowBootstrappersToRead(client: ApiClient): Task<void> {
 /** Runs `kubeadm init phase upload-certs`. A token owns the Secret, so both go after two hours. */
 export function* uploadCertificates(call: KubeadmCall, key: string): Task<void> {
   const { process } = call
-  if (!isSet(call, 'upload-certs')) {
+  if (!call.flags.is('upload-certs')) {
     yield* process.print('[upload-certs] Skipping phase. Please see --upload-certs\n')
     return
   }
@@ -126,7 +126,7 @@ export function* uploadCertificates(call: KubeadmCall, key: string): Task<void> 
     data: Object.fromEntries(data),
   })
   yield* allowBootstrappersToRead(client)
-  if (isSet(call, 'skip-certificate-key-print')) return
+  if (call.flags.is('skip-certificate-key-print')) return
   yield* process.print(`[upload-certs] Using certificate key:\n${key}\n`)
 }
 

@@ -15,7 +15,7 @@ import { type Task, wait } from '../../../sim/task'
 import { minutes, seconds } from '../../../sim/time'
 import { decodeBase64 } from '../../../std/base64'
 import { CliFailure } from '../../cobra/failure'
-import { createClient, isSet, type KubeadmCall } from './call'
+import { createClient, type KubeadmCall } from './call'
 import { parseToken, publicKeyPin } from './tokens'
 
 const discoveryTimeout = minutes(5)
@@ -48,7 +48,7 @@ export function parseDiscovery(call: KubeadmCall): Discovery {
   const tlsToken = flags.get('tls-bootstrap-token') ?? flags.get('token') ?? discoveryToken
   parseToken(tlsToken)
   const pins = flags.get('discovery-token-ca-cert-hash')?.toLowerCase().split(',') ?? []
-  if (pins.length === 0 && !isSet(call, 'discovery-token-unsafe-skip-ca-verification')) {
+  if (pins.length === 0 && !call.flags.is('discovery-token-unsafe-skip-ca-verification')) {
     throw new CliFailure(
       'discovery.bootstrapToken.caCertHashes: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
     )

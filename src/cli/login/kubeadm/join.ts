@@ -13,7 +13,6 @@ import { CliFailure } from '../../cobra/failure'
 import {
   caPath,
   createClient,
-  isSet,
   type KubeadmCall,
   manifestDirectory,
   request,
@@ -92,7 +91,7 @@ Run 'kubectl get nodes' to see this node join the cluster.
 export function* join(given: KubeadmCall): Task<void> {
   const call = yield* loadJoinCall(given)
   const node = registrationOf(call.documents.get('JoinConfiguration'))
-  const isControlPlane = isSet(call, 'control-plane')
+  const isControlPlane = call.flags.is('control-plane')
   parseDiscovery(call)
   certificateKeyOf(call)
   yield* validateMachineFlags(call)
@@ -113,7 +112,7 @@ export function* join(given: KubeadmCall): Task<void> {
 }
 
 function* preflight(call: KubeadmCall): Task<Cluster> {
-  const isControlPlane = isSet(call, 'control-plane')
+  const isControlPlane = call.flags.is('control-plane')
   yield* call.process.print('[preflight] Running pre-flight checks\n')
   yield* reportProblems(call, missingPrivileges(call))
   yield* reportProblems(call, [
@@ -201,9 +200,11 @@ function* bootstrapKubelet(
   const shared = yield* fetchKubeletConfiguration(call, client)
   yield* writeInstanceConfiguration(call)
   yield* writeKubeletConfiguration(call, shared)
-  const server = isSet(call, 'control-plane') ? `https://${host.machine.ip}:6443` : bootstrap.server
+  const server = call.flags.is('control-plane')
+    ? `https://${host.machine.ip}:6443`
+    : bootstrap.server
   writeFile(call, bootstrapKubeconfigPath, new Kubeconfig({ ...bootstrap, server }).toString())
-  const value = isSet(call, 'control-plane') ? '' : taints.map(formatTaint).join()
+  const value = call.flags.is('control-plane') ? '' : taints.map(formatTaint).join()
   const taintArgs = value ? [{ name: 'register-with-taints', value }] : []
   yield* writeKubeletFlags(call, [...taintArgs, ...kubeletArgs])
   yield* startKubelet(call)

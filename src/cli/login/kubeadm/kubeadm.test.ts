@@ -57,6 +57,6 @@ it('finds the fields without an effect, and none in the installed configuration'
 })
 
 it('reads every flag', () => {
-  const flags = [...commands.values()].map(([, names]) => names)
+  const flags = Object.values(commands).flatMap(({ flags = [] }) => flags.map(({ name }) => name))
   expect(unreadOptions(flags.join(' '), ['cli/login/kubeadm'])).toEqual([])
 })

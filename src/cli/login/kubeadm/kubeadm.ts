@@ -1,12 +1,16 @@
 // The `kubeadm` program, with a subset of the subcommands of `NewKubeadmCommand` in
 // cmd/kubeadm/app/cmd.
 
+import { optionNames } from '../../../api/machinery/not-simulated'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
+import { defineFlags } from '../../../std/pflag/flags'
 import { reportUnsimulated } from '../../../userland/shell/options'
-import type { Program } from '../../../userland/shell/process'
-import { CliFailure } from '../../cobra/failure'
+import type { Process, Program } from '../../../userland/shell/process'
+import { type Command, type CommandTable, commandTree } from '../../cobra/command'
+import { type Cli, type FoundCommand, parseCommandLine } from '../../cobra/dispatch'
+import { CliFailure, exitCodeOf } from '../../cobra/failure'
 import type { KubeadmCall, KubeadmHost } from './call'
 import { checkExpiration, printUserKubeconfig, renewCertificates } from './certificates'
 import { localConfiguration, readDocuments } from './configuration-file'
@@ -22,8 +26,24 @@ import { runCreateToken, runDeleteTokens, runGenerateToken, runListTokens } from
 import { applyUpgrade, upgradeNode } from './upgrade'
 import { planUpgrade } from './upgrade-plan'
 
-/** A subcommand, and the names of its flags, separated by spaces. */
-type Command = readonly [run: (call: KubeadmCall) => Task<void>, flags?: string]
+const allFlags = defineFlags({
+  bool: `certificate-renewal=true cleanup-tmp-dir control-plane etcd-upgrade=true f|force
+    discovery-token-unsafe-skip-ca-verification print-join-command skip-certificate-key-print
+    skip-token-print upload-certs y|yes`,
+  duration: 'token-ttl ttl validity-period',
+  string: `apiserver-advertise-address apiserver-bind-port cert-dir certificate-key client-name config
+    control-plane-endpoint cri-socket description discovery-token image-repository kubeconfig
+    kubernetes-version node-name o|output pod-network-cidr service-cidr service-dns-domain
+    tls-bootstrap-token token`,
+  strings: `apiserver-cert-extra-sans component-configs discovery-token-ca-cert-hash groups
+    ignore-preflight-errors org skip-phases usages`,
+})
+
+/** Defines a subcommand with the named flags, which are separated by spaces. */
+const command = (run: (call: KubeadmCall) => Task<void>, flagNames?: string) => ({
+  run,
+  flags: optionNames(flagNames).flatMap((name) => allFlags.filter((flag) => flag.name === name)),
+})
 
 const checked = 'kubeconfig ignore-preflight-errors'
 const upgradeFlags = `${checked} certificate-renewal etcd-upgrade`
@@ -35,106 +55,82 @@ const joinFlags = `apiserver-advertise-address certificate-key control-plane cri
   discovery-token-ca-cert-hash discovery-token-unsafe-skip-ca-verification ignore-preflight-errors
   config node-name tls-bootstrap-token token`
 
-export const commands = new Map<string, Command>([
-  ['certs certificate-key', [printCertificateKey]],
-  ['certs check-expiration', [checkExpiration, 'config kubeconfig']],
-  ['certs renew', [renewCertificates, 'config kubeconfig']],
-  ['config images list', [listImages, 'config kubernetes-version']],
-  ['config images pull', [pullImages, 'config cri-socket kubernetes-version']],
-  ['config print init-defaults', [printInitDefaults, 'component-configs']],
-  ['config print join-defaults', [printJoinDefaults]],
-  ['config validate', [validateConfiguration, 'config']],
-  ['init', [init, `${initFlags} skip-phases`]],
-  ['init phase', [initPhase, `${initFlags} kubeconfig`]],
-  ['join', [join, joinFlags]],
-  ['kubeconfig user', [printUserKubeconfig, 'client-name config org validity-period']],
-  ['reset', [reset, `${checked} cleanup-tmp-dir cri-socket force`]],
-  [
-    'token create',
-    [runCreateToken, 'certificate-key description groups kubeconfig print-join-command ttl usages'],
-  ],
-  ['token delete', [runDeleteTokens, 'kubeconfig']],
-  ['token generate', [runGenerateToken]],
-  ['token list', [runListTokens, 'kubeconfig']],
-  ['upgrade apply', [applyUpgrade, `${upgradeFlags} force yes`]],
-  ['upgrade node', [upgradeNode, upgradeFlags]],
-  ['upgrade plan', [planUpgrade, checked]],
-  ['version', [printVersion, 'output']],
-])
-const booleanFlags =
-  `certificate-renewal cleanup-tmp-dir control-plane dry-run etcd-upgrade force help
-  discovery-token-unsafe-skip-ca-verification print-join-command skip-certificate-key-print
-  skip-token-print upload-certs yes`.split(/\s+/)
-const shortFlags = new Map(Object.entries({ f: 'force', h: 'help', o: 'output', y: 'yes' }))
+export const commands: CommandTable<KubeadmCall> = {
+  'certs certificate-key': command(printCertificateKey),
+  'certs check-expiration': command(checkExpiration, 'config kubeconfig'),
+  'certs renew': command(renewCertificates, 'config kubeconfig'),
+  'config images list': command(listImages, 'config kubernetes-version'),
+  'config images pull': command(pullImages, 'config cri-socket kubernetes-version'),
+  'config print init-defaults': command(printInitDefaults, 'component-configs'),
+  'config print join-defaults': command(printJoinDefaults),
+  'config validate': command(validateConfiguration, 'config'),
+  init: command(init, `${initFlags} skip-phases`),
+  'init phase': command(initPhase, `${initFlags} kubeconfig`),
+  join: command(join, joinFlags),
+  'kubeconfig user': command(printUserKubeconfig, 'client-name config org validity-period'),
+  reset: command(reset, `${checked} cleanup-tmp-dir cri-socket force`),
+  'token create': command(
+    runCreateToken,
+    'certificate-key description groups kubeconfig print-join-command ttl usages',
+  ),
+  'token delete': command(runDeleteTokens, 'kubeconfig'),
+  'token generate': command(runGenerateToken),
+  'token list': command(runListTokens, 'kubeconfig'),
+  'upgrade apply': command(applyUpgrade, `${upgradeFlags} force yes`),
+  'upgrade node': command(upgradeNode, upgradeFlags),
+  'upgrade plan': command(planUpgrade, checked),
+  version: command(printVersion, 'output'),
+}
 
 const usage = `Usage:
   kubeadm [command]
 
 Available Commands:
-${[...commands.keys()].map((words) => `  ${words}\n`).join('')}`
+${Object.keys(commands)
+  .map((path) => `  ${path}\n`)
+  .join('')}`
 
-export function kubeadm(env: ProcessEnv, host: KubeadmHost): Program {
-  return function* (process) {
-    const { operands, flags } = parseArgs(process.args.slice(1))
-    const name = [3, 2, 1]
-      .map((count) => operands.slice(0, count).join(' '))
-      .find((words) => commands.has(words) && !isSubcommand(words, operands[1]))
-    const [run, flagNames] = commands.get(name ?? '') ?? []
-    if (name === undefined || run === undefined) {
-      const isHelp = operands.length === 0 || operands[0] === 'help' || flags.has('help')
-      if (isHelp) yield* process.print(usage)
-      else {
-        const text = `unknown command, or Kubarium doesn't simulate it: kubeadm ${operands.join(' ')}`
-        yield* process.errors.write(bytesOf(`${text}\n${usage}`))
-      }
-      return isHelp ? 0 : 1
-    }
-    const known = [...(flagNames?.split(/\s+/) ?? []), 'v']
-    const help = `Flags of kubeadm ${name}:\n${known.map((flag) => `      --${flag}\n`).join('')}`
-    const unknown = [...flags.keys()].find((flag) => !known.includes(flag))
-    try {
-      if (flags.has('help')) yield* process.print(help)
-      else if (unknown !== undefined) {
-        throw new CliFailure(`unknown flag, or Kubarium doesn't simulate it: --${unknown}\n${help}`)
-      } else {
-        yield* reportUnsimulated(process, flags.has('v') ? ['--v'] : [])
-        const documents = yield* readDocuments(process.files, flags.get('config'))
-        const rest = operands.slice(name.split(' ').length)
-        const call = { env, process, host, operands: rest, flags, documents }
-        // An invalid list fails before the first phase.
-        if (known.includes('ignore-preflight-errors')) ignoredChecks(call)
-        yield* run(call)
-      }
-      return 0
-    } catch (error) {
-      if (!(error instanceof CliFailure)) throw error
-      const hint = 'To see the stack trace of this error execute with --v=5 or higher'
-      yield* process.errors.write(bytesOf(`error: ${error.message}\n${hint}\n`))
-      return 1
-    }
-  }
+const unknownCommand = (line: string) =>
+  `unknown command, or Kubarium doesn't simulate it: ${line}\n${usage}`
+
+const cli: Cli<Command<KubeadmCall>> = {
+  root: commandTree('kubeadm', commands),
+  globalFlags: defineFlags({ string: 'v|v' }),
+  describeUnknownCommand: (word, { path }) => unknownCommand(`${path} ${word}`),
+  describeFlagError: ({ message, unknownFlag }, found) =>
+    unknownFlag
+      ? `unknown flag, or Kubarium doesn't simulate it: ${unknownFlag}\n${helpOf(found)}`
+      : message,
 }
 
-/** Whether the word after `init` or `join` names a subcommand, not an operand. */
-const isSubcommand = (command: string, next: string | undefined): boolean =>
-  command === 'init' ? next !== undefined : command === 'join' && next === 'phase'
+function helpOf({ command, path, definitions }: FoundCommand<Command<KubeadmCall>>): string {
+  if (!command.run) return usage
+  return `Flags of ${path}:\n${definitions.map(({ name }) => `      --${name}\n`).join('')}`
+}
 
-function parseArgs(args: readonly string[]): Pick<KubeadmCall, 'operands' | 'flags'> {
-  const operands: string[] = []
-  const flags = new Map<string, string>()
-  const rest = [...args]
-  for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
-    const [, flagName, given] =
-      /^--?([\w-]+)(?:=(.*))?$/.exec(arg.replace(/^-v(?=\d)/, '-v=')) ?? []
-    if (flagName === undefined) operands.push(arg)
-    else {
-      const name = shortFlags.get(flagName) ?? flagName
-      const isBoolean = booleanFlags.includes(name)
-      const value = given ?? (isBoolean ? 'true' : (rest.shift() ?? ''))
-      flags.set(name, flags.has(name) && !isBoolean ? `${flags.get(name)},${value}` : value)
-    }
+export function kubeadm(env: ProcessEnv, host: KubeadmHost): Program {
+  const hint = 'To see the stack trace of this error execute with --v=5 or higher'
+  return (process) =>
+    exitCodeOf(run(env, host, process), ({ message }) =>
+      process.errors.write(bytesOf(`error: ${message}\n${hint}\n`)),
+    )
+}
+
+function* run(env: ProcessEnv, host: KubeadmHost, process: Process): Task<unknown> {
+  const found = yield* parseCommandLine(cli, process.args.slice(1), process.errors)
+  const { command, path, flags } = found
+  if (flags.is('help') || command === cli.root) return yield* process.print(helpOf(found))
+  if (!command.run) throw new CliFailure(`missing subcommand\n${usage}`)
+  const { operands } = flags
+  if (command.run === join && operands[0] === 'phase') {
+    throw new CliFailure(unknownCommand(`${path} phase`))
   }
-  return { operands, flags }
+  yield* reportUnsimulated(process, flags.has('v') ? ['--v'] : [])
+  const documents = yield* readDocuments(process.files, flags.get('config'))
+  const call = { env, process, host, operands, flags, documents }
+  // An invalid list fails before the first phase.
+  if (flags.defines('ignore-preflight-errors')) ignoredChecks(call)
+  return yield* command.run(call)
 }
 
 function* printVersion({ process, host: { build }, flags }: KubeadmCall): Task<void> {

@@ -1,7 +1,9 @@
 // kubeadm's `JoinConfiguration` (`newJoinData`), and the fields that `InitConfiguration` shares.
+
 import type { Taint } from '../../../api/generated/core-v1'
 import { optionNames } from '../../../api/machinery/not-simulated'
 import type { Task } from '../../../sim/task'
+import { Flags } from '../../../std/pflag/flags'
 import { toYaml } from '../../../std/yaml-text'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import { CliFailure } from '../../cobra/failure'
@@ -61,17 +63,19 @@ export function* mergeFlags(
   call: KubeadmCall,
   document: Section,
   flagFields: { readonly [flag: string]: string },
-): Task<Map<string, string>> {
+): Task<Flags> {
   if (document?.dryRun) throw new CliFailure("Kubarium doesn't simulate dryRun")
   const paths = { ...sharedFlagFields, ...flagFields }
   const silent = [...silentFields, ...Object.values(paths)]
   yield* reportUnsimulated(call.process, unsimulatedFields(document, silent), 'field')
   const fieldOf = (section: unknown, name: string) => (section as Section)?.[name]
-  const flags = Object.entries(paths).flatMap(([flag, path]) => {
+  const flags = new Flags([])
+  for (const [name, path] of Object.entries(paths)) {
     const value = String(path.split('.').reduce(fieldOf, document) || '')
-    return value ? [[flag, value] as const] : []
-  })
-  return new Map([...flags, ...call.flags])
+    if (value && !call.flags.has(name)) flags.add(name, value)
+  }
+  for (const name of call.flags.names) flags.add(name, call.flags.get(name) ?? '')
+  return flags
 }
 
 export function registrationOf(document: Section): NodeRegistration {
@@ -104,7 +108,7 @@ export function* loadJoinCall(call: KubeadmCall): Task<KubeadmCall> {
     throw new CliFailure("Kubarium doesn't simulate discovery.file; use bootstrapToken")
   }
   const flags = yield* mergeFlags(call, document, joinFlagFields)
-  if (document?.controlPlane) flags.set('control-plane', 'true')
+  if (document?.controlPlane) flags.add('control-plane', 'true')
   const endpoint = flags.get('endpoint')
   return { ...call, flags, operands: endpoint ? [endpoint] : [] }
 }

@@ -10,7 +10,6 @@ import {
   confirm,
   connect,
   etcdDirectory,
-  isSet,
   type KubeadmCall,
   kubernetesDirectory,
   manifestDirectory,
@@ -69,7 +68,7 @@ export function* reset(call: KubeadmCall): Task<void> {
   for (const path of kubeconfigs) process.files.remove(path)
   const { cloudKubeconfig } = call.host
   if (cloudKubeconfig) process.files.remove(`${kubernetesDirectory}/${cloudKubeconfig.name}`)
-  if (isSet(call, 'cleanup-tmp-dir')) emptyDirectory(process.files, `${kubernetesDirectory}/tmp`)
+  if (call.flags.is('cleanup-tmp-dir')) emptyDirectory(process.files, `${kubernetesDirectory}/tmp`)
   yield* process.print(`[reset] Deleting contents of directories: [${directories.join(' ')}]
 [reset] Deleting files: [${kubeconfigs.join(' ')}]
 ${manualCleanup}`)
@@ -101,7 +100,7 @@ function* tryFetchConfiguration(call: KubeadmCall): Task<ClusterConfiguration | 
 }
 
 function* preflight(call: KubeadmCall): Task<void> {
-  if (!isSet(call, 'force')) {
+  if (!call.flags.is('force')) {
     const text = "Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted."
     yield* warn(call, 'preflight.go:55', `[reset] WARNING: ${text}`)
     yield* confirm(call, 'reset')

@@ -47,7 +47,7 @@ const componentCertificates: { readonly [component: string]: readonly string[] }
 export const backupDirectory = ({ process }: KubeadmCall, content: string): string =>
   `${kubernetesDirectory}/tmp/kubeadm-${content}-${formatDate(process.computer.now(), '%Y-%m-%d-%H-%M-%S')}`
 
-const shouldRenew = ({ flags }: KubeadmCall) => flags.get('certificate-renewal') !== 'false'
+const shouldRenew = ({ flags }: KubeadmCall) => flags.is('certificate-renewal')
 
 function* renewCertificates(
   { call, configuration }: PhaseData,
@@ -68,7 +68,7 @@ export function* upgradeStaticPods(upgrade: PhaseData): Task<void> {
   const replaced = new Map<string, string>()
   try {
     for (const [component, generated] of manifestsFor(call, configuration)) {
-      if (component === 'etcd' && call.flags.get('etcd-upgrade') === 'false') continue
+      if (component === 'etcd' && !call.flags.is('etcd-upgrade')) continue
       if (component === 'etcd') {
         copyDirectory(
           call.process.files,

@@ -20,7 +20,6 @@ import {
   findKubeconfig,
   formatKubeadmTable,
   formatShortDuration,
-  isSet,
   type KubeadmCall,
   unwrapResponse,
 } from './call'
@@ -137,7 +136,7 @@ export function* runCreateToken(call: KubeadmCall): Task<void> {
   const paths = kubeconfigPaths(call)
   const options = { token: operands[0], ...nodeTokenOptions(call, 'ttl') }
   const { token } = yield* createToken(call, connect(call, paths), options)
-  if (!isSet(call, 'print-join-command')) return yield* process.print(`${token}\n`)
+  if (!call.flags.is('print-join-command')) return yield* process.print(`${token}\n`)
   const { server, roots } = findKubeconfig(call, paths)
   const pins = roots.map((ca) => `--discovery-token-ca-cert-hash ${publicKeyPin(ca)} `).join('')
   const key = flags.get('certificate-key')

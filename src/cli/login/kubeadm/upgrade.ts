@@ -12,7 +12,6 @@ import {
   confirm,
   connect,
   isControlPlane,
-  isSet,
   type KubeadmCall,
   kubeadmVersion,
   readFile,
@@ -101,13 +100,13 @@ function* preflight({ call, client, configuration }: PhaseData): Task<void> {
       `${invalid} fatal errors:\n\n${list(mandatory)}\nPlease fix the misalignments highlighted above and try upgrading again`,
     )
   }
-  if (skippable.length > 0 && !isSet(call, 'force')) {
+  if (skippable.length > 0 && !call.flags.is('force')) {
     throw new CliFailure(
       `${invalid} errors:\n\n${list(skippable)}\nCan be bypassed if you pass the --force flag`,
     )
   }
   assertSimulated(target)
-  if (!isSet(call, 'yes') && !isSet(call, 'force')) yield* confirm(call, 'upgrade')
+  if (!call.flags.is('yes') && !call.flags.is('force')) yield* confirm(call, 'upgrade')
   yield* pullControlPlane(call, target, 'upgrade/preflight')
 }
 

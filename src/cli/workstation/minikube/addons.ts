@@ -1,18 +1,18 @@
 // `minikube addons`: creates and deletes the objects of the add-ons that a new cluster can have.
+
 import type { Deployment } from '../../../api/generated/apps-v1'
 import { type KubeObject, resourcePath } from '../../../api/object'
 import { DAEMONSETS, DEPLOYMENTS, NAMESPACES } from '../../../api/resources'
 import type { ApiResponse } from '../../../client/request'
 import { type Task, wait } from '../../../sim/task'
 import { minutes, seconds } from '../../../sim/time'
-import { parseOptions } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
 import { bodyOf, statusOf } from '../../kubectl/failure'
+import type { MinikubeCall } from './host'
 import { type AddOn, type Manifests, type MinikubeHost, primaryNode } from './host'
 import { formatTable } from './table'
 
-const rules = { usage: 'addons (list | enable NAME | disable NAME)', short: '' }
 const pollInterval = seconds(1)
 /** minikube's default `--wait-timeout`. */
 const waitTimeout = minutes(6)
@@ -25,14 +25,8 @@ const foregroundDeletion = {
 
 type Manifest = Manifests[number]
 
-export function* addons(
-  host: MinikubeHost,
-  process: Process,
-  args: readonly string[],
-): Task<number> {
-  const options = yield* parseOptions(process, rules, args)
-  if (typeof options === 'number') return options
-  const [verb, name, ...others] = options.operands
+export function* addons({ host, process, flags }: MinikubeCall): Task<number> {
+  const [verb, name, ...others] = flags.operands
   const all = host.addOns(primaryNode(host)?.ip)
   if (verb === 'list') {
     const rows = [['ADDON NAME', 'STATUS']]
@@ -41,7 +35,7 @@ export function* addons(
     return 0
   }
   if ((verb !== 'enable' && verb !== 'disable') || name === undefined || others.length > 0) {
-    throw new CliFailure(`usage: minikube ${rules.usage}`)
+    throw new CliFailure('usage: minikube addons (list | enable NAME | disable NAME)')
   }
   if (!Object.hasOwn(all, name)) {
     const names = Object.keys(all).join(', ')

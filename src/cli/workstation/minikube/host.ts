@@ -1,5 +1,8 @@
 // What the `minikube` program needs from the cluster.
+
 import type { ResourceRef } from '../../../api/object'
+import type { Flags } from '../../../std/pflag/flags'
+import type { Process } from '../../../userland/shell/process'
 import type { Server } from '../../kubectl/environment'
 
 /** A machine that runs a kubelet or is meant to. */
@@ -31,6 +34,13 @@ export interface MinikubeHost {
   nodes(): readonly NodeMachine[]
   /** Returns each add-on by minikube's name, or the reason why this cluster can't have it. */
   addOns(nodeIp: string | undefined): { readonly [name: string]: AddOn | string }
+}
+
+/** One run of a subcommand. */
+export interface MinikubeCall {
+  readonly host: MinikubeHost
+  readonly process: Process
+  readonly flags: Flags
 }
 
 /**

@@ -1,18 +1,20 @@
 // A stand-in for the minikube commands that tutorials use. It acts on the simulated cluster.
+
 import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { defineFlags } from '../../../std/pflag/flags'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
-import { CliFailure } from '../../cobra/failure'
+import { type Command, type CommandTable, commandTree } from '../../cobra/command'
+import { type Cli, parseCommandLine } from '../../cobra/dispatch'
+import { CliFailure, exitCodeOf } from '../../cobra/failure'
 import { kubectlAlias } from '../kubectl-alias'
 import { advice } from '../missing-programs'
 import { addons } from './addons'
-import type { MinikubeHost } from './host'
+import type { MinikubeCall, MinikubeHost } from './host'
 import { ip, node, ssh, status } from './nodes'
 import { service } from './service'
-
-type Subcommand = (host: MinikubeHost, process: Process, args: readonly string[]) => Task<number>
 
 /**
  * The real minikube inspects its machine before it prints an address. Scripts rely on that delay,
@@ -31,9 +33,25 @@ const usage = `This is Kubarium's stand-in for minikube. It acts on the simulate
   minikube node list               List the nodes with their addresses
 `
 
-const subcommands = new Map<string, Subcommand>(
-  Object.entries({ addons, ip, kubectl, node, service, ssh, start, status, tunnel, version }),
-)
+const nodeFlag = defineFlags({ string: 'n|node' })
+
+const commands: CommandTable<MinikubeCall> = {
+  addons: { run: addons },
+  ip: { run: ip, flags: nodeFlag },
+  kubectl: { run: kubectl, flagParsing: 'none' },
+  node: { run: node, flagParsing: 'none' },
+  service: {
+    run: service,
+    flags: defineFlags({ bool: 'all https url', string: 'format interval n|namespace wait' }),
+  },
+  ssh: { run: ssh, flags: nodeFlag, flagParsing: 'leading' },
+  start: { run: start, flagParsing: 'none' },
+  status: { run: status, flags: defineFlags({ string: 'f|format n|node o|output' }) },
+  tunnel: { run: tunnel, flagParsing: 'none' },
+  version: { run: version, flagParsing: 'none' },
+}
+
+const unsimulatedFlags = ['format', 'interval', 'output', 'wait']
 
 /** What to use instead of minikube's other subcommands. */
 const alternatives: readonly (readonly [names: string, sentence: string])[] = [
@@ -49,33 +67,40 @@ const alternatives: readonly (readonly [names: string, sentence: string])[] = [
 /** The subcommands and their verbs, for Tab completion. */
 export function completeMinikube(args: readonly string[], prefix: string): readonly string[] {
   const verbs = args[0] === 'addons' ? ['disable', 'enable', 'list'] : []
-  const words = args.length === 0 ? [...subcommands.keys()] : args.length === 1 ? verbs : []
+  const words = args.length === 0 ? Object.keys(commands) : args.length === 1 ? verbs : []
   return words.filter((word) => word.startsWith(prefix))
 }
 
+const minikube: Cli<Command<MinikubeCall>> = {
+  root: commandTree('minikube', commands),
+  globalFlags: [],
+  describeUnknownCommand(word) {
+    const [, sentence = 'Run "minikube help" for the commands that work.'] =
+      alternatives.find(([names]) => names.split(' ').includes(word)) ?? []
+    return `Kubarium doesn't simulate "minikube ${word}". ${sentence}`
+  },
+  describeFlagError: ({ message, unknownFlag }) =>
+    unknownFlag ? `unknown flag, or Kubarium doesn't simulate it: ${unknownFlag}` : message,
+}
+
 export function minikubeProgram(host: MinikubeHost): Program {
-  return function* (process) {
-    const { profile, args } = withoutProfile(process.args.slice(1))
-    if (profile !== 'minikube') yield* reportUnsimulated(process, ['--profile'])
-    const [name = 'help', ...rest] = args
-    if (['help', '--help', '-h'].includes(name)) {
-      yield* process.print(usage)
-      return 0
-    }
-    try {
-      const subcommand = subcommands.get(name)
-      if (subcommand === ip || subcommand === service)
-        yield* wait(process.computer.sleep(startupTime))
-      if (subcommand) return yield* subcommand(host, process, rest)
-      const [, sentence = 'Run "minikube help" for the commands that work.'] =
-        alternatives.find(([names]) => names.split(' ').includes(name)) ?? []
-      throw new CliFailure(`Kubarium doesn't simulate "minikube ${name}". ${sentence}`)
-    } catch (error) {
-      if (!(error instanceof CliFailure)) throw error
-      yield* process.reportError(error.message)
-      return error.code
-    }
-  }
+  return (process) => exitCodeOf(run(host, process), ({ message }) => process.reportError(message))
+}
+
+function* run(host: MinikubeHost, process: Process): Task<unknown> {
+  const { profile, args } = withoutProfile(process.args.slice(1))
+  if (profile !== 'minikube') yield* reportUnsimulated(process, ['--profile'])
+  if (args[0] === 'help') return yield* process.print(usage)
+  const { command, flags } = yield* parseCommandLine(minikube, args, process.errors)
+  if (flags.is('help') || !command.run) return yield* process.print(usage)
+  if (command.run === ip || command.run === service)
+    yield* wait(process.computer.sleep(startupTime))
+  const ignored = flags.names.filter((name) => unsimulatedFlags.includes(name))
+  yield* reportUnsimulated(
+    process,
+    ignored.map((name) => `--${name}`),
+  )
+  return yield* command.run({ host, process, flags })
 }
 
 /** Removes the global flag `-p` or `--profile`, which may come anywhere before `--`. */
@@ -89,34 +114,31 @@ function withoutProfile(args: readonly string[]): { profile: string; args: reado
   return { profile, args: args.toSpliced(index, value === undefined ? 2 : 1) }
 }
 
-function kubectl(_host: MinikubeHost, process: Process, args: readonly string[]): Task<number> {
+function kubectl({ process, flags: { operands: args } }: MinikubeCall): Task<number> {
   const dashes = args.indexOf('--')
   return kubectlAlias(process, dashes < 0 ? args : args.toSpliced(dashes, 1))
 }
 
-function* start(host: MinikubeHost, process: Process, args: readonly string[]): Task<number> {
-  const flags = args.filter((arg) => arg.startsWith('-')).map((arg) => arg.replace(/=.*/s, ''))
-  const notice = notSimulatedNotice(flags)
+function* start({ host, process, flags }: MinikubeCall): Task<void> {
+  const given = flags.operands.filter((arg) => arg.startsWith('-'))
+  const notice = notSimulatedNotice(given.map((arg) => arg.replace(/=.*/s, '')))
   if (notice) yield* process.reportError(`${notice}. ${advice.newCluster}`)
   const nodes = host.nodes()
   const stopped = nodes.find(({ isOn }) => !isOn)
   if (stopped) throw new CliFailure(`${stopped.name} is off. Run "lab powerOn ${stopped.name}".`)
   const count = `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`
   yield* process.print(`The cluster is already running with ${count}, and kubectl is set up.\n`)
-  return 0
 }
 
-function* tunnel(host: MinikubeHost, process: Process): Task<number> {
+function* tunnel({ host, process }: MinikubeCall): Task<void> {
   if (!host.hasLoadBalancers) {
     throw new CliFailure(
       'Kubarium doesn\'t simulate "minikube tunnel". Run "minikube service NAME --url", or "minikube addons enable metallb".',
     )
   }
   yield* process.print('No tunnel is needed. LoadBalancer Services get an external IP here.\n')
-  return 0
 }
 
-function* version(_host: MinikubeHost, process: Process): Task<number> {
+function* version({ process }: MinikubeCall): Task<void> {
   yield* process.print("minikube version: none, this is Kubarium's stand-in\n")
-  return 0
 }

@@ -1,18 +1,12 @@
 // `minikube ip`, `ssh`, `status` and `node list`. They read the machines, not the API, so they also
 // work while the control plane is down.
+
 import type { Task } from '../../../sim/task'
 import { execProgram } from '../../../userland/shell/child'
-import { parseOptions } from '../../../userland/shell/options'
-import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
+import type { MinikubeCall } from './host'
 import { type MinikubeHost, type NodeMachine, primaryNode } from './host'
 
-const statusRules = {
-  usage: 'status [-n NODE]',
-  short: 'n:o:f:',
-  long: { node: 'n', output: 'o', format: 'f' },
-  unsimulated: 'o f',
-}
 /** The bits of the exit code of `minikube status`. */
 const statusBits = { hostStopped: 1, clusterStopped: 2 }
 
@@ -29,39 +23,27 @@ export function selectNode(host: MinikubeHost, name?: string): NodeMachine {
   return node
 }
 
-export function* ip(host: MinikubeHost, process: Process, args: readonly string[]): Task<number> {
-  const rules = { usage: 'ip [-n NODE]', short: 'n:', long: { node: 'n' } }
-  const options = yield* parseOptions(process, rules, args)
-  if (typeof options === 'number') return options
-  yield* process.print(`${selectNode(host, options.value('n')).ip}\n`)
+export function* ip({ host, process, flags }: MinikubeCall): Task<number> {
+  yield* process.print(`${selectNode(host, flags.get('node')).ip}\n`)
   return 0
 }
 
-export function* ssh(host: MinikubeHost, process: Process, args: readonly string[]): Task<number> {
-  const rules = { usage: 'ssh [-n NODE] [-- COMMAND]', short: '+n:', long: { node: 'n' } }
-  const options = yield* parseOptions(process, rules, args)
-  if (typeof options === 'number') return options
-  const { name } = selectNode(host, options.value('n'))
+export function* ssh({ host, process, flags }: MinikubeCall): Task<number> {
+  const { name } = selectNode(host, flags.get('node'))
   const workers = host.nodes().filter(({ isMaster }) => !isMaster).length
   // Tutorials for minikube assume that a file on the node is there for every pod.
-  if (workers > 1 && !options.has('n')) {
+  if (workers > 1 && !flags.has('node')) {
     yield* process.reportError(
       `This is ${name}, one of ${workers} workers. Pods on the others don't see its files. To keep new pods here, run "kubectl cordon -l kubernetes.io/hostname!=${name}" on your computer.`,
     )
   }
-  const result = yield* execProgram(process, ['/usr/bin/ssh', name, ...options.operands])
+  const result = yield* execProgram(process, ['/usr/bin/ssh', name, ...flags.operands])
   if (typeof result === 'number') return result
   throw new CliFailure(`ssh: ${result.why}`, result.code)
 }
 
-export function* status(
-  host: MinikubeHost,
-  process: Process,
-  args: readonly string[],
-): Task<number> {
-  const options = yield* parseOptions(process, statusRules, args)
-  if (typeof options === 'number') return options
-  const nodes = options.has('n') ? [selectNode(host, options.value('n'))] : host.nodes()
+export function* status({ host, process, flags }: MinikubeCall): Task<number> {
+  const nodes = flags.has('node') ? [selectNode(host, flags.get('node'))] : host.nodes()
   let code = 0
   for (const node of nodes) {
     const components = node.isMaster ? ['kubelet', 'kube-apiserver'] : ['kubelet']
@@ -80,8 +62,8 @@ export function* status(
 
 const stateOf = (isRunning: boolean) => (isRunning ? 'Running' : 'Stopped')
 
-export function* node(host: MinikubeHost, process: Process, args: readonly string[]): Task<number> {
-  if (args[0] !== 'list') {
+export function* node({ host, process, flags }: MinikubeCall): Task<number> {
+  if (flags.operands[0] !== 'list') {
     throw new CliFailure('Add, remove, start and stop machines on the stage, or with "lab".')
   }
   for (const { name, ip } of host.nodes()) yield* process.print(`${name}\t${ip}\n`)

@@ -1,48 +1,34 @@
 // `minikube service`: the URLs of Services' node ports.
+
 import type { Service } from '../../../api/generated/core-v1'
 import { keyOf, resourcePath } from '../../../api/object'
 import { SERVICES } from '../../../api/resources'
 import { type Task, wait } from '../../../sim/task'
-import { parseOptions } from '../../../userland/shell/options'
-import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
 import type { ObjectList } from '../../kubectl/client'
 import { bodyOf } from '../../kubectl/failure'
-import type { MinikubeHost } from './host'
+import type { MinikubeCall } from './host'
 import { selectNode } from './nodes'
 import { formatTable } from './table'
 
-const rules = {
-  usage: 'service (NAME... | list | --all) [-n NAMESPACE] [--url] [--https]',
-  short: 'n:',
-  long: { namespace: 'n', url: '::', https: '', all: '', wait: ':', interval: ':', format: ':' },
-  unsimulated: 'wait interval format',
-}
-
-export function* service(
-  host: MinikubeHost,
-  process: Process,
-  args: readonly string[],
-): Task<number> {
-  const options = yield* parseOptions(process, rules, args)
-  if (typeof options === 'number') return options
-  const names = options.operands
+export function* service({ host, process, flags }: MinikubeCall): Task<number> {
+  const names = flags.operands
   const isList = names[0] === 'list'
-  if (names.length === 0 && !options.has('all')) {
+  if (names.length === 0 && !flags.is('all')) {
     throw new CliFailure('Name a Service, or run "minikube service list".')
   }
-  const namespace = options.value('n') ?? (isList ? undefined : 'default')
+  const namespace = flags.get('namespace') ?? (isList ? undefined : 'default')
   const request = { method: 'GET', path: resourcePath(SERVICES, { namespace }) } as const
   const { items } = bodyOf(yield* wait(host.server.send<ObjectList<Service>>(request)))
-  const origin = `${options.has('https') ? 'https' : 'http'}://${selectNode(host).ip}`
+  const origin = `${flags.is('https') ? 'https' : 'http'}://${selectNode(host).ip}`
   if (isList) {
     yield* process.print(serviceTable(items, origin))
     return 0
   }
-  const services = options.has('all') ? items : names.map((name) => find(items, name, namespace))
+  const services = flags.is('all') ? items : names.map((name) => find(items, name, namespace))
   const urls = services.flatMap((service) => nodePortsOf(service, origin).map(({ url }) => url))
   if (urls.length === 0) throw noNodePort(services[0])
-  if (options.has('url') && options.value('url') !== 'false') {
+  if (flags.is('url')) {
     yield* process.print(`${urls.join('\n')}\n`)
   } else {
     yield* process.print(serviceTable(services, origin))

@@ -28,34 +28,35 @@ const requiredFields: { readonly [section in Section]: Fields } = {
   users: {},
 }
 
-/** Kubeconfig field names in the order of the Go structs, which JSON output preserves. */
-const fieldOrder = [
-  'server',
-  'tls-server-name',
-  'insecure-skip-tls-verify',
-  'certificate-authority',
-  'certificate-authority-data',
-  'proxy-url',
-  'disable-compression',
-  'client-certificate',
-  'client-certificate-data',
-  'client-key',
-  'client-key-data',
-  'token',
-  'tokenFile',
-  'as',
-  'as-uid',
-  'as-groups',
-  'as-user-extra',
-  'username',
-  'password',
-  'cluster',
-  'user',
-  'namespace',
-  'auth-provider',
-  'exec',
-  'extensions',
-]
+/** The fields of each section's entries, in the order of the Go structs, which JSON keeps. */
+export const entryFields: { readonly [section in Section]: readonly string[] } = {
+  clusters: [
+    'server',
+    'tls-server-name',
+    'insecure-skip-tls-verify',
+    'certificate-authority',
+    'certificate-authority-data',
+    'proxy-url',
+    'disable-compression',
+  ],
+  contexts: ['cluster', 'user', 'namespace'],
+  users: [
+    'client-certificate',
+    'client-certificate-data',
+    'client-key',
+    'client-key-data',
+    'token',
+    'tokenFile',
+    'as',
+    'as-uid',
+    'as-groups',
+    'as-user-extra',
+    'username',
+    'password',
+    'auth-provider',
+    'exec',
+  ],
+}
 
 type Entries = ReadonlyMap<string, Fields>
 
@@ -195,6 +196,7 @@ export function configOf(
 function listOf(section: Section, entries: Entries): readonly Fields[] | null {
   if (entries.size === 0) return null
   const names = [...entries.keys()].sort()
+  const fieldOrder = [...entryFields[section], 'extensions']
   return names.map((name) => {
     const fields: Fields = { ...requiredFields[section], ...entries.get(name) }
     const keys = Object.keys(fields).sort((a, b) => fieldOrder.indexOf(a) - fieldOrder.indexOf(b))

@@ -5,7 +5,7 @@ import { bytesOf } from '../../../../std/bytes'
 import { CliFailure } from '../../../cobra/failure'
 import type { Command } from '../../call'
 import { interfaceOf } from '../../interface/interface'
-import { ConfigFiles, type Section } from './config-files'
+import { ConfigFiles, entryFields, type Section } from './config-files'
 import { rejectWrongArgCount } from './contexts'
 
 interface Property {
@@ -20,30 +20,8 @@ interface Property {
 
 const goTypeNames = { clusters: 'Cluster', contexts: 'Context', users: 'AuthInfo' } as const
 
-const settableFields: { readonly [section in Section]: readonly string[] } = {
-  clusters: [
-    'server',
-    'tls-server-name',
-    'insecure-skip-tls-verify',
-    'certificate-authority',
-    'certificate-authority-data',
-    'proxy-url',
-    'disable-compression',
-  ],
-  contexts: ['cluster', 'user', 'namespace'],
-  users: [
-    'client-certificate',
-    'client-certificate-data',
-    'client-key',
-    'client-key-data',
-    'token',
-    'tokenFile',
-    'as',
-    'as-uid',
-    'username',
-    'password',
-  ],
-}
+/** The fields that are lists or objects, which `config set` can't set. */
+const structuredFields = ['as-groups', 'as-user-extra', 'auth-provider', 'exec']
 
 /**
  * Parses a property path such as `clusters.NAME.server`. `NAME` may contain dots if an entry with
@@ -61,7 +39,7 @@ function parseProperty(files: ConfigFiles, path: string): Property {
   const field = rest.slice(name.length + 1)
   const property = { section: section as Section, name }
   if (field === '') return property
-  if (!settableFields[property.section].includes(field)) {
+  if (!entryFields[property.section].includes(field) || structuredFields.includes(field)) {
     throw new CliFailure(`unable to parse ${path} after [] at api.${goTypeNames[property.section]}`)
   }
   return { ...property, field }

@@ -27,8 +27,8 @@ export function* readKeys(
   isValidKey: (key: string) => boolean,
 ): Task<readonly KeyValue[]> {
   const { flags } = call
-  const literals = flags.defines('from-literal') ? flags.list('from-literal') : []
-  const envFiles = flags.defines('from-env-file') ? flags.list('from-env-file') : []
+  const literals = flags.list('from-literal')
+  const envFiles = flags.list('from-env-file')
   const files = flags.list('from-file')
   if (envFiles.length > 0 && (literals.length > 0 || files.length > 0)) {
     throw new CliFailure('from-env-file cannot be combined with from-file or from-literal')

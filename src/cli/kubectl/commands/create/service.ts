@@ -30,8 +30,8 @@ function serviceSubcommand(type: ServiceType, requiredFlags: readonly string[] =
     build(call, name) {
       const labels = { app: name }
       const { flags } = call
-      const clusterIP = flags.defines('clusterip') ? flags.text('clusterip') : ''
-      const externalName = flags.defines('external-name') ? flags.text('external-name') : ''
+      const clusterIP = flags.text('clusterip')
+      const externalName = flags.text('external-name')
       const ports = flags.list('tcp').map((pair) => parseServicePort(call, pair))
       if (ports.length === 0 && clusterIP !== 'None' && type !== 'ExternalName') {
         throw new CliFailure('at least one tcp port specifier must be provided')
@@ -60,7 +60,7 @@ function serviceSubcommand(type: ServiceType, requiredFlags: readonly string[] =
 function parseServicePort({ flags }: Call, pair: string): ServicePort {
   const [first = '', second] = pair.split(':')
   const port = parsePortNumber(first)
-  const nodePort = flags.defines('node-port') ? flags.number('node-port') : 0
+  const nodePort = flags.number('node-port')
   return {
     name: pair.replaceAll(':', '-'),
     protocol: 'TCP',

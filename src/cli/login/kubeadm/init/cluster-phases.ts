@@ -9,7 +9,6 @@ import {
   caPath,
   connect,
   findKubeconfig,
-  isSet,
   kubernetesDirectory,
   readFile,
   recordStep,
@@ -47,7 +46,7 @@ function* bootstrapToken(data: InitData): Task<void> {
   const { call, token } = data
   const admin = yield* connectAsAdmin(data)
   const log = (text: string) => call.process.print(`[bootstrap-token] ${text}\n`)
-  if (!isSet(call, 'skip-token-print')) yield* log(`Using token: ${token.token}`)
+  if (!call.flags.is('skip-token-print')) yield* log(`Using token: ${token.token}`)
   yield* log('Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles')
   yield* createToken(call, admin.client, token)
   yield* ensureObjects(admin, 'bootstrap-token')
@@ -72,10 +71,10 @@ function* enableRotation({ call }: InitData): Task<void> {
 
 function* showJoinCommand({ call, configuration, token, certificateKey }: InitData): Task<void> {
   const { server, roots } = findKubeconfig(call)
-  const unless = (flag: string, secret = '') => (isSet(call, flag) ? '<value withheld>' : secret)
+  const unless = (flag: string, secret = '') => (call.flags.is(flag) ? '<value withheld>' : secret)
   const command = `kubeadm join ${server.replace('https://', '')} --token ${unless('skip-token-print', token.token)} \\
 \t${roots.map((ca) => `--discovery-token-ca-cert-hash ${publicKeyPin(ca)} `).join('')}`
-  const masters = isSet(call, 'upload-certs')
+  const masters = call.flags.is('upload-certs')
     ? `You can now join any number of control-plane nodes running the following command on each as root:
 
   ${command}\\\n\t--control-plane --certificate-key ${unless('skip-certificate-key-print', certificateKey)}

@@ -1,5 +1,7 @@
 // Validates the input of `kubeadm init` and `join`: cmd/kubeadm/app/apis/kubeadm/validation.
+
 import { formatAddressRange, isInRange, parseRange } from '../../../../api/machinery/address-range'
+import { aggregateMessages } from '../../../../api/machinery/field'
 import type { Task } from '../../../../sim/task'
 import { CliFailure } from '../../../cobra/failure'
 import { type KubeadmCall, warn } from '../call'
@@ -15,7 +17,7 @@ const serviceBitsMax = 20
 const nodeMaskDifferenceMax = 16
 
 export function* validateDocuments(call: KubeadmCall, command: 'init' | 'join'): Task<void> {
-  const mixed = [...call.flags.keys()].filter((flag) => !flagWithConfig.test(flag))
+  const mixed = call.flags.names.filter((flag) => !flagWithConfig.test(flag))
   if (mixed.length > 0) {
     throw new CliFailure(`can not mix '--config' with arguments [${mixed.sort().join(' ')}]`)
   }
@@ -114,7 +116,7 @@ export function* validateCluster(
   }
   const errors = subnetFields.flatMap((field) => subnetErrors(configuration, field))
   if (errors.length > 0) {
-    throw new CliFailure(errors.length > 1 ? `[${errors.join(', ')}]` : errors[0])
+    throw new CliFailure(aggregateMessages(errors))
   }
   for (const field of subnetFields) {
     for (const cidr of configuration[field].split(',')) {
