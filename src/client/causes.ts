@@ -84,7 +84,7 @@ export type ActionVerb =
   | 'requestsRecover'
   /** An autoscaler began to leave its target's size as it is. `detail` is a `HoldDetail`. */
   | 'hold'
-  /** A controller changed something at the cloud provider. */
+  /** A controller changed something at the cloud provider. `detail` has the `operation`. */
   | 'callProvider'
   /** The CSI driver called the storage backend. `detail` has the `operation` and its `params`. */
   | 'callStorage'
@@ -153,6 +153,8 @@ export interface ContainerDetail {
   readonly image: string
   /** The reason in Kubernetes' words, such as `ErrImagePull` or `OOMKilled`, if there is one. */
   readonly reason?: string | undefined
+  /** For `startFailed`: the error's message, which the step's `text` leaves out. */
+  readonly error?: string | undefined
   readonly exitCode?: number | undefined
   /** For `OOMKilled`: whether the container reached its own limit or its pod's, or the node was full. */
   readonly oom?: 'limit' | 'pod' | 'node' | undefined
@@ -165,6 +167,16 @@ export interface ContainerDetail {
 export interface HoldDetail {
   /** Undefined if the metrics call for the present size. */
   readonly limit: AutoscalerLimit | undefined
+}
+
+/** The code of a decision to scale down only to the highest recommendation in the window. */
+export const raisedByStabilization = 'RaisedByStabilization'
+
+/** The `detail` of the node controller's timeout. */
+export interface SilenceDetail {
+  readonly silenceSeconds: number
+  /** Whether the controller counted from its own start, and not from the last heartbeat. */
+  readonly isSinceTakeover: boolean
 }
 
 export interface PressureDetail {

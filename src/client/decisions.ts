@@ -105,6 +105,7 @@ export interface Timeout {
   readonly object: StepObject
   /** What the actor waited for, as a clause in the past tense. */
   readonly text: string
+  readonly detail?: unknown
 }
 
 /** Records that a named timer expired, and returns that step. `because` is what started the timer. */

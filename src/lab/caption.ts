@@ -20,6 +20,17 @@ export interface CaptionSubject extends StepObject {
   readonly apiVersion: string
 }
 
+/** What the user did, without its consequences, so that two runs can be compared. */
+export interface UserAction {
+  /** The predicate of a sentence about one object: `was powered off`. */
+  readonly verb: string
+  /** Each can begin that sentence: `worker-1`, `Deployment web`. */
+  readonly objects: readonly string[]
+}
+
+/** The `reason` of the caption that reports failing requests. */
+export const requestsFailReason = 'Requests fail'
+
 /** A plain-language account of one happening. Times are virtual microseconds. */
 export interface Caption {
   /** The caption's position in the run, from 1. A revision of the caption keeps it. */
@@ -43,6 +54,8 @@ export interface Caption {
   readonly mark?: MarkKind | undefined
   /** Whether the caption reports an action of the user. */
   readonly isInput?: boolean
+  /** Every input has one, unless the API server refused it. */
+  readonly action?: UserAction | undefined
   /** Whether the caption appears only in the transcript, and never as the latest news. */
   readonly isMinor?: boolean
 }

@@ -176,6 +176,8 @@ export interface ControllerAction {
   readonly saw: string | undefined
   /** `created 2 pods` */
   readonly did: string
+  /** What may follow `did`: `, which became Terminating`. */
+  readonly effect?: string | undefined
   readonly isRefused: boolean
 }
 

@@ -26,6 +26,8 @@ export interface Decision {
    * read well when followed by ", so it created …".
    */
   readonly saw: string
+  /** Identifies a decision that a caption words differently. `client/causes.ts` has the codes. */
+  readonly code?: string | undefined
   /** The number of objects that `saw` accounts for, such as the missing pods. Undefined for any number. */
   readonly count?: number | undefined
   /** The object whose key a script took from its queue. Undefined for any other actor. */
@@ -61,7 +63,7 @@ export interface StepAction {
   readonly object?: StepObject | undefined
   /**
    * What the actor did, as a clause in the past tense: `pulled nginx:1.27`. Undefined for a write,
-   * whose `detail` says it.
+   * whose `detail` says it. A pod's step may have the placeholders `{pod}` and `{container}`.
    */
   readonly text?: string | undefined
   /** Data whose shape depends on `verb`. `client/causes.ts` lists the verbs. */

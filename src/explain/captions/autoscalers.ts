@@ -1,7 +1,7 @@
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { keyOf } from '../../api/object'
-import type { HoldDetail } from '../../client/causes'
+import { type HoldDetail, raisedByStabilization } from '../../client/causes'
 import type { Forecast } from '../../lab/caption'
 import { type LabCommand, trafficPerSecondDefault } from '../../lab/commands'
 import { metricFailureOf, noMetricsApi } from '../../lab/metric-failures'
@@ -9,7 +9,7 @@ import { capitalize, formatCount } from '../../lab/words'
 import type { Step } from '../../sim/causes'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
-import { type Change, type Narrator, subjectOf } from './narrator'
+import { type Change, type Narrator, reportAction, subjectOf } from './narrator'
 
 type Autoscaler = HorizontalPodAutoscaler
 
@@ -29,10 +29,11 @@ export class AutoscalerNarrator implements Narrator {
   onCommand(command: LabCommand): void {
     const input = { tone: 'plain', reason: 'Traffic', isInput: true } as const
     if (command.type === 'stopTraffic')
-      this.#context.add({ ...input, text: 'The traffic was stopped.' })
+      this.#context.add({ ...input, ...reportAction('The traffic', 'was stopped') })
     if (command.type !== 'startTraffic') return
     const rate = formatCount(command.perSecond ?? trafficPerSecondDefault, 'request')
-    this.#context.add({ ...input, text: `Sending ${rate} per second to ${command.url}.` })
+    const action = { verb: `was sent ${rate} per second`, objects: [command.url] }
+    this.#context.add({ ...input, text: `Sending ${rate} per second to ${command.url}.`, action })
   }
 
   onWrite(change: Change): void {
@@ -97,19 +98,16 @@ function failureDraft(before: Autoscaler, after: Autoscaler): Draft | undefined 
   return { tone: 'warn', reason: 'No metrics', mark: 'failure', text }
 }
 
-/**
- * Puts the figures behind an autoscaler's resize in front of its sentence, which starts with "The
- * autoscaler". Returns the sentence as it is if no metric decided the resize.
- */
-export function withMeasurement(sentence: string, { decision }: Step): string {
+/** Words a resize, such as `scaled web from 1 to 3 pods`, after the figures of the decisive metric. */
+export function autoscalingText(resize: string, { decision }: Step): string {
   const needed = (row: readonly (string | number)[]) => (typeof row[3] === 'number' ? row[3] : -1)
   const [row] = [...(decision?.table?.rows ?? [])].sort((a, b) => needed(b) - needed(a))
-  if (!row) return sentence
+  if (!row) return `The autoscaler ${resize}.`
   const [metric, measured, target] = row.map(String) as [string, string, string]
   const share = measured.endsWith('%') ? ' of requests' : ' per pod'
   const figures = `${capitalize(metric)} was ${measured}${share}, for a target of ${target}`
-  if (decision?.saw.endsWith('stabilization window')) {
-    return `${figures}. ${sentence.slice(0, -1)}, its highest recent recommendation.`
+  if (decision?.code === raisedByStabilization) {
+    return `${figures}. The autoscaler ${resize}, its highest recent recommendation.`
   }
-  return `${figures}, so the${sentence.slice('The'.length)}`
+  return `${figures}, so the autoscaler ${resize}.`
 }

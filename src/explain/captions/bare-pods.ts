@@ -5,7 +5,7 @@ import { controllerOf, keyOf } from '../../api/object'
 import { imagesOf, shortImage } from '../../lab/pod-names'
 import type { Step } from '../../sim/causes'
 import type { Context } from './context'
-import { beginsDeletion, type Change, type Narrator, subjectOf } from './narrator'
+import { beginsDeletion, type Change, type Narrator, reportAction, subjectOf } from './narrator'
 import {
   cantStartText,
   runsBadlyText,
@@ -111,8 +111,15 @@ export class BarePodNarrator implements Narrator {
     const isNodeLost = actor === 'taint-eviction-controller' && node && !isReady(node)
     const subject = isNodeLost ? `${spec.nodeName} is NotReady, so pod` : 'Pod'
     const what = verb === 'evict' ? `evicted from ${spec.nodeName}` : 'deleted'
-    const text = `${subject} ${name} was ${what}. It has no controller, so nothing replaces it.`
-    context.add({ tone: 'plain', reason: 'Deleted', text, namespace, isInput: actor === 'user' })
+    const effect = '. It has no controller, so nothing replaces it'
+    const report = reportAction(`${subject} ${name}`, `was ${what}`, effect)
+    context.add({
+      tone: 'plain',
+      reason: 'Deleted',
+      ...report,
+      namespace,
+      isInput: actor === 'user',
+    })
   }
 }
 

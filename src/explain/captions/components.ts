@@ -49,6 +49,7 @@ export class ComponentNarrator implements Narrator {
       mark: 'fault',
       isInput: true,
       text,
+      action: { verb: 'was killed', objects: [`${process} on ${machine}`] },
       subjects,
     })
   }
@@ -89,7 +90,7 @@ export class ComponentNarrator implements Narrator {
     this.#context.add({ tone: 'warn', reason: 'Not simulated', text, subjects })
   }
 
-  #narrateProbe({ machine, object, detail, text }: Step): void {
+  #narrateProbe({ machine, object, detail, text = '' }: Step): void {
     const context = this.#context
     const { container, reason = '' } = detail as ContainerDetail
     const effect = probeEffects.get(reason)
@@ -103,7 +104,7 @@ export class ComponentNarrator implements Narrator {
       tone: 'warn',
       reason: 'Unhealthy',
       mark: 'failure',
-      text: `The kubelet on ${machine} ${text}, so ${effect}.`,
+      text: `The kubelet on ${machine} ${text.replace('{container}', `container ${container}`)}, so ${effect}.`,
       subjects: machineSubjects([machine]),
     })
   }

@@ -8,11 +8,13 @@ import { seconds } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
 import {
+  type ActionReport,
   itsPods,
   machineSubjects,
   type Narrator,
   namesMax,
   namesOrCount,
+  reportAction,
   subjectOf,
 } from './narrator'
 import { hasQuorum } from './quorum'
@@ -21,6 +23,7 @@ type Command<T extends LabCommand['type']> = Extract<LabCommand, { type: T }>
 
 const fault = { tone: 'bad', mark: 'fault', isInput: true } as const
 const repair = { tone: 'plain', mark: 'recovery', isInput: true } as const
+const reconnection = { ...repair, reason: 'Connected' } as const
 
 /** Narrates the user's commands on machines, links and containers. */
 export class FaultNarrator implements Narrator {
@@ -60,7 +63,8 @@ export class FaultNarrator implements Narrator {
       return {
         ...(command.type === 'powerOn' ? repair : fault),
         reason: isGraceful ? 'Shut down' : capitalize(what),
-        text: isUnnoticed ? `${text} ${unnoticedText(count)}` : text,
+        text: isUnnoticed ? `${text} ${unnoticedText(count)}.` : text,
+        action: { verb: `was ${what}`, objects: names },
         subjects: machineSubjects(names),
       }
     })
@@ -85,65 +89,61 @@ export class FaultNarrator implements Narrator {
   #draftOf(command: LabCommand, step: Step): Draft | undefined {
     switch (command.type) {
       case 'isolate':
-        return { ...fault, reason: 'Cut off', text: this.#isolationText(command) }
+        return { ...fault, reason: 'Cut off', ...this.#reportIsolation(command) }
       case 'splitNetwork':
-        return { ...fault, reason: 'Split', text: this.#splitText(command.groups) }
-      case 'cutLink': {
-        const text = `The link from ${command.from} to ${command.to} was cut.`
-        return { ...fault, reason: 'Connection cut', text }
-      }
+        return { ...fault, reason: 'Split', ...this.#reportSplit(command.groups) }
+      case 'cutLink':
+        return { ...fault, reason: 'Connection cut', ...reportAction(linkOf(command), 'was cut') }
       case 'slowLinks':
         return slowLinksDraft(command)
       case 'slowDisk':
         return slowDiskDraft(command)
-      case 'healLink': {
-        const text = `The link from ${command.from} to ${command.to} was repaired.`
-        return { ...repair, reason: 'Connected', text }
-      }
+      case 'healLink':
+        return { ...reconnection, ...reportAction(linkOf(command), 'was repaired') }
       case 'reconnect':
         return {
-          ...repair,
-          reason: 'Connected',
-          text: `The network of ${step.machine} was repaired.`,
+          ...reconnection,
+          ...reportAction(`The network of ${step.machine}`, 'was repaired'),
         }
       case 'healNetwork':
-        return { ...repair, reason: 'Connected', text: 'All cut links were repaired.' }
+        return { ...reconnection, ...reportAction('All cut links', 'were repaired') }
       case 'crashContainer':
         return this.#containerDraft(step, command.container)
       case 'addWorker':
         return {
           ...repair,
           reason: 'Added',
-          text: 'A worker was added. It joins once it has booted.',
+          ...reportAction('A worker', 'was added', '. It joins once it has booted'),
         }
       case 'removeWorker':
-        return { ...fault, reason: 'Removed', text: `${command.machine} was removed.` }
+        return { ...fault, reason: 'Removed', ...reportAction(command.machine, 'was removed') }
       default:
         return undefined
     }
   }
 
-  #isolationText({ machine, from, direction = 'both' }: Command<'isolate'>): string {
+  #reportIsolation({ machine, from, direction = 'both' }: Command<'isolate'>): ActionReport {
     const { facts, index } = this.#context
     const role = facts.machine(machine)?.role
     const peers = role === 'etcd' ? 'etcd machines' : 'masters'
     const other = role === 'worker' ? '' : 'other '
     const others = from === 'peers' ? `the ${other}${peers}` : 'the network'
-    if (direction === 'in') return `${machine} can no longer receive from ${others}.`
-    if (direction === 'out') return `${machine} can no longer send to ${others}.`
-    const text = `${machine} was cut off from ${others}.`
-    if (from === 'peers') return text
-    if (this.#isUnnoticed(machine)) return `${text} ${unnoticedText(1)}`
+    if (direction === 'in') return reportAction(machine, `can no longer receive from ${others}`)
+    if (direction === 'out') return reportAction(machine, `can no longer send to ${others}`)
+    const verb = `was cut off from ${others}`
+    if (from === 'peers') return reportAction(machine, verb)
+    if (this.#isUnnoticed(machine)) return reportAction(machine, verb, `. ${unnoticedText(1)}`)
     const { length } = index
       .podsOn(machine)
       .filter((pod) => isPodActive(pod) && !isSystemNamespace(pod.metadata.namespace))
-    if (length === 0) return text
+    if (length === 0) return reportAction(machine, verb)
     const keep = length === 1 ? 'keeps' : 'keep'
-    return `${text} ${capitalize(itsPods(length))} ${keep} running, but can't be reached.`
+    const effect = `. ${capitalize(itsPods(length))} ${keep} running, but can't be reached`
+    return reportAction(machine, verb, effect)
   }
 
   /** Describes each side by its etcd members, because they decide whether it has a quorum. */
-  #splitText(groups: NetworkGroups): string {
+  #reportSplit(groups: NetworkGroups): ActionReport {
     const { etcdMachines } = this.#context.facts
     const [first, second] = groups.map((group) => {
       const members = group.filter((machine) => etcdMachines.includes(machine))
@@ -151,7 +151,8 @@ export class FaultNarrator implements Narrator {
       if (group.length <= 3 || members.length === 0) return namesOrCount(group, 'machine')
       return formatList([...members, ...(others > 0 ? [formatCount(others, 'other machine')] : [])])
     })
-    return `The network was split. One side has ${first}, the other has ${second}.`
+    const sides = `. One side has ${first}, the other has ${second}`
+    return reportAction('The network', 'was split', sides)
   }
 
   #containerDraft({ object }: Step, container: string | undefined): Draft {
@@ -160,41 +161,41 @@ export class FaultNarrator implements Narrator {
     return {
       ...fault,
       reason: 'Killed',
-      text: `${which} of ${pod ? pod.metadata.name : object?.name} was killed.`,
+      ...reportAction(`${which} of ${object?.name}`, 'was killed'),
       subjects: pod ? [subjectOf(pod)] : [],
       namespace: object?.namespace,
     }
   }
 }
 
+const linkOf = ({ from, to }: Command<'cutLink' | 'healLink'>) => `The link from ${from} to ${to}`
+
 function unnoticedText(count: number): string {
   const nodes = count === 1 ? 'its Node stays' : 'their Nodes stay'
-  return `Without a quorum, the control plane can't notice that, so ${nodes} Ready.`
+  return `Without a quorum, the control plane can't notice that, so ${nodes} Ready`
 }
 
 function slowDiskDraft({ machine, latency }: Command<'slowDisk'>): Draft {
   const micros = parseDuration(latency) ?? 0
   if (micros === 0) {
-    return { ...repair, reason: 'Disk', text: `The disk of ${machine} is back to full speed.` }
+    const report = reportAction(`The disk of ${machine}`, 'is back to full speed')
+    return { ...repair, reason: 'Disk', ...report }
   }
-  const text = `Saving to the disk of ${machine} now takes ${micros / 1000} ms.`
-  return { ...fault, tone: 'warn', reason: 'Slow disk', text }
+  const report = reportAction(`Saving to the disk of ${machine}`, `now takes ${micros / 1000} ms`)
+  return { ...fault, tone: 'warn', reason: 'Slow disk', ...report }
 }
 
 function slowLinksDraft({ machine, latency, lossPermille = 0 }: Command<'slowLinks'>): Draft {
   const extra = parseDuration(latency) ?? 0
   if (extra === 0 && lossPermille === 0) {
-    return {
-      ...repair,
-      reason: 'Network',
-      text: `The network of ${machine} is back to full speed.`,
-    }
+    const report = reportAction(`The network of ${machine}`, 'is back to full speed')
+    return { ...repair, reason: 'Network', ...report }
   }
   const more = extra % seconds(1) === 0 ? durationText(extra) : `${extra / 1000} ms`
   const effects = [
     ...(extra > 0 ? [`take ${more} longer`] : []),
     ...(lossPermille > 0 ? [`are lost ${lossPermille / 10}% of the time`] : []),
   ]
-  const text = `Messages to and from ${machine} ${formatList(effects)}.`
-  return { ...fault, tone: 'warn', reason: 'Slow network', text }
+  const report = reportAction(`Messages to and from ${machine}`, formatList(effects))
+  return { ...fault, tone: 'warn', reason: 'Slow network', ...report }
 }

@@ -1,5 +1,5 @@
 import type { Lease } from '../../api/generated/coordination-v1'
-import { formatList } from '../../lab/words'
+import { formatList, pluralize } from '../../lab/words'
 import type { Context } from './context'
 import { type Change, machineSubjects, type Narrator } from './narrator'
 
@@ -31,24 +31,24 @@ export class LeaderNarrator implements Narrator {
       return
     }
     const previous = context.leaders.get(name)?.machine
-    const how = this.#released.delete(name) ? 'was released' : 'ran out'
+    const isReleased = this.#released.delete(name)
     context.leaders.set(name, {
       machine,
       tookOverAt: previous === undefined ? undefined : context.now,
     })
     if (previous === undefined) return
-    context.group(`lease ${previous} ${how}`, `${role} ${machine}`, (takeovers) => ({
+    context.group(`lease ${previous} ${isReleased}`, `${role} ${machine}`, (takeovers) => ({
       tone: 'leader',
       reason: 'New leader',
       mark: 'election',
-      text: takeoverText(previous, how, takeovers),
+      text: takeoverText(previous, isReleased, takeovers),
       subjects: machineSubjects([machine, previous]),
     }))
   }
 }
 
 /** `takeovers` are roles with their new machines, such as `scheduler master-2`. */
-function takeoverText(previous: string, how: string, takeovers: readonly string[]): string {
+function takeoverText(previous: string, isReleased: boolean, takeovers: readonly string[]): string {
   const rolesByMachine = new Map<string, string[]>()
   for (const takeover of takeovers) {
     const [role = '', machine = ''] = takeover.split(' ')
@@ -60,5 +60,6 @@ function takeoverText(previous: string, how: string, takeovers: readonly string[
       : `${machine} now runs the active ${formatList(held)}`,
   )
   const lease = takeovers.length === 1 ? 'The leader lease' : 'The leader leases'
-  return `${lease} of ${previous} ${takeovers.length === 1 ? how : how.replace('was', 'were')}, so ${clauses.join(', and ')}.`
+  const how = isReleased ? `${pluralize(takeovers.length, 'was')} released` : 'ran out'
+  return `${lease} of ${previous} ${how}, so ${clauses.join(', and ')}.`
 }

@@ -2,6 +2,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { isReady, readyCondition } from '../../api/machinery/conditions'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { controllerOf, keyOf } from '../../api/object'
+import type { UserAction } from '../../lab/caption'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { durationText, formatCount, formatList, pluralize } from '../../lab/words'
 import type { Step } from '../../sim/causes'
@@ -120,6 +121,7 @@ export class LostPodNarrator implements Narrator {
       subjects: machineSubjects([...loss.nodes]),
       namespace: pod.metadata.namespace,
       isInput: step.actor === 'user',
+      action: step.actor === 'user' ? lossAction(loss) : undefined,
     }
     context.captions.revise(loss.caption, draft)
     loss.caption ||= context.add(draft)
@@ -251,6 +253,11 @@ function lossText({ reason, nodes, pods, detail }: Loss, last: Pod): string {
       return `${cause}. Nothing confirms that ${which} stopped, so ${they} replaced until the Node is back, deleted or marked out of service.`
     }
   }
+}
+
+function lossAction({ reason, pods }: Loss): UserAction {
+  const objects = Array.from(pods.values(), ({ metadata }) => metadata.name)
+  return { verb: reason === 'evicted' ? 'was evicted' : 'was deleted', objects }
 }
 
 function replacedDraft({ nodes, pods, replacements }: Loss, last: Pod): Draft {

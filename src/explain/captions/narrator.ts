@@ -1,6 +1,6 @@
 // The interface of a narrator, and what narrators share.
 import type { KubeObject } from '../../api/object'
-import type { CaptionSubject } from '../../lab/caption'
+import type { Caption, CaptionSubject } from '../../lab/caption'
 import type { LabCommand } from '../../lab/commands'
 import { formatCount, formatList } from '../../lab/words'
 import type { Step } from '../../sim/causes'
@@ -23,10 +23,12 @@ export interface Change<T extends KubeObject = KubeObject> {
 /** The actor of a write to a real cluster that no built-in component is known to have made. */
 export const unknownActor = ''
 
-/** Adds a write's field manager to the sentence that reports the write. */
-export function withManager(sentence: string, { manager }: Pick<Change, 'manager'>): string {
-  return manager === undefined ? sentence : `${sentence.slice(0, -1)} (field manager ${manager}).`
+/** Words an action on one object. `effect` continues the sentence: `, so its pods stop`. */
+export function reportAction(object: string, verb: string, effect = ''): ActionReport {
+  return { text: `${object} ${verb}${effect}.`, action: { verb, objects: [object] } }
 }
+
+export type ActionReport = Pick<Caption, 'text' | 'action'>
 
 /** Writes the captions for one part of the cluster. It receives every step once, in order. */
 export interface Narrator {

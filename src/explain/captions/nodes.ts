@@ -1,5 +1,6 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { readyCondition } from '../../api/machinery/conditions'
+import type { ContainerDetail, SilenceDetail } from '../../client/causes'
 import { pluralize } from '../../lab/words'
 import type { Step } from '../../sim/causes'
 import { minutes } from '../../sim/time'
@@ -12,6 +13,7 @@ import {
   machineSubjects,
   type Narrator,
   namesOrCount,
+  reportAction,
   unknownActor,
 } from './narrator'
 import { isBeingScaledDown } from './provider'
@@ -40,17 +42,18 @@ export class NodeNarrator implements Narrator {
     else if (step.verb === 'startFailed') this.#narrateSandboxFailure(step)
   }
 
-  #narrateSandboxFailure({ machine, object, text = '' }: Step): void {
-    const [, devices, error] =
-      /^couldn't (?:create the pod's sandbox|(prepare the devices)) \((.*)\)$/s.exec(text) ?? []
-    if (error === undefined) return
+  #narrateSandboxFailure({ machine, object, detail }: Step): void {
+    const { reason, error } = detail as ContainerDetail
+    const lacksDevices = reason === 'FailedPrepareDynamicResources'
+    if (!lacksDevices && reason !== 'FailedCreatePodSandBox') return
+    const work = lacksDevices ? 'prepare the devices' : 'create a sandbox'
     const timer = `sandbox ${machine} ${object?.namespace}`
     if (this.#context.repeatsWithin(timer, sandboxRetryWindow)) return
     this.#context.add({
       tone: 'bad',
-      reason: devices ? 'No devices' : 'No sandbox',
+      reason: lacksDevices ? 'No devices' : 'No sandbox',
       mark: 'failure',
-      text: `${machine} can't ${devices ?? 'create a sandbox'} (${error}), so ${object?.name} can't start.`,
+      text: `${machine} can't ${work} (${error}), so ${object?.name} can't start.`,
       namespace: object?.namespace,
       subjects: machineSubjects([machine]),
     })
@@ -144,25 +147,26 @@ export class NodeNarrator implements Narrator {
   /** Describes the timeout for which the node controller marked a Node, and when it started. */
   #silenceText(name: string, { because }: Step): string {
     const timeout = this.#context.record.step(because[0] ?? 0)
-    const [, period] =
-      timeout?.verb === 'timeout' ? (timeout.text ?? '').split(`from ${name} `) : []
-    if (period === undefined) return 'sent no heartbeat'
+    const isOwn = timeout?.actor === 'node-controller' && timeout.object?.name === name
+    if (!isOwn || timeout.verb !== 'timeout') return 'sent no heartbeat'
+    const { silenceSeconds, isSinceTakeover } = timeout.detail as SilenceDetail
     const isSuccessor =
       this.#context.leaders.get('kube-controller-manager')?.tookOverAt !== undefined
-    const anew = isSuccessor ? 'in the $1 since a new node controller took over' : 'for $1'
-    return `sent no heartbeat ${period.replace(/^in the (.+) since it took over$/, anew)}`
+    return isSinceTakeover && isSuccessor
+      ? `sent no heartbeat in the ${silenceSeconds} s since a new node controller took over`
+      : `sent no heartbeat for ${silenceSeconds} s`
   }
 
   #narrateCordon({ metadata, spec }: Node, { actor }: Step): void {
     const isCordoned = spec.unschedulable === true
-    const what = isCordoned
-      ? 'cordoned, so no new pods start there'
-      : 'uncordoned, so new pods can start there again'
+    const what = isCordoned ? 'cordoned' : 'uncordoned'
+    const effect = isCordoned ? 'no new pods start there' : 'new pods can start there again'
     this.#context.group(what, metadata.name, (names) => ({
       tone: isCordoned ? 'warn' : 'plain',
       reason: isCordoned ? 'Cordoned' : 'Uncordoned',
       mark: isCordoned ? 'fault' : 'recovery',
-      text: `${namesOrCount(names, 'node')} ${pluralize(names.length, 'was')} ${what}.`,
+      text: `${namesOrCount(names, 'node')} ${pluralize(names.length, 'was')} ${what}, so ${effect}.`,
+      action: { verb: `was ${what}`, objects: names },
       subjects: machineSubjects(names),
       isInput: actor === 'user',
     }))
@@ -172,16 +176,16 @@ export class NodeNarrator implements Narrator {
     if (pod) return
     const isInput = actor === 'user'
     const because = decision ? ` ${decision.saw}, so it` : ''
-    const text =
+    const report =
       isInput || actor === unknownActor
-        ? `Node ${name} was deleted.`
-        : `The ${actorTitle(actor).toLowerCase()}${because} deleted Node ${name}.`
+        ? reportAction(`Node ${name}`, 'was deleted')
+        : { text: `The ${actorTitle(actor).toLowerCase()}${because} deleted Node ${name}.` }
     const subjects = machineSubjects([name])
     this.#context.add({
       tone: 'warn',
       reason: 'Node deleted',
       mark: 'fault',
-      text,
+      ...report,
       subjects,
       isInput,
     })

@@ -62,7 +62,7 @@ function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined 
   const [, kind, name] = /(configmap|secret) "([^"]+)" not found/.exec(message) ?? []
   const cause = name
     ? `${kind === 'secret' ? 'Secret' : 'ConfigMap'} ${name} doesn't exist`
-    : `the container can't be created (${message.replace(/ \(pod: .*\)$/, '')})`
+    : `The container can't be created (${message.replace(/ \(pod: .*\)$/, '')})`
   return { kind: 'config', cause }
 }
 
@@ -87,7 +87,7 @@ function crashTrouble(container: ContainerStatus, pod: Pod, context: Context): T
   if (!last) return undefined
   const missing = missingProgram(last.message)
   if (missing) {
-    return { kind: 'program', cause: `the image ${shortImage(container.image)} has no ${missing}` }
+    return { kind: 'program', cause: `The image ${shortImage(container.image)} has no ${missing}` }
   }
   const ahead = nextTry(container, last, context)
   if (last.reason === 'OOMKilled') {
@@ -133,9 +133,9 @@ function nextTry(
   return { text: 'The next try is', endMicros: ended + delay }
 }
 
-/** Returns the sentence for a problem that keeps a container from starting. A name keeps its case. */
+/** Returns the sentence for a problem that keeps a container from starting. */
 export function cantStartText({ cause }: Trouble, consequence: string): string {
-  return `${cause.replace(/^the /, 'The ')}, so ${consequence}`
+  return `${cause}, so ${consequence}`
 }
 
 /** The consequences of the problems of a pod whose containers start. */

@@ -4,33 +4,41 @@ import type { ProviderApiState } from '../../lab/state'
 import { pluralize } from '../../lab/words'
 import type { Step } from '../../sim/causes'
 import type { Context, Draft } from './context'
-import { type Change, machineSubjects, type Narrator, namesOrCount, subjectOf } from './narrator'
+import {
+  type Change,
+  machineSubjects,
+  type Narrator,
+  namesOrCount,
+  reportAction,
+  subjectOf,
+} from './narrator'
 
+const api = "The cloud provider's API"
 const apiDrafts: { readonly [state in ProviderApiState]: Draft } = {
   ok: {
     tone: 'good',
     reason: 'Cloud works',
     mark: 'recovery',
-    text: "The cloud provider's API works again, so controllers catch up.",
+    ...reportAction(api, 'works again', ', so controllers catch up'),
   },
   throttled: {
     tone: 'warn',
     reason: 'Cloud throttled',
     mark: 'fault',
-    text: "The cloud provider's API is throttled, so new load balancers and nodes take longer.",
+    ...reportAction(api, 'is throttled', ', so new load balancers and nodes take longer'),
   },
   failing: {
     tone: 'bad',
     reason: 'Cloud failing',
     mark: 'fault',
-    text: "The cloud provider's API is failing, so there are no new load balancers or nodes.",
+    ...reportAction(api, 'is failing', ', so there are no new load balancers or nodes'),
   },
 }
 
 const instanceVerbs = {
-  stopInstance: 'stopped',
-  startInstance: 'started',
-  deleteInstance: 'deleted',
+  stopInstance: 'was stopped',
+  startInstance: 'was started',
+  deleteInstance: 'was deleted',
 }
 
 /** Whether the cluster autoscaler has begun to remove a Node. */
@@ -51,9 +59,9 @@ export class ProviderNarrator implements Narrator {
     if (draft) this.#context.add({ ...draft, isInput: true })
   }
 
-  onAction({ actor, verb, text = '', decision }: Step): void {
-    if (actor !== 'cluster-autoscaler' || verb !== 'callProvider' || !text.includes('resize'))
-      return
+  onAction({ actor, verb, text, detail, decision }: Step): void {
+    if (actor !== 'cluster-autoscaler' || verb !== 'callProvider') return
+    if ((detail as { readonly operation: string }).operation !== 'resizeGroup') return
     const sentence = `The cluster autoscaler ${decision ? `${decision.saw}, so it ` : ''}${text}.`
     this.#context.add({ tone: 'plain', reason: 'Scaling up', mark: 'rollout', text: sentence })
   }
@@ -91,18 +99,21 @@ function consoleDraft(command: LabCommand): Draft | undefined {
     case 'setCloudApi':
       return apiDrafts[command.state]
     case 'setCloudQuota': {
-      const text = `The cloud quota for ${command.quota} was set to ${command.max}.`
-      return { tone: 'plain', reason: 'Quota', text }
+      const report = reportAction(
+        `The cloud quota for ${command.quota}`,
+        `was set to ${command.max}`,
+      )
+      return { tone: 'plain', reason: 'Quota', ...report }
     }
     case 'upgradeMasters': {
-      const text = 'The cloud provider was asked to upgrade its masters, one at a time.'
-      return { tone: 'plain', reason: 'Upgrade', text }
+      const verb = 'was asked to upgrade its masters, one at a time'
+      return { tone: 'plain', reason: 'Upgrade', ...reportAction('The cloud provider', verb) }
     }
     case 'stopInstance':
     case 'startInstance':
     case 'deleteInstance': {
-      const text = `The instance of ${command.machine} was ${instanceVerbs[command.type]}.`
-      const base = { reason: 'Instance', text, subjects: machineSubjects([command.machine]) }
+      const report = reportAction(`The instance of ${command.machine}`, instanceVerbs[command.type])
+      const base = { reason: 'Instance', ...report, subjects: machineSubjects([command.machine]) }
       if (command.type === 'startInstance') return { ...base, tone: 'plain', mark: 'recovery' }
       return { ...base, tone: 'bad', mark: 'fault' }
     }

@@ -1,6 +1,7 @@
 import { refusalOf, writeOf } from '../../client/causes'
 import type { Step } from '../../sim/causes'
 import { type Micros, minutes } from '../../sim/time'
+import { predicateOf } from '../stories/clause'
 import { countOf } from '../stories/names'
 import { outcomeText, requestText } from '../stories/refusal-clauses'
 import { describeStep } from '../stories/step-clauses'
@@ -20,7 +21,8 @@ export function narrateScriptStep(context: Context, step: Step): void {
     return
   }
   const { actor, verb, object, decision } = step
-  const { topic, kind, text, plural, omitsDecision } = describeStep(step)
+  const clause = describeStep(step)
+  const { topic, kind, text, plural, omitsDecision } = clause
   const isUpdate = kind !== 'Lease' && (verb === 'update' || verb === 'patch')
   if (isUpdate && context.repeatsWithin(`${actor} ${text}`, updateWindow)) return
   const owner = omitsDecision ? undefined : decision?.reconciled
@@ -29,7 +31,7 @@ export function narrateScriptStep(context: Context, step: Step): void {
   context.group(key, `${object?.namespace}/${object?.name}`, ({ length }) => ({
     tone: 'plain',
     reason: 'Controller',
-    text: `${actor} ${plural && length > 1 ? plural(countOf(length, kind)) : text}${purpose}.`,
+    text: `${actor} ${predicateOf(clause, length > 1 ? plural?.(countOf(length, kind)) : text)}${purpose}.`,
     subjects: write.after ? [subjectOf(write.after)] : [],
     namespace: step.pod?.namespace,
     isMinor: write.subresource === 'status',
@@ -43,7 +45,7 @@ function narrateFailure(context: Context, step: Step): void {
   const refusal = refusalOf(step)
   const action = refusal
     ? `tried to ${requestText(step, refusal)}. ${outcomeText(refusal)}`
-    : describeStep(step).text
+    : predicateOf(describeStep(step))
   context.add({
     tone: 'bad',
     reason: refusal?.status.reason ?? 'Failed',

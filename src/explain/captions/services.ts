@@ -2,6 +2,7 @@ import type { Pod, Service } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { keyOf } from '../../api/object'
 import type { RequestsDetail } from '../../client/causes'
+import { requestsFailReason } from '../../lab/caption'
 import { formatCount } from '../../lab/words'
 import type { Step } from '../../sim/causes'
 import { seconds } from '../../sim/time'
@@ -58,7 +59,7 @@ export class ServiceNarrator implements Narrator {
       const text = machineOff
         ? `Requests to ${url} fail because that is the address of ${machineOff}, which is off. The other workers have the same node port.`
         : `Requests ${isCall ? '' : `to ${url} `}started to fail: ${error}.`
-      this.#context.add({ tone: 'bad', reason: 'Requests fail', mark: 'failure', text })
+      this.#context.add({ tone: 'bad', reason: requestsFailReason, mark: 'failure', text })
     } else {
       const text = `Requests to ${url} succeed again. ${formatCount(failedCount, 'request')} failed.`
       this.#context.add({ tone: 'good', reason: 'Requests work', mark: 'recovery', text })

@@ -14,6 +14,7 @@ import {
   machineSubjects,
   type Narrator,
   namesOrCount,
+  reportAction,
   subjectOf,
 } from './narrator'
 
@@ -108,6 +109,7 @@ export class StorageNarrator implements Narrator {
       tone: 'warn',
       reason: 'Terminating',
       text: `Claim ${name} is in use by ${podsText(pods)}, so it stays Terminating until no pod uses it.`,
+      action: { verb: 'was marked for deletion', objects: [`Claim ${name}`] },
       subjects: [subjectOf(claim)],
       namespace,
       isInput: true,
@@ -185,12 +187,13 @@ export class StorageNarrator implements Narrator {
     if (!after || !before || isOutOfService(before) === isOutOfService(after)) return
     const { name } = after.metadata
     const base = { subjects: machineSubjects([name]), isInput: step.actor === 'user' }
-    const text = !isOutOfService(after)
-      ? `The out-of-service taint was removed from ${name}.`
-      : isReady(after)
-        ? `${name} was marked out of service, although it is Ready.`
-        : `${name} was marked out of service, so its pods are force deleted and its disks detached.`
-    this.#context.add({ ...base, tone: 'plain', reason: 'Out of service', text })
+    const effect = isReady(after)
+      ? ', although it is Ready'
+      : ', so its pods are force deleted and its disks detached'
+    const report = isOutOfService(after)
+      ? reportAction(name, 'was marked out of service', effect)
+      : reportAction('The out-of-service taint', `was removed from ${name}`)
+    this.#context.add({ ...base, tone: 'plain', reason: 'Out of service', ...report })
   }
 }
 
@@ -200,19 +203,22 @@ function faultDraft(command: LabCommand): Draft | undefined {
   const repair = { tone: 'plain', mark: 'recovery' } as const
   if (command.type === 'setStorageBackend') {
     if (command.state === 'ok') {
-      return { ...repair, reason: 'Storage works', text: 'The storage API works again.' }
+      return {
+        ...repair,
+        reason: 'Storage works',
+        ...reportAction('The storage API', 'works again'),
+      }
     }
-    const text =
-      "The storage API is failing, so disks can't be created, attached or detached. Attached disks keep working."
-    return { ...fault, reason: 'Storage failing', text }
+    const effect = ", so disks can't be created, attached or detached. Attached disks keep working"
+    const report = reportAction('The storage API', 'is failing', effect)
+    return { ...fault, reason: 'Storage failing', ...report }
   }
   if (command.type !== 'slowAttach') return undefined
   const delay = parseDuration(command.delay) ?? 0
-  return delay === 0
-    ? { ...repair, reason: 'Attach speed', text: 'Disks attach at their normal speed again.' }
-    : {
-        ...fault,
-        reason: 'Slow attach',
-        text: `Attaching a disk now takes ${durationText(delay)} longer.`,
-      }
+  if (delay === 0) {
+    const report = reportAction('Disks', 'attach at their normal speed again')
+    return { ...repair, reason: 'Attach speed', ...report }
+  }
+  const report = reportAction('Attaching a disk', `now takes ${durationText(delay)} longer`)
+  return { ...fault, reason: 'Slow attach', ...report }
 }

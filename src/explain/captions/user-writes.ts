@@ -5,7 +5,7 @@ import { pluralize } from '../../lab/words'
 import type { Step } from '../../sim/causes'
 import { changesStatus, helmAction, writtenRevision } from '../stories/helm-steps'
 import type { Context } from './context'
-import { namesOrCount, subjectOf } from './narrator'
+import { namesOrCount, reportAction, subjectOf } from './narrator'
 
 /** The kinds whose creation and deletion are news. Writes to other kinds are only in the transcript. */
 const newsKinds = ['Pod', 'Job', 'CronJob', 'ReplicaSet', 'Namespace']
@@ -36,6 +36,7 @@ export function narrateUserWrite(
     tone: 'plain',
     reason: isDeletion ? 'Deleted' : before ? 'Changed' : 'Created',
     text: `${namesOrCount(names, 'object')} ${pluralize(names.length, 'was')} ${verb}.`,
+    action: { verb: `was ${verb}`, objects: names },
     subjects: after ? [subjectOf(after)] : [],
     namespace: metadata.namespace,
     isInput: step.actor === 'user',
@@ -50,7 +51,7 @@ function narrateRevision(context: Context, revision: HelmRevision): void {
   context.add({
     tone: status === 'failed' ? 'bad' : 'plain',
     reason: 'Helm',
-    text: `Helm ${helmAction(revision)}.`,
+    ...reportAction('Helm', helmAction(revision)),
     namespace,
     isInput,
     // Without --wait, a release is deployed at once, and its rollout is the news.

@@ -22,31 +22,31 @@ function runs(count: number): string {
 }
 
 /**
- * Describes a change of a workload's spec. `actor` is the sentence's subject, such as `The
- * autoscaler`, or undefined if the user made the change.
+ * Describes a change of a workload's spec. `actor` is a title such as `The autoscaler`, or
+ * undefined if the user made the change. Undefined if the change gets no caption.
  */
-export function changeText(
+export function changeClause(
   cause: WorkloadCause,
   [before, after]: readonly [WorkloadProgress | undefined, WorkloadProgress],
   actor: string | undefined,
-): string | undefined {
+): readonly [subject: string, predicate: string] | undefined {
   const { kind, name, desired, images } = after
   const by = actor?.endsWith('.js') ? ` by ${actor}` : ''
   switch (cause.kind) {
     case 'created':
-      return actor ? `${actor} created ${kind} ${name}.` : `${kind} ${name} was created.`
+      return actor ? [actor, `created ${kind} ${name}`] : [`${kind} ${name}`, 'was created']
     case 'updated':
       return before?.images === images
-        ? `The pod template of ${name} was changed${by}.`
-        : `The image of ${name} was set to ${images}${by}.`
+        ? [`The pod template of ${name}`, `was changed${by}`]
+        : [`The image of ${name}`, `was set to ${images}${by}`]
     case 'rolled-back':
-      return `${name} was set back to an earlier pod template${by}, with ${images}.`
+      return [name, `was set back to an earlier pod template${by}, with ${images}`]
     case 'restarted':
-      return `A restart of ${name} was requested${by}.`
+      return [`A restart of ${name}`, `was requested${by}`]
     case 'scaled': {
       const range = `from ${cause.from} to ${formatCount(desired, 'pod')}`
-      if (actor) return `${actor} scaled ${name} ${range}.`
-      return `${name} was scaled ${cause.from < desired ? 'up' : 'down'} ${range}.`
+      if (actor) return [actor, `scaled ${name} ${range}`]
+      return [name, `was scaled ${cause.from < desired ? 'up' : 'down'} ${range}`]
     }
     case 'nodes':
     case 'trouble':

@@ -8,23 +8,24 @@ import { durationText, formatCount } from '../../lab/words'
 import type { Step } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { actorTitle } from '../stories/actors'
-import { withMeasurement } from './autoscalers'
+import { autoscalingText } from './autoscalers'
 import type { Context, Draft } from './context'
 import { hasLatestTemplate } from './latest-template'
 import {
+  type ActionReport,
   beginsDeletion,
   type Change,
   itsPods,
   type Narrator,
+  reportAction,
   subjectOf,
   unknownActor,
-  withManager,
 } from './narrator'
 import { idOf } from './object-index'
 import { type Trouble, troubleOf, troubleReasons, watchReadiness } from './pod-trouble'
 import { type Workload, type WorkloadProgress, workloadProgress } from './workload-progress'
 import {
-  changeText,
+  changeClause,
   doneText,
   isRollout,
   rolloutText,
@@ -105,19 +106,27 @@ export class WorkloadNarrator implements Narrator {
     }
     if (cause) {
       history.isAutoscaled = step.actor === 'horizontal-pod-autoscaler'
-      const sentence = changeText(cause, [was, is], actorText(step))
-      const text =
-        sentence &&
-        (history.isAutoscaled ? withMeasurement(sentence, step) : withManager(sentence, change))
-      this.#beginEpisode(id, cause, text ? this.#addChange(after, cause, text, step) : undefined)
+      const clause = changeClause(cause, [was, is], actorText(step))
+      const manager = change.manager === undefined ? '' : ` (field manager ${change.manager})`
+      const report =
+        clause &&
+        (history.isAutoscaled
+          ? { text: autoscalingText(clause[1], step) }
+          : reportAction(...clause, manager))
+      this.#beginEpisode(id, cause, report && this.#addChange(after, cause, report, step))
     }
     if (was) this.#narrateFailures(after, was, is)
     this.#updateEpisode(id)
   }
 
-  #addChange(workload: Workload, { kind }: WorkloadCause, text: string, { actor }: Step): number {
+  #addChange(
+    workload: Workload,
+    { kind }: WorkloadCause,
+    report: ActionReport,
+    { actor }: Step,
+  ): number {
     const reason = kind === 'created' ? 'Created' : kind === 'scaled' ? 'Scaled' : 'Changed'
-    const draft = { ...about(workload), tone: 'plain', reason, text } as const
+    const draft = { ...about(workload), tone: 'plain', reason, ...report } as const
     return this.#context.add(
       actor === 'user' ? { ...draft, isInput: true } : { ...draft, mark: 'rollout' },
     )
@@ -328,6 +337,6 @@ function deletedDraft(workload: Workload, { actor, pod }: Step): Draft {
     ? `, but ${itsPods(total)} ${one ? 'stays' : 'stay'}`
     : `, so ${itsPods(total)} ${one ? 'stops' : 'stop'}`
   const how = actor === 'namespace-controller' ? ' with its namespace' : pod ? ` by ${actor}` : ''
-  const text = `${kind} ${name} was deleted${how}${total === 0 ? '' : pods}.`
-  return { tone: 'plain', reason: 'Deleted', text, namespace, isInput: actor === 'user' }
+  const report = reportAction(`${kind} ${name}`, `was deleted${how}`, total === 0 ? '' : pods)
+  return { tone: 'plain', reason: 'Deleted', ...report, namespace, isInput: actor === 'user' }
 }

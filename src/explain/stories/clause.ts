@@ -8,6 +8,10 @@ export interface Clause {
   readonly subjects: readonly string[]
   /** The clause for this step alone, in the past tense: `created pod web-…-x2x9k`. */
   readonly text: string
+  /** The actor's machine, if the sentence names it. */
+  readonly machine?: string | undefined
+  /** What follows `text` and its plural: `, which became Terminating`. */
+  readonly effect?: string | undefined
   /** Returns the clause for several subjects, given `3 pods`. Undefined if `text` must stay. */
   readonly plural?: ((counted: string) => string) | undefined
   /** Returns the sentence that adds further subjects, given `2 more pods`. */
@@ -23,4 +27,9 @@ export interface Clause {
    * - `minor`: it gets a row, but a long answer to Why leaves it out.
    */
   readonly weight?: 'routine' | 'minor' | undefined
+}
+
+/** Returns all that follows the actor in a sentence. `action` replaces the clause's `text`. */
+export function predicateOf({ machine, text, effect = '' }: Clause, action = text): string {
+  return `${machine === undefined ? '' : `on ${machine} `}${action}${effect}`
 }

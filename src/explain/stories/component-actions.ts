@@ -55,17 +55,16 @@ function isOwnStep(
   return place.type === 'component' && place.component === component
 }
 
-/** Returns a step's sentence as in a story. Undefined for bookkeeping, which stories skip too. */
+/** Returns a step's sentence as in a story, without its machine. Undefined for bookkeeping. */
 function ownSentence(step: Step, topology: Topology): string | undefined {
   const clause = describeStep(step, topology)
   if (clause.weight === 'routine') return undefined
-  const { actor, text } = new StepRow(step, clause, topology).toStoryRow()
-  return `${actor} ${withoutMachine(text, step)}`
-}
-
-function withoutMachine(text: string, { machine }: Step): string {
-  const prefix = `on ${machine} `
-  return text.startsWith(prefix) ? text.slice(prefix.length) : text
+  const { actor, text } = new StepRow(
+    step,
+    { ...clause, machine: undefined },
+    topology,
+  ).toStoryRow()
+  return `${actor} ${text}`
 }
 
 /** The kubelet's steps that its container runtime carries out. */
@@ -82,7 +81,7 @@ function servedSentence(
 ): string | undefined {
   if (component === 'runtime') {
     if (step.machine !== machine || !runtimeVerbs.has(step.verb)) return undefined
-    return `At the kubelet's request, the runtime ${withoutMachine(describeStep(step).text, step)}.`
+    return `At the kubelet's request, the runtime ${describeStep(step).text}.`
   }
   const refusal = refusalOf(step)
   if (component === 'kube-apiserver' && refusal?.apiServer === machine) {

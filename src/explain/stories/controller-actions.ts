@@ -48,7 +48,7 @@ export class ControllerActions {
     if (isElection && writeOf(step)) this.takeover = step
     const object = this.#objectOf(step)
     if (!object) return
-    const { topic, kind, subjects, text, plural, weight } = describeStep(step)
+    const { topic, kind, subjects, text, effect, plural, weight } = describeStep(step)
     // A Deployment's conditions close no gap, and would replace the resize that did.
     const isReport = kind === 'Deployment' && writeOf(step)?.subresource === 'status'
     if (weight === 'routine' || isReport) return
@@ -62,7 +62,7 @@ export class ControllerActions {
     const joins = isLike && plural && time - own.action.time <= batchGap
     const count = subjects.length + (joins ? own.count : 0)
     const did = shortenVolumeNames(joins ? plural(countOf(count, kind)) : text)
-    const batch = { topic, count, action: { actor, machine, time, saw, did, isRefused } }
+    const batch = { topic, count, action: { actor, machine, time, saw, did, effect, isRefused } }
     this.#batches.delete(key)
     this.#batches.set(key, [batch, ...batches.filter((other) => other !== own)])
     if (this.#batches.size > objectsMax) this.#batches.delete(this.#batches.keys().next().value!)

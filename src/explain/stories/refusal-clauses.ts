@@ -21,10 +21,10 @@ const subresourceVerbs: ReadonlyMap<string, string> = new Map([
 export function describeRefusal(step: Step, refusal: Refusal): Clause {
   const request = requestText(step, refusal)
   const message = shorten(shortenPodNames(refusal.status.message ?? ''), messageLengthMax)
-  const place = step.actor === 'kubelet' ? `on ${step.machine} ` : ''
+  const machine = step.actor === 'kubelet' ? step.machine : undefined
   const topic = `refuse ${request} ${refusal.trace.stage}`
-  const text = `${place}tried to ${request}. ${outcomeText(refusal)}: “${message}”`
-  return { topic, kind: 'request', subjects: [topic], text, isRetried: true }
+  const text = `tried to ${request}. ${outcomeText(refusal)}: “${message}”`
+  return { topic, kind: 'request', subjects: [topic], machine, text, isRetried: true }
 }
 
 /** Returns a sentence without its period: `The API server refused at authorization`. */

@@ -9,7 +9,7 @@ import { syncLatencyMicros } from '../../sim/disk'
 import type { Micros } from '../../sim/time'
 import { actorPlace, actorTitle, processPlace } from './actors'
 import { extensionEffects } from './admission-items'
-import type { Clause } from './clause'
+import { type Clause, predicateOf } from './clause'
 import { writtenRevision } from './helm-steps'
 import { countOf, labelOf, shortenPodNames, shortenVolumeNames } from './names'
 import { reconciledObject } from './reconciled-object'
@@ -100,13 +100,14 @@ export class StepRow implements Row {
   }
 
   #text(): string {
-    const [step, { kind, subjects, text, plural, partial, addition, omitsDecision }] = this.#lead
+    const [step, clause] = this.#lead
+    const { kind, subjects, text, plural, partial, addition, omitsDecision } = clause
     const total = step.decision?.count
     // Two syncs can observe the same, as when a second pod is lost after the first was replaced.
     const named = plural ? Math.min(this.#alike, total ?? this.#alike) : subjects.length
     let action = plural && named > subjects.length ? plural(countOf(named, kind)) : text
     if (partial && total !== undefined && named < total) action = partial(named, total)
-    const sentences = [omitsDecision ? action : withDecision(step, action)]
+    const sentences = [predicateOf(clause, omitsDecision ? action : withDecision(step, action))]
     const admission = writeOf(step)?.trace?.admission ?? []
     for (const effect of extensionEffects(admission)) sentences.push(effect.replace(/\.$/, ''))
     if (this.#repeats > 0) {
@@ -124,14 +125,13 @@ export class StepRow implements Row {
   }
 }
 
-/** Puts what the actor observed in front of what it did, but after the actor's machine. */
-function withDecision({ actor, verb, machine, decision }: Step, action: string): string {
+/** Puts what the actor observed in front of what it did. */
+function withDecision({ actor, verb, decision }: Step, action: string): string {
   // An API server that writes during a request inherits the client's decision, which isn't its own.
   if (!decision || (actor === 'kube-apiserver' && verb !== 'processExit')) return action
   // A script's reasons are unknown, so its sentence claims none.
   if (decision.reconciled) return `reconciled ${labelOf(decision.reconciled)} and ${action}`
-  const place = action.startsWith(`on ${machine} `) ? `on ${machine} ` : ''
-  return `${place}${shortenPodNames(decision.saw)}, so it ${action.slice(place.length)}`
+  return `${shortenPodNames(decision.saw)}, so it ${action}`
 }
 
 /** Returns the end of a step's arrow. A write goes to an API server, whichever object it changes. */

@@ -15,9 +15,10 @@ export function describeScriptStep(step: Step, clause: Clause): Clause {
   const reconciled = decision?.reconciled
   const omitsDecision = reconciled?.kind === object.kind && reconciled.name === object.name
   const base = { ...clause, omitsDecision, weight: undefined }
+  const reworded = { ...base, machine: undefined, effect: undefined }
   if (verb === 'reconcileFailed') {
     const text = `${step.text} ${label}: “${shorten(`${step.detail}`, messageLengthMax)}”`
-    return { ...base, kind: 'object', text, isRetried: true }
+    return { ...reworded, kind: 'object', text, isRetried: true }
   }
   if (verb === 'bind') return { ...base, plural: (counted) => `chose nodes for ${counted}` }
   if (verb === 'timeout') return { ...base, text: shortenPodNames(clause.text) }
@@ -26,12 +27,12 @@ export function describeScriptStep(step: Step, clause: Clause): Clause {
   if (object.kind === 'Lease' && !reconciled) {
     const isHeld = (write.after as Lease | undefined)?.spec?.holderIdentity
     const action = isHeld ? `acquired ${label}, and became active` : `released ${label}`
-    return { ...base, topic: `${step.id}`, text: `in ${labelOf(pod)} ${action}` }
+    return { ...reworded, topic: `${step.id}`, text: `in ${labelOf(pod)} ${action}` }
   }
   const action = updateAction(write, clause)
   if (!action) return base
   const plural = (counted: string) => `${action} ${counted}`
-  return { ...base, topic: `${object.kind} ${action}`, text: plural(label), plural }
+  return { ...reworded, topic: `${object.kind} ${action}`, text: plural(label), plural }
 }
 
 /** Returns the words before the object's name. Undefined if the clause already describes the write. */

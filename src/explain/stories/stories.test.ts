@@ -130,7 +130,13 @@ describe('Follow', () => {
     const { add, write, ask } = setUp()
     const root = write('a-controller', unknownCause, object('Secret', 'root'))
     const service = { kind: 'Service', namespace: 'default', name: 'web' }
-    const sync = { actor: 'kube-proxy', verb: 'syncRules', object: service, text: 'wrote rules' }
+    const sync = {
+      actor: 'kube-proxy',
+      verb: 'syncRules',
+      object: service,
+      text: 'wrote rules',
+      detail: { readyCount: 1 },
+    }
     add({ ...sync, machine: 'master-1' }, root)
     expect(ask('follow', root).rows).toHaveLength(1)
     add({ ...sync, machine: 'worker-1' }, root)

@@ -5,6 +5,7 @@ import type { CauseRecord, Step, StepId } from '../../sim/causes'
 import { actorTitle } from './actors'
 import { findAnchor } from './anchors'
 import { chainTo } from './chain'
+import { predicateOf } from './clause'
 import { type ComponentQuery, componentActions } from './component-actions'
 import { ControllerActions } from './controller-actions'
 import { fieldChanges } from './field-changes'
@@ -116,8 +117,8 @@ function titleOf(step: Step): string {
   const refusal = refusalOf(step)
   if (refusal) return `${actorTitle(step.actor)} tried to ${requestText(step, refusal)}`
   const isUpdate = step.actor === 'user' && (step.verb === 'update' || step.verb === 'patch')
-  const text = isUpdate && step.object ? `changed ${labelOf(step.object)}` : describeStep(step).text
-  return `${actorTitle(step.actor)} ${text}`
+  if (isUpdate && step.object) return `${actorTitle(step.actor)} changed ${labelOf(step.object)}`
+  return `${actorTitle(step.actor)} ${predicateOf(describeStep(step))}`
 }
 
 /** A step without an object concerns its machine, or else the whole cluster. */

@@ -46,9 +46,13 @@ export function describeWrite(step: Step, write: Write): Clause {
   const weight = isRoutine ? 'routine' : clause.weight
   const described = { kind, subjects: [name], ...clause, topic: `${kind} ${clause.topic}`, weight }
   if (step.actor !== 'kubelet') return described
+  const { machine } = step
   // Every node has a kubelet, so the sentence names this one, and can't stand for the others.
-  const text = `on ${step.machine} ${clause.text.replace(`node ${step.machine}`, 'its node')}`
-  return { ...described, text, plural: undefined }
+  const text = clause.text.replace(
+    labelOf({ kind: 'Node', namespace: '', name: machine }),
+    'its node',
+  )
+  return { ...described, machine, text, plural: undefined }
 }
 
 function describeSpecialKind(step: Step, { before, after }: Write): WriteClause | undefined {
@@ -58,7 +62,11 @@ function describeSpecialKind(step: Step, { before, after }: Write): WriteClause 
   }
   if (kind !== 'Lease' || namespace === 'kube-node-lease' || !before) return undefined
   if (!(after as Lease | undefined)?.spec?.holderIdentity) return undefined
-  return { topic: name, text: `on ${step.machine} acquired the leader Lease, and became active` }
+  return {
+    topic: name,
+    machine: step.machine,
+    text: 'acquired the leader Lease, and became active',
+  }
 }
 
 function describeChange(step: Step, write: Write, isCustom: boolean): WriteClause {
@@ -132,14 +140,10 @@ function describeDeletion(
   }
   const isEviction = step.verb === 'evict' || step.actor === 'taint-eviction-controller'
   const verb = isEviction ? 'evicted' : 'deleted'
-  if (!after) {
-    return { topic: verb, text: `${verb} ${label}`, plural: (counted) => `${verb} ${counted}` }
-  }
-  return {
-    topic: `${verb} gracefully`,
-    text: `${verb} ${label}, which became Terminating`,
-    plural: (counted) => `${verb} ${counted}, which became Terminating`,
-  }
+  const plural = (counted: string) => `${verb} ${counted}`
+  if (!after) return { topic: verb, text: plural(label), plural }
+  const effect = ', which became Terminating'
+  return { topic: `${verb} gracefully`, text: plural(label), plural, effect }
 }
 
 /** Returns the changed fields outside of `metadata` and `status`, to a depth of two: `spec.paused`. */

@@ -1,6 +1,7 @@
 // Selects and describes the writes at which a `step` to `objectWrite` stops.
 import { writeOf } from '../../client/causes'
 import { actorTitle } from '../../explain/stories/actors'
+import { predicateOf } from '../../explain/stories/clause'
 import { labelOf } from '../../explain/stories/names'
 import { describeStep } from '../../explain/stories/step-clauses'
 import { isSystemNamespace } from '../../lab/system-namespaces'
@@ -32,8 +33,9 @@ export function describeWrites(steps: readonly Step[]): string {
 }
 
 function describeWrite(step: Step): string {
-  const { text, weight } = describeStep(step)
-  const isStatus = weight === 'routine' && writeOf(step)?.subresource === 'status'
-  const clause = isStatus && step.object ? `updated the status of ${labelOf(step.object)}` : text
-  return `${actorTitle(step.actor)} ${clause}.`
+  const clause = describeStep(step)
+  const isStatus = clause.weight === 'routine' && writeOf(step)?.subresource === 'status'
+  const predicate =
+    isStatus && step.object ? `updated the status of ${labelOf(step.object)}` : predicateOf(clause)
+  return `${actorTitle(step.actor)} ${predicate}.`
 }

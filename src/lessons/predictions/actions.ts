@@ -3,11 +3,11 @@
 import type { Caption } from '../../lab/caption'
 import type { StepStatus } from '../../lab/lesson-step'
 
-export interface StepAction {
+/** A `UserAction` on one object. */
+export interface LearnerAction {
   readonly step: number
-  readonly reason: string
-  /** One sentence, such as `worker-1 was powered off.` */
-  readonly text: string
+  readonly verb: string
+  readonly object: string
 }
 
 const namedActionsMax = 3
@@ -18,46 +18,36 @@ const generatedSuffix = /-[bcdfghj-np-tv-xz24-9]{5,10}\b/g
 export function actionsIn(
   captions: readonly Caption[],
   steps: readonly StepStatus[],
-): StepAction[] {
+): LearnerAction[] {
   const end = steps.at(-1)?.doneAt ?? Number.POSITIVE_INFINITY
-  return captions.flatMap(({ isInput, time, tone, mark, reason, text, subjects }) => {
+  return captions.flatMap(({ isInput, action, time }) => {
     const step = steps.findLast(({ beganAt }) => beganAt <= time)?.step
-    const isRefusal = tone === 'warn' && mark === 'you' && subjects.length === 0
-    if (!isInput || isRefusal || step === undefined || time > end) return []
-    // One caption reports the power buttons of several machines.
-    const texts = /^(Powered o|Shut down|Restarted)/.test(reason)
-      ? subjects.map(({ name }) => `${name} was ${reason.toLowerCase()}.`)
-      : [text.replace(/(\. |, so ).*/, '.')]
-    return texts.map((text) => ({ step, reason, text }))
+    if (!isInput || !action || step === undefined || time > end) return []
+    return action.objects.map((object) => ({ step, verb: action.verb, object }))
   })
 }
 
-/** The words that don't depend on how the captions were grouped, or on generated names. */
-const wordsOf = ({ text }: StepAction): readonly string[] =>
-  text
-    .replace(generatedSuffix, '')
-    .split(/[\s,.]+/)
-    .filter((word) => !/^(and|was|were)$/.test(word))
+const keyOf = ({ step, verb, object }: LearnerAction): string =>
+  `${step} ${verb} ${object.replace(generatedSuffix, '')}`
 
-function without(actions: readonly StepAction[], others: readonly StepAction[]): StepAction[] {
-  return actions.filter((action) => {
-    const alike = others.filter(
-      ({ step, reason }) => step === action.step && reason === action.reason,
-    )
-    const words = new Set(alike.flatMap(wordsOf))
-    return !wordsOf(action).every((word) => words.has(word))
-  })
+function without(
+  actions: readonly LearnerAction[],
+  others: readonly LearnerAction[],
+): LearnerAction[] {
+  const keys = new Set(others.map(keyOf))
+  return actions.filter((action) => !keys.has(keyOf(action)))
 }
 
 /** Names the learner's extra actions up to `step`, or else the intended ones that are missing. */
 export function describeDifference(
-  actual: readonly StepAction[],
-  intended: readonly StepAction[],
+  actual: readonly LearnerAction[],
+  intended: readonly LearnerAction[],
   step: number,
 ): string {
-  const list = (actions: readonly StepAction[]) => {
-    const texts = actions.map(({ step: at, text }) =>
-      at === step ? text : text.replace(/\.?$/, ` in step ${at + 1}.`),
+  const list = (actions: readonly LearnerAction[]) => {
+    const texts = actions.map(
+      ({ step: at, verb, object }) =>
+        `${object} ${verb}${at === step ? '' : ` in step ${at + 1}`}.`,
     )
     const [...distinct] = new Set(texts)
     const more = distinct.length - namedActionsMax

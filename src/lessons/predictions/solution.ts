@@ -11,7 +11,7 @@ import { playToStep } from '../play/play-to-step'
 import { originOf, specForStart } from '../play/start'
 import { beginAndRead, playMoves, waitForStep } from '../play/step'
 import { type Verifier, withEngine } from '../results/verifier'
-import { actionsIn, type StepAction } from './actions'
+import { actionsIn, type LearnerAction } from './actions'
 import answers from './answers.json'
 
 export type Host = Omit<Verifier, 'engineVersion'>
@@ -20,7 +20,7 @@ interface Solution {
   /** The letters of the choices that came true. */
   readonly answer: string
   /** Undefined if the answer is known, but the solution can't be played. */
-  readonly actions?: readonly StepAction[]
+  readonly actions?: readonly LearnerAction[]
 }
 
 export const choiceLetter = (index: number): string =>

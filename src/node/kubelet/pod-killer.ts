@@ -60,11 +60,10 @@ function* killContainer(
   const path = container && fieldPathOf(pod, container)
   context.recorder.event(pod, 'Normal', 'Killing', text, path)
   const hook = container?.lifecycle?.preStop
-  const { name } = status.config
   context.env.causes.current = recordPodAction(context.env, pod, {
     verb: 'stop',
-    text: `began to stop container ${name}, with ${hook ? 'its preStop hook and then ' : ''}SIGTERM`,
-    container,
+    text: `began to stop {container}, with ${hook ? 'its preStop hook and then ' : ''}SIGTERM`,
+    container: container ?? status.config,
   })
   if (hook && container) {
     const target = { cri, container, status, podIp: podIpOf(cri.pod(status.podUid)) }

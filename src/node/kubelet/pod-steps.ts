@@ -7,21 +7,24 @@ import type { WaitingReason } from './pod-view'
 
 export interface PodAction {
   readonly verb: ActionVerb
+  /** May have the placeholders `{pod}` and `{container}`. */
   readonly text: string
   /** Undefined if the action concerns the whole pod. */
   readonly container?: Pick<Container, 'name' | 'image'> | undefined
   readonly reason?: string
+  readonly error?: string
   readonly isThrottled?: boolean
   readonly keys?: readonly StepKey[]
 }
 
 /** Records an action of the kubelet, and returns it as the cause of whatever follows from it. */
 export function recordPodAction(env: ProcessEnv, pod: Pod, action: PodAction): Cause {
-  const { verb, text, container, reason, isThrottled, keys } = action
+  const { verb, text, container, reason, error, isThrottled, keys } = action
   const detail: ContainerDetail = {
     container: container?.name ?? '',
     image: container?.image ?? '',
     reason,
+    error,
     ...(isThrottled && { isThrottled }),
   }
   const object = stepObject('Pod', pod)
@@ -31,23 +34,25 @@ export function recordPodAction(env: ProcessEnv, pod: Pod, action: PodAction): C
 
 /** Describes why a container didn't start, given its reason for waiting. */
 export function waitingAction(container: Container, { reason, message }: WaitingReason): PodAction {
-  const { name, image } = container
+  const { image } = container
   switch (reason) {
     case 'CrashLoopBackOff': {
-      const text = `delayed the restart of container ${name} (CrashLoopBackOff)`
+      const text = 'delayed the restart of {container} (CrashLoopBackOff)'
       return { verb: 'backOff', text, container, reason }
     }
     case 'ImagePullBackOff': {
-      const text = `delayed the next pull of ${image} (ImagePullBackOff)`
+      const text = `delayed the next pull of ${image} for {pod} (ImagePullBackOff)`
       return { verb: 'backOff', text, container, reason }
     }
     case 'ErrImagePull':
     case 'ErrImageNeverPull':
-    case 'InvalidImageName':
-      return { verb: 'pullFailed', text: `couldn't pull ${image} (${reason})`, container, reason }
+    case 'InvalidImageName': {
+      const text = `couldn't pull ${image} for {pod} (${reason})`
+      return { verb: 'pullFailed', text, container, reason }
+    }
     default: {
-      const text = `couldn't start container ${name} (${reason}: ${message})`
-      return { verb: 'startFailed', text, container, reason }
+      const text = "couldn't start {container}"
+      return { verb: 'startFailed', text, container, reason, error: `${reason}: ${message}` }
     }
   }
 }

@@ -395,7 +395,8 @@ export class PodWorker {
       const text = `Failed to create pod sandbox: ${created.error}`
       recorder.event(this.#pod, 'Warning', 'FailedCreatePodSandBox', text)
       const action = {
-        text: `couldn't create the pod's sandbox (${created.error.replace(/^rpc error.*(desc =|\(add\):) /, '')})`,
+        text: "couldn't create the sandbox for {pod}",
+        error: created.error.replace(/^rpc error.*(desc =|\(add\):) /, ''),
         reason: 'FailedCreatePodSandBox',
       }
       const { causes, self } = this.#context.env

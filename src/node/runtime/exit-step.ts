@@ -15,7 +15,7 @@ export function recordExit(
   { oom, lastOutput }: Pick<ContainerExit, 'oom'> & { readonly lastOutput?: string | undefined },
 ): Cause {
   const { causes, self } = env
-  const text = `reported that container ${config.name} exited with code ${exitCode} (${reason})`
+  const text = `reported that {container} exited with code ${exitCode} (${reason})`
   const detail = {
     container: config.name,
     image: config.image,

@@ -29,6 +29,11 @@ describe('the captions of a demo', () => {
     const text = [`# ${demo.title}`, ...runner.transcript()].join('\n')
     transcripts.push(text)
     expect(effectsBeforeCauses(runner.scenario.sim.causes, runner.captions())).toEqual([])
+    const inputs = runner.captions().filter(({ isInput }) => isInput)
+    const refusals = inputs.filter(
+      ({ step }) => runner.scenario.sim.causes.step(step)?.verb === 'refuse',
+    )
+    expect(inputs.filter(({ action }) => !action)).toEqual(refusals)
     if (!isRecording) expect(text).toBe(recorded().get(demo.title))
     else if (transcripts.length === demos.length) {
       writeFileSync(file, `${transcripts.join(SEPARATOR)}\n`)

@@ -43,7 +43,11 @@ export class ProviderClient {
     if (text !== undefined) {
       const { causes, self } = this.#env
       const action = { actor: this.#actor, verb: 'callProvider', machine: self.machine }
-      causes.enter({ ...action, text: `asked the cloud provider to ${text}` })
+      causes.enter({
+        ...action,
+        text: `asked the cloud provider to ${text}`,
+        detail: { operation },
+      })
     }
     const to = `${providerName}:${providerPort}`
     const request = { operation, params }

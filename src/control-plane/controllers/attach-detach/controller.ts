@@ -263,7 +263,7 @@ class AttachDetachController {
     this.#recordEvent(state, 'Warning', (pod) => `${prefix} ${multiAttachDetail(pod, users)}`)
     const { causes, self } = this.#context.env
     const holder = others.find(({ attachment }) => attachment !== 'detached')?.node
-    const text = `couldn't attach volume ${state.volume.name} for the pod, because it was still attached to ${holder} (Multi-Attach error)`
+    const text = `couldn't attach volume ${state.volume.name} for {pod}, because it was still attached to ${holder} (Multi-Attach error)`
     const step = { actor: 'attachdetach-controller', verb: 'attachFailed', machine: self.machine }
     for (const pod of state.pods.values()) {
       const action = { ...step, object: stepObject('Pod', pod), text }

@@ -1,8 +1,8 @@
 // Explains the node lifecycle controller's writes, for the cause record.
 import type { Node } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
-import { creationCause, faultCause, stepObject } from '../../../client/causes'
-import { changeCause, explain, formatSeconds, recordTimeout } from '../../../client/decisions'
+import { creationCause, faultCause, type SilenceDetail, stepObject } from '../../../client/causes'
+import { changeCause, explain, recordTimeout } from '../../../client/decisions'
 import { type Cause, type CauseRecord, unknownCause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Micros, seconds } from '../../../sim/time'
@@ -48,13 +48,15 @@ export class SilenceCauses {
   /** Records that a node's grace period has ended, and returns that step. */
   recordTimeout(node: Node, { probedAt }: NodeHealth): Cause {
     const { name } = node.metadata
-    const silence = formatSeconds(this.#env.clock.monotonic() - probedAt)
+    const silenceSeconds = Math.round((this.#env.clock.monotonic() - probedAt) / seconds(1))
     const faultAt = this.#env.causes.step(this.#faults.get(name)?.steps[0] ?? 0)?.time ?? 0
-    const countsAnew = probedAt === this.#firstCheckAt && faultAt < probedAt
-    const period = countsAnew ? `in the ${silence} since it took over` : `for ${silence}`
+    const isSinceTakeover = probedAt === this.#firstCheckAt && faultAt < probedAt
+    const duration = `${silenceSeconds} s`
+    const period = isSinceTakeover ? `in the ${duration} since it took over` : `for ${duration}`
     const text = `received no heartbeat from ${name} ${period}`
+    const detail: SilenceDetail = { silenceSeconds, isSinceTakeover }
     const fallback = readyCondition(node) ? unknownCause : creationCause(this.#env.causes, node)
-    const timeout = { actor: 'node-controller', object: stepObject('Node', node), text }
+    const timeout = { actor: 'node-controller', object: stepObject('Node', node), text, detail }
     return recordTimeout(this.#env, timeout, this.#faults.get(name) ?? fallback)
   }
 }

@@ -8,7 +8,13 @@ import {
 import type { Scale } from '../../../api/generated/autoscaling-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import type { Pod } from '../../../api/generated/core-v1'
-import { type HoldDetail, specCause, stepObject, trafficChange } from '../../../client/causes'
+import {
+  type HoldDetail,
+  raisedByStabilization,
+  specCause,
+  stepObject,
+  trafficChange,
+} from '../../../client/causes'
 import {
   causeOf,
   changeCause,
@@ -100,7 +106,8 @@ function withFigures({ steps }: Cause, decision: AutoscalerDecision): Cause | un
   const isRaised = limit === 'ScaleDownStabilized' && isResize && !isAboveTarget(decisive)
   const window = isRaised ? ', but had a higher recommendation in its stabilization window' : ''
   const saw = describeReading(decisive, currentReplicas) + window
-  return { steps, decision: { saw, table: tableOf(metrics) } }
+  const code = isRaised ? raisedByStabilization : undefined
+  return { steps, decision: { saw, code, table: tableOf(metrics) } }
 }
 
 const holdReasons: { readonly [limit in AutoscalerLimit]: string } = {

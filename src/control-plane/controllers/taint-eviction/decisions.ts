@@ -27,7 +27,7 @@ export function explainEviction(
   )
   if (seconds === 0) return explain(`saw that the pod doesn't tolerate ${taint}`, tainted, 1)
   const since = isSinceTakeover ? ' after it took over' : ''
-  const text = `waited ${seconds} s${since}, as long as the pod tolerates ${taint}`
+  const text = `waited ${seconds} s${since}, as long as {pod} tolerates ${taint}`
   const timeout = { actor: 'taint-eviction-controller', object: stepObject('Pod', pod), text }
   return recordTimeout(env, timeout, tainted)
 }

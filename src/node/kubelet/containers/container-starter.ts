@@ -189,7 +189,7 @@ export class ContainerStarter {
     recorder.event(pod, 'Normal', 'Started', 'Container started', path)
     this.#context.env.causes.current = recordPodAction(this.#context.env, pod, {
       verb: 'start',
-      text: `${attempt === 0 ? 'started' : 'restarted'} container ${container.name}`,
+      text: `${attempt === 0 ? 'started' : 'restarted'} {container}`,
       container,
       keys: [containerStartKey(created.value.id)],
     })

@@ -17,8 +17,8 @@ export function* prepareDynamicResources(context: PodContext, pod: Pod): Task<bo
   const reason = 'FailedPrepareDynamicResources'
   const message = `Failed to prepare dynamic resources: prepare dynamic resources: ${error}`
   context.recorder.event(pod, 'Warning', reason, message)
-  const text = `couldn't prepare the devices (${error})`
-  recordPodAction(context.env, pod, { verb: 'startFailed', text, reason })
+  const text = "couldn't prepare the devices for {pod}"
+  recordPodAction(context.env, pod, { verb: 'startFailed', text, reason, error })
   return false
 }
 

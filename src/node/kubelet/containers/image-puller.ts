@@ -82,8 +82,8 @@ export class ImagePuller {
     const outcome = yield* this.#pull(cri, image, { policy, key, recordEvent, interruptible })
     if (outcome.ok) {
       const text = present
-        ? `pulled ${image} again, as imagePullPolicy Always requires`
-        : `pulled ${image}`
+        ? `pulled ${image} for {pod} again, as imagePullPolicy Always requires`
+        : `pulled ${image} for {pod}`
       this.#env.causes.current = recordPodAction(this.#env, pod, { verb: 'pull', text, container })
     }
     return outcome

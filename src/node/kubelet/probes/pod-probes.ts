@@ -147,7 +147,7 @@ export class PodProbes {
     const times = length > 1 ? ` ${length} times in a row` : ''
     const isThrottled = !ok && runtime.cri?.containerUsage(id).isThrottled
     const when = isThrottled ? ' while its CPU limit throttled it' : ''
-    const text = `saw the ${kind.toLowerCase()} probe of container ${container.name} ${ok ? 'pass' : 'fail'}${times}${when}`
+    const text = `saw the ${kind.toLowerCase()} probe of {container} ${ok ? 'pass' : 'fail'}${times}${when}`
     const reason = `${kind}Probe${ok ? 'Passed' : 'Failed'}`
     const action = { verb: 'probe', text, container, reason, isThrottled } as const
     env.causes.within(
@@ -172,7 +172,7 @@ export class PodProbes {
     // A component's startup probe takes four minutes to reach its threshold.
     if (!isStatic(this.#owner.pod) || !message.startsWith('Startup')) return
     const error = message.slice(message.lastIndexOf(': ') + 2).replace(/^\d+$/, 'status $&')
-    const text = `saw the startup probe of container ${container.name} fail (${error})`
+    const text = `saw the startup probe of {container} fail (${error})`
     this.#explain({ verb: 'probe', text, container, reason: 'Unhealthy' })
   }
 

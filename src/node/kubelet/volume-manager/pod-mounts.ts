@@ -119,11 +119,11 @@ export class PodMounts {
     recorder.event(pod, 'Warning', 'FailedMount', message)
     if (this.#hasFailed) return
     this.#hasFailed = true
-    const text = `couldn't mount a volume (${message})`
     env.causes.current = recordPodAction(env, pod, {
       verb: 'startFailed',
-      text,
+      text: "couldn't mount a volume for {pod}",
       reason: 'FailedMount',
+      error: message,
     })
   }
 

@@ -90,11 +90,11 @@ export class PodVolumes {
       const message = mounted.ok ? `${setUpError}` : mounted.message
       recorder.event(pod, 'Warning', 'FailedMount', message)
       if (this.#retryDelay === mountRetryMin) {
-        const text = `couldn't mount a volume (${message})`
         env.causes.current = recordPodAction(env, pod, {
           verb: 'startFailed',
-          text,
+          text: "couldn't mount a volume for {pod}",
           reason: 'FailedMount',
+          error: message,
         })
       }
       const delay = this.#retryDelay

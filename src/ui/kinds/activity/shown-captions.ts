@@ -1,3 +1,4 @@
+import { requestsFailReason } from '../../../lab/caption'
 import { hidesMachineFaults, type Spoilers } from '../../session/spoilers'
 import type { ActivityItem } from './item'
 
@@ -20,5 +21,5 @@ export function shownCaptions(
 }
 
 function isSymptom({ source, tone, reason }: ActivityItem): boolean {
-  return source === 'you' || tone === 'good' || reason === 'Requests fail'
+  return source === 'you' || tone === 'good' || reason === requestsFailReason
 }

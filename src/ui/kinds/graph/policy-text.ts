@@ -32,18 +32,18 @@ export function fenceText(
   const clauses = (['Ingress', 'Egress'] as const).flatMap((direction) => {
     const active = specs.filter((spec) => directionsOf({ spec }).includes(direction))
     if (active.length === 0) return []
-    const rules = active
-      .flatMap(({ ingress = [], egress = [] }) =>
-        direction === 'Ingress'
-          ? ingress.map(({ from, ports }) => [peersText('from', from), portsText(ports)])
-          : egress.map(({ to, ports }) => [peersText('to', to), portsText(ports)]),
-      )
-      .map((words) => words.join(' ').trim())
+    const parts = active.flatMap(({ ingress = [], egress = [] }) =>
+      direction === 'Ingress'
+        ? ingress.map(({ from, ports }) => [peersText('from', from), portsText(ports)])
+        : egress.map(({ to, ports }) => [peersText('to', to), portsText(ports)]),
+    )
+    const rules = parts.map((words) => words.join(' ').trim())
     const noun = direction === 'Ingress' ? 'incoming' : 'outgoing'
     if (rules.length === 0) return `denies all ${noun} traffic`
     if (rules.includes('')) return []
     const text = `only ${[...new Set(rules)].join(', or ')}`
-    return text.startsWith('only from') ? text : `${noun} ${text}`
+    const beginsWithSource = direction === 'Ingress' && parts[0]?.[0] !== ''
+    return beginsWithSource ? text : `${noun} ${text}`
   })
   return `${isWhole ? '' : 'some pods: '}${clauses.join('; ') || 'all traffic allowed'}`
 }

@@ -18,6 +18,7 @@ interface FitContext {
 }
 
 const FITS_NOW = 'fits now, and the scheduler will try again'
+const TOO_SMALL = 'is too small'
 
 /**
  * Explains what would have to change on each node that the scheduler rejected. The reasons come
@@ -56,7 +57,7 @@ export function neededChanges(
 function effort(changes: readonly string[]): number {
   const text = changes.join()
   if (text.includes(FITS_NOW)) return 0
-  if (text.includes('too small') || text.includes('node-role.kubernetes.io/')) return 3
+  if (text.includes(TOO_SMALL) || text.includes('node-role.kubernetes.io/')) return 3
   return changes.length > 1 ? 2 : 1
 }
 
@@ -106,7 +107,7 @@ function shortage(resource: string, { pod, allocation }: FitContext): readonly s
   const figures = `${amountText(resource, requested)} requested, ${amountWithoutName(resource, Math.max(0, free))} of ${amountWithoutName(resource, total)} free`
   if (requested > total) {
     return [
-      `is too small: ${amountText(resource, requested)} requested, ${amountWithoutName(resource, total)} in total`,
+      `${TOO_SMALL}: ${amountText(resource, requested)} requested, ${amountWithoutName(resource, total)} in total`,
     ]
   }
   return [`needs ${amountText(resource, requested - free)} more (${figures})`]

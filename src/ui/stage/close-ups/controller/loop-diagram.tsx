@@ -42,11 +42,11 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
           key={latest.time}
           className="loop-action cu-new"
           tone={latest.isRefused ? 'red' : 'accent'}
-          title={[latest.saw, latest.did].filter(Boolean).join(', so it ')}
+          title={[latest.saw, latest.did].filter(Boolean).join(', so it ') + (latest.effect ?? '')}
         >
           <p data-testid="loop-action">
             <b>
-              <Unbroken text={capitalize(latest.did.replace(', which became Terminating', ''))} />
+              <Unbroken text={capitalize(latest.did)} />
             </b>{' '}
             <small>({latest.ago})</small>
           </p>
