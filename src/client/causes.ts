@@ -9,8 +9,8 @@ import type { RequestTrace } from '../api/request-trace'
 import {
   type Cause,
   type CauseRecord,
+  type CauseStep,
   leadershipKey,
-  type Step,
   type StepActor,
   type StepKey,
   type StepObject,
@@ -217,12 +217,12 @@ const writeVerbs: ReadonlySet<string> = new Set<WriteVerb>([
 ])
 
 /** Returns what a step wrote to the store. Undefined if the step is not a write. */
-export function writeOf(step: Step): Write | undefined {
+export function writeOf(step: CauseStep): Write | undefined {
   return writeVerbs.has(step.verb) ? (step.detail as Write) : undefined
 }
 
 /** Undefined if the step is not a refused request. */
-export function refusalOf(step: Step): Refusal | undefined {
+export function refusalOf(step: CauseStep): Refusal | undefined {
   return step.verb === 'refuse' ? (step.detail as Refusal) : undefined
 }
 
@@ -319,7 +319,7 @@ export function trafficKey(pod: string): StepKey {
 }
 
 /** Returns the latest command that changed the traffic to any of the pods. Undefined if none did. */
-export function trafficChange(record: CauseRecord, pods: readonly Pod[]): Step | undefined {
+export function trafficChange(record: CauseRecord, pods: readonly Pod[]): CauseStep | undefined {
   const idOf = (pod: Pod) => record.find(trafficKey(keyOf(pod))).steps[0] ?? 0
   return record.step(pods.reduce((latest, pod) => Math.max(latest, idOf(pod)), 0))
 }

@@ -5,8 +5,8 @@ import type { KubeObject } from '../api/object'
 import {
   type Cause,
   type CauseRecord,
+  type CauseStep,
   mergeCauses,
-  type Step,
   type StepObject,
   unknownCause,
 } from '../sim/causes'
@@ -30,7 +30,7 @@ export function* withCause<T>(record: CauseRecord, cause: Cause, task: Task<T>):
 }
 
 /** Returns a step as a cause, or the unknown cause if there is no step. */
-export function causeOf(step: Step | undefined): Cause {
+export function causeOf(step: CauseStep | undefined): Cause {
   return step ? { steps: [step.id] } : unknownCause
 }
 
@@ -45,7 +45,7 @@ export function withTrigger(record: CauseRecord, decisive: Cause): Cause {
 }
 
 /** Returns the step of a write that `find` knows under `key`. Undefined if it is not recorded. */
-function findStep(record: CauseRecord, key: string | number): Step | undefined {
+function findStep(record: CauseRecord, key: string | number): CauseStep | undefined {
   return record.step(record.find(key).steps[0] ?? 0)
 }
 
@@ -69,7 +69,7 @@ export function changeCause<T extends KubeObject>(
 
 /** A write that gave an object a new `generation`. `before` is undefined for its creation. */
 export interface SpecChange<T> {
-  readonly step: Step
+  readonly step: CauseStep
   readonly before: T | undefined
   readonly after: T
 }

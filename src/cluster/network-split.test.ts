@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { LabCommand, NetworkGroups } from '../lab/commands'
 import { parseCommand } from '../lab/parse-command'
 import { defaultSpec } from '../lab/spec'
-import type { Step } from '../sim/causes'
+import type { CauseStep } from '../sim/causes'
 import { seconds } from '../sim/time'
 import { createCluster } from '../testing/fixtures/create-cluster'
 
@@ -120,7 +120,7 @@ it('healNetwork repairs every cut link, and keeps added latency', () => {
 it("reports and records the load balancer's health checks, not the running API servers", () => {
   const { sim, perform, run, healthy } = lab(3)
   run(20)
-  const steps: Step[] = []
+  const steps: CauseStep[] = []
   sim.causes.subscribe((step) => step.actor === 'load-balancer' && steps.push(step))
   perform({ type: 'isolate', machine: 'master-1' })
   expect(healthy()).toHaveLength(3)

@@ -74,7 +74,7 @@ export interface StepAction {
 export type StepActor = Pick<StepAction, 'actor' | 'machine' | 'pod'>
 
 /** One recorded action: an input, a write to the store, a timeout, or work on a machine. */
-export interface Step extends StepAction {
+export interface CauseStep extends StepAction {
   readonly id: StepId
   readonly time: Micros
   /** The steps that led to this one, the decisive one first. */
@@ -109,13 +109,13 @@ export class CauseRecord {
   readonly #now: () => Micros
   readonly #capacity: number
   /** A ring buffer: the step with a given id is at `(id - 1) % capacity`. */
-  readonly #steps: Step[] = []
+  readonly #steps: CauseStep[] = []
   /** The keys of the step at the same position in `#steps`. */
   readonly #keys: (readonly StepKey[] | undefined)[] = []
   /** The steps from which the step at the same position took its keys, in the order of its keys. */
   readonly #earlier: (StepId[] | undefined)[] = []
   readonly #byKey = new Map<StepKey, StepId>()
-  readonly #listeners = new Set<(step: Step) => void>()
+  readonly #listeners = new Set<(step: CauseStep) => void>()
   #lastId: StepId = 0
   /** The step of a running `attempt`, until it is certain that the attempt has an effect. */
   #attempted: StepAction | undefined
@@ -141,7 +141,7 @@ export class CauseRecord {
   }
 
   /** Returns a step. Undefined if it has been forgotten, or hasn't happened yet. */
-  step(id: StepId): Step | undefined {
+  step(id: StepId): CauseStep | undefined {
     if (id < this.firstId || id > this.#lastId) return undefined
     return this.#steps[(id - 1) % this.#capacity]
   }
@@ -160,7 +160,7 @@ export class CauseRecord {
     const { actor, verb, machine, pod, object, text, detail } = action
     const { steps: because, decision } = this.current
     const time = this.#now()
-    const step: Step = {
+    const step: CauseStep = {
       id,
       time,
       actor,
@@ -210,7 +210,7 @@ export class CauseRecord {
   }
 
   /** Yields the recorded steps with this key, newest first. */
-  *history(key: StepKey): Generator<Step> {
+  *history(key: StepKey): Generator<CauseStep> {
     for (let step = this.step(this.#byKey.get(key) ?? 0); step; ) {
       yield step
       const position = (step.id - 1) % this.#capacity
@@ -271,7 +271,7 @@ export class CauseRecord {
    * Calls `listener` with each new step, in the middle of an event, so it must only read. Returns a
    * function that unsubscribes.
    */
-  subscribe(listener: (step: Step) => void): () => void {
+  subscribe(listener: (step: CauseStep) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }

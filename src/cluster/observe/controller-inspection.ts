@@ -3,7 +3,7 @@ import { parseTime } from '../../api/machinery/time'
 import { writeOf } from '../../client/causes'
 import type { Stories } from '../../explain/stories/stories'
 import type { ControllerInspection } from '../../lab/inspection'
-import type { Step, StepObject } from '../../sim/causes'
+import type { CauseStep, StepObject } from '../../sim/causes'
 import { minutes } from '../../sim/time'
 import type { Cluster } from '../cluster'
 import { leaderInspectors } from './programs'
@@ -24,7 +24,7 @@ export function inspectController(
   return { kind: 'controller', machine, disabled, actions, pauseMicros }
 }
 
-function pauseBefore(takeover: Step): number | undefined {
+function pauseBefore(takeover: CauseStep): number | undefined {
   const { before, after } = writeOf(takeover) ?? {}
   const [from, to] = [before, after].map((lease) => (lease as Lease | undefined)?.spec?.renewTime)
   return from && to ? Math.max(0, (parseTime(to) ?? 0) - (parseTime(from) ?? 0)) : undefined

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { DEPLOYMENTS, NODES, PODS } from '../../api/resources'
 import { writeOf } from '../../client/causes'
 import { chainTo } from '../../explain/stories/chain'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 
@@ -38,16 +38,19 @@ function start(manifest: string): Scenario {
 }
 
 /** Returns the steps with a verb on objects of a kind outside kube-system, oldest first. */
-function stepsOf({ sim: { causes } }: Scenario, verb: string, kind: string): Step[] {
-  return Array.from({ length: causes.lastId }, (_, index) => causes.step(index + 1) as Step).filter(
+function stepsOf({ sim: { causes } }: Scenario, verb: string, kind: string): CauseStep[] {
+  return Array.from(
+    { length: causes.lastId },
+    (_, index) => causes.step(index + 1) as CauseStep,
+  ).filter(
     (step) =>
       step.verb === verb && step.object?.kind === kind && step.object.namespace !== 'kube-system',
   )
 }
 
 /** Formats the chain that ends in a step, with one line per step. */
-function chainOf(c: Scenario, last: Step | undefined): string[] {
-  return chainTo(c.sim.causes, last as Step).steps.map(
+function chainOf(c: Scenario, last: CauseStep | undefined): string[] {
+  return chainTo(c.sim.causes, last as CauseStep).steps.map(
     ({ actor, verb, object, text, decision }) => {
       const reason = verb === 'timeout' ? text : decision?.saw
       return `${actor} ${verb} ${object?.kind}${reason ? `: ${reason}` : ''}`

@@ -4,11 +4,11 @@ import type { KubeObject } from '../../api/object'
 import { lossKey, type Write, writeOf } from '../../client/causes'
 import { causeOf, specChanges } from '../../client/decisions'
 import type { Reflector } from '../../client/reflector'
-import { type Cause, type CauseRecord, type Step, unknownCause } from '../../sim/causes'
+import { type Cause, type CauseRecord, type CauseStep, unknownCause } from '../../sim/causes'
 
 /** The write with which a pod stopped counting for its owner: it was deleted, finished or released. */
 export interface PodLoss {
-  readonly step: Step
+  readonly step: CauseStep
   /** The pod after the write, or before it if the write removed the pod. */
   readonly pod: Pod
 }

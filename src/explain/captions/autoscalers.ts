@@ -6,7 +6,7 @@ import type { Forecast } from '../../lab/caption'
 import { type LabCommand, trafficPerSecondDefault } from '../../lab/commands'
 import { metricFailureOf, noMetricsApi } from '../../lab/metric-failures'
 import { capitalize, formatCount } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
 import { type Change, type Narrator, reportAction, subjectOf } from './narrator'
@@ -50,7 +50,7 @@ export class AutoscalerNarrator implements Narrator {
     if (draft) this.#context.add({ ...about(object), ...draft })
   }
 
-  onAction({ verb, object, detail }: Step): void {
+  onAction({ verb, object, detail }: CauseStep): void {
     if (verb !== 'hold') return
     const context = this.#context
     const key = `${object?.namespace}/${object?.name}`
@@ -99,7 +99,7 @@ function failureDraft(before: Autoscaler, after: Autoscaler): Draft | undefined 
 }
 
 /** Words a resize, such as `scaled web from 1 to 3 pods`, after the figures of the decisive metric. */
-export function autoscalingText(resize: string, { decision }: Step): string {
+export function autoscalingText(resize: string, { decision }: CauseStep): string {
   const needed = (row: readonly (string | number)[]) => (typeof row[3] === 'number' ? row[3] : -1)
   const [row] = [...(decision?.table?.rows ?? [])].sort((a, b) => needed(b) - needed(a))
   if (!row) return `The autoscaler ${resize}.`

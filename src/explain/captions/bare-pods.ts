@@ -3,7 +3,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { controllerOf, keyOf } from '../../api/object'
 import { imagesOf, shortImage } from '../../lab/pod-names'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { Context } from './context'
 import { beginsDeletion, type Change, type Narrator, reportAction, subjectOf } from './narrator'
 import {
@@ -103,7 +103,7 @@ export class BarePodNarrator implements Narrator {
     this.#context.add({ ...outcome, subjects: [subjectOf(pod)], namespace: pod.metadata.namespace })
   }
 
-  #narrateDeletion({ metadata, spec }: Pod, { id, actor, verb, pod }: Step): void {
+  #narrateDeletion({ metadata, spec }: Pod, { id, actor, verb, pod }: CauseStep): void {
     const context = this.#context
     if (context.captionedStep === id || pod) return
     const { name, namespace } = metadata

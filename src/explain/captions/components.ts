@@ -1,7 +1,7 @@
 import type { ContainerDetail } from '../../client/causes'
 import type { LabCommand } from '../../lab/commands'
 import { formatList } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { minutes } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
@@ -54,7 +54,7 @@ export class ComponentNarrator implements Narrator {
     })
   }
 
-  onAction(step: Step): void {
+  onAction(step: CauseStep): void {
     const context = this.#context
     const { facts, record } = context
     const { actor, machine } = step
@@ -82,7 +82,7 @@ export class ComponentNarrator implements Narrator {
   }
 
   /** A notice gets one caption, even if the component restarts or other machines have it too. */
-  #onNotice({ actor, machine, detail }: Step): void {
+  #onNotice({ actor, machine, detail }: CauseStep): void {
     const timer = `notice ${actor} ${detail}`
     if (this.#context.repeatsWithin(timer, crashLoopWindow)) return
     const text = `${actor} on ${machine} ignores a setting. ${detail}.`
@@ -90,7 +90,7 @@ export class ComponentNarrator implements Narrator {
     this.#context.add({ tone: 'warn', reason: 'Not simulated', text, subjects })
   }
 
-  #narrateProbe({ machine, object, detail, text = '' }: Step): void {
+  #narrateProbe({ machine, object, detail, text = '' }: CauseStep): void {
     const context = this.#context
     const { container, reason = '' } = detail as ContainerDetail
     const effect = probeEffects.get(reason)

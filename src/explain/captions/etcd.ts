@@ -1,5 +1,5 @@
 import { formatCount, formatList, pluralize } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
 import { machineSubjects, type Narrator } from './narrator'
@@ -39,7 +39,7 @@ export class EtcdNarrator implements Narrator {
     if (leader) this.#endOutage(leader, 'etcd has a quorum again')
   }
 
-  onAction(step: Step): void {
+  onAction(step: CauseStep): void {
     if (step.actor !== 'etcd') return
     if (step.verb === 'processExit') this.#checkQuorum()
     else if (step.verb === 'stepDown') this.#narrateStepDown(step.machine)

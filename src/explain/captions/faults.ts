@@ -3,7 +3,7 @@ import type { LabCommand, NetworkGroups } from '../../lab/commands'
 import { parseDuration } from '../../lab/duration'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { capitalize, durationText, formatCount, formatList, pluralize } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
@@ -33,7 +33,7 @@ export class FaultNarrator implements Narrator {
     this.#context = context
   }
 
-  onCommand(command: LabCommand, step: Step): void {
+  onCommand(command: LabCommand, step: CauseStep): void {
     const context = this.#context
     if (command.type === 'powerOff' || command.type === 'powerOn' || command.type === 'restart') {
       this.#narratePower(command)
@@ -86,7 +86,7 @@ export class FaultNarrator implements Narrator {
     return isReady && facts.machine(machine)?.role === 'worker' && !hasQuorum(facts)
   }
 
-  #draftOf(command: LabCommand, step: Step): Draft | undefined {
+  #draftOf(command: LabCommand, step: CauseStep): Draft | undefined {
     switch (command.type) {
       case 'isolate':
         return { ...fault, reason: 'Cut off', ...this.#reportIsolation(command) }
@@ -155,7 +155,7 @@ export class FaultNarrator implements Narrator {
     return reportAction('The network', 'was split', sides)
   }
 
-  #containerDraft({ object }: Step, container: string | undefined): Draft {
+  #containerDraft({ object }: CauseStep, container: string | undefined): Draft {
     const pod = this.#context.index.pods.get(`${object?.namespace}/${object?.name}`)
     const which = container ? `Container ${container}` : 'A container'
     return {

@@ -1,5 +1,5 @@
 import { writeOf } from '../../client/causes'
-import { type Step, type StepObject, stepsMax } from '../../sim/causes'
+import { type CauseStep, type StepObject, stepsMax } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
 import type { Context } from './context'
 
@@ -25,7 +25,7 @@ export class HotLoopFilter {
   }
 
   /** Call it for each step, before the narrators. */
-  add(step: Step): void {
+  add(step: CauseStep): void {
     const { mutedSteps } = this.#context
     const isMuted = step.pod
       ? this.#countWrite(step, step.pod)
@@ -35,7 +35,7 @@ export class HotLoopFilter {
   }
 
   /** Returns whether the step is muted. A pod is bound only once, so bindings can't loop. */
-  #countWrite(step: Step, pod: StepObject): boolean {
+  #countWrite(step: CauseStep, pod: StepObject): boolean {
     if (!writeOf(step) || step.verb === 'bind') return false
     const context = this.#context
     const { newsCount } = context.captions

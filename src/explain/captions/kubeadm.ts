@@ -1,6 +1,6 @@
 import type { Node } from '../../api/generated/core-v1'
 import { lacksPodNetwork } from '../../api/machinery/conditions'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { Context } from './context'
 import { leaderRoles } from './leaders'
@@ -20,7 +20,7 @@ export class KubeadmNarrator implements Narrator {
     this.#context = context
   }
 
-  onAction({ actor, verb, machine, text }: Step): void {
+  onAction({ actor, verb, machine, text }: CauseStep): void {
     this.#isNewCluster ||= verb === 'initCluster'
     if (kubeadmVerbs.includes(verb)) this.#add('kubeadm', machine, `kubeadm on ${machine} ${text}.`)
     if (!this.#isNewCluster || this.#hasElected || actor !== 'etcd' || verb !== 'elect') return

@@ -1,6 +1,6 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { Context } from './context'
 import { type Change, machineSubjects, type Narrator, subjectOf } from './narrator'
 
@@ -14,7 +14,7 @@ export class KubeletNarrator implements Narrator {
     this.#context = context
   }
 
-  onAction({ verb, machine, text }: Step): void {
+  onAction({ verb, machine, text }: CauseStep): void {
     if (verb !== 'shutDown' && verb !== 'awaitCertificate') return
     const words =
       verb === 'shutDown'

@@ -5,7 +5,7 @@ import { controllerOf, keyOf } from '../../api/object'
 import type { UserAction } from '../../lab/caption'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { durationText, formatCount, formatList, pluralize } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
 import type { Context, Draft } from './context'
 import {
@@ -88,7 +88,7 @@ export class LostPodNarrator implements Narrator {
   }
 
   /** `shortage` is undefined unless a kubelet evicted the pod. */
-  #trackLoss(pod: Pod, step: Step, shortage: string | undefined): void {
+  #trackLoss(pod: Pod, step: CauseStep, shortage: string | undefined): void {
     const context = this.#context
     const node = pod.spec.nodeName
     const workload = context.index.workloadOf(pod)
@@ -129,7 +129,7 @@ export class LostPodNarrator implements Narrator {
   }
 
   /** Undefined if the pod's own controller, a script or the garbage collector deleted it. */
-  #reasonOf(pod: Pod, { actor, verb, pod: scriptPod }: Step): Reason | undefined {
+  #reasonOf(pod: Pod, { actor, verb, pod: scriptPod }: CauseStep): Reason | undefined {
     if (scriptPod) return undefined
     if (verb === 'evict') return 'evicted'
     if (actor === 'user' || actor === unknownActor) return 'deleted'
@@ -141,7 +141,7 @@ export class LostPodNarrator implements Narrator {
     return isReady(node) ? 'tainted' : 'not-ready'
   }
 
-  #detailOf(reason: Reason, node: string, step: Step): string {
+  #detailOf(reason: Reason, node: string, step: CauseStep): string {
     const context = this.#context
     if (reason === 'preempted') {
       const { namespace, name } = this.#findCause(step, (other) => other !== keyOfStep(step)) ?? {}
@@ -183,7 +183,7 @@ export class LostPodNarrator implements Narrator {
   }
 
   /** Counts a new pod as a replacement, if the loss of a pod of its workload caused its creation. */
-  #claim(pod: Pod, step: Step): void {
+  #claim(pod: Pod, step: CauseStep): void {
     const workload = this.#context.index.workloadOf(pod) ?? ''
     for (const loss of this.#losses) {
       const missing = loss.missing.get(workload) ?? 0
@@ -195,7 +195,7 @@ export class LostPodNarrator implements Narrator {
   }
 
   /** Returns the nearest pod among a step's causes whose key matches. Undefined if there is none. */
-  #findCause(step: Step, matches: (key: string) => boolean): Step['object'] {
+  #findCause(step: CauseStep, matches: (key: string) => boolean): CauseStep['object'] {
     let steps = [step]
     for (let depth = 0; depth < causeDepthMax; depth++) {
       const ids = new Set(steps.flatMap(({ because }) => because))
@@ -221,7 +221,7 @@ export class LostPodNarrator implements Narrator {
   }
 }
 
-function keyOfStep({ object }: Step): string {
+function keyOfStep({ object }: CauseStep): string {
   return `${object?.namespace}/${object?.name}`
 }
 

@@ -7,7 +7,7 @@ import type { KubeObject } from '../../api/object'
 import { refusalOf, type Write, writeOf } from '../../client/causes'
 import type { LabCommand } from '../../lab/commands'
 import { formatCount } from '../../lab/words'
-import type { CauseRecord, Step } from '../../sim/causes'
+import type { CauseRecord, CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import { AutoscalerNarrator } from './autoscalers'
 import { BarePodNarrator } from './bare-pods'
@@ -70,7 +70,7 @@ export class Narration {
   readonly #hotLoops: HotLoopFilter
   #narrators: readonly Narrator[]
   /** A lab command that the cluster is still performing, followed by the steps that it has caused. */
-  readonly #deferred: Step[] = []
+  readonly #deferred: CauseStep[] = []
   /** The Nodes that have become Ready during the boot. */
   readonly #bootedNodes = new Set<string>()
   /** The Raft index of the latest write. */
@@ -102,7 +102,7 @@ export class Narration {
   #loadObjects(objects: readonly KubeObject[], time: Micros): void {
     const context = this.#context
     const origin = { actor: '', verb: 'create', machine: '', because: [], decision: undefined }
-    const step: Step = { ...origin, id: bootStep, time }
+    const step: CauseStep = { ...origin, id: bootStep, time }
     context.now = time
     context.step = bootStep
     const isPod = ({ kind }: KubeObject) => kind === 'Pod'
@@ -112,7 +112,7 @@ export class Narration {
     if (this.#haveNodesBooted()) this.#finishBoot()
   }
 
-  #narrate(step: Step): void {
+  #narrate(step: CauseStep): void {
     const context = this.#context
     context.runTimers(step.time)
     context.now = step.time
@@ -160,7 +160,7 @@ export class Narration {
     context.add({ tone: 'warn', reason: 'Restored', mark: 'recovery', text })
   }
 
-  #narrateWrite({ before, after }: Pick<Write, 'before' | 'after'>, step: Step): void {
+  #narrateWrite({ before, after }: Pick<Write, 'before' | 'after'>, step: CauseStep): void {
     const context = this.#context
     const object = (after ?? before) as KubeObject
     const kind = indexedKindOf(object)
@@ -190,7 +190,7 @@ export class Narration {
 }
 
 /** Whether a step is a lab command that `Cluster.perform` applies at once. */
-function isPerformed({ actor, verb, detail }: Step): boolean {
+function isPerformed({ actor, verb, detail }: CauseStep): boolean {
   const isCommand = actor === 'user' && (detail as LabCommand | undefined)?.type === verb
   return isCommand && verb !== 'buildImage' && verb !== 'request' && verb !== 'typeLine'
 }

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object'
 import type { Caption, CaptionSubject } from '../../lab/caption'
 import type { LabCommand } from '../../lab/commands'
 import { formatCount, formatList } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { IndexedKind } from './object-index'
 
 /** A write to an object of a kind that narrators read. */
@@ -13,7 +13,7 @@ export interface Change<T extends KubeObject = KubeObject> {
   readonly object: T
   readonly before: T | undefined
   readonly after: T | undefined
-  readonly step: Step
+  readonly step: CauseStep
   /** True if the object comes from a real cluster's list. It may then be of any age. */
   readonly isListed?: boolean
   /** The field manager that made the write. Undefined if it is unknown, and in the simulator. */
@@ -33,11 +33,11 @@ export type ActionReport = Pick<Caption, 'text' | 'action'>
 /** Writes the captions for one part of the cluster. It receives every step once, in order. */
 export interface Narrator {
   /** Called after the cluster has performed a lab command. */
-  onCommand?(command: LabCommand, step: Step): void
+  onCommand?(command: LabCommand, step: CauseStep): void
   /** Called after the index has applied a write. */
   onWrite?(change: Change): void
   /** Called for a step that is neither a lab command nor a write. */
-  onAction?(step: Step): void
+  onAction?(step: CauseStep): void
 }
 
 /** The most subjects that a caption lists. */

@@ -2,7 +2,7 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import { readyCondition } from '../../api/machinery/conditions'
 import type { ContainerDetail, SilenceDetail } from '../../client/causes'
 import { pluralize } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { minutes } from '../../sim/time'
 import { actorTitle } from '../stories/actors'
 import type { Context, Group } from './context'
@@ -37,12 +37,12 @@ export class NodeNarrator implements Narrator {
     this.#reviseForecasts()
   }
 
-  onAction(step: Step): void {
+  onAction(step: CauseStep): void {
     if (step.actor === 'etcd') this.#reviseForecasts()
     else if (step.verb === 'startFailed') this.#narrateSandboxFailure(step)
   }
 
-  #narrateSandboxFailure({ machine, object, detail }: Step): void {
+  #narrateSandboxFailure({ machine, object, detail }: CauseStep): void {
     const { reason, error } = detail as ContainerDetail
     const lacksDevices = reason === 'FailedPrepareDynamicResources'
     if (!lacksDevices && reason !== 'FailedCreatePodSandBox') return
@@ -114,7 +114,7 @@ export class NodeNarrator implements Narrator {
     })
   }
 
-  #narrateNotReady(node: Node, step: Step): void {
+  #narrateNotReady(node: Node, step: CauseStep): void {
     const context = this.#context
     const { name } = node.metadata
     const { status, message } = readyCondition(node) ?? {}
@@ -145,7 +145,7 @@ export class NodeNarrator implements Narrator {
   }
 
   /** Describes the timeout for which the node controller marked a Node, and when it started. */
-  #silenceText(name: string, { because }: Step): string {
+  #silenceText(name: string, { because }: CauseStep): string {
     const timeout = this.#context.record.step(because[0] ?? 0)
     const isOwn = timeout?.actor === 'node-controller' && timeout.object?.name === name
     if (!isOwn || timeout.verb !== 'timeout') return 'sent no heartbeat'
@@ -157,7 +157,7 @@ export class NodeNarrator implements Narrator {
       : `sent no heartbeat for ${silenceSeconds} s`
   }
 
-  #narrateCordon({ metadata, spec }: Node, { actor }: Step): void {
+  #narrateCordon({ metadata, spec }: Node, { actor }: CauseStep): void {
     const isCordoned = spec.unschedulable === true
     const what = isCordoned ? 'cordoned' : 'uncordoned'
     const effect = isCordoned ? 'no new pods start there' : 'new pods can start there again'
@@ -172,7 +172,7 @@ export class NodeNarrator implements Narrator {
     }))
   }
 
-  #narrateDeletion(name: string, { actor, decision, pod }: Step): void {
+  #narrateDeletion(name: string, { actor, decision, pod }: CauseStep): void {
     if (pod) return
     const isInput = actor === 'user'
     const because = decision ? ` ${decision.saw}, so it` : ''

@@ -2,7 +2,7 @@ import type { Node, Service } from '../../api/generated/core-v1'
 import type { LabCommand } from '../../lab/commands'
 import type { ProviderApiState } from '../../lab/state'
 import { pluralize } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { Context, Draft } from './context'
 import {
   type Change,
@@ -59,7 +59,7 @@ export class ProviderNarrator implements Narrator {
     if (draft) this.#context.add({ ...draft, isInput: true })
   }
 
-  onAction({ actor, verb, text, detail, decision }: Step): void {
+  onAction({ actor, verb, text, detail, decision }: CauseStep): void {
     if (actor !== 'cluster-autoscaler' || verb !== 'callProvider') return
     if ((detail as { readonly operation: string }).operation !== 'resizeGroup') return
     const sentence = `The cluster autoscaler ${decision ? `${decision.saw}, so it ` : ''}${text}.`

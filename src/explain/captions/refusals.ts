@@ -1,5 +1,5 @@
 import type { Refusal } from '../../client/causes'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { outcomeText, requestText } from '../stories/refusal-clauses'
 import type { Context } from './context'
@@ -8,7 +8,7 @@ import type { Context } from './context'
 const retryWindow = seconds(10)
 
 /** Adds the caption for a request of the user that the API server refused. */
-export function narrateRefusal(context: Context, refusal: Refusal, step: Step): void {
+export function narrateRefusal(context: Context, refusal: Refusal, step: CauseStep): void {
   const timer = `refusal ${step.because[0]}`
   if (context.repeatsWithin(timer, retryWindow)) return
   const { reason, code } = refusal.status

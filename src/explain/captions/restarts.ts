@@ -2,7 +2,7 @@ import type { ContainerStatus, Pod } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
 import type { ContainerDetail } from '../../client/causes'
 import { formatCount } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { Context } from './context'
 import { crashReasonOf } from './crash-reasons'
@@ -23,7 +23,7 @@ export class RestartNarrator implements Narrator {
     this.#context = context
   }
 
-  onAction(step: Step): void {
+  onAction(step: CauseStep): void {
     const { verb, object, detail, time } = step
     const { index, failedProbes, crashReasons } = this.#context
     if (verb !== 'exit' && verb !== 'probe') return
@@ -38,7 +38,7 @@ export class RestartNarrator implements Narrator {
   }
 
   /** Narrates a kill by the OOM killer of a full node, which no status tells from that at a limit. */
-  #narrateOomKill({ object, detail, machine }: Step): void {
+  #narrateOomKill({ object, detail, machine }: CauseStep): void {
     const context = this.#context
     const key = `${object?.namespace}/${object?.name}`
     const pod = context.index.pods.get(key)

@@ -1,5 +1,5 @@
 import { refusalOf, writeOf } from '../../client/causes'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { type Micros, minutes } from '../../sim/time'
 import { predicateOf } from '../stories/clause'
 import { countOf } from '../stories/names'
@@ -13,7 +13,7 @@ const retryWindow: Micros = minutes(17)
 const updateWindow: Micros = minutes(1)
 
 /** Adds the caption for a step of a user's script that no narrator has reported. */
-export function narrateScriptStep(context: Context, step: Step): void {
+export function narrateScriptStep(context: Context, step: CauseStep): void {
   if (context.mutedSteps.has(step.id) || step.verb === 'timeout') return
   const write = writeOf(step)
   if (!write) {
@@ -39,7 +39,7 @@ export function narrateScriptStep(context: Context, step: Step): void {
 }
 
 /** A refusal usually fails the reconcile too, so a pod's failures share one caption. */
-function narrateFailure(context: Context, step: Step): void {
+function narrateFailure(context: Context, step: CauseStep): void {
   const { actor, pod } = step
   if (!pod || context.repeatsWithin(`script ${pod.namespace}/${pod.name}`, retryWindow)) return
   const refusal = refusalOf(step)

@@ -4,7 +4,7 @@ import { keyOf } from '../../api/object'
 import type { RequestsDetail } from '../../client/causes'
 import { requestsFailReason } from '../../lab/caption'
 import { formatCount } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { Context } from './context'
 import { type Change, type Narrator, subjectOf } from './narrator'
@@ -52,7 +52,7 @@ export class ServiceNarrator implements Narrator {
     }
   }
 
-  onAction({ verb, detail }: Step): void {
+  onAction({ verb, detail }: CauseStep): void {
     if (verb !== 'requestsFail' && verb !== 'requestsRecover') return
     const { url, error, failedCount, machineOff, isCall } = detail as RequestsDetail
     if (verb === 'requestsFail') {

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object'
 import type { Write } from '../../client/causes'
 import type { HelmRevision } from '../../lab/helm-release'
 import { pluralize } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { changesStatus, helmAction, writtenRevision } from '../stories/helm-steps'
 import type { Context } from './context'
 import { namesOrCount, reportAction, subjectOf } from './narrator'
@@ -14,7 +14,7 @@ const newsKinds = ['Pod', 'Job', 'CronJob', 'ReplicaSet', 'Namespace']
 export function narrateUserWrite(
   context: Context,
   write: Pick<Write, 'before' | 'after' | 'subresource'>,
-  step: Step,
+  step: CauseStep,
 ): void {
   const revision = writtenRevision(step)
   if (revision) {

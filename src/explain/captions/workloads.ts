@@ -5,7 +5,7 @@ import { isPodActive } from '../../api/machinery/pod-phase'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { keyOf } from '../../api/object'
 import { durationText, formatCount } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { actorTitle } from '../stories/actors'
 import { autoscalingText } from './autoscalers'
@@ -123,7 +123,7 @@ export class WorkloadNarrator implements Narrator {
     workload: Workload,
     { kind }: WorkloadCause,
     report: ActionReport,
-    { actor }: Step,
+    { actor }: CauseStep,
   ): number {
     const reason = kind === 'created' ? 'Created' : kind === 'scaled' ? 'Scaled' : 'Changed'
     const draft = { ...about(workload), tone: 'plain', reason, ...report } as const
@@ -307,7 +307,7 @@ function about(workload: Workload): Pick<Draft, 'subjects' | 'namespace'> {
 }
 
 /** Returns the subject of a sentence about a step. Undefined for the user and unknown actors. */
-function actorText({ actor }: Step): string | undefined {
+function actorText({ actor }: CauseStep): string | undefined {
   if (actor === 'user' || actor === unknownActor) return undefined
   return actor === 'horizontal-pod-autoscaler' ? 'The autoscaler' : actorTitle(actor)
 }
@@ -330,7 +330,7 @@ function causeOf(
   return { kind: is.kind === 'DaemonSet' ? 'nodes' : 'scaled', from: was.desired }
 }
 
-function deletedDraft(workload: Workload, { actor, pod }: Step): Draft {
+function deletedDraft(workload: Workload, { actor, pod }: CauseStep): Draft {
   const { kind, name, namespace, total } = workloadProgress(workload)
   const one = total === 1
   const pods = workload.metadata.finalizers?.includes('orphan')

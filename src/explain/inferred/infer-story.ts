@@ -5,7 +5,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { controllerOf, type KubeObject } from '../../api/object'
 import type { StoryRequest } from '../../lab/story'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import {
   compareSteps,
@@ -29,7 +29,7 @@ export interface InferredSteps {
 export function findAnchor(
   graph: StepGraph,
   { question, anchor }: StoryRequest,
-  watched: Step | undefined,
+  watched: CauseStep | undefined,
 ): InferredStep | undefined {
   const reference = 'object' in anchor ? anchor.object : watched?.object
   // A StatefulSet's pod may have a successor of the same name.
@@ -50,7 +50,7 @@ function stepsInTree(graph: StepGraph, root: KubeObject): InferredStep[] {
 /** Returns the step of a caption's write, or else the last step before that write. */
 function stepOfWatchEvent(
   graph: StepGraph,
-  watched: Step,
+  watched: CauseStep,
   object: KubeObject,
 ): InferredStep | undefined {
   const own = graph.stepsOf(object)

@@ -1,6 +1,6 @@
 import type { Pod } from '../../api/generated/core-v1'
 import type { StepDetails, StepSummary, Story, StoryRequest } from '../../lab/story'
-import type { Step, StepId } from '../../sim/causes'
+import type { CauseStep, StepId } from '../../sim/causes'
 import { type Micros, minutes } from '../../sim/time'
 import { findAnchor, type InferredSteps, stepsFollowing, stepsLeadingTo } from './infer-story'
 import { type InferredStep, referenceTo } from './inferred-step'
@@ -12,7 +12,7 @@ export interface StorySource {
   /** Returns the same value for as long as nothing changes. */
   observations(): Observations
   /** Returns the step that a caption reports. Undefined if it has been forgotten. */
-  step(id: StepId): Step | undefined
+  step(id: StepId): CauseStep | undefined
   now(): Micros
 }
 

@@ -2,11 +2,11 @@
 import type { Event, Pod } from '../../api/generated/core-v1'
 import type { ManagedFieldsEntry } from '../../api/generated/meta-v1'
 import { controllerOf, type KubeObject } from '../../api/object'
-import type { Step, StepId, StepObject } from '../../sim/causes'
+import type { CauseStep, StepId, StepObject } from '../../sim/causes'
 
 /** A write that the page has watched. The step's time is estimated from its arrival. */
 export interface ObservedWrite {
-  readonly step: Step
+  readonly step: CauseStep
   /** Undefined if the write created the object. */
   readonly before: KubeObject | undefined
   /** Undefined if the write removed the object. */

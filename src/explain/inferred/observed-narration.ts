@@ -6,7 +6,7 @@ import { isReady, readyCondition } from '../../api/machinery/conditions'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { stepObject } from '../../client/causes'
-import { CauseRecord, type Step, type StepId } from '../../sim/causes'
+import { CauseRecord, type CauseStep, type StepId } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import { BarePodNarrator } from '../captions/bare-pods'
 import type { CaptionList } from '../captions/caption-list'
@@ -72,7 +72,7 @@ export class ObservedNarration {
   }
 
   /** Returns the step that a caption reports. Undefined if it has been forgotten. */
-  step(id: StepId): Step | undefined {
+  step(id: StepId): CauseStep | undefined {
     const step = this.#record.step(id)
     return step && this.#backdate(step)
   }
@@ -94,7 +94,7 @@ export class ObservedNarration {
     this.#otherWrites.splice(0, this.#otherWrites.length - otherWritesMax)
   }
 
-  #backdate(step: Step): Step {
+  #backdate(step: CauseStep): CauseStep {
     return { ...step, time: this.#lag.writeTime(step.time) }
   }
 
@@ -131,7 +131,7 @@ export class ObservedNarration {
     const action = { ...writer, machine: '', object: stepObject(object.kind ?? '', object) }
     const steps = before || isListed ? [] : this.#takeLoss(object)
     this.#record.within({ steps }, () => this.#record.add(action))
-    const step = this.#record.step(this.#record.lastId) as Step
+    const step = this.#record.step(this.#record.lastId) as CauseStep
     context.step = step.id
     context.index.update(object, after)
     const kind = indexedKindOf(object)
@@ -153,7 +153,7 @@ export class ObservedNarration {
     for (const narrator of this.#narrators) narrator.onWrite?.(change)
   }
 
-  #trackLoss(before: Pod, after: Pod, { id, verb }: Step): void {
+  #trackLoss(before: Pod, after: Pod, { id, verb }: CauseStep): void {
     const owner = controllerOf(before)?.uid
     const isEvicted = after.status?.reason === 'Evicted' && before.status?.reason !== 'Evicted'
     if (owner === undefined || (verb === 'update' && !isEvicted)) return
@@ -183,7 +183,7 @@ function observedGenerationOf(object: KubeObject | undefined): number | undefine
 }
 
 function isClientsCreationOrDeletion(
-  { actor, verb, object }: Step,
+  { actor, verb, object }: CauseStep,
   before: KubeObject | undefined,
 ): boolean {
   if (actor !== unknownActor || object?.kind === 'Node' || object?.kind === 'Lease') return false

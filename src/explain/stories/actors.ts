@@ -2,7 +2,7 @@
 
 import type { Place } from '../../lab/story'
 import { capitalize } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { Topology } from './topology'
 
 /** The titles that can't be derived from the actor's name. */
@@ -89,13 +89,13 @@ export function processPlace(machine: string, process: string): Place {
 }
 
 /** Whether an actor is one of the controller manager's controllers. */
-function isBuiltInController({ actor, machine }: Step, { masters }: Topology): boolean {
+function isBuiltInController({ actor, machine }: CauseStep, { masters }: Topology): boolean {
   const isController = actor.endsWith('-controller') || actor === 'horizontal-pod-autoscaler'
   const isAddOn = /^(cloud|route|service(?!-cidr)|metallb|gateway|nginx)-/.test(actor)
   return isController && !isAddOn && masters.includes(machine)
 }
 
-export function actorPlace(step: Step, topology: Topology): Place {
+export function actorPlace(step: CauseStep, topology: Topology): Place {
   if (step.actor === 'user') return { type: 'machine', machine: topology.userMachine }
   if (step.pod) return { type: 'object', object: step.pod }
   const process = isBuiltInController(step, topology) ? 'kube-controller-manager' : step.actor
@@ -106,7 +106,7 @@ export function actorPlace(step: Step, topology: Topology): Place {
  * Whether an actor uses the API server on its own machine instead of the load balancer, as kubeadm
  * configures the control plane.
  */
-export function usesLocalApiServer(step: Step, topology: Topology): boolean {
+export function usesLocalApiServer(step: CauseStep, topology: Topology): boolean {
   const isControlPlane = /^(kubeadm|kube-(apiserver|scheduler)|.*-controller-manager)$/
   const isCloudController = /^(cloud-.*|route|service)-controller$/
   return (

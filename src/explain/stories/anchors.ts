@@ -1,7 +1,7 @@
 // Finds the step at which a story starts or ends.
 import { refusalOf, writeOf } from '../../client/causes'
 import type { StoryRequest } from '../../lab/story'
-import type { CauseRecord, Step, StepObject } from '../../sim/causes'
+import type { CauseRecord, CauseStep, StepObject } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import { readyCount } from './status-clauses'
 import { describeStep } from './step-clauses'
@@ -10,29 +10,29 @@ import { describeStep } from './step-clauses'
 export function findAnchor(
   record: CauseRecord,
   { question, anchor }: StoryRequest,
-): Step | undefined {
+): CauseStep | undefined {
   if (anchor.type === 'step') return record.step(anchor.id)
   if (anchor.type === 'input') return findInput(record, anchor.since)
-  const find = (test: (step: Step) => boolean) =>
+  const find = (test: (step: CauseStep) => boolean) =>
     findLast(record, (step) => concerns(step, anchor.object) && test(step))
   if (anchor.type === 'objectState') return find(changesState)
   if (question === 'why') return find(({ verb }) => verb === 'create')
   // A machine that the user never wrote to can still be the target of a lab command.
-  const isInput = (step: Step) => step.actor === 'user' && !refusalOf(step)
+  const isInput = (step: CauseStep) => step.actor === 'user' && !refusalOf(step)
   return find((step) => isInput(step) && writeOf(step) !== undefined) ?? find(isInput)
 }
 
-function findLast(record: CauseRecord, test: (step: Step) => boolean): Step | undefined {
+function findLast(record: CauseRecord, test: (step: CauseStep) => boolean): CauseStep | undefined {
   for (let id = record.lastId; id >= record.firstId; id--) {
-    const step = record.step(id) as Step
+    const step = record.step(id) as CauseStep
     if (test(step)) return step
   }
   return undefined
 }
 
 /** Returns the first input at or after `since`. A request that an earlier line causes is no input. */
-function findInput(record: CauseRecord, since: Micros): Step | undefined {
-  let first: Step | undefined
+function findInput(record: CauseRecord, since: Micros): CauseStep | undefined {
+  let first: CauseStep | undefined
   const earlier = findLast(record, (step) => {
     if (step.time < since) return true
     const isRequest = writeOf(step) !== undefined || refusalOf(step) !== undefined
@@ -45,13 +45,13 @@ function findInput(record: CauseRecord, since: Micros): Step | undefined {
 }
 
 /** Whether a step concerns an object. An empty namespace also matches the namespace `default`. */
-function concerns({ object }: Step, { kind, namespace, name }: StepObject): boolean {
+function concerns({ object }: CauseStep, { kind, namespace, name }: StepObject): boolean {
   if (object?.name !== name || object.kind !== kind) return false
   return object.namespace === '' || object.namespace === (namespace || 'default')
 }
 
 /** Whether a step changed how its object is doing. */
-function changesState(step: Step): boolean {
+function changesState(step: CauseStep): boolean {
   if (refusalOf(step)) return false
   const { before, after } = writeOf(step) ?? {}
   if (before && after && readyCount(before) !== readyCount(after)) return true

@@ -1,16 +1,16 @@
 // Walks the cause record backward, from a step to its first cause.
 
 import type { Story } from '../../lab/story'
-import type { CauseRecord, Step } from '../../sim/causes'
+import type { CauseRecord, CauseStep } from '../../sim/causes'
 
 export interface Chain {
   /** The steps from the first known cause to the last step. */
-  readonly steps: readonly Step[]
+  readonly steps: readonly CauseStep[]
   readonly origin: Story['origin']
 }
 
 /** Returns what the first step of a chain goes back to. */
-function originOf(first: Step): Story['origin'] {
+function originOf(first: CauseStep): Story['origin'] {
   if (first.verb === 'boot') return 'start'
   if (first.verb === 'schedule') return 'schedule'
   if (first.actor === 'user') return 'input'
@@ -18,10 +18,10 @@ function originOf(first: Step): Story['origin'] {
 }
 
 /** Returns the decisive causes of `last`, followed by `last` itself. */
-export function chainTo(record: CauseRecord, last: Step): Chain {
+export function chainTo(record: CauseRecord, last: CauseStep): Chain {
   const steps = [last]
-  const causeOf = (step: Step) => record.step(step.because[0] ?? 0)
+  const causeOf = (step: CauseStep) => record.step(step.because[0] ?? 0)
   for (let step = causeOf(last); step; step = causeOf(step)) steps.push(step)
   steps.reverse()
-  return { steps, origin: originOf(steps[0] as Step) }
+  return { steps, origin: originOf(steps[0] as CauseStep) }
 }

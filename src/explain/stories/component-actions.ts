@@ -3,7 +3,7 @@ import { refusalOf, type Write, writeOf } from '../../client/causes'
 import type { ComponentAction, ComponentRequest } from '../../lab/inspection'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { formatCount } from '../../lab/words'
-import type { CauseRecord, Step, StepObject } from '../../sim/causes'
+import type { CauseRecord, CauseStep, StepObject } from '../../sim/causes'
 import { actorPlace, actorTitle } from './actors'
 import { labelOf } from './names'
 import { requestText } from './refusal-clauses'
@@ -28,7 +28,7 @@ export function componentActions(
   const actions: ComponentAction[] = []
   let { appliedIndex } = query
   for (let id = record.lastId; id >= record.firstId && actions.length < actionsMax; id--) {
-    const step = record.step(id) as Step
+    const step = record.step(id) as CauseStep
     if (isHidden(step, query)) continue
     const isOwn = isOwnStep(step, query, topology)
     // A member received the entries from before its start late, so their times would be wrong.
@@ -40,13 +40,13 @@ export function componentActions(
 }
 
 /** Whether a step concerns a hidden namespace. A component's own leader Lease is always shown. */
-function isHidden({ object }: Step, { component, showSystem }: ComponentQuery): boolean {
+function isHidden({ object }: CauseStep, { component, showSystem }: ComponentQuery): boolean {
   if (showSystem || !isSystemNamespace(object?.namespace)) return false
   return object?.kind !== 'Lease' || object.name !== component
 }
 
 function isOwnStep(
-  step: Step,
+  step: CauseStep,
   { machine, component }: ComponentQuery,
   topology: Topology,
 ): boolean {
@@ -56,7 +56,7 @@ function isOwnStep(
 }
 
 /** Returns a step's sentence as in a story, without its machine. Undefined for bookkeeping. */
-function ownSentence(step: Step, topology: Topology): string | undefined {
+function ownSentence(step: CauseStep, topology: Topology): string | undefined {
   const clause = describeStep(step, topology)
   if (clause.weight === 'routine') return undefined
   const { actor, text } = new StepRow(
@@ -75,7 +75,7 @@ const runtimeVerbs: ReadonlySet<string> = new Set(['pull', 'pullFailed', 'start'
  * write, etcd stores it, and the runtime serves the kubelet. Undefined if it had no part.
  */
 function servedSentence(
-  step: Step,
+  step: CauseStep,
   { machine, component }: ComponentQuery,
   appliedIndex = 0,
 ): string | undefined {
@@ -100,13 +100,13 @@ function servedSentence(
 }
 
 /** Returns what a write requested: `update the status of pod web-…-x2x9k`. */
-function requestOf({ verb, object }: Step, { subresource }: Write): string {
+function requestOf({ verb, object }: CauseStep, { subresource }: Write): string {
   const label = labelOf(object as StepObject)
   if (subresource === 'scale') return `scale ${label}`
   return subresource === 'status' ? `${verb} the status of ${label}` : `${verb} ${label}`
 }
 
-function senderOf({ actor, machine }: Step): string {
+function senderOf({ actor, machine }: CauseStep): string {
   if (actor === 'user') return 'yours'
   return actor === 'kubelet' ? `kubelet on ${machine}` : actorTitle(actor)
 }

@@ -1,6 +1,6 @@
 import { refusalOf, writeOf } from '../../client/causes'
 import type { ControllerAction } from '../../lab/inspection'
-import type { CauseRecord, Step, StepObject } from '../../sim/causes'
+import type { CauseRecord, CauseStep, StepObject } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { countOf, shortenPodNames, shortenVolumeNames } from './names'
 import { reconciledObject } from './reconciled-object'
@@ -25,7 +25,7 @@ export class ControllerActions {
   readonly #batches = new Map<string, readonly Batch[]>()
   #lastId = 0
   /** The latest change of the controller manager's leader, as of the last call to `of`. */
-  takeover: Step | undefined
+  takeover: CauseStep | undefined
 
   constructor(record: CauseRecord) {
     this.#record = record
@@ -35,13 +35,13 @@ export class ControllerActions {
   of(object: StepObject): readonly ControllerAction[] {
     const { firstId, lastId } = this.#record
     for (let id = Math.max(firstId, this.#lastId + 1); id <= lastId; id++) {
-      this.#add(this.#record.step(id) as Step)
+      this.#add(this.#record.step(id) as CauseStep)
     }
     this.#lastId = lastId
     return this.#batches.get(keyOf(object))?.map(({ action }) => action) ?? []
   }
 
-  #add(step: Step): void {
+  #add(step: CauseStep): void {
     // An object doesn't inherit the actions for an earlier one of its name.
     if (step.verb === 'create' && step.object) this.#batches.delete(keyOf(step.object))
     const isElection = step.actor === 'kube-controller-manager' && step.object?.kind === 'Lease'
@@ -69,7 +69,7 @@ export class ControllerActions {
   }
 
   /** A refused creation stored no owner, so its cause names one: a new size, or a lost pod. */
-  #objectOf(step: Step): StepObject | undefined {
+  #objectOf(step: CauseStep): StepObject | undefined {
     const object = reconciledObject(step)
     if (!object || refusalOf(step)?.info.verb !== 'create') return object
     const cause = this.#record.step(step.because[0] ?? 0)

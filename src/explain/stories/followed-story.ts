@@ -1,6 +1,6 @@
 import { writeOf } from '../../client/causes'
 import type { StoryRow } from '../../lab/story'
-import { type CauseRecord, type Step, type StepId, stepsMax } from '../../sim/causes'
+import { type CauseRecord, type CauseStep, type StepId, stepsMax } from '../../sim/causes'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Clause } from './clause'
 import { writtenRevision } from './helm-steps'
@@ -39,7 +39,7 @@ interface Member {
  * So no effect precedes its cause, and each round of a rollout gets rows of its own.
  */
 export class FollowedStory {
-  readonly root: Step
+  readonly root: CauseStep
   readonly #record: CauseRecord
   readonly #topology: Topology
   readonly #rows: Row[] = []
@@ -50,11 +50,11 @@ export class FollowedStory {
   /** For each object with a timer, the time until which the timer can change it. */
   readonly #timers = new Map<string, Micros>()
   /** The masters' syncs of kube-proxy that wait for a worker's to begin a row, by topic and master. */
-  readonly #masterSyncs = new Map<string, readonly [Step, Clause]>()
+  readonly #masterSyncs = new Map<string, readonly [CauseStep, Clause]>()
   #lastRead: StepId
   #isFull = false
 
-  constructor(record: CauseRecord, root: Step, topology: Topology) {
+  constructor(record: CauseRecord, root: CauseStep, topology: Topology) {
     this.#record = record
     this.#topology = topology
     this.root = root
@@ -91,7 +91,7 @@ export class FollowedStory {
   }
 
   /** Returns the story's steps that are still in the record, without the hidden ones. */
-  steps(): readonly Step[] {
+  steps(): readonly CauseStep[] {
     const steps = [...this.#members.keys()].flatMap((id) => this.#record.step(id) ?? [])
     return steps
       .filter((step) => step.object?.kind !== 'Lease' || step === this.root)
@@ -102,7 +102,7 @@ export class FollowedStory {
   update(): void {
     const { firstId, lastId } = this.#record
     for (let id = Math.max(this.#lastRead + 1, firstId); id <= lastId; id++) {
-      const step = this.#record.step(id) as Step
+      const step = this.#record.step(id) as CauseStep
       const causes = this.#causesOf(step)
       if (causes) this.#add(step, causes)
     }
@@ -110,7 +110,7 @@ export class FollowedStory {
   }
 
   /** Sums up a step's causes within the story. Undefined if the step doesn't belong to it. */
-  #causesOf(step: Step): Member | undefined {
+  #causesOf(step: CauseStep): Member | undefined {
     let sum: Member | undefined
     for (const id of step.because) {
       const member = this.#members.get(id)
@@ -124,7 +124,7 @@ export class FollowedStory {
     return sum
   }
 
-  #add(step: Step, causes: Member): void {
+  #add(step: CauseStep, causes: Member): void {
     const isHidden = isHiddenFrom(this.root, step)
     if (!isHidden) this.#trackTimers(step)
     const shown = isHidden ? undefined : this.#show(step, causes)
@@ -136,7 +136,7 @@ export class FollowedStory {
     }
   }
 
-  #trackTimers(step: Step): void {
+  #trackTimers(step: CauseStep): void {
     if (step.verb === 'hold') this.#timers.set(objectKey(step), step.time + backOffMax)
     const write = writeOf(step)
     if (!write || !step.object) return
@@ -146,7 +146,7 @@ export class FollowedStory {
   }
 
   /** Puts a step into a row. Undefined if it is bookkeeping, or the story is full. */
-  #show(step: Step, causes: Member): Member | undefined {
+  #show(step: CauseStep, causes: Member): Member | undefined {
     if (step.verb === 'typeLine') return undefined
     const write = writeOf(step)
     if (write && step.actor === 'user' && !writtenRevision(step)) {
@@ -178,7 +178,7 @@ export class FollowedStory {
    * Creates the row that begins with a step. Undefined for kube-proxy on a master, which the stage
    * doesn't draw: its sync joins the row that the first worker's sync begins.
    */
-  #createRow(step: Step, clause: Clause): Row | undefined {
+  #createRow(step: CauseStep, clause: Clause): Row | undefined {
     const row = new StepRow(step, clause, this.#topology)
     const { masters, hasWorkers } = this.#topology
     if (step.verb !== 'syncRules' || step === this.root || !hasWorkers) return row
@@ -195,7 +195,7 @@ export class FollowedStory {
   }
 
   /** Returns a step's clause. Undefined if the step gets no row. */
-  #describe(step: Step, causes: Member): Clause | undefined {
+  #describe(step: CauseStep, causes: Member): Clause | undefined {
     const clause = describeStep(step, this.#topology)
     if (step === this.root) return clause
     // The row of the user's command already reports the end of the process.
@@ -215,7 +215,7 @@ export class FollowedStory {
     return { ...clause, text, omitsDecision: true }
   }
 
-  #showUserWrite(step: Step): Member | undefined {
+  #showUserWrite(step: CauseStep): Member | undefined {
     const indexes = this.#indexesOf(`user ${userTopicOf(step)}`)
     const index = indexes.at(-1) ?? -1
     const rows = this.#rows.slice(Math.max(0, index - 1), index + 1)
@@ -248,7 +248,7 @@ export class FollowedStory {
   }
 }
 
-function objectKey({ object }: Step): string {
+function objectKey({ object }: CauseStep): string {
   return `${object?.kind}/${object?.namespace}/${object?.name}`
 }
 

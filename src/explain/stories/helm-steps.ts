@@ -1,18 +1,18 @@
 // Helm's writes to the Secrets in which it stores the revisions of a release.
 import { writeOf } from '../../client/causes'
 import { type HelmRevision, managingRelease, storedRevision } from '../../lab/helm-release'
-import type { CauseRecord, Step } from '../../sim/causes'
+import type { CauseRecord, CauseStep } from '../../sim/causes'
 import { chainTo } from './chain'
 import type { Clause } from './clause'
 
 /** Returns the revision that a write of the user stored. Undefined for any other step. */
-export function writtenRevision(step: Step): HelmRevision | undefined {
+export function writtenRevision(step: CauseStep): HelmRevision | undefined {
   const after = step.actor === 'user' ? writeOf(step)?.after : undefined
   return after && storedRevision(after)
 }
 
 /** Whether the step gave a revision a new status. Helm also saves it for each hook. */
-export function changesStatus(step: Step, { status }: HelmRevision): boolean {
+export function changesStatus(step: CauseStep, { status }: HelmRevision): boolean {
   return writeOf(step)?.before?.metadata.labels?.status !== status
 }
 
@@ -32,7 +32,7 @@ export function helmAction({ name, revision, status }: HelmRevision): string {
   }
 }
 
-export function describeRevision(step: Step, revision: HelmRevision): Clause {
+export function describeRevision(step: CauseStep, revision: HelmRevision): Clause {
   const { kind = '', name = '' } = step.object ?? {}
   const stored = step.verb === 'create' ? `. It saved the manifests in ${kind} ${name}` : ''
   const isRoutine = revision.status === 'superseded' || !changesStatus(step, revision)
@@ -46,7 +46,7 @@ export function describeRevision(step: Step, revision: HelmRevision): Clause {
 }
 
 /** Returns the typed `helm` command that caused a write to a release's object, if there is one. */
-export function helmCommandOf(record: CauseRecord, step: Step): Step | undefined {
+export function helmCommandOf(record: CauseRecord, step: CauseStep): CauseStep | undefined {
   const write = writeOf(step)
   const object = write?.after ?? write?.before
   if (!object || !(storedRevision(object) ?? managingRelease(object))) return undefined

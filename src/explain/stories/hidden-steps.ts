@@ -1,13 +1,13 @@
 import type { LabCommand } from '../../lab/commands'
 import { driverWorkloads } from '../../lab/storage-driver'
 import { isSystemNamespace } from '../../lab/system-namespaces'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 
 /**
  * Whether Follow skips a step because it happens in a system namespace. A story that starts in such a
  * namespace shows it, and the story of a killed component shows the back-off of that component's pod.
  */
-export function isHiddenFrom(root: Step, step: Step): boolean {
+export function isHiddenFrom(root: CauseStep, step: CauseStep): boolean {
   const { object } = step
   if (!object || step.actor === 'user' || !isSystemNamespace(object.namespace)) return false
   // The control plane's leader Leases show which instance of a component is active.

@@ -1,7 +1,7 @@
 import type { PersistentVolume, Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
 import { writeOf } from '../../client/causes'
-import type { Step, StepObject } from '../../sim/causes'
+import type { CauseStep, StepObject } from '../../sim/causes'
 import { isComponent } from './actors'
 
 const nodeActors = /^(node|taint-eviction)-controller$/
@@ -11,7 +11,7 @@ const namespaceActors = /^(namespace|serviceaccount|root-ca-certificate-publishe
  * Returns the object for which a controller took a step, such as the ReplicaSet of the pod that it
  * created. Undefined if the actor is no controller, or the step has no object.
  */
-export function reconciledObject(step: Step): StepObject | undefined {
+export function reconciledObject(step: CauseStep): StepObject | undefined {
   if (step.pod) return step.decision?.reconciled
   const { actor, verb, object } = step
   if (!object || object.kind === 'Machine') return undefined

@@ -1,6 +1,6 @@
 // Describes a request that the API server refused.
 import type { Refusal } from '../../client/causes'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { Clause } from './clause'
 import { countOf, labelOf, shorten, shortenPodNames } from './names'
 
@@ -18,7 +18,7 @@ const subresourceVerbs: ReadonlyMap<string, string> = new Map([
   ['scale', 'scale'],
 ])
 
-export function describeRefusal(step: Step, refusal: Refusal): Clause {
+export function describeRefusal(step: CauseStep, refusal: Refusal): Clause {
   const request = requestText(step, refusal)
   const message = shorten(shortenPodNames(refusal.status.message ?? ''), messageLengthMax)
   const machine = step.actor === 'kubelet' ? step.machine : undefined
@@ -36,7 +36,7 @@ export function outcomeText(refusal: Refusal): string {
 
 /** Returns what the client requested: `create a pod`, `list Secrets`, `scale Deployment web`. */
 export function requestText(
-  { object }: Pick<Step, 'object'>,
+  { object }: Pick<CauseStep, 'object'>,
   { info }: Pick<Refusal, 'info'>,
 ): string {
   const { verb, resource, subresource, name, path } = info

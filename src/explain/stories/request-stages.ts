@@ -8,7 +8,7 @@ import {
 import type { Refusal, Write } from '../../client/causes'
 import type { RequestStage } from '../../lab/story'
 import { formatList } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { admissionItems } from './admission-items'
 
 /** The stages of a write. The others are listed only if they refuse it. */
@@ -31,7 +31,7 @@ const credentialTexts: { readonly [credential in Credential]: string } = {
 }
 
 /** Returns the stages of a write that etcd stored. */
-export function storedStages(step: Step, write: Write, trace: RequestTrace): RequestStage[] {
+export function storedStages(step: CauseStep, write: Write, trace: RequestTrace): RequestStage[] {
   const verb = step.verb === 'evict' ? 'delete' : step.verb
   return stagesFor(verb).map((name) =>
     name === 'etcd'

@@ -4,7 +4,7 @@ import { refusalOf, type Write, writeOf } from '../../client/causes'
 import type { LabCommand } from '../../lab/commands'
 import type { Place, StoryRow } from '../../lab/story'
 import { formatCount } from '../../lab/words'
-import type { Step, StepObject } from '../../sim/causes'
+import type { CauseStep, StepObject } from '../../sim/causes'
 import { syncLatencyMicros } from '../../sim/disk'
 import type { Micros } from '../../sim/time'
 import { actorPlace, actorTitle, processPlace } from './actors'
@@ -25,11 +25,11 @@ export interface Row {
   /** See `StoryRow.moment`. */
   readonly moment: Micros
   has(subject: string): boolean
-  add(step: Step, clause: Clause): void
+  add(step: CauseStep, clause: Clause): void
   toStoryRow(): StoryRow
 }
 
-export function momentOf(step: Step, { latencyMicros }: Topology): Micros {
+export function momentOf(step: CauseStep, { latencyMicros }: Topology): Micros {
   if (!writeOf(step)) return step.time
   // Controllers write in bursts, so a follower is often still syncing the next entry when it learns
   // of the commit. After the user's write, that wait would already show the first controller's.
@@ -41,10 +41,10 @@ export function momentOf(step: Step, { latencyMicros }: Topology): Micros {
 export class StepRow implements Row {
   readonly moment: Micros
   lastTime: Micros
-  readonly #first: Step
+  readonly #first: CauseStep
   readonly #topology: Topology
   /** The step that the sentence names, and its clause. */
-  #lead: readonly [Step, Clause]
+  #lead: readonly [CauseStep, Clause]
   readonly #subjects = new Set<string>()
   /** The number of subjects whose step has the same decision as the first. */
   #alike = 0
@@ -52,7 +52,7 @@ export class StepRow implements Row {
   #repeats = 0
   #count = 0
 
-  constructor(step: Step, clause: Clause, topology: Topology) {
+  constructor(step: CauseStep, clause: Clause, topology: Topology) {
     this.#first = step
     this.#lead = [step, clause]
     this.#topology = topology
@@ -65,7 +65,7 @@ export class StepRow implements Row {
     return this.#subjects.has(subject)
   }
 
-  add(step: Step, clause: Clause): void {
+  add(step: CauseStep, clause: Clause): void {
     const [lead, { subjects }] = this.#lead
     const isNamed = clause.subjects[0] === subjects[0]
     const canRepeat = clause.kind === 'Pod' || clause.isRetried || step.pod
@@ -126,7 +126,7 @@ export class StepRow implements Row {
 }
 
 /** Puts what the actor observed in front of what it did. */
-function withDecision({ actor, verb, decision }: Step, action: string): string {
+function withDecision({ actor, verb, decision }: CauseStep, action: string): string {
   // An API server that writes during a request inherits the client's decision, which isn't its own.
   if (!decision || (actor === 'kube-apiserver' && verb !== 'processExit')) return action
   // A script's reasons are unknown, so its sentence claims none.
@@ -135,7 +135,7 @@ function withDecision({ actor, verb, decision }: Step, action: string): string {
 }
 
 /** Returns the end of a step's arrow. A write goes to an API server, whichever object it changes. */
-function targetOf(step: Step, topology: Topology): Place {
+function targetOf(step: CauseStep, topology: Topology): Place {
   const { actor, verb, machine, object } = step
   const write = writeOf(step)
   if (write) {

@@ -1,14 +1,14 @@
 // Describes the steps of a user's own controller. Its bookkeeping gets rows too, because the user wrote it.
 import type { Lease } from '../../api/generated/coordination-v1'
 import { type Write, writeOf } from '../../client/causes'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { Clause } from './clause'
 import { labelOf, shorten, shortenPodNames } from './names'
 
 const messageLengthMax = 200
 
 /** Adapts `clause`, which is worded for a built-in component. */
-export function describeScriptStep(step: Step, clause: Clause): Clause {
+export function describeScriptStep(step: CauseStep, clause: Clause): Clause {
   const { verb, object, pod, decision } = step
   if (!object || !pod) return clause
   const label = labelOf(object)

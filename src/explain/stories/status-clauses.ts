@@ -6,7 +6,7 @@ import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { KubeObject } from '../../api/object'
 import { stepObject } from '../../client/causes'
 import { formatList } from '../../lab/words'
-import type { Step, StepObject } from '../../sim/causes'
+import type { CauseStep, StepObject } from '../../sim/causes'
 import { countOf, labelOf, shorten } from './names'
 import type { WriteClause } from './write-clauses'
 
@@ -49,7 +49,7 @@ function quote(message: string | undefined): string {
 }
 
 /** Describes an update of a pod. Undefined if the pod's state is the same. */
-export function describePod(step: Step, before: Pod, after: Pod): WriteClause | undefined {
+export function describePod(step: CauseStep, before: Pod, after: Pod): WriteClause | undefined {
   const label = labelOf(step.object as StepObject)
   const isKubelet = step.actor === 'kubelet'
   const report = (verb: string, state: string, detail = ''): WriteClause => ({

@@ -1,7 +1,7 @@
 // Describes any step of the cause record as a clause.
 
 import { type ContainerDetail, refusalOf, writeOf } from '../../client/causes'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { isComponent } from './actors'
 import type { Clause } from './clause'
 import { describeCommand } from './command-clauses'
@@ -16,12 +16,12 @@ import { describeWrite } from './write-clauses'
 const errorLengthMax = 200
 
 /** Without a `topology`, the clause omits what depends on the kind of cluster. */
-export function describeStep(step: Step, topology?: Topology): Clause {
+export function describeStep(step: CauseStep, topology?: Topology): Clause {
   const clause = describeAction(step, topology)
   return step.pod ? describeScriptStep(step, clause) : clause
 }
 
-function describeAction(step: Step, topology: Topology | undefined): Clause {
+function describeAction(step: CauseStep, topology: Topology | undefined): Clause {
   const revision = writtenRevision(step)
   if (revision) return describeRevision(step, revision)
   const write = writeOf(step)

@@ -4,14 +4,17 @@ import type { VolumeAttachment } from '../../api/generated/storage-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import { storageAnnotations } from '../../api/storage/claims'
 import type { Write } from '../../client/causes'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { shorten } from './names'
 import type { WriteClause } from './write-clauses'
 
 const errorLengthMax = 160
 
 /** Describes a component's write to a storage object. Undefined if the generic clause is enough. */
-export function describeStorage(step: Step, { before, after }: Write): WriteClause | undefined {
+export function describeStorage(
+  step: CauseStep,
+  { before, after }: Write,
+): WriteClause | undefined {
   if (step.actor === 'user') return undefined
   switch (step.object?.kind) {
     case 'PersistentVolumeClaim': {
@@ -45,7 +48,7 @@ function standalone(topic: string, text: string): WriteClause {
 }
 
 function describeClaim(
-  step: Step,
+  step: CauseStep,
   before: PersistentVolumeClaim,
   after: PersistentVolumeClaim | undefined,
 ): WriteClause | undefined {
@@ -95,7 +98,7 @@ function describeClaim(
 }
 
 function describeVolume(
-  step: Step,
+  step: CauseStep,
   before: PersistentVolume | undefined,
   after: PersistentVolume | undefined,
 ): WriteClause {
@@ -121,7 +124,7 @@ function describeVolume(
 }
 
 function describeAttachment(
-  step: Step,
+  step: CauseStep,
   before: VolumeAttachment | undefined,
   after: VolumeAttachment | undefined,
 ): WriteClause {

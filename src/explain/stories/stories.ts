@@ -1,7 +1,7 @@
 import { type Refusal, refusalOf, writeOf } from '../../client/causes'
 import type { ComponentAction } from '../../lab/inspection'
 import type { StepDetails, StepSummary, Story, StoryAnchor, StoryRequest } from '../../lab/story'
-import type { CauseRecord, Step, StepId } from '../../sim/causes'
+import type { CauseRecord, CauseStep, StepId } from '../../sim/causes'
 import { actorTitle } from './actors'
 import { findAnchor } from './anchors'
 import { chainTo } from './chain'
@@ -61,13 +61,13 @@ export class Stories {
       if (!story) return undefined
       const { steps, origin } = chainTo(this.#record, story.root)
       const isTyped = story.root.actor === 'user' && steps[0]?.verb === 'typeLine'
-      const title = titleOf(isTyped ? (steps[0] as Step) : story.root)
+      const title = titleOf(isTyped ? (steps[0] as CauseStep) : story.root)
       return { title, rows: story.rows(), origin, isFull: story.isFull }
     }
     const last = findAnchor(this.#record, request)
     if (!last) return undefined
     const { steps, origin } = chainTo(this.#record, last)
-    return { title: titleOf(steps[0] as Step), rows: whyRows(steps, this.#topology), origin }
+    return { title: titleOf(steps[0] as CauseStep), rows: whyRows(steps, this.#topology), origin }
   }
 
   /** Returns a story's steps. A typed line is omitted if a write of the user stands for it. */
@@ -112,7 +112,7 @@ function refusalDetails(refusal: Refusal): StepDetails {
   return { stages, forbiddenUser: user }
 }
 
-function titleOf(step: Step): string {
+function titleOf(step: CauseStep): string {
   if (step.verb === 'typeLine') return step.text ?? ''
   const refusal = refusalOf(step)
   if (refusal) return `${actorTitle(step.actor)} tried to ${requestText(step, refusal)}`
@@ -122,7 +122,7 @@ function titleOf(step: Step): string {
 }
 
 /** A step without an object concerns its machine, or else the whole cluster. */
-function summarize({ time, actor, machine, verb, object }: Step): StepSummary {
+function summarize({ time, actor, machine, verb, object }: CauseStep): StepSummary {
   const kind = machine === '' ? 'Cluster' : 'Node'
   const named = object?.kind === 'Machine' ? { ...object, kind: 'Node' } : object
   return { time, actor, machine, verb, object: named ?? { kind, namespace: '', name: machine } }

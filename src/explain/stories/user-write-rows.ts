@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/object'
 import { type Write, writeOf } from '../../client/causes'
 import type { StoryRow } from '../../lab/story'
 import { capitalize, formatList } from '../../lab/words'
-import type { Step, StepObject } from '../../sim/causes'
+import type { CauseStep, StepObject } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import { processPlace } from './actors'
 import { extensionEffects } from './admission-items'
@@ -19,16 +19,16 @@ const namedObjectsMax = 3
 const numberWords = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
 
 /** Writes with the same topic share their rows. One that a webhook or policy affected has its own. */
-export function userTopicOf(step: Step): string {
+export function userTopicOf(step: CauseStep): string {
   return effectsOf(step).length > 0 ? `${step.id}` : requestSortOf(step)
 }
 
-function effectsOf(step: Step): readonly string[] {
+function effectsOf(step: CauseStep): readonly string[] {
   return extensionEffects(writeOf(step)?.trace?.admission ?? [])
 }
 
 /** The sorts of request whose sentences differ. */
-function requestSortOf({ verb }: Step): 'write' | 'delete' | 'evict' {
+function requestSortOf({ verb }: CauseStep): 'write' | 'delete' | 'evict' {
   return verb === 'delete' || verb === 'evict' ? verb : 'write'
 }
 
@@ -36,7 +36,7 @@ export class UserWriteRow implements Row {
   readonly moment: Micros
   lastTime: Micros
   readonly #phase: 'accepted' | 'stored'
-  readonly #first: Step
+  readonly #first: CauseStep
   readonly #write: Write
   readonly #topology: Topology
   /** The written objects, by their labels. */
@@ -47,7 +47,7 @@ export class UserWriteRow implements Row {
   /** Whether every write left its object in etcd, or every write removed it. */
   #isResultAlike = true
 
-  constructor(phase: 'accepted' | 'stored', step: Step, topology: Topology) {
+  constructor(phase: 'accepted' | 'stored', step: CauseStep, topology: Topology) {
     this.#phase = phase
     this.#first = step
     this.#write = writeOf(step) as Write
@@ -61,7 +61,7 @@ export class UserWriteRow implements Row {
     return false
   }
 
-  add(step: Step): void {
+  add(step: CauseStep): void {
     const { commit, after } = writeOf(step) as Write
     const object = step.object as StepObject
     this.#labels.set(labelOf(object), object)

@@ -2,7 +2,7 @@
 
 import { writeOf } from '../../client/causes'
 import type { StoryRow } from '../../lab/story'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { withOrderedMoments } from './followed-story'
 import { writtenRevision } from './helm-steps'
 import { StepRow } from './rows'
@@ -21,7 +21,7 @@ interface Candidate {
 }
 
 /** Returns a row for each step of a chain that isn't bookkeeping, shortened to `whyRowsMax`. */
-export function whyRows(chain: readonly Step[], topology: Topology): readonly StoryRow[] {
+export function whyRows(chain: readonly CauseStep[], topology: Topology): readonly StoryRow[] {
   const candidates = chain.flatMap((step, index): Candidate[] => {
     if (step.actor === 'user' && writeOf(step) && !writtenRevision(step)) {
       return (['accepted', 'stored'] as const).map((phase) => ({

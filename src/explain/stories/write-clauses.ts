@@ -8,7 +8,7 @@ import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { controllerOf, type KubeObject } from '../../api/object'
 import type { Write } from '../../client/causes'
 import { formatCount, formatList } from '../../lab/words'
-import type { Step, StepObject } from '../../sim/causes'
+import type { CauseStep, StepObject } from '../../sim/causes'
 import { describeAutoscaler } from './autoscaler-clauses'
 import type { Clause } from './clause'
 import { isCustomObject, withConventionalStatus } from './custom-objects'
@@ -34,7 +34,7 @@ export type WriteClause = Omit<Clause, 'kind' | 'subjects'> & Partial<Clause>
 type Fields = { readonly [field: string]: unknown }
 type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
 
-export function describeWrite(step: Step, write: Write): Clause {
+export function describeWrite(step: CauseStep, write: Write): Clause {
   const object = step.object as StepObject
   const { kind, name } = object
   const isCustom = isCustomObject((write.after ?? write.before) as KubeObject)
@@ -55,7 +55,7 @@ export function describeWrite(step: Step, write: Write): Clause {
   return { ...described, machine, text, plural: undefined }
 }
 
-function describeSpecialKind(step: Step, { before, after }: Write): WriteClause | undefined {
+function describeSpecialKind(step: CauseStep, { before, after }: Write): WriteClause | undefined {
   const { kind, namespace, name } = step.object as StepObject
   if (kind === 'EndpointSlice' && after) {
     return describeSlice(before as EndpointSlice | undefined, after as EndpointSlice)
@@ -69,7 +69,7 @@ function describeSpecialKind(step: Step, { before, after }: Write): WriteClause 
   }
 }
 
-function describeChange(step: Step, write: Write, isCustom: boolean): WriteClause {
+function describeChange(step: CauseStep, write: Write, isCustom: boolean): WriteClause {
   const [before, after] = [write.before, write.after].map((version) =>
     version && isCustom ? withConventionalStatus(version) : version,
   )
@@ -122,7 +122,7 @@ function describeCreation(label: string, object: Scalable): WriteClause {
 }
 
 function describeDeletion(
-  step: Step,
+  step: CauseStep,
   before: KubeObject,
   after: KubeObject | undefined,
 ): WriteClause {

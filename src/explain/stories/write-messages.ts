@@ -2,7 +2,7 @@
 import type { Write } from '../../client/causes'
 import type { Place, StepMessage } from '../../lab/story'
 import { formatList } from '../../lab/words'
-import type { CauseRecord, Step } from '../../sim/causes'
+import type { CauseRecord, CauseStep } from '../../sim/causes'
 import { actorPlace, actorTitle, processPlace, usesLocalApiServer } from './actors'
 import { etcdOf } from './rows'
 import type { Topology } from './topology'
@@ -14,7 +14,7 @@ const watchersMax = 6
 
 export function writeMessages(
   record: CauseRecord,
-  [step, write]: readonly [Step, Write],
+  [step, write]: readonly [CauseStep, Write],
   topology: Topology,
 ): readonly StepMessage[] {
   return [
@@ -24,7 +24,7 @@ export function writeMessages(
   ]
 }
 
-function requestMessages(step: Step, { apiServer }: Write, topology: Topology): StepMessage[] {
+function requestMessages(step: CauseStep, { apiServer }: Write, topology: Topology): StepMessage[] {
   // The machine of a program such as curl is not recorded.
   if (step.actor === 'kube-apiserver' || step.machine === '') return []
   const client = actorPlace(step, topology)
@@ -85,11 +85,11 @@ function commitMessages(write: Write, topology: Topology): StepMessage[] {
 }
 
 /** Lists the watchers that have acted on a write. The record doesn't know of those that ignored it. */
-function watchMessages(record: CauseRecord, written: Step, topology: Topology): StepMessage[] {
+function watchMessages(record: CauseRecord, written: CauseStep, topology: Topology): StepMessage[] {
   const messages = new Map<string, StepMessage>()
   const lastId = Math.min(record.lastId, written.id + searchedStepsMax)
   for (let id = written.id + 1; id <= lastId && messages.size < watchersMax; id++) {
-    const step = record.step(id) as Step
+    const step = record.step(id) as CauseStep
     const isWatcher = step.actor !== written.actor && !/^(user|kube-apiserver)$/.test(step.actor)
     if (!isWatcher || step.verb === 'processStart' || !step.because.includes(written.id)) continue
     const from: Place = usesLocalApiServer(step, topology)

@@ -11,7 +11,7 @@ import { durationMax, parseDuration } from '../../lab/duration'
 import { parseCommand } from '../../lab/parse-command'
 import type { Attempt } from '../../lab/run'
 import type { NextRowRequest, NextRowResult } from '../../lab/story'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { LazyModule } from '../../sim/lazy-module'
 import type { Future } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'
@@ -203,7 +203,7 @@ export class CommandRunner {
     await this.#driver.load(objectWriteModule)
     if (this.#driver.isStopped) return this.#failure(stoppedResponse.body.message)
     const { describeWrites, isObjectWrite } = objectWriteModule.require()
-    const writes: Step[] = []
+    const writes: CauseStep[] = []
     const unsubscribe = this.#cluster.sim.causes.subscribe((step) => {
       if (isObjectWrite(step)) writes.push(step)
     })

@@ -1,7 +1,7 @@
 // Runs the clock to the next row of a followed story.
 import { isSpeed } from '../../lab/run'
 import type { NextRowRequest, NextRowResult } from '../../lab/story'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import type { Driver } from './driver'
 import { nextRowTimeout, settlePollInterval } from './timeouts'
@@ -55,7 +55,7 @@ export async function runToNextRow(
 }
 
 /** Whether a step is a typed line whose shell hasn't returned to its prompt. */
-function isLineRunning({ journal, connections }: Driver, { verb, time }: Step): boolean {
+function isLineRunning({ journal, connections }: Driver, { verb, time }: CauseStep): boolean {
   if (verb !== 'typeLine') return false
   const input = journal.inputs.findLast((input) => !isSpeed(input) && input.at <= time)
   return input !== undefined && 'connection' in input && !connections.isWaiting(input.connection)

@@ -6,10 +6,10 @@ import { labelOf } from '../../explain/stories/names'
 import { describeStep } from '../../explain/stories/step-clauses'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { formatCount } from '../../lab/words'
-import type { Step } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 
 /** Whether a step writes an object other than a Lease, outside the system namespaces. No step writes an Event. */
-export function isObjectWrite(step: Step): boolean {
+export function isObjectWrite(step: CauseStep): boolean {
   const { object } = step
   return (
     writeOf(step) !== undefined && object?.kind !== 'Lease' && !isSystemNamespace(object?.namespace)
@@ -23,7 +23,7 @@ const describedMax = 2
  * Describes the writes that etcd committed together. Bookkeeping, such as a status counter, is
  * described only if there is nothing else.
  */
-export function describeWrites(steps: readonly Step[]): string {
+export function describeWrites(steps: readonly CauseStep[]): string {
   const notable = steps.filter((step) => describeStep(step).weight !== 'routine')
   const described = notable.length > 0 ? notable.slice(0, describedMax) : steps.slice(0, 1)
   const sentences = described.map(describeWrite)
@@ -32,7 +32,7 @@ export function describeWrites(steps: readonly Step[]): string {
   return sentences.join(' ')
 }
 
-function describeWrite(step: Step): string {
+function describeWrite(step: CauseStep): string {
   const clause = describeStep(step)
   const isStatus = clause.weight === 'routine' && writeOf(step)?.subresource === 'status'
   const predicate =

@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, it } from 'vitest'
 import { writeOf } from '../../client/causes'
-import { CauseRecord, type Step, stepsMax } from '../../sim/causes'
+import { CauseRecord, type CauseStep, stepsMax } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../scenario/scenario'
 
@@ -19,9 +19,9 @@ function withWeb(options = {}): Scenario {
   return c
 }
 
-function latest({ sim: { causes } }: Scenario, matches: (step: Step) => boolean): Step {
+function latest({ sim: { causes } }: Scenario, matches: (step: CauseStep) => boolean): CauseStep {
   for (let id = causes.lastId; id >= causes.firstId; id--) {
-    if (matches(causes.step(id) as Step)) return causes.step(id) as Step
+    if (matches(causes.step(id) as CauseStep)) return causes.step(id) as CauseStep
   }
   throw new Error('no step matches')
 }
@@ -29,7 +29,7 @@ function latest({ sim: { causes } }: Scenario, matches: (step: Step) => boolean)
 /** Returns the decisive causes of the latest step with this verb, from the first cause on. */
 function chainTo(c: Scenario, verb: string, kind?: string): string[] {
   const chain: string[] = []
-  let step: Step | undefined = latest(
+  let step: CauseStep | undefined = latest(
     c,
     (s) => s.verb === verb && (!kind || s.object?.kind === kind),
   )

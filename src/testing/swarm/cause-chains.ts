@@ -8,7 +8,7 @@ import { writeOf } from '../../client/causes'
 import type { ApiRequest } from '../../client/request'
 import { chainTo } from '../../explain/stories/chain'
 import type { LabCommand } from '../../lab/commands'
-import type { Step, StepId } from '../../sim/causes'
+import type { CauseStep, StepId } from '../../sim/causes'
 import { type Random, randomStream } from '../../sim/random'
 import { millis, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../scenario/scenario'
@@ -115,7 +115,7 @@ class ChainRun {
     // A shell records a line when it reads it.
     this.#c.advance(millis(1))
     for (let step = before + 1; step <= causes.lastId; step++) {
-      const { actor, because } = causes.step(step) as Step
+      const { actor, because } = causes.step(step) as CauseStep
       if (actor !== 'user' || because.length > 0) continue
       this.#inputs.push({ key, step })
       return
@@ -176,7 +176,7 @@ class ChainRun {
     const awaited = new Map([...steadyWorkloads].map((app) => [app, [] as Loss[]]))
     const checked: Disruption[] = []
     for (let id = 1; id <= causes.lastId; id++) {
-      const step = causes.step(id) as Step
+      const step = causes.step(id) as CauseStep
       const write = step.object?.kind === 'Pod' ? writeOf(step) : undefined
       const losses = write && awaited.get(workloadOf(step) ?? '')
       if (write && !write.before) {
@@ -188,7 +188,7 @@ class ChainRun {
   }
 
   /** Checks where a pod's chain ends and which workloads it enters. Returns its first step. */
-  #checkChain(creation: Step): Step {
+  #checkChain(creation: CauseStep): CauseStep {
     const { steps, origin } = chainTo(this.#c.sim.causes, creation)
     if (origin === 'unknown' || origin === 'forgotten')
       this.#fail(creation, `has an ${origin} origin`)
@@ -200,11 +200,11 @@ class ChainRun {
       workload = next
       mayEnter = step.actor === 'kube-scheduler' && step.verb === 'delete'
     }
-    return steps[0] as Step
+    return steps[0] as CauseStep
   }
 
   /** Checks that a steady workload's pod goes back to its creation, or to an unreplaced loss. */
-  #checkReplacement(creation: Step, first: Step, losses: Loss[]): readonly Disruption[] {
+  #checkReplacement(creation: CauseStep, first: CauseStep, losses: Loss[]): readonly Disruption[] {
     const index = losses.findIndex(({ input }) => input === first.id)
     if (index >= 0) return losses.splice(index, 1).map(({ disruption }) => disruption)
     const isOriginal = first.verb === 'create' && workloadOf(first) === workloadOf(creation)
@@ -215,7 +215,7 @@ class ChainRun {
     )
   }
 
-  #lossOf(deletion: Step): Loss {
+  #lossOf(deletion: CauseStep): Loss {
     const { before, after } = writeOf(deletion) ?? {}
     const pod = (after ?? before) as Pod
     const disruptions: { readonly [reason: string]: readonly [Disruption, string] } = {
@@ -238,7 +238,7 @@ class ChainRun {
     return { disruption, input: input?.step }
   }
 
-  #fail(creation: Step, problem: string): never {
+  #fail(creation: CauseStep, problem: string): never {
     const lines = chainTo(this.#c.sim.causes, creation).steps.map(
       ({ id, time, actor, verb, object, text }) =>
         `  ${id} at ${time / seconds(1)} s: ${actor} ${verb} ${object?.kind ?? ''} ${object?.name ?? ''} ${text ?? ''}`,
@@ -253,7 +253,7 @@ interface Loss {
   readonly input: StepId | undefined
 }
 
-function isDeletion(step: Step): boolean {
+function isDeletion(step: CauseStep): boolean {
   const isFirst = writeOf(step)?.before?.metadata.deletionTimestamp === undefined
   return isFirst && (step.verb === 'delete' || step.verb === 'evict')
 }
@@ -261,7 +261,7 @@ function isDeletion(step: Step): boolean {
 const workloadKinds = new Set(['Pod', 'ReplicaSet', ...workloads.map(({ ref }) => ref.kind)])
 
 /** Returns the workload whose object a step concerns. Undefined for a Node or a machine. */
-function workloadOf({ object }: Step): string | undefined {
+function workloadOf({ object }: CauseStep): string | undefined {
   if (!object || !workloadKinds.has(object.kind)) return undefined
   const own = workloads.find(({ name }) => `${object.name}-`.startsWith(`${name}-`))
   return own?.name ?? object.name.split('-')[0]
