@@ -1,8 +1,8 @@
 // The inspections of the API servers' requests and of etcd's logs. Times are virtual microseconds.
 import type { EtcdState } from './state'
 
-/** `Validation` includes validating admission. */
-export const gateNames = [
+/** The API server's stages that a track shows. `Validation` includes validating admission. */
+export const mainStages = [
   'Authentication',
   'Authorization',
   'Mutation',
@@ -10,7 +10,7 @@ export const gateNames = [
   'etcd',
 ] as const
 
-/** The way of one request through the gates. */
+/** One request's progress through the API server's stages. */
 export interface RequestTrack {
   readonly id: number
   /** The request in words: `create Deployment web`. */
@@ -31,11 +31,11 @@ export interface RequestTrack {
   readonly status: string
   /** The error's verbatim message. */
   readonly message?: string
-  /** The index of the gate at which the request waits or failed. A half is between two gates. */
+  /** The index in `mainStages` at which the request waits or failed. A half is between two. */
   readonly stop?: number
   /** The plugin, webhook or check that refused the request, or what became of an accepted write. */
   readonly note?: string
-  /** What each gate did, in sentences. Null for a gate that the request hasn't passed. */
+  /** What each main stage did, in sentences. Null for one that the request hasn't passed. */
   readonly passed: readonly (string | null)[]
 }
 

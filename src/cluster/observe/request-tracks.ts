@@ -1,4 +1,4 @@
-// Describes the logged API requests as tracks through five gates, from the stages in their traces.
+// Describes the logged API requests as tracks through five main stages, from their traces.
 
 import { type StageName, stageNames } from '../../api/request-trace'
 import type { LoggedRequest, RequestLog } from '../../control-plane/apiserver/request-log'
@@ -8,7 +8,7 @@ import { passedItems } from '../../explain/stories/request-stages'
 import { resolveResource } from '../../lab/stage-targets'
 import {
   type ApiRequestsInspection,
-  gateNames,
+  mainStages,
   type RequestTrack,
 } from '../../lab/store-inspection'
 import type { Simulation } from '../../sim/simulation'
@@ -86,17 +86,20 @@ export function trackOf(sim: Simulation, entry: LoggedRequest): RequestTrack {
     message: result?.failure?.message,
     stop,
     note: noteOf(entry),
-    passed: gateNames.map((_, gate) =>
-      gate < (stop ?? Infinity) ? passedText(entry, gate) : null,
+    passed: mainStages.map((_, position) =>
+      position < (stop ?? Infinity) ? passedText(entry, position) : null,
     ),
   }
 }
 
-function passedText({ server, request }: LoggedRequest, gate: number): string | null {
+function passedText({ server, request }: LoggedRequest, position: number): string | null {
   const trace = server?.trace
-  const stages = stageNames.filter((name) => positions[name] === gate && trace?.hasEntered(name))
+  const stages = stageNames.filter(
+    (name) => positions[name] === position && trace?.hasEntered(name),
+  )
   if (!trace || stages.length === 0) return null
-  if (gate !== positions.etcd) return stages.flatMap((name) => passedItems(name, trace)).join(' ')
+  if (position !== positions.etcd)
+    return stages.flatMap((name) => passedItems(name, trace)).join(' ')
   if (request.method === 'GET') return 'etcd confirmed that the data is the latest.'
   return trace.isStored ? 'etcd stored the change.' : null
 }
@@ -107,7 +110,7 @@ function noteOf({ server, request, result }: LoggedRequest): string | undefined 
   if (result.failure) {
     if (stage.endsWith('admission'))
       return admission.find(({ outcome }) => outcome === 'denied')?.name
-    return gateNames[positions[stage]] || positions[stage] > positions.etcd ? undefined : stage
+    return mainStages[positions[stage]] || positions[stage] > positions.etcd ? undefined : stage
   }
   if (request.method === 'GET' || isStored) return undefined
   return request.query?.dryRun ? 'Dry run, so nothing was stored' : 'Nothing was stored'

@@ -4,7 +4,7 @@ import type { CSSProperties } from 'react'
 import type { CloseUp } from '../../../../lab/stage-direction'
 import {
   type ApiRequestsInspection,
-  gateNames,
+  mainStages,
   type RequestTrack,
 } from '../../../../lab/store-inspection'
 import { componentSubject } from '../../../kinds/machine/component-catalog'
@@ -17,7 +17,7 @@ import { elapsedText, outcomeTones, useShownSince } from '../user-requests'
 import { shownTracks } from './api-server-model'
 
 /** The gates' names, with the places where a narrow frame may hyphenate them. */
-const GATE_LABELS = gateNames.map((name) => name.replace(/[cz]ation/, '\u00ad$&'))
+const GATE_LABELS = mainStages.map((name) => name.replace(/[cz]ation/, '\u00ad$&'))
 
 const at = (position: number) => ({ '--at': position }) as CSSProperties
 
@@ -71,7 +71,7 @@ function Servers({ latest }: { readonly latest: string | undefined }) {
 function Track({ track }: { readonly track: RequestTrack }) {
   const { text, client, user, server, outcome, stop, note, message, durationMicros } = track
   const who = user && !track.isComponent ? `${client} as ${user}` : client
-  const gate = gateNames[stop ?? -1]
+  const gate = mainStages[stop ?? -1]
   const duration = durationMicros === undefined ? '' : `, ${elapsedText(durationMicros)}`
   return (
     <li className="track" data-testid="request-track" data-tone={outcomeTones[outcome]}>
@@ -82,13 +82,13 @@ function Track({ track }: { readonly track: RequestTrack }) {
         {who}
       </small>
       <div className="track-rail">
-        <i style={at(stop ?? gateNames.length - 0.5)} />
+        <i style={at(stop ?? mainStages.length - 0.5)} />
         {track.passed.map((sentences, index) => {
-          const label = `${gateNames[index]} passed. ${sentences}`
+          const label = `${mainStages[index]} passed. ${sentences}`
           return (
             sentences !== null && (
               <span
-                key={gateNames[index]}
+                key={mainStages[index]}
                 role="img"
                 aria-label={label}
                 title={label}
