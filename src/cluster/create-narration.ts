@@ -4,7 +4,7 @@ import type { MachineRole } from '../lab/state'
 import { storageDriverOf } from '../lab/storage-driver'
 import type { Cluster } from './cluster'
 import { memberOn, voterMachines } from './etcd-members'
-import { isCut } from './observe/deadlines'
+import { isLinkCut } from './observe/deadlines'
 import { leaderInspectors } from './observe/programs'
 
 /** Starts to write the captions of a cluster's run. */
@@ -39,6 +39,6 @@ function factsOf(cluster: Cluster): ClusterFacts {
     leadsEtcd: (machine) => memberOn(sim.machine(machine))?.isLeader === true,
     rescaleForecast: (key) => leaderInspectors(sim, spec).autoscaler?.(key)?.forecast,
     detachWaits: () => leaderInspectors(sim, spec).detachWaits?.() ?? [],
-    isCut: (a, b) => isCut(sim, a, b),
+    isLinkCut: (a, b) => isLinkCut(sim, a, b),
   }
 }

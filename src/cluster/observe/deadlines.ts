@@ -44,7 +44,7 @@ function disconnectedMachines(
   const balancers = machines.filter(({ role }) => role === 'load-balancer')
   const isConnected = ({ id, processes, links }: MachineState) => {
     const isOpen = (to: MachineState) =>
-      to.power === 'on' && (links.length + to.links.length === 0 || !isCut(sim, id, to.id))
+      to.power === 'on' && (links.length + to.links.length === 0 || !isLinkCut(sim, id, to.id))
     const hasKubelet = processes.some(
       ({ name, state }) => name === 'kubelet' && state === 'running',
     )
@@ -58,7 +58,8 @@ function disconnectedMachines(
 function leaseExpiry(sim: Simulation, spec: ClusterSpec, component: string): readonly Deadline[] {
   const elections = masterNames(spec).flatMap((master) => {
     const members = etcdHosts(spec).filter(({ name }) => name !== master)
-    const isIsolated = members.length > 0 && members.every(({ name }) => isCut(sim, master, name))
+    const isIsolated =
+      members.length > 0 && members.every(({ name }) => isLinkCut(sim, master, name))
     return isIsolated ? [] : (electionOf(sim.machine(master), component) ?? [])
   })
   if (elections.some(({ leading }) => leading)) return []
@@ -69,7 +70,7 @@ function leaseExpiry(sim: Simulation, spec: ClusterSpec, component: string): rea
 }
 
 /** Whether the link between two machines is cut in either direction, or one of them is gone. */
-export function isCut(sim: Simulation, a: string, b: string): boolean {
+export function isLinkCut(sim: Simulation, a: string, b: string): boolean {
   const [from, to] = [sim.machine(a), sim.machine(b)]
   if (!from || !to) return true
   return sim.links.fault(from, to)?.cut === true || sim.links.fault(to, from)?.cut === true

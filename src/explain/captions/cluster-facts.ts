@@ -30,7 +30,7 @@ export interface ClusterFacts {
   /** Whether the etcd member on a machine considers itself the leader. */
   leadsEtcd(machine: string): boolean
   /** Whether the link between two machines is cut in either direction. */
-  isCut(a: string, b: string): boolean
+  isLinkCut(a: string, b: string): boolean
   /** The active attach/detach controller's waits that end in a forced detach. */
   detachWaits(): readonly DetachWait[]
   /** The next resize by an autoscaler (`namespace/name`). Undefined if it plans none. */

@@ -94,18 +94,18 @@ export class JobNarrator implements Narrator {
 }
 
 /** Returns the condition with which a Job ended. Undefined while it runs. */
-function endOf({ status }: Job): (Failure & { readonly type: string }) | undefined {
+function endOf({ status }: Job): (JobFailure & { readonly type: string }) | undefined {
   return status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   )
 }
 
-interface Failure {
+interface JobFailure {
   readonly reason?: string
   readonly message?: string
 }
 
-function failedText({ metadata, spec, status }: Job, { reason, message }: Failure): string {
+function failedText({ metadata, spec, status }: Job, { reason, message }: JobFailure): string {
   const { name } = metadata
   const failures = status?.failed ?? 0
   const limit = spec?.backoffLimit ?? 6

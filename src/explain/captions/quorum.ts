@@ -9,7 +9,7 @@ export function votesNeeded({ etcdMachines }: ClusterFacts): number {
 export function votesAt(facts: ClusterFacts, member: string): number {
   if (!facts.isRunning(member, 'etcd')) return 0
   const isConnected = (other: string) =>
-    other === member || (facts.isRunning(other, 'etcd') && !facts.isCut(member, other))
+    other === member || (facts.isRunning(other, 'etcd') && !facts.isLinkCut(member, other))
   return facts.etcdMachines.filter(isConnected).length
 }
 

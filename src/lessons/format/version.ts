@@ -5,9 +5,9 @@ export const lessonFormatVersion = 2
 const versionMarker = /^\s*<!--\s*kubarium-lesson:\s*(\d+)\s*-->/
 
 /** Returns the version that a file's marker states, or 1 if it has none. */
-export const markedVersion = (source: string): number =>
+export const declaredFormatVersion = (source: string): number =>
   Number(versionMarker.exec(source)?.[1] ?? 1)
 
 /** A file with a `Show` or `Vary` section has version 2 even without a marker. */
 export const versionOf = (source: string): number =>
-  Math.max(markedVersion(source), /^ *###\s+(show|vary)[ :]*$/im.test(source) ? 2 : 1)
+  Math.max(declaredFormatVersion(source), /^ *###\s+(show|vary)[ :]*$/im.test(source) ? 2 : 1)

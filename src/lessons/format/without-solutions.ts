@@ -2,7 +2,7 @@ import type { Nodes } from 'mdast'
 import { descendants, isComment, normalizeSource, parseMarkdown } from './markdown'
 import { repairMarkers } from './markers'
 import { outlineOf, type Section, sectionNameOf } from './outline'
-import { markedVersion } from './version'
+import { declaredFormatVersion } from './version'
 
 /**
  * Returns a valid lesson's Markdown without what only the teacher should read: the content of
@@ -14,7 +14,7 @@ import { markedVersion } from './version'
 export function withoutSolutions(text: string, fromStep = 0): string {
   const source = repairMarkers(normalizeSource(text))
   const root = parseMarkdown(source)
-  const version = markedVersion(source)
+  const version = declaredFormatVersion(source)
   const [head, ...steps] = outlineOf(root.children, {
     source,
     version,

@@ -20,7 +20,7 @@ export interface BackendOptions {
   attachDelay(): Micros
 }
 
-type Step = 'creating' | 'attaching' | 'detaching' | 'expanding'
+type DiskOperation = 'creating' | 'attaching' | 'detaching' | 'expanding'
 
 /** The minimum duration of each step. A step takes up to half as long again. */
 const arrayTimes = { creating: 1, attaching: 2, detaching: 1, expanding: 1 }
@@ -260,7 +260,7 @@ export class DiskBackend {
     return { code: 'InvalidSize', message: `A disk can have at most ${diskGibsMax} GiB.` }
   }
 
-  #durationOf(step: Step): Micros {
+  #durationOf(step: DiskOperation): Micros {
     const minimum = seconds((this.#isCloud ? cloudTimes : arrayTimes)[step])
     return minimum + this.#env.random.below(minimum / 2)
   }
@@ -278,7 +278,7 @@ export class DiskBackend {
 
   #beginTransition(
     disk: StoredDisk,
-    phase: Exclude<Step, 'expanding'>,
+    phase: Exclude<DiskOperation, 'expanding'>,
     finish: () => void,
   ): Future<void> {
     this.#enter(disk, phase)

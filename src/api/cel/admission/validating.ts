@@ -21,7 +21,7 @@ import { type Configuration, findInvocations, type Invocation } from './invocati
 
 type Policies = Configuration<ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding>
 
-interface Failure {
+interface PolicyFailure {
   readonly message: string
   /** The Status reason. Undefined means `Invalid`. */
   readonly reason?: string | undefined
@@ -84,8 +84,8 @@ function* failuresOf(
   invocation: Invocation<ValidatingAdmissionPolicy, unknown>,
   requested: AdmissionAttributes,
   context: AdmissionContext,
-): Waiting<readonly Failure[] | undefined> {
-  const misconfigured = (message: string): Failure[] => [
+): Waiting<readonly PolicyFailure[] | undefined> {
+  const misconfigured = (message: string): PolicyFailure[] => [
     { message, isError: true, ignoresActions: true },
   ]
   if (invocation.error !== undefined) return misconfigured(invocation.error)
@@ -107,9 +107,9 @@ function evaluatePolicy(
   { metadata, spec = {} }: ValidatingAdmissionPolicy,
   input: AdmissionInput,
   context: AdmissionContext,
-): readonly Failure[] {
+): readonly PolicyFailure[] {
   const evaluator = new Evaluator(spec, input, context)
-  const failures: Failure[] = []
+  const failures: PolicyFailure[] = []
   for (const [expressionIndex, validation] of (spec.validations ?? []).entries()) {
     const { expression, message, messageExpression, reason } = validation
     const { value, error } = evaluator.evaluate(expression, 'validation')

@@ -5,8 +5,8 @@ import { InteractionEnv, type Recipient } from './interaction-env'
 import type { MemberOptions } from './interaction-member'
 
 /** An error message, or undefined on success. */
-type Failure = string | undefined
-type Handler = (env: InteractionEnv, args: readonly DirectiveArg[]) => Failure
+type DirectiveError = string | undefined
+type Handler = (env: InteractionEnv, args: readonly DirectiveArg[]) => DirectiveError
 
 /**
  * Runs one interaction file, like `InteractionEnv.Handle` in etcd-io/raft. A directive's output is
@@ -30,7 +30,7 @@ export class InteractionRun {
   }
 
   /** Runs a directive's command, and then any further commands in its input, one per line. */
-  #runAll(directive: Directive): Failure {
+  #runAll(directive: Directive): DirectiveError {
     const failure = run(this.#env, directive)
     if (failure !== undefined) return failure
     for (const line of directive.input === '' ? [] : directive.input.split('\n')) {
@@ -44,7 +44,7 @@ export class InteractionRun {
   }
 }
 
-function run(env: InteractionEnv, { name, args }: Command): Failure {
+function run(env: InteractionEnv, { name, args }: Command): DirectiveError {
   const handler = HANDLERS[name]
   return handler === undefined ? 'unknown command' : handler(env, args)
 }
@@ -140,8 +140,8 @@ function forEachNode(
   env: InteractionEnv,
   args: readonly DirectiveArg[],
   heading: string,
-  work: (id: number) => Failure,
-): Failure {
+  work: (id: number) => DirectiveError,
+): DirectiveError {
   const ids = nodeIds(args)
   for (const id of ids) {
     if (ids.length > 1) env.output.write(`> ${id} ${heading}\n`)
@@ -151,13 +151,13 @@ function forEachNode(
   return undefined
 }
 
-function tick(env: InteractionEnv, id: number, count: number): Failure {
+function tick(env: InteractionEnv, id: number, count: number): DirectiveError {
   const { node } = env.member(id)
   for (let i = 0; i < count; i++) node.tick()
   return undefined
 }
 
-function stabilize(env: InteractionEnv, args: readonly DirectiveArg[]): Failure {
+function stabilize(env: InteractionEnv, args: readonly DirectiveArg[]): DirectiveError {
   const { level } = env.output
   for (const arg of args) {
     if (arg.key !== 'log-level') continue
@@ -169,7 +169,7 @@ function stabilize(env: InteractionEnv, args: readonly DirectiveArg[]): Failure 
   return failure
 }
 
-function deliverMessages(env: InteractionEnv, args: readonly DirectiveArg[]): Failure {
+function deliverMessages(env: InteractionEnv, args: readonly DirectiveArg[]): DirectiveError {
   const recipients: Recipient[] = nodeIds(args).map((id) => ({ id, drop: false }))
   let type: string | undefined
   for (const { key, values } of args) {
@@ -188,7 +188,7 @@ function deliverMessages(env: InteractionEnv, args: readonly DirectiveArg[]): Fa
 
 type MutableOptions = { -readonly [K in keyof MemberOptions]: MemberOptions[K] }
 
-function addNodes(env: InteractionEnv, args: readonly DirectiveArg[]): Failure {
+function addNodes(env: InteractionEnv, args: readonly DirectiveArg[]): DirectiveError {
   const options: MutableOptions = {}
   const voters: number[] = []
   const learners: number[] = []
@@ -249,7 +249,7 @@ const TRANSITIONS: Readonly<Record<string, ConfChangeTransition>> = {
   explicit: 'ConfChangeTransitionJointExplicit',
 }
 
-function proposeConfChange(env: InteractionEnv, directive: Directive): Failure {
+function proposeConfChange(env: InteractionEnv, directive: Directive): DirectiveError {
   let v1 = false
   let transition: ConfChangeTransition = 'ConfChangeTransitionAuto'
   for (const { key, values } of directive.args.slice(1)) {

@@ -62,15 +62,17 @@ export function* join(process: Process): Task<number> {
         : [key ?? '', ...rows.flatMap((row, side) => row?.filter((_, i) => i !== keys[side]) ?? [])]
     yield* process.write(`${picked.join(separator ?? ' ')}\n`)
   }
-  const sides: Side[] = []
+  const sides: JoinInput[] = []
   for (const [i, name] of [first as string, second].entries()) {
     const input = yield* openInput(process, name)
     if (!input) return 1
     const split = (line: Bytes) =>
       separator ? line.split(separator) : line.replace(/^[ \t]+/, '').split(/[ \t]+/)
-    sides.push(new Side(new LineReader(process, input), split, (row) => keyOf(row, i as 0 | 1)))
+    sides.push(
+      new JoinInput(new LineReader(process, input), split, (row) => keyOf(row, i as 0 | 1)),
+    )
   }
-  const [left, right] = sides as [Side, Side]
+  const [left, right] = sides as [JoinInput, JoinInput]
   const printsUnpaired = (side: string) => unpaired.includes(side)
   yield* left.next()
   yield* right.next()
@@ -111,7 +113,7 @@ export function* join(process: Process): Task<number> {
  * One input file of `join`. Each call to `next` loads the next group of rows that have the same
  * key.
  */
-class Side {
+class JoinInput {
   readonly #lines: LineReader
   readonly #split: (line: Bytes) => Row
   readonly #keyOf: (row: Row) => string
