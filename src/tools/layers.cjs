@@ -111,7 +111,7 @@ const table = {
     'linux',
     'net',
     'files',
-    'etcd/(client|rpc|data-files|initial-cluster|member-data|mvcc/versions)',
+    'etcd/(client|rpc|responses|data-files|initial-cluster|member-data|mvcc/versions)',
     'client',
     'api',
     'sim',

@@ -1,8 +1,8 @@
 // Reduces the hops of a leg to its route and outcome.
 import { type Hop, isFatal } from '../../lab/hops'
 import type { RequestOutcome, RequestResult, RequestRoute } from '../../lab/requests'
-import type { Target } from '../../node/network/request'
 import type { Leg } from '../../node/network/request-trace'
+import type { Target } from '../../node/network/target'
 
 /** Finds the objects that a leg was meant for, where its hops don't name them. */
 export interface DestinationLookup {

@@ -14,6 +14,7 @@ import type { Sender } from './peer-transport'
 import type { Proposals } from './proposals'
 import type { RaftDriver } from './raft-driver'
 import type { ReadBarrier } from './read-barrier'
+import type { SnapshotResponse } from './responses'
 import {
   type ClientMessage,
   type EtcdError,
@@ -23,7 +24,6 @@ import {
   type LeaseGrantRequest,
   type RequestOp,
   type ResponseHeader,
-  type SnapshotResponse,
   type StatusResponse,
   type TxnRequest,
   type WatchClosed,

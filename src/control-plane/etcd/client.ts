@@ -2,6 +2,7 @@ import type { CallResult, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
+import type { EtcdResponses } from './responses'
 import {
   type ClientMessage,
   type CompactResponse,
@@ -9,7 +10,6 @@ import {
   type DeleteRangeRequest,
   type DeleteRangeResponse,
   type EtcdRequest,
-  type EtcdResponses,
   type EtcdResult,
   etcdFailure,
   type HashKvResponse,

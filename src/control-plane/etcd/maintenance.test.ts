@@ -6,7 +6,8 @@ import { memberOptions } from '../../testing/etcd/peers'
 import { decodeDatabase, encodeDatabase } from './data-files'
 import type { Database } from './member-data'
 import { KvStore } from './mvcc/store'
-import type { EtcdRequest, EtcdResponses } from './rpc'
+import type { EtcdResponses } from './responses'
+import type { EtcdRequest } from './rpc'
 import { etcdServer } from './server'
 
 const megabyte = 'x'.repeat(1_000_000)

@@ -1,7 +1,6 @@
 // The requests and responses of etcd's v3 API, after `api/etcdserverpb/rpc.proto`.
 import type { Cause } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
-import type { Database } from './member-data'
 import type { ClientTls } from './tls'
 
 /** The port on which an etcd member serves clients. */
@@ -210,11 +209,6 @@ export interface AlarmResponse {
   readonly alarms: readonly Alarm[]
 }
 
-export interface SnapshotResponse {
-  readonly version: string
-  readonly database: Database
-}
-
 export interface HashKvResponse {
   readonly header: ResponseHeader
   /** A hexadecimal hash of the retained history up to the requested revision. */
@@ -274,33 +268,6 @@ export type EtcdRequest =
   | { readonly type: 'alarmDisarm' }
   | { readonly type: 'defragment' }
   | { readonly type: 'snapshot' }
-
-/** The response type of each request type. */
-export interface EtcdResponses {
-  readonly range: RangeResponse
-  readonly put: PutResponse
-  readonly deleteRange: DeleteRangeResponse
-  readonly txn: TxnResponse
-  readonly compact: CompactResponse
-  readonly leaseGrant: LeaseResponse
-  readonly leaseRevoke: CompactResponse
-  readonly leaseKeepAlive: LeaseResponse
-  readonly leaseTimeToLive: LeaseTimeToLiveResponse
-  readonly currentRevision: CurrentRevisionResponse
-  readonly status: StatusResponse
-  readonly hashKv: HashKvResponse
-  readonly leaseList: { readonly header: ResponseHeader; readonly ids: readonly number[] }
-  readonly memberList: MemberListResponse
-  readonly memberAdd: MemberAddResponse
-  readonly memberPromote: MemberListResponse
-  readonly memberRemove: MemberListResponse
-  readonly memberUpdate: MemberListResponse
-  readonly moveLeader: object
-  readonly alarmList: AlarmResponse
-  readonly alarmDisarm: AlarmResponse
-  readonly defragment: object
-  readonly snapshot: SnapshotResponse
-}
 
 /**
  * etcd's message for each error, from `api/v3rpc/rpctypes`. `unavailable` and `handshake` are

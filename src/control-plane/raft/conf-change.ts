@@ -1,18 +1,5 @@
 // Membership change types, after etcd-io/raft's `raftpb/confchange.go`.
-import type { Entry } from './types'
-
-/** A Raft group's membership, as stored in snapshots. Ids are in ascending order. */
-export interface ConfState {
-  readonly voters: readonly number[]
-  readonly learners: readonly number[]
-  /**
-   * The voters of the configuration that is being left. Empty unless the configuration is joint.
-   */
-  readonly votersOutgoing: readonly number[]
-  /** The voters that become learners when the joint configuration is left. */
-  readonly learnersNext: readonly number[]
-  readonly autoLeave: boolean
-}
+import type { ConfState, Entry } from './types'
 
 export const EMPTY_CONF_STATE: ConfState = Object.freeze({
   voters: [],

@@ -1,5 +1,5 @@
 // Applies membership changes to a member: etcd-io/raft's `applyConfChange` and `switchToConfig`.
-import { asV2, type ConfChange, type ConfState, entersJoint, leavesJoint } from './conf-change'
+import { asV2, type ConfChange, entersJoint, leavesJoint } from './conf-change'
 import {
   type ChangeBase,
   type ChangeOutcome,
@@ -12,6 +12,7 @@ import { hex, panic } from './invariant'
 import type { Raft } from './raft'
 import { broadcastAppend, maybeCommit, maybeSendAppend } from './replication'
 import { confStateOf, describeConfig, EMPTY_CONFIG } from './tracker/config'
+import type { ConfState } from './types'
 import { NONE } from './types'
 
 function changeBase(r: Raft): ChangeBase {

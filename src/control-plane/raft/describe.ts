@@ -1,13 +1,8 @@
 // Formats Raft's types exactly as the `Describe…` functions in etcd-io/raft's `util.go` do.
-import {
-  asV2,
-  type ConfChangeSingle,
-  type ConfState,
-  confChangeOf,
-  isConfChangeV2,
-} from './conf-change'
+import { asV2, type ConfChangeSingle, confChangeOf, isConfChangeV2 } from './conf-change'
 import { hex } from './invariant'
 import { isLocalTarget } from './message'
+import type { ConfState } from './types'
 import {
   type Entry,
   type EntryType,

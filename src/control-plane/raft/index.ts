@@ -7,7 +7,6 @@ export {
   type ConfChangeSingle,
   type ConfChangeTransition,
   type ConfChangeType,
-  type ConfState,
   confChangeOf,
   EMPTY_CONF_STATE,
 } from './conf-change'
@@ -20,6 +19,7 @@ export { type Peer, RawNode, type Status } from './raw-node'
 export type { Progress } from './tracker/progress'
 export {
   type Config,
+  type ConfState,
   type Entry,
   type EntrySize,
   type HardState,

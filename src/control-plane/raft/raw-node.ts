@@ -1,4 +1,4 @@
-import { type ConfChange, type ConfChangeV1, type ConfState, isConfChangeV2 } from './conf-change'
+import { type ConfChange, type ConfChangeV1, isConfChangeV2 } from './conf-change'
 import { applyConfChange, restoreConfState } from './configuration'
 import { hex, panic } from './invariant'
 import { totalSize } from './log/entry-size'
@@ -22,6 +22,7 @@ import {
 } from './storage-messages'
 import type { TrackerConfig } from './tracker/config'
 import type { Progress } from './tracker/progress'
+import type { ConfState } from './types'
 import {
   type Config,
   type Entry,

@@ -1,5 +1,4 @@
 // Raft's public types, after etcd-io/raft's `raftpb`, `Config`, `Ready` and `Storage`.
-import type { ConfState } from './conf-change'
 import type { Logger } from './logger'
 
 /** The placeholder id for no leader, no vote or no member. Real member ids start at 1. */
@@ -200,3 +199,16 @@ export type StepError =
   | ProposeError
   | 'raft: cannot step raft local message'
   | 'raft: cannot step as peer not found'
+
+/** A Raft group's membership, as stored in snapshots. Ids are in ascending order. */
+export interface ConfState {
+  readonly voters: readonly number[]
+  readonly learners: readonly number[]
+  /**
+   * The voters of the configuration that is being left. Empty unless the configuration is joint.
+   */
+  readonly votersOutgoing: readonly number[]
+  /** The voters that become learners when the joint configuration is left. */
+  readonly learnersNext: readonly number[]
+  readonly autoLeave: boolean
+}

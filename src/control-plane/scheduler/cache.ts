@@ -1,6 +1,7 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { reservedSpec } from '../../api/machinery/pod-resize'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
+import type { Devices } from './devices/devices'
 import type { ClusterInfo } from './framework'
 import type { SchedulerListers } from './listers'
 import { NodeInfo, type PodInfo, podInfo } from './node-info'
@@ -16,7 +17,7 @@ const noImages: ReadonlyMap<string, number> = new Map()
  * pod is either bound, or assumed while the informer has not yet shown its binding.
  */
 export class SchedulerCache implements ClusterInfo {
-  devices: ClusterInfo['devices']
+  devices: Devices | undefined
   readonly nodes = new Map<string, NodeInfo>()
   readonly antiAffinity = new TermIndex()
   readonly preferences = new TermIndex()

@@ -1,7 +1,6 @@
 // The plugin interfaces: a reduced form of kube-scheduler's scheduling framework.
 
 import type { Node, Pod } from '../../api/generated/core-v1'
-import type { Devices } from './devices/devices'
 import type { SchedulerListers, StorageChange } from './listers'
 import type { NodeInfo, PodInfo } from './node-info'
 import type { Nominations } from './nominations'
@@ -64,7 +63,7 @@ export interface ClusterInfo {
   readonly nominations: Nominations
   readonly listers: SchedulerListers
   /** Undefined until a pod needs devices. */
-  readonly devices: Devices | undefined
+  readonly devices: DeviceScheduler | undefined
 }
 
 /**
@@ -132,6 +131,14 @@ export interface SchedulerPlugin {
    * `QueueingHintFn`. Without this method, every such change requeues the pod.
    */
   queueingHint?(waiting: PodInfo, change: ClusterChange, cluster: ClusterInfo): boolean
+}
+
+/** The extension points of the DynamicResources plugin, whose code loads lazily. */
+export interface DeviceScheduler {
+  filterStep(pod: Pod): FilterStep | PodRejection
+  scoreStep(pod: Pod): ScoreStep
+  /** Returns the plugin's part of the failure message. */
+  postFilter(pod: Pod, filtered: readonly (readonly [node: string, rejection: Rejection])[]): string
 }
 
 export const scoreMax = 100

@@ -19,7 +19,8 @@ export function runPostFilter(
       return { message: unschedulableMessage(decision, undefined, 'not found') }
     }
     const hasClaims = !podRejection && pod.pod.spec.resourceClaims?.length
-    claimsMessage = (hasClaims && cluster.devices?.postFilter(pod.pod, decision)) || noClaimsMessage
+    claimsMessage =
+      (hasClaims && cluster.devices?.postFilter(pod.pod, decision.filtered)) || noClaimsMessage
   }
   const canPreempt = nodes > 0 && postFilter.includes('DefaultPreemption')
   const preemption = canPreempt ? preempt(pod, cluster, decision, cycle) : undefined

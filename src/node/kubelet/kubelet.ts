@@ -42,7 +42,7 @@ import { hashAnnotation, isMirror, mirrorAnnotation } from './static-pods/static
 import { StatusManager } from './status-manager'
 import { admitSysctls } from './sysctls'
 import type { VolumeManager } from './volume-manager/volume-manager'
-import { LazyVolumeManager } from './volumes/managed-volumes'
+import { LazyVolumeManager } from './volumes/lazy-volume-manager'
 
 /** The kubelet's defaults for `kubeAPIQPS` and `kubeAPIBurst`. */
 const clientQps = 50

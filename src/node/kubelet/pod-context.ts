@@ -11,7 +11,7 @@ import type { KubeletOptions } from './options'
 import type { Pleg } from './pleg'
 import type { RuntimeConnection } from './runtime-connection'
 import type { StatusManager } from './status-manager'
-import type { LazyVolumeManager } from './volumes/managed-volumes'
+import type { LazyVolumeManager } from './volumes/lazy-volume-manager'
 
 /** The kubelet's components that all pod workers share. */
 export interface PodContext {

@@ -30,12 +30,13 @@ import {
   internetIp6,
 } from './public-addresses'
 import { dropPacket, failed, failureMessages, immediateReply, refused } from './replies'
-import type { HttpOutcome, HttpSource, OutgoingRequest, Target } from './request'
+import type { HttpOutcome, HttpSource, OutgoingRequest } from './request'
 import { isLoopbackHost, type RequestTrace } from './request-trace'
 import { serviceHealthResponse } from './service-health'
 import { ServiceNat } from './service-nat'
 import { publicNameServers, siteFileServer, siteNameServer } from './site-dns'
 import { queryFileServer, queryNameServer, queryStandIn } from './site-servers'
+import type { Target } from './target'
 import { parseUrl, requestFor } from './url'
 
 /** The port to which pod traffic between machines is sent: VXLAN's, as in an overlay network. */

@@ -5,7 +5,8 @@ import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import type { Packet, Reply } from './packet'
 import { failed, failureMessages, immediateReply } from './replies'
-import type { OutgoingRequest, Target } from './request'
+import type { OutgoingRequest } from './request'
+import type { Target } from './target'
 
 /**
  * A request that a machine outside the cluster hands to a gateway node, which resolves the target

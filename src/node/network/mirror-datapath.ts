@@ -12,7 +12,7 @@ import { machineIpOf } from './machine-ipv6'
 import type { Packet } from './packet'
 import type { NetworkPolicyEnforcer } from './policy-enforcer'
 import { failureMessages } from './replies'
-import type { Target } from './request'
+import type { Target } from './target'
 
 /**
  * A response, or status 0 and an error. Undefined if only a request in the run reaches the server.

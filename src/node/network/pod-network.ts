@@ -11,8 +11,9 @@ import {
   kernelNetwork,
   type PodPort,
 } from './kernel'
-import type { HttpOutcome, Target } from './request'
+import type { HttpOutcome } from './request'
 import type { RequestTrace } from './request-trace'
+import type { Target } from './target'
 
 /** A pod's addresses: one for each IP family in which the node has a pod CIDR. */
 type Addresses = readonly [ip: string, secondIp?: string]

@@ -9,7 +9,7 @@ import {
 } from '../../lab/hops'
 import type { Micros } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
-import type { Target } from './request'
+import type { Target } from './target'
 
 /** One request from a client to a server, without the requests that the server sent for it. */
 export interface Leg {

@@ -26,12 +26,6 @@ export interface HttpOutcome {
  */
 export type HttpSource = { readonly ip: string } | 'node' | 'internet'
 
-/** The destination of a request. `host` is a name or an IP address. */
-export interface Target {
-  readonly host: string
-  readonly port: number
-}
-
 /** A request's payload, timeout and optional trace. */
 export interface OutgoingRequest {
   readonly payload: NetworkPayload

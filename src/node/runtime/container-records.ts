@@ -1,24 +1,10 @@
 import type { ProcessEnv } from '../../sim/process'
 import type { ContainerStatus, PodRuntimeStatus, SandboxStatus } from './cri'
+import { containerFiles, containersOnDisk, sandboxFiles } from './record-files'
 import type { Shim } from './shim'
 
-const sandboxFiles = 'containerd/sandbox/'
-const containerFiles = 'containerd/container/'
 /** The exit code that containerd reports for a task whose exit it did not observe. */
 const exitUnknown = 255
-
-/**
- * Reads the container records from the machine's disk, which works even while the runtime is down.
- */
-export function containersOnDisk({ disk }: ProcessEnv): readonly ContainerStatus[] {
-  return disk
-    .list(containerFiles)
-    .flatMap((file) => (disk.read(file)?.[0] as ContainerStatus | undefined) ?? [])
-}
-
-export function sandboxOnDisk({ disk }: ProcessEnv, id: string): SandboxStatus | undefined {
-  return disk.read(sandboxFiles + id)?.[0] as SandboxStatus | undefined
-}
 
 const emptyPod: PodRuntimeStatus = { sandboxes: [], containers: [] }
 

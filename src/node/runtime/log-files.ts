@@ -5,8 +5,8 @@ import { type FileNode, newLink, newLiveDirectory, newLiveFile } from '../../use
 import { FileTree } from '../../userland/files/tree'
 import { isoTime } from '../../userland/images/servers/times'
 import type { ContainerLogs } from './container-logs'
-import { containersOnDisk, sandboxOnDisk } from './container-records'
 import type { ContainerStatus, LogLine } from './cri'
+import { containersOnDisk, sandboxOnDisk } from './record-files'
 
 const podLogs = '/var/log/pods'
 const containerLogs = '/var/log/containers'

@@ -4,8 +4,7 @@ import { idsPerPod } from '../../userland/files/user'
 import { defaultSysctls, forwardingSysctls, sysctlPath } from '../../userland/linux/sysctls'
 import { initialNamespaceIds, type NamespaceIds } from '../../userland/shell/namespaces'
 import type { ContainerOptions } from './container-options'
-import type { ContainerRecords } from './container-records'
-import type { SandboxConfig } from './cri'
+import type { Cri, SandboxConfig } from './cri'
 
 const ipcAndUtsSysctls = /^(kernel\/(shm|msg|sem|domainname)|fs\/mqueue\/)/
 /** The values of each sandbox in which a program has accessed `/proc/sys`. */
@@ -50,7 +49,7 @@ export function podSysctls({ sandbox: { config: pod }, config }: ContainerOption
  * Returns the first ID of a pod's range on the node: the range of its earlier sandboxes, or a free
  * one above the node's own IDs. Upstream, the kubelet's `UsernsManager` does this.
  */
-export function allocateHostIds(records: ContainerRecords, podUid: string): number {
+export function allocateHostIds(records: Pick<Cri, 'pod' | 'podUids'>, podUid: string): number {
   const rangeOf = (uid: string) => records.pod(uid).sandboxes[0]?.firstHostId
   const used = new Set(records.podUids().map(rangeOf))
   let free = idsPerPod

@@ -7,8 +7,8 @@ import { isReady } from '../../api/machinery/conditions'
 import { controllerOf } from '../../api/object'
 import { omitUndefined } from '../../std/plain-object'
 import { portableManifest } from '../manifests/portable-manifest'
+import type { Controller } from './controller'
 import type { Snapshot } from './snapshot'
-import type { Controller } from './workloads'
 
 const hashLabel = 'pod-template-hash'
 /** Matches the labels that differ among the pods of one controller. */

@@ -18,6 +18,7 @@ import type { StandInExit } from '../../lab/stand-ins'
 import { storageDriverOf } from '../../lab/storage-driver'
 import { groupKindOf } from '../manifests/group-kind'
 import { replicasOf } from './compare-replicas'
+import type { Controller } from './controller'
 import { copySpec } from './copy-spec'
 import { type CopiedWorkload, copyWorkload, rescheduledNote } from './copy-workloads'
 import { fitObject } from './fit-object'
@@ -36,7 +37,6 @@ import { orderSteps } from './steps'
 import { copyClaim, fitStorageClass, isBound } from './volumes'
 import {
   addMissingControllers,
-  type Controller,
   controllerKinds,
   groupWorkloads,
   isPod,

@@ -1,16 +1,14 @@
 // Groups the pods and ReplicaSets of a real cluster under their top-level controllers.
-import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../api/generated/apps-v1'
+import type { ReplicaSet } from '../../api/generated/apps-v1'
 import type { Pod, PodTemplateSpec } from '../../api/generated/core-v1'
 import type { LabelSelector } from '../../api/generated/meta-v1'
 import { type Labels, matchesLabels, selectorRequirements } from '../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { groupKindOf } from '../manifests/group-kind'
+import type { Controller } from './controller'
 import { standInController } from './missing-controllers'
 import type { Notes } from './notes'
 import type { Snapshot } from './snapshot'
-
-/** An object that keeps pods of one template running. */
-export type Controller = Deployment | ReplicaSet | StatefulSet | DaemonSet
 
 export interface Workload {
   /** The controller that no copied object controls, or a pod without a copied controller. */

@@ -7,16 +7,8 @@ import type { Micros } from '../../../sim/time'
 import { compareText } from '../../../std/go-text'
 import type { HttpResponse } from '../../../userland/net/network'
 import type { Plan } from './attach'
+import type { BackendTls } from './snapshot'
 import { type GatewaySnapshot, type Route, type Verdict, verdict } from './snapshot'
-
-export interface BackendTls {
-  readonly policy: BackendTLSPolicy
-  /** The policy's Services, as `namespace/name`, or `namespace/name/port` for one named port. */
-  readonly targets: readonly string[]
-  /** The trusted CAs. `System` gives none, because no public CA signs a simulated certificate. */
-  readonly roots: readonly Certificate[]
-  readonly verdicts: readonly Verdict[]
-}
 
 /** Returns the `ca.crt` of a ConfigMap or a Secret. */
 type ReadCa = (kind: 'ConfigMap' | 'Secret', key: string) => string | undefined

@@ -16,7 +16,7 @@ import { forward, forwardableHeaders } from '../forward'
 import type { Backend } from '../hop-recorder'
 import { hostOf, matchesHostname } from '../host-names'
 import { validateBackendRef } from './attach'
-import { type BackendTls, handshakeError, policiesFor } from './backend-tls'
+import { handshakeError, policiesFor } from './backend-tls'
 import { applyRequestFilters, applyResponseFilters, corsHeaders, redirectResponse } from './filters'
 import { GatewayHopRecorder } from './hop-recorder'
 import {
@@ -26,7 +26,7 @@ import {
   type ListenerRoutes,
   selectListener,
 } from './match'
-import type { GatewaySnapshot } from './snapshot'
+import type { BackendTls, GatewaySnapshot } from './snapshot'
 
 export interface GatewayProxyDeps {
   readonly env: ProcessEnv

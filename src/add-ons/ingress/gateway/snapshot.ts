@@ -1,5 +1,6 @@
 import { gatewayGroup } from '../../../api/gateway-group'
 import type {
+  BackendTLSPolicy,
   Gateway,
   GRPCRoute,
   HTTPRoute,
@@ -11,7 +12,6 @@ import type {
 import type { Condition } from '../../../api/generated/meta-v1'
 import type { Certificate } from '../../../api/pki/certificate'
 import type { ServiceLookup } from '../endpoints'
-import type { BackendTls } from './backend-tls'
 
 /**
  * An HTTPRoute or a GRPCRoute. The method matches of a GRPCRoute are converted to HTTP path
@@ -126,4 +126,13 @@ export function parentKey({ namespace, name }: ParentReference, routeNamespace: 
 
 export function isGatewayReference({ group = gatewayGroup, kind = 'Gateway' }: ParentReference) {
   return group === gatewayGroup && kind === 'Gateway'
+}
+
+export interface BackendTls {
+  readonly policy: BackendTLSPolicy
+  /** The policy's Services, as `namespace/name`, or `namespace/name/port` for one named port. */
+  readonly targets: readonly string[]
+  /** The trusted CAs. `System` gives none, because no public CA signs a simulated certificate. */
+  readonly roots: readonly Certificate[]
+  readonly verdicts: readonly Verdict[]
 }

@@ -11,7 +11,7 @@ import type { Condition } from '../../../api/generated/meta-v1'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../api/object'
 import type { ParentVerdict, ServedGateway } from './attach'
-import type { BackendTls } from './backend-tls'
+import type { BackendTls } from './snapshot'
 import { type Route, type Verdict, verdict } from './snapshot'
 
 export const controllerName = 'kubarium/gateway-controller'

@@ -4,7 +4,7 @@ import type { Flag } from '../../../std/pflag/flags'
 import { baseName } from '../../../userland/shell/programs/files/paths'
 import type { Call } from '../call'
 import { boolFlag, stringFlag } from '../flags'
-import type { TemplateHost } from '../templates/engine'
+import type { TemplateHost } from '../templates/host'
 import { HelmError } from './error'
 import { runTemplates } from './render'
 

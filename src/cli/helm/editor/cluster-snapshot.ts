@@ -14,7 +14,7 @@ import type { UserFiles } from '../../../userland/files/file-system'
 import { assumedCapabilities, type Capabilities } from '../chart/capabilities'
 import { decodeRelease } from '../release/encoding'
 import type { Release } from '../release/release'
-import type { TemplateHost } from '../templates/engine'
+import type { TemplateHost } from '../templates/host'
 
 export interface Snapshot {
   readonly home: UserFiles

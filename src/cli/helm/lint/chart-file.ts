@@ -5,7 +5,7 @@ import type { Fields } from '../../../std/plain-object'
 import type { Metadata } from '../chart/chart'
 import { metadataStruct } from '../chart/metadata'
 import { parseVersion } from '../templates/semver'
-import type { Finding } from './lint'
+import type { Finding } from './finding'
 
 const requestUrl = /^[a-z][a-z\d+.-]*:/i
 

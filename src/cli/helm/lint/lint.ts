@@ -11,9 +11,8 @@ import { schemaReport } from '../chart/schema'
 import { messageOf } from '../errors'
 import { parseValues, type Values } from '../templates/values'
 import { lintChartFile } from './chart-file'
+import type { Finding } from './finding'
 import { lintCrds, lintTemplate } from './objects'
-
-export type Finding = readonly [severity: 'INFO' | 'WARNING' | 'ERROR', text: string]
 
 export interface LintSubject {
   /** The chart's absolute path. */

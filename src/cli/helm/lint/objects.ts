@@ -7,7 +7,7 @@ import { goQuote } from '../../../std/go-text'
 import { yamlDocuments } from '../chart/decode'
 import { withContext } from '../chart/error'
 import { type Head, parseHead } from '../chart/manifests'
-import type { Finding } from './lint'
+import type { Finding } from './finding'
 
 /** The removed APIs that charts commonly used, with minor versions of Kubernetes. */
 const removedApis: readonly [type: RegExp, deprecated: number, removed: number, group: string][] = [

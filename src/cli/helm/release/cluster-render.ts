@@ -9,7 +9,7 @@ import type { Call } from '../call'
 import type { Capabilities } from '../chart/capabilities'
 import { HelmError } from '../chart/error'
 import { templateHost } from '../chart/render-call'
-import type { TemplateHost } from '../templates/engine'
+import type { TemplateHost } from '../templates/host'
 
 /** Helm's `getCapabilities`. */
 export function* clusterCapabilities(call: Call): Task<Capabilities> {

@@ -16,6 +16,7 @@ import { fromUnstructured, isDict, type Value } from '../../../std/go-template/v
 import { compareText, goQuote } from '../../../std/go-text'
 import { baseName } from '../../../userland/shell/programs/files/paths'
 import { formatFunctions } from './formats'
+import type { TemplateHost } from './host'
 import { sprigFunctions } from './sprig/index'
 import { type Values, valuesObject } from './values'
 
@@ -27,21 +28,6 @@ export interface ChartTemplate {
   /** The built-in objects, which a chart's templates share. Rendering changes them. */
   readonly scope: Values
   readonly basePath: string
-}
-
-/** Everything that a template can observe apart from its chart. */
-export interface TemplateHost {
-  /** The time in milliseconds since 1970. */
-  readonly now: number
-  /** Returns a number in [0, 1). */
-  readonly random: () => number
-  /** Returns an object, a list if `name` is empty, or `{}`. Undefined without a cluster. */
-  readonly lookup?:
-    | ((...args: [apiVersion: string, kind: string, namespace: string, name: string]) => object)
-    | undefined
-  /** Whether `required` and `fail` only log their message, as in `helm lint`. */
-  readonly isLint?: boolean | undefined
-  readonly log?: ((line: string) => void) | undefined
 }
 
 /** Helm allows 1000 nested calls of `include`, which would overflow JavaScript's stack. */

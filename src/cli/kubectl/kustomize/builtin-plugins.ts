@@ -2,12 +2,12 @@
 import type { KubeObject } from '../../../api/object'
 import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import type { KustomizeResource } from './build'
 import { idText, withFields } from './field-specs'
 import type { TransformerConfig } from './kustomization'
 import { withPairs } from './labels'
 import { applyKustomizePatches } from './patches'
 import { applyReplacements } from './replacements'
+import type { KustomizeResource } from './resource'
 import { newImage, withAffixes, withImages, withNamespace, withReplicas } from './transforms'
 
 /** Applies one transformer. The paths in its configuration are relative to `directory`. */

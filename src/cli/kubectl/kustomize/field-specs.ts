@@ -1,8 +1,8 @@
 // Changes the fields that a transformer's `fieldSpecs` name, like kustomize's `fsslice.Filter`.
 import type { KubeObject } from '../../../api/object'
 import { CliFailure } from '../../cobra/failure'
-import type { KustomizeResource } from './build'
 import type { FieldSpec } from './kustomization'
+import type { KustomizeResource } from './resource'
 
 type Fields = { readonly [name: string]: unknown }
 /** Returns a field's new value. `old` is undefined if the field is being created. */

@@ -4,8 +4,8 @@ import { type Bytes, bytesOf, textOf } from '../../../std/bytes'
 import { compareText } from '../../../std/go-text'
 import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import type { KustomizeResource } from './build'
 import type { GeneratorRule, Kustomization } from './kustomization'
+import type { KustomizeResource } from './resource'
 
 interface Generated extends KubeObject {
   readonly data?: { readonly [key: string]: string }

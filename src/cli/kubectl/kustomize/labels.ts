@@ -1,7 +1,8 @@
 // Applies `labels`, `commonLabels` and `commonAnnotations`, at the fields that kustomize has built in.
-import type { KustomizeResource } from './build'
+
 import { withFields } from './field-specs'
 import type { FieldSpec, Kustomization } from './kustomization'
+import type { KustomizeResource } from './resource'
 
 type Pairs = { readonly [key: string]: string }
 

@@ -7,9 +7,9 @@ import { parseYamlDocuments } from '../../../std/yaml-text'
 import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
 import { patchLocally, typeOfObject } from '../writing/local-patch'
-import type { KustomizeResource } from './build'
 import { idText } from './field-specs'
 import type { Kustomization, PatchRule, PatchTarget } from './kustomization'
+import type { KustomizeResource } from './resource'
 
 /**
  * Applies a kustomization's `patchesStrategicMerge`, `patches` and `patchesJson6902`, in that

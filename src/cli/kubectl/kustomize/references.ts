@@ -1,6 +1,6 @@
 // Updates references to renamed objects, like kustomize's `nameReferenceTransformer`.
 import type { KubeObject } from '../../../api/object'
-import type { KustomizeResource } from './build'
+import type { KustomizeResource } from './resource'
 
 type Fields = { readonly [field: string]: unknown }
 

@@ -3,9 +3,9 @@ import type { KubeObject } from '../../../api/object'
 import { parseYaml } from '../../../std/yaml-text'
 import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
-import type { KustomizeResource } from './build'
 import type { FieldOptions, Replacement } from './kustomization'
 import { matcherOfTarget, readPatch } from './patches'
+import type { KustomizeResource } from './resource'
 
 type Fields = { readonly [name: string]: unknown }
 

@@ -3,7 +3,6 @@ import type { Subject } from '../../../api/generated/rbac-v1'
 import { API_GROUPS } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
 import { CliFailure } from '../../cobra/failure'
-import type { KustomizeResource } from './build'
 import { appliesTo, kindText, withFields } from './field-specs'
 import type {
   FieldSpec,
@@ -13,6 +12,7 @@ import type {
   TransformerConfig,
 } from './kustomization'
 import { withUpdatedReferences } from './references'
+import type { KustomizeResource } from './resource'
 
 const clusterScopedKinds = new Set(
   API_GROUPS.flatMap(({ versions }) =>

@@ -3,10 +3,10 @@
 import { formatMicroTime } from '../../../api/machinery/time'
 import { loadCertificates, loadKeyPair } from '../../../api/pki/files'
 import { type ClientTls, EtcdClient } from '../../../control-plane/etcd/client'
+import type { EtcdResponses } from '../../../control-plane/etcd/responses'
 import {
   clientPort,
   type EtcdRequest,
-  type EtcdResponses,
   type EtcdResult,
   etcdFailure,
   type Member,

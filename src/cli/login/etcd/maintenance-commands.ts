@@ -1,11 +1,11 @@
 // `etcdctl endpoint`, `alarm` and `defrag`: `ep_command.go`, `alarm_command.go` and
 // `defrag_command.go`.
 
+import type { EtcdResponses } from '../../../control-plane/etcd/responses'
 import type {
   Alarm,
   AlarmResponse,
   EtcdRequest,
-  EtcdResponses,
   StatusResponse,
 } from '../../../control-plane/etcd/rpc'
 import { type Task, wait } from '../../../sim/task'

@@ -22,6 +22,7 @@ import {
   targetPortOf,
   triggerTimeAnnotation,
 } from '../pod-endpoints'
+import type { PodEndpoint } from './pod-endpoint'
 import { hasTopologyAwareHints, zoneLabel } from './topology'
 
 export const managerName = 'endpointslice-controller.k8s.io'
@@ -32,20 +33,6 @@ export interface SlicePlan {
   readonly create: readonly object[]
   readonly update: readonly EndpointSlice[]
   readonly delete: readonly EndpointSlice[]
-}
-
-/** One pod's endpoints and ports in a Service's EndpointSlices. */
-export interface PodEndpoint {
-  /**
-   * The pod's endpoint in the Service's primary IP family. Undefined if the pod has no address in
-   * that family.
-   */
-  readonly endpoint?: Endpoint | undefined
-  /** The pod's endpoint in the secondary IP family of a dual-stack Service. */
-  readonly secondary?: Endpoint
-  readonly ports: readonly EndpointPort[]
-  /** A key that is equal for equal sets of ports, used to group endpoints into slices. */
-  readonly portsKey: string
 }
 
 export interface SliceInput {

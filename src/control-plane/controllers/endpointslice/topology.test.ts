@@ -5,7 +5,7 @@ import { ENDPOINTSLICES, EVENTS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
-import type { PodEndpoint } from './plan'
+import type { PodEndpoint } from './pod-endpoint'
 import { TopologyHints } from './topology'
 
 const service = (mode?: string): Service => ({

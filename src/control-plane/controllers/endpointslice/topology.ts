@@ -4,7 +4,7 @@ import type { Family } from '../../../api/machinery/address-range'
 import { isReady } from '../../../api/machinery/conditions'
 import { mustQuantity, quantityMilliValue } from '../../../api/machinery/quantity'
 import { familiesOf } from '../pod-endpoints'
-import type { PodEndpoint } from './plan'
+import type { PodEndpoint } from './pod-endpoint'
 
 export const zoneLabel = 'topology.kubernetes.io/zone'
 const annotation = 'service.kubernetes.io/topology-mode'

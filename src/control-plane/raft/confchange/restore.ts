@@ -1,4 +1,5 @@
-import type { ConfChangeSingle, ConfChangeType, ConfState } from '../conf-change'
+import type { ConfChangeSingle, ConfChangeType } from '../conf-change'
+import type { ConfState } from '../types'
 import { type ChangeBase, type ChangeOutcome, enterJoint, simpleChange } from './changer'
 
 /**

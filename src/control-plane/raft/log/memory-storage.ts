@@ -1,7 +1,15 @@
-import { type ConfState, EMPTY_CONF_STATE } from '../conf-change'
+import { EMPTY_CONF_STATE } from '../conf-change'
 import { panic } from '../invariant'
 import { NO_ENTRIES } from '../message'
-import type { Entry, EntrySize, HardState, Snapshot, Storage, StorageError } from '../types'
+import type {
+  ConfState,
+  Entry,
+  EntrySize,
+  HardState,
+  Snapshot,
+  Storage,
+  StorageError,
+} from '../types'
 import { countEntries, limitSize } from './entry-size'
 
 const EMPTY_HARD_STATE: HardState = Object.freeze({ term: 0, vote: 0, commit: 0 })

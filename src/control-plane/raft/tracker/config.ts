@@ -1,6 +1,6 @@
-import type { ConfState } from '../conf-change'
 import { describeJoint, type JointConfig } from '../quorum/joint'
 import { describeMajority, sortedIds } from '../quorum/majority'
+import type { ConfState } from '../types'
 
 /**
  * The active membership: etcd-io/raft's `tracker.Config`. Voters and learners are disjoint.

@@ -15,8 +15,14 @@ import { AssumeCache } from '../../../client/assume-cache'
 import type { InformerSet } from '../../../client/informer'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
-import type { SchedulingDecision } from '../cycle'
-import { type FilterStep, normalizeScores, type PodRejection, type ScoreStep } from '../framework'
+import {
+  type DeviceScheduler,
+  type FilterStep,
+  normalizeScores,
+  type PodRejection,
+  type Rejection,
+  type ScoreStep,
+} from '../framework'
 import { allocationResult } from './allocation-result'
 import { Allocator, type Inventory, poolDevices, requestsOf } from './allocator'
 
@@ -44,7 +50,7 @@ const rejection = (reason: string) => ({
  * The extension points of kube-scheduler's DynamicResources plugin. It is loaded, and its informers
  * start, when the scheduler receives its first pod with `resourceClaims`.
  */
-export class Devices {
+export class Devices implements DeviceScheduler {
   readonly #env: ProcessEnv
   readonly #options: DevicesOptions
   readonly #claims: AssumeCache<ResourceClaim>
@@ -108,7 +114,7 @@ export class Devices {
   }
 
   /** PostFilter: deallocates a claim that ties only this pod to some nodes. Returns the message. */
-  postFilter(pod: Pod, { filtered }: SchedulingDecision): string {
+  postFilter(pod: Pod, filtered: readonly (readonly [string, Rejection])[]): string {
     const isTied = filtered.some(([, { reasons }]) => reasons.includes(notAvailable))
     const claim = this.#claimsOf(pod)?.find(
       ({ status: { allocation, reservedFor = [] } = {} }) =>

@@ -4,7 +4,7 @@ import type { Task } from '../../../sim/task'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { bindMount, mountAt, unmount } from '../../../userland/files/mounter'
 import { root } from '../../../userland/files/user'
-import { checkHostPathType } from '../volumes/pod-directories'
+import { checkHostPathType } from '../volumes/host-path'
 import { setVolumeOwnership } from './ownership'
 import {
   type SetUpResult,

@@ -10,8 +10,7 @@ import type { UserFiles } from '../../../userland/files/file-system'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { makePath } from '../../../userland/files/make-path'
 import { root } from '../../../userland/files/user'
-import { volumePluginsDirectory } from '../volumes/managed-volumes'
-import { podsDirectory } from '../volumes/pod-directories'
+import { podsDirectory, volumePluginsDirectory } from '../volumes/kubelet-directories'
 
 export const csiDirectory = `${volumePluginsDirectory}/csi`
 const dataFile = 'vol_data.json'

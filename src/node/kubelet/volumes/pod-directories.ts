@@ -1,12 +1,6 @@
 // Sets up the volumes that are directories on the node, like Kubernetes' emptyDir and hostPath
 // volume plugins.
-import type {
-  Container,
-  HostPathVolumeSource,
-  Pod,
-  Volume,
-  VolumeMount,
-} from '../../../api/generated/core-v1'
+import type { Container, Pod, Volume, VolumeMount } from '../../../api/generated/core-v1'
 import { mustQuantity, quantityValue } from '../../../api/machinery/quantity'
 import type { FileSystem } from '../../../userland/files/file-system'
 import { machineFiles } from '../../../userland/files/machine-files'
@@ -18,11 +12,12 @@ import { root } from '../../../userland/files/user'
 import type { Mount } from '../../runtime/cri'
 import { podLimitsOf } from '../containers/pod-resources'
 import type { PodContext } from '../pod-context'
+import { checkHostPathType } from './host-path'
+import { podsDirectory } from './kubelet-directories'
 import type { MountedVolume } from './managed-volumes'
 import { prepareSubPath } from './sub-paths'
 import type { ConfigVolumes } from './volumes'
 
-export const podsDirectory = '/var/lib/kubelet/pods'
 const emptyDirMode = 0o777
 const setgidBit = 0o2000
 
@@ -89,30 +84,6 @@ function tmpfsSize(pod: Pod, ...limits: readonly (string | number | undefined)[]
     podLimitsOf(pod).memoryLimitBytes ?? Number.POSITIVE_INFINITY,
     ...sizes.filter((bytes) => bytes > 0),
   )
-}
-
-const deviceTypes: { readonly [type: string]: readonly [device: boolean, what: string] } = {
-  Socket: [true, 'a socket file'],
-  CharDevice: [true, 'a character device'],
-  BlockDevice: [true, 'a block device'],
-}
-
-/** Creates a hostPath if its type asks for that. Returns the error if it has another type. */
-export function checkHostPathType(
-  { path, type = '' }: HostPathVolumeSource,
-  machine: FileSystem,
-): string | undefined {
-  const files = machine.for(root)
-  // For a hostPath without a type, the runtime creates a missing directory.
-  if (type === '' || type === 'DirectoryOrCreate') makePath(files, path)
-  if (type === 'FileOrCreate' && !files.exists(path)) files.touch(path)
-  const found = files.stat(path)
-  const actualType = found.ok ? found.value.type : undefined
-  if (type.startsWith('Directory'))
-    return actualType === 'folder' ? undefined : `${path} is not a directory`
-  if (type.startsWith('File')) return actualType === 'file' ? undefined : `${path} is not a file`
-  const kind = deviceTypes[type]
-  return kind && actualType !== 'device' ? `${path} is not ${kind[1]}` : undefined
 }
 
 /** Where a container's volumes come from. */

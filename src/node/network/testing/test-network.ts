@@ -9,8 +9,9 @@ import { type Datapath, datapath, datapathServiceName } from '../datapath'
 import { type KernelNetwork, kernelNetwork, type PodPort } from '../kernel'
 import { ipv6OfMachine } from '../machine-ipv6'
 import { type Balancer, balancerServiceName, PublicAddresses } from '../public-addresses'
-import type { HttpOutcome, Target } from '../request'
+import type { HttpOutcome } from '../request'
 import { RouteTable } from '../route-table'
+import type { Target } from '../target'
 
 export interface TestNode {
   readonly name: string

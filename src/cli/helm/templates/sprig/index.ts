@@ -2,7 +2,7 @@
 
 import { type Functions, func } from '../../../../std/go-template/signature'
 import { fail } from '../../../../std/go-template/syntax'
-import type { TemplateHost } from '../engine'
+import type { TemplateHost } from '../host'
 import { certificateFunctions } from './certificates'
 import { dateFunctions } from './dates'
 import { dictFunctions } from './dicts'

@@ -12,7 +12,8 @@ import type { Process } from '../../../process'
 import { type Body, readBody } from './body'
 import { emptyMeter, formatProgressMeter } from './meter'
 import { type CurlOptions, parseCurlOptions } from './options'
-import { buildRequest, type CurlError, transfer } from './transfer'
+import type { CurlError } from './result'
+import { buildRequest, transfer } from './transfer'
 
 const helpHint = "curl: try 'curl --help' or 'curl --manual' for more information\n"
 const redirectsMax = 50

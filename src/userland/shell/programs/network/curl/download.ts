@@ -7,7 +7,7 @@ import type { Process } from '../../../process'
 import { printHostAdvice } from '../addresses'
 import { tryDownload } from '../download'
 import type { CurlOptions } from './options'
-import type { CurlError, Transfer } from './transfer'
+import type { CurlError, Transfer } from './result'
 
 /** curl's exit code and `curl_easy_strerror` text for each reason. */
 const errors: { readonly [reason in DownloadError['reason']]: CurlError } = {

@@ -7,19 +7,8 @@ import type { Process } from '../../../process'
 import { familyOf, printHostAdvice } from '../addresses'
 import { transferFromInternet } from './download'
 import type { CurlOptions } from './options'
+import type { CurlError, Transfer } from './result'
 import { loadTlsConfig, withTls } from './tls'
-
-export interface Transfer {
-  readonly response: HttpResponse
-  readonly address: string
-}
-
-/** A failure of curl: its exit code and its error message. */
-export interface CurlError {
-  readonly code: number
-  readonly text: string
-  readonly isRefused?: boolean
-}
 
 /** Roughly how long Linux retries a TCP SYN before `connect` times out. */
 const tcpConnectTimeout = seconds(130)

@@ -1,0 +1,1 @@
+export type Finding = readonly [severity: 'INFO' | 'WARNING' | 'ERROR', text: string]
