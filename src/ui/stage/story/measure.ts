@@ -1,5 +1,5 @@
 // Reads the positions of the stage's items and text from the DOM and the layout.
-import type { Rect } from '../../base/rect'
+import { inflate, type Rect } from '../../base/rect'
 import type { Subject } from '../../session/ui-state'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
 import type { Obstacle } from './route'
@@ -104,8 +104,4 @@ export class StageMeasure {
       height: Math.round(height / zoom),
     }
   }
-}
-
-export function inflate({ x, y, width, height }: Rect, by: number): Rect {
-  return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by }
 }

@@ -2,13 +2,21 @@ import './story-marks.css'
 import { useViewport } from '@xyflow/react'
 import { useEffect, useRef, useState } from 'react'
 import type { Place } from '../../../lab/story'
-import { centre, contains, distance, overlaps, type Point, type Rect } from '../../base/rect'
+import {
+  centre,
+  contains,
+  distance,
+  inflate,
+  overlaps,
+  type Point,
+  type Rect,
+} from '../../base/rect'
 import { useSession } from '../../session/session'
 import { stageCommands } from '../../session/stage-commands'
 import { useStory } from '../../session/story-state'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
 import { useZoomLevel } from '../surface/zoom-level'
-import { inflate, StageMeasure } from './measure'
+import { StageMeasure } from './measure'
 import { placeSubjects } from './place-subjects'
 import { type Obstacle, routeArrow } from './route'
 

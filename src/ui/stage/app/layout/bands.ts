@@ -1,8 +1,7 @@
 // Each Helm release gets a horizontal band of the map, so that its frame encloses no other card.
 import { groupBy } from '../../../../std/group-by'
 import type { Rect } from '../../../base/rect'
-import { inflate } from '../../story/measure'
-import { boundsOf } from '../../surface/bounds'
+import { boundsOf, inflate } from '../../../base/rect'
 import type { RoleColumn } from './columns'
 import type { MapCard, MapLink, Placement } from './map'
 

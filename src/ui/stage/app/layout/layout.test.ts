@@ -1,7 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { overlaps, type Point, type Rect } from '../../../base/rect'
-import { inflate } from '../../story/measure'
+import { inflate, overlaps, type Point, type Rect } from '../../../base/rect'
 import { releaseFrames } from './bands'
 import { blendLayouts } from './blend'
 import {

@@ -1,6 +1,6 @@
 // The input and the output of the App view's layout. All lengths are stage pixels.
 import type { Point, Rect } from '../../../base/rect'
-import { boundsOf } from '../../surface/bounds'
+import { boundsOf } from '../../../base/rect'
 
 /** Selects a card's column. `group` cards are in a grid above the columns. */
 export type CardRole = 'visitors' | 'entry' | 'service' | 'workload' | 'attachment' | 'group'

@@ -1,7 +1,5 @@
 import { groupBy } from '../../../../std/group-by'
-import { overlaps, type Rect } from '../../../base/rect'
-import { inflate } from '../../story/measure'
-import { boundsOf } from '../../surface/bounds'
+import { boundsOf, inflate, overlaps, type Rect } from '../../../base/rect'
 import type { MapLink, Placement } from './map'
 
 const PADDING = 8

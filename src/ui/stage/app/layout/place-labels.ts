@@ -1,5 +1,4 @@
-import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
-import { boundsOf } from '../../surface/bounds'
+import { boundsOf, centre, overlaps, type Point, type Rect } from '../../../base/rect'
 import {
   carriesRequests,
   type MapLink,

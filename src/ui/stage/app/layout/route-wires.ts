@@ -1,7 +1,6 @@
 // Routes the wires. Each link has a sequence of candidate paths, from the simplest to a detour
 // through the gutters, and gets the first one that is clear of cards and of other wires.
-import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
-import { inflate } from '../../story/measure'
+import { centre, inflate, overlaps, type Point, type Rect } from '../../../base/rect'
 import { clamp, MARGIN } from './columns'
 import {
   type AppLayout,
