@@ -44,7 +44,7 @@ export function PodLegend() {
       {PODS.map(([state, word, meaning]) => (
         <li key={state} className="flex items-center gap-3">
           <span
-            className={`pod-cell pod-sample ${podToneClass[state]}`}
+            className={`pod-cell pod-sample ${podToneClass(state)}`}
             data-look={state}
             data-hue={1}
           >

@@ -72,7 +72,7 @@ export default function FilterPanel({ anchor, onClose }: Props) {
               {stateWords[state]}
             </>
           )}
-          tone={(state) => podToneClass[state]}
+          tone={podToneClass}
         />
         <div className="flex items-center justify-between pt-1">
           <button

@@ -1,37 +1,57 @@
+import {
+  Check,
+  CircleDot,
+  CircleHelp,
+  Flag,
+  Hourglass,
+  type LucideIcon,
+  Minus,
+  PowerOff,
+  RotateCw,
+  X,
+} from 'lucide-react'
+import type { Tone } from '../kinds/kind'
 import type { PodState, PodView } from '../kinds/pod/state'
-import { SpriteIcon, type SpriteIconName } from './sprite-icon'
 
-const ICONS: { readonly [state in Exclude<PodState, 'creating'>]: SpriteIconName } = {
-  unscheduled: 'Hourglass',
-  running: 'CircleDot',
-  ready: 'Check',
-  succeeded: 'Flag',
-  failed: 'X',
-  'backing-off': 'RotateCw',
-  terminating: 'Minus',
-  unknown: 'CircleHelp',
-  off: 'PowerOff',
+const ICONS: { readonly [state in Exclude<PodState, 'creating'>]: LucideIcon } = {
+  unscheduled: Hourglass,
+  running: CircleDot,
+  ready: Check,
+  succeeded: Flag,
+  failed: X,
+  'backing-off': RotateCw,
+  terminating: Minus,
+  unknown: CircleHelp,
+  off: PowerOff,
 }
 
-/** The theme.css tone class for each pod state. */
-export const podToneClass: { readonly [state in PodState]: string } = {
-  unscheduled: 'tone-amber',
-  creating: 'tone-blue',
-  running: 'tone-blue',
-  ready: 'tone-green',
-  succeeded: 'tone-green',
-  failed: 'tone-red',
-  'backing-off': 'tone-red',
-  terminating: 'tone-grey',
-  unknown: 'tone-grey',
-  off: 'tone-grey',
+/** The color of each pod state, for elements and for canvases. tokens.css has the values. */
+export const POD_TONES: { readonly [state in PodState]: Tone } = {
+  unscheduled: 'amber',
+  creating: 'blue',
+  running: 'blue',
+  ready: 'green',
+  succeeded: 'green',
+  failed: 'red',
+  'backing-off': 'red',
+  terminating: 'grey',
+  unknown: 'grey',
+  off: 'grey',
 }
+
+export function podToneClass(state: PodState): string {
+  return `tone-${POD_TONES[state]}`
+}
+
+/** The props of an icon inside a pod's cell. */
+export const CELL_ICON = { strokeWidth: 2.5, 'aria-hidden': true, className: 'shrink-0' } as const
 
 /** Renders the icon for a pod's state, or a progress ring while the pod is being created. */
 export function PodIcon({ view, size = 14 }: { readonly view: PodView; readonly size?: number }) {
   if (view.state === 'creating')
     return <ProgressRing part={0.15 + 0.85 * (view.progress ?? 0)} size={size} />
-  return <SpriteIcon icon={ICONS[view.state]} size={size} />
+  const Icon = ICONS[view.state]
+  return <Icon size={size} {...CELL_ICON} />
 }
 
 export function ProgressRing({ part, size }: { readonly part: number; readonly size: number }) {

@@ -19,7 +19,6 @@ import { Messages } from './messages/messages'
 import { LEGEND_HEIGHT, useSlowMode } from './messages/slow-mode'
 import { HeartbeatLines } from './planes/heartbeats'
 import { Planes } from './planes/planes'
-import { IconSpriteSheet } from './pods/icon-sprite-sheet'
 import { PodLayer } from './pods/pod-layer'
 import { SplitLine } from './split/split-line'
 import { StackList } from './stacks/stack-list'
@@ -98,12 +97,7 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
         style={spacingStyle(layout)}
         scrolls={model.workers.length <= SMALL_WORKERS_MAX && height * scale > frameSize.height}
         minimap={MINIMAP}
-        backdrop={
-          <>
-            <OverviewLayer painted={painted} />
-            <IconSpriteSheet />
-          </>
-        }
+        backdrop={<OverviewLayer painted={painted} />}
         overlay={
           <>
             <Suspense>

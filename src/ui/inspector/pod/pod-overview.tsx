@@ -62,7 +62,7 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
   return (
     <>
       <StatusSummary
-        tone={view.isBlocked ? 'tone-amber' : podToneClass[view.state]}
+        tone={view.isBlocked ? 'tone-amber' : podToneClass(view.state)}
         subject={subject}
         word={
           <>

@@ -157,7 +157,7 @@ export const AppPod = memo(function AppPod({ podKey, width, hue }: PodProps) {
           subject={{ kind: 'pod', key: podKey }}
           {...podAttributes({ pod, view, hue })}
           title={podTitle({ pod, view, hue })}
-          className={`pod-cell pod-row app-tile ${podToneClass[view.state]}`}
+          className={`pod-cell pod-row app-tile ${podToneClass(view.state)}`}
         >
           <PodIcon view={view} />
         </StageItem>

@@ -1,141 +1,155 @@
+// Paints pods on a canvas, for the overview and for the squares of a stack.
+import { groupBy } from '../../../std/group-by'
+import { inflate, type Point, type Rect } from '../../base/rect'
 import { FONT, widthOf } from '../../base/text-width'
 import { hueColors, type Palette } from '../../base/theme/palette'
 import type { PodState } from '../../kinds/pod/state'
+import { POD_TONES } from '../../marks/pod-icon'
 import type { StagePod } from '../pods/pod-index'
 
-interface CellStyle {
-  readonly fill?: keyof Palette
-  readonly stroke?: keyof Palette
-  readonly icon: keyof Palette
-  readonly dashed?: boolean
+interface CellShape {
+  /** A failure is solid, so that it stands out among a thousand pods. */
+  readonly box: 'soft' | 'solid' | 'outlined' | 'dashed'
+  /** An SVG path around 0,0 with a radius of 1. */
+  readonly icon: string
 }
 
-/**
- * The colors of a pod cell in each state. Problem states are darker than healthy ones, and an icon
- * distinguishes the states where it fits.
- */
-const CELL_STYLES: { readonly [state in PodState]: CellStyle } = {
-  unscheduled: { fill: 'surface', stroke: 'amber', icon: 'amber', dashed: true },
-  creating: { fill: 'blueSoft', icon: 'blue' },
-  running: { fill: 'blueSoft', stroke: 'blue', icon: 'blue' },
-  ready: { fill: 'greenSoft', icon: 'green' },
-  succeeded: { stroke: 'green', icon: 'green' },
-  failed: { fill: 'red', icon: 'surface' },
-  'backing-off': { fill: 'red', icon: 'surface' },
-  terminating: { fill: 'greySoft', stroke: 'grey', icon: 'grey' },
-  unknown: { stroke: 'grey', icon: 'grey', dashed: true },
-  off: { stroke: 'grey', icon: 'grey', dashed: true },
+const SHAPES: { readonly [state in PodState]: CellShape } = {
+  unscheduled: { box: 'dashed', icon: 'M-1,-1 H1 L-1,1 H1 Z' },
+  creating: { box: 'outlined', icon: 'M0,-1 A1,1 0 1 1 -.3,.95' },
+  running: { box: 'outlined', icon: 'M.6,0 A.6,.6 0 0 1 -.6,0 A.6,.6 0 0 1 .6,0' },
+  ready: { box: 'soft', icon: 'M-1,0 L-.3,.7 L1,-.7' },
+  succeeded: { box: 'outlined', icon: 'M-.6,1 V-1 L1,-.4 L-.6,0' },
+  failed: { box: 'solid', icon: 'M-1,-1 L1,1 M1,-1 L-1,1' },
+  'backing-off': { box: 'solid', icon: 'M1,0 A1,1 0 1 1 0,-1' },
+  terminating: { box: 'outlined', icon: 'M-1,0 H1' },
+  unknown: { box: 'dashed', icon: 'M-.6,-.4 A.6,.6 0 1 1 .2,.17 L0,.4 M0,.8 V1' },
+  off: { box: 'dashed', icon: 'M0,-1 V0 M.7,-.7 A1,1 0 1 1 -.7,-.7' },
 }
-/** Pod cells below this size are painted as plain squares in the icon's color. */
+/** Pod cells below this size are painted as plain squares. */
 const TINY = 5
 /** Pod cells of at least this size draw their state icon with a thicker line. */
 const BOLD_ICON_MIN = 9
-/**
- * Pod cells of at least this height get rounded corners, with a radius of RADIUS_FRACTION of the
- * height.
- */
-const ROUND = 12
+/** Pod cells of at least this height get rounded corners. */
+const ROUNDED_MIN = 12
 const RADIUS_FRACTION = 0.2
 const DIMMED_ALPHA = 0.22
-
-/** The forms of a pod cell's label, longest first. The first that fits is painted. */
-export type CellLabel = readonly string[]
-
-interface CellBounds {
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}
-
-interface Label {
-  readonly text: string
-  readonly x: number
-  readonly y: number
-  readonly size: number
-}
-
-/** The pod cells that share one state, hue and opacity. */
-interface Batch {
-  readonly state: PodState
-  /** Undefined unless the pods are ready, because any other state overrides the hue. */
-  readonly hue: number | undefined
-  readonly matchesFilter: boolean
-  /** Six numbers per cell, in screen pixels: x, y, width, height, and the x and y of its icon. */
-  readonly cells: number[]
-  readonly labels: Label[]
-  /**
-   * The bottom right corners (x, y) of unlabeled cells whose pods have the latest revision. Each
-   * gets a notch instead of a label.
-   */
-  readonly notches: number[]
-}
-
-const CELL_STRIDE = 6
 const LABEL_MAX = 12
 /** The smallest readable font size for a cell label, in pixels. */
 const LABEL_MIN = 7.5
 const LABEL_WEIGHT = 600
 const NOTCH_MIN = 6
 
-/** Groups pod cells by style, so that all cells of one style are painted in a single batch. */
-export class CellBatches {
-  readonly #batches = new Map<string | number, Batch>()
-
-  add(pod: StagePod, bounds: CellBounds, label?: CellLabel): void {
-    const { matchesFilter, revision } = pod
-    const { state } = pod.view
-    const hue = state === 'ready' ? pod.hue : undefined
-    const name = hue !== undefined && matchesFilter ? hue : `${state} ${hue} ${matchesFilter}`
-    let batch = this.#batches.get(name)
-    if (!batch) {
-      batch = { state, hue, matchesFilter, cells: [], labels: [], notches: [] }
-      this.#batches.set(name, batch)
-    }
-    const { x, y, width, height } = bounds
-    const r = iconRadius(bounds)
-    const placedLabel = label && (labelBeside(bounds, r, label) ?? labelBelow(bounds, label))
-    if (placedLabel) batch.labels.push(placedLabel)
-    else if (revision?.latest && height >= NOTCH_MIN) batch.notches.push(x + width, y + height)
-    const isBelow = placedLabel !== undefined && placedLabel.y > y + height / 2
-    const middle = isBelow ? height * 0.32 : height / 2
-    const across = isBelow ? width / 2 : Math.min(width / 2, 4 + 2 * r)
-    batch.cells.push(x, y, width, height, x + across, y + middle)
-  }
-
-  paint(ctx: CanvasRenderingContext2D, theme: Palette, size: number): void {
-    // This setting turns ligatures off, so that `2x4` in a name stays as it is.
-    ctx.textRendering = 'optimizeSpeed'
-    for (const batch of this.#batches.values()) {
-      const { state, hue, matchesFilter } = batch
-      const { strong, soft } = hueColors(theme, hue)
-      const palette = hue === undefined ? theme : { ...theme, green: strong, greenSoft: soft }
-      ctx.globalAlpha = matchesFilter ? 1 : DIMMED_ALPHA
-      if (size < TINY) {
-        const { icon } = CELL_STYLES[state]
-        paintTiny(ctx, batch.cells, palette[icon === 'surface' ? 'red' : icon])
-      } else {
-        paintBatch(ctx, batch.cells, state, palette, size >= BOLD_ICON_MIN)
-        paintLabels(ctx, batch, palette[CELL_STYLES[state].icon])
-      }
-    }
-    ctx.globalAlpha = 1
-  }
+export interface PaintedCell {
+  readonly pod: StagePod
+  /** The cell's rectangle, in the canvas's pixels. */
+  readonly rect: Rect
+  /** The forms of the cell's label, longest first. The first that fits is painted. */
+  readonly names?: readonly string[]
 }
 
-function iconRadius({ width, height }: CellBounds): number {
-  return Math.min(7, Math.min(width, height) * 0.26)
+interface Label extends Point {
+  readonly text: string
+  readonly size: number
+}
+
+/** Paints the cells in batches that share a look. `size` is the height of the smallest cell. */
+export function paintCells(
+  ctx: CanvasRenderingContext2D,
+  palette: Palette,
+  { cells, size }: { readonly cells: readonly PaintedCell[]; readonly size: number },
+): void {
+  // This setting turns ligatures off, so that `2x4` in a name stays as it is.
+  ctx.textRendering = 'optimizeSpeed'
+  for (const batch of groupBy(cells, ({ pod }) => lookOf(pod)).values()) {
+    const { view, hue, matchesFilter } = batch[0]!.pod
+    const tone = POD_TONES[view.state]
+    const { box, icon } = SHAPES[view.state]
+    const { strong, soft } =
+      view.state === 'ready'
+        ? hueColors(palette, hue)
+        : { strong: palette[tone], soft: palette.surface }
+    ctx.globalAlpha = matchesFilter ? 1 : DIMMED_ALPHA
+    ctx.strokeStyle = strong
+    ctx.fillStyle = box === 'solid' || size < TINY ? strong : soft
+    if (size < TINY) {
+      for (const { rect } of batch) ctx.fillRect(rect.x, rect.y, rect.width, rect.height)
+      continue
+    }
+    paintBoxes(ctx, batch, box)
+    ctx.strokeStyle = ctx.fillStyle = box === 'solid' ? palette.surface : strong
+    ctx.lineWidth = size >= BOLD_ICON_MIN ? 1.6 : 1
+    paintContents(ctx, batch, new Path2D(icon))
+  }
+  ctx.globalAlpha = 1
+}
+
+/** Returns a key that pods of the same look share. Any state but Ready overrides the hue. */
+function lookOf({ view: { state }, hue, matchesFilter }: StagePod): string | number {
+  const look = state === 'ready' ? hue : state
+  return matchesFilter ? look : `dimmed ${look}`
+}
+
+function paintBoxes(
+  ctx: CanvasRenderingContext2D,
+  cells: readonly PaintedCell[],
+  box: CellShape['box'],
+): void {
+  const hasOutline = box === 'outlined' || box === 'dashed'
+  ctx.beginPath()
+  for (const { rect } of cells) {
+    const { x, y, width, height } = hasOutline ? inflate(rect, -0.5) : rect
+    if (height < ROUNDED_MIN) ctx.rect(x, y, width, height)
+    else ctx.roundRect(x, y, width, height, height * RADIUS_FRACTION)
+  }
+  ctx.fill()
+  if (!hasOutline) return
+  ctx.lineWidth = 1
+  ctx.setLineDash(box === 'dashed' ? [2, 2] : [])
+  ctx.stroke()
+  ctx.setLineDash([])
+}
+
+/** Paints each cell's icon and label. Without a label, a notch marks the latest revision. */
+function paintContents(
+  ctx: CanvasRenderingContext2D,
+  cells: readonly PaintedCell[],
+  icon: Path2D,
+): void {
+  const [icons, notches] = [new Path2D(), new Path2D()]
+  const notch = new Path2D('M-4,0 H0 V-4')
+  ctx.textBaseline = 'middle'
+  ctx.textAlign = 'left'
+  for (const { pod, rect, names } of cells) {
+    const { x, y, width, height } = rect
+    const radius = Math.min(7, Math.min(width, height) * 0.26)
+    const beside = names && labelBeside(rect, radius, names)
+    const label = beside ?? (names && labelBelow(rect, names))
+    const isAboveLabel = label !== beside
+    const iconX = x + (isAboveLabel ? width / 2 : Math.min(width / 2, 4 + 2 * radius))
+    const iconY = y + height * (isAboveLabel ? 0.32 : 0.5)
+    icons.addPath(icon, { a: radius, d: radius, e: iconX, f: iconY })
+    if (label) {
+      const font = `${LABEL_WEIGHT} ${label.size}px ${FONT}`
+      if (ctx.font !== font) ctx.font = font
+      ctx.fillText(label.text, label.x, label.y)
+    } else if (pod.revision?.latest && height >= NOTCH_MIN) {
+      notches.addPath(notch, { e: x + width, f: y + height })
+    }
+  }
+  ctx.stroke(icons)
+  ctx.fill(notches)
 }
 
 /** Positions a label to the right of the cell's icon. Undefined if it doesn't fit. */
 function labelBeside(
-  { x, y, width, height }: CellBounds,
-  r: number,
-  label: CellLabel,
+  { x, y, width, height }: Rect,
+  iconRadius: number,
+  names: readonly string[],
 ): Label | undefined {
   const size = Math.min(LABEL_MAX, height * 0.66)
-  const start = 7 + 3.2 * r
-  const text = size < LABEL_MIN ? undefined : fittingText(label, (width - start - 3) / size)
+  const start = 7 + 3.2 * iconRadius
+  const text = fittingName(names, size, width - start - 3)
   return text === undefined ? undefined : { text, x: x + start, y: y + height / 2, size }
 }
 
@@ -143,160 +157,15 @@ function labelBeside(
  * Positions a label below the cell's icon, for cells that are roughly square. Undefined if it
  * doesn't fit.
  */
-function labelBelow({ x, y, width, height }: CellBounds, label: CellLabel): Label | undefined {
+function labelBelow({ x, y, width, height }: Rect, names: readonly string[]): Label | undefined {
   const size = Math.min(LABEL_MAX, height * 0.42)
-  const text = size < LABEL_MIN ? undefined : fittingText(label, (width - 2) / size)
+  const text = fittingName(names, size, width - 2)
   if (text === undefined) return undefined
   const start = (width - widthOf(text, LABEL_WEIGHT) * size) / 2
   return { text, x: x + start, y: y + height * 0.76, size }
 }
 
-function fittingText(label: CellLabel, maxWidth: number): string | undefined {
-  return label.find((text) => widthOf(text, LABEL_WEIGHT) <= maxWidth)
-}
-
-function paintLabels(
-  ctx: CanvasRenderingContext2D,
-  { labels, notches }: Batch,
-  color: string,
-): void {
-  ctx.fillStyle = color
-  ctx.textBaseline = 'middle'
-  ctx.textAlign = 'left'
-  for (const { text, x, y, size } of labels) {
-    const font = `${LABEL_WEIGHT} ${size}px ${FONT}`
-    if (ctx.font !== font) ctx.font = font
-    ctx.fillText(text, x, y)
-  }
-  if (notches.length === 0) return
-  ctx.beginPath()
-  for (let i = 0; i < notches.length; i += 2) {
-    const [x, y] = [notches[i]!, notches[i + 1]!]
-    ctx.moveTo(x - 4, y)
-    ctx.lineTo(x, y)
-    ctx.lineTo(x, y - 4)
-  }
-  ctx.fill()
-}
-
-function paintTiny(ctx: CanvasRenderingContext2D, cells: readonly number[], color: string): void {
-  ctx.fillStyle = color
-  for (let i = 0; i < cells.length; i += CELL_STRIDE) {
-    ctx.fillRect(cells[i]!, cells[i + 1]!, cells[i + 2]!, cells[i + 3]!)
-  }
-}
-
-function paintBatch(
-  ctx: CanvasRenderingContext2D,
-  cells: readonly number[],
-  state: PodState,
-  palette: Palette,
-  isIconBold: boolean,
-): void {
-  const style = CELL_STYLES[state]
-  if (style.fill) {
-    ctx.fillStyle = palette[style.fill]
-    traceOutlines(ctx, cells, 0)
-    ctx.fill()
-  }
-  if (style.stroke) {
-    ctx.strokeStyle = palette[style.stroke]
-    ctx.lineWidth = 1
-    if (style.dashed) ctx.setLineDash([2, 2])
-    traceOutlines(ctx, cells, 0.5)
-    ctx.stroke()
-    ctx.setLineDash([])
-  }
-  ctx.strokeStyle = palette[style.icon]
-  ctx.lineWidth = isIconBold ? 1.6 : 1
-  ctx.beginPath()
-  for (let i = 0; i < cells.length; i += CELL_STRIDE) {
-    const r = Math.min(7, Math.min(cells[i + 2]!, cells[i + 3]!) * 0.26)
-    traceIcon(ctx, state, cells[i + 4]!, cells[i + 5]!, r)
-  }
-  ctx.stroke()
-}
-
-/**
- * Builds a path of the cells' outlines, inset by `inset` pixels. Corners are rounded if the cell is
- * large enough.
- */
-function traceOutlines(
-  ctx: CanvasRenderingContext2D,
-  cells: readonly number[],
-  inset: number,
-): void {
-  ctx.beginPath()
-  for (let i = 0; i < cells.length; i += CELL_STRIDE) {
-    const x = cells[i]! + inset
-    const y = cells[i + 1]! + inset
-    const width = cells[i + 2]! - 2 * inset
-    const height = cells[i + 3]! - 2 * inset
-    if (height < ROUND) ctx.rect(x, y, width, height)
-    else ctx.roundRect(x, y, width, height, height * RADIUS_FRACTION)
-  }
-}
-
-/** Adds the icon of a pod state to the current path, centered on x, y with radius r. */
-function traceIcon(
-  ctx: CanvasRenderingContext2D,
-  state: PodState,
-  x: number,
-  y: number,
-  r: number,
-): void {
-  switch (state) {
-    case 'ready':
-      ctx.moveTo(x - r, y)
-      ctx.lineTo(x - r * 0.3, y + r * 0.7)
-      ctx.lineTo(x + r, y - r * 0.7)
-      break
-    case 'failed':
-      ctx.moveTo(x - r, y - r)
-      ctx.lineTo(x + r, y + r)
-      ctx.moveTo(x + r, y - r)
-      ctx.lineTo(x - r, y + r)
-      break
-    case 'backing-off':
-      ctx.moveTo(x + r, y)
-      ctx.arc(x, y, r, 0, Math.PI * 1.5)
-      break
-    case 'creating':
-      ctx.moveTo(x, y - r)
-      ctx.arc(x, y, r, -Math.PI / 2, Math.PI * 0.6)
-      break
-    case 'running':
-      ctx.moveTo(x + r * 0.6, y)
-      ctx.arc(x, y, r * 0.6, 0, Math.PI * 2)
-      break
-    case 'terminating':
-      ctx.moveTo(x - r, y)
-      ctx.lineTo(x + r, y)
-      break
-    case 'unscheduled':
-      ctx.moveTo(x - r, y - r)
-      ctx.lineTo(x + r, y - r)
-      ctx.lineTo(x - r, y + r)
-      ctx.lineTo(x + r, y + r)
-      ctx.closePath()
-      break
-    case 'succeeded':
-      ctx.moveTo(x - r * 0.6, y + r)
-      ctx.lineTo(x - r * 0.6, y - r)
-      ctx.lineTo(x + r, y - r * 0.4)
-      ctx.lineTo(x - r * 0.6, y)
-      break
-    case 'off':
-      ctx.moveTo(x, y - r)
-      ctx.lineTo(x, y)
-      ctx.moveTo(x + r * Math.SQRT1_2, y - r * Math.SQRT1_2)
-      ctx.arc(x, y, r, -Math.PI / 4, Math.PI * 1.25)
-      break
-    case 'unknown':
-      ctx.moveTo(x - r * 0.6, y - r * 0.4)
-      ctx.arc(x, y - r * 0.4, r * 0.6, Math.PI, Math.PI * 2.4)
-      ctx.lineTo(x, y + r * 0.4)
-      ctx.moveTo(x, y + r * 0.8)
-      ctx.lineTo(x, y + r)
-  }
+function fittingName(names: readonly string[], size: number, width: number): string | undefined {
+  if (size < LABEL_MIN) return undefined
+  return names.find((name) => widthOf(name, LABEL_WEIGHT) * size <= width)
 }

@@ -8,7 +8,7 @@ import { trafficLabelRect } from '../planes/plane-labels'
 import { type LocationPods, type StagePod, WAITING } from '../pods/pod-index'
 import type { MachineSummary } from './machine-summaries'
 import { LABELED_MIN, type OverviewScene } from './overview-scene'
-import { CellBatches, type CellLabel } from './paint-cells'
+import { type PaintedCell, paintCells } from './paint-cells'
 import { paintMachine } from './paint-machine'
 import { isVisible, type PaintTarget, toScreen, traceBox } from './paint-target'
 import { paintNameAndCount, paintText } from './paint-text'
@@ -321,7 +321,7 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
 }
 
 /** Returns a pod's name and its visibly shortened forms, after its revision during a rollout. */
-function labelOf({ pod, revision }: StagePod): CellLabel {
+function namesOf({ pod, revision }: StagePod): readonly string[] {
   const { head, tail, isTailRandom } = nameParts(pod)
   const cut = [`${head}…${tail.slice(1)}`, ...(isTailRandom ? [`${head}…`] : [])]
   const names = [pod.metadata.name, ...cut, `…${tail.slice(1) || head}`]
@@ -334,21 +334,21 @@ function paintPods(target: PaintTarget, scene: OverviewScene, locations: Iterabl
   const { ctx, palette, view } = target
   const { layout, cells, grids } = scene
   const { x, y, zoom } = view
-  const batches = new CellBatches()
+  const painted: PaintedCell[] = []
   let smallest = Number.POSITIVE_INFINITY
   for (const location of locations) {
     const { pods, slots } = cells.podIndex.locations.get(location) ?? NO_PODS
     const card = location === WAITING ? layout.waiting : layout.machines.get(location)
     if (!card || !isVisible(view, toScreen(view, card))) continue
-    for (let i = 0; i < pods.length; i += 1) {
-      const rect = grids.rectOf(pods[i]!, slots[i]!)
+    for (const [index, pod] of pods.entries()) {
+      const rect = grids.rectOf(pod, slots[index]!)
       if (!rect) continue
       const width = Math.max(1, rect.width * zoom)
       const height = Math.max(1, rect.height * zoom)
       smallest = Math.min(smallest, height)
       const at = { x: rect.x * zoom + x, y: rect.y * zoom + y, width, height }
-      batches.add(pods[i]!, at, height < LABELED_MIN ? undefined : labelOf(pods[i]!))
+      painted.push({ pod, rect: at, names: height < LABELED_MIN ? undefined : namesOf(pod) })
     }
   }
-  batches.paint(ctx, palette, smallest)
+  paintCells(ctx, palette, { cells: painted, size: smallest })
 }

@@ -24,8 +24,6 @@ import { type LocationPods, type PodIndex, type StagePod, WAITING } from './pod-
 export interface Cell {
   /** The pod's `namespace/name`, or `stack:…` for several pods shown as a count. */
   readonly id: string
-  /** The cell's index in the grid of its machine or of the waiting area. */
-  readonly slot: number
   readonly rect: Rect
   readonly scale: number
   readonly size: CellSize
@@ -228,9 +226,8 @@ export class CellAllocator {
     slots.sync(items.map(({ id }) => id))
     slots.compact(gridCapacity(grid))
     const cells = items.map(({ id, pods, name }) => {
-      const slot = slots.get(id)!
       const { scale, squares } = grid
-      return { id, slot, pods, name, size, scale, squares, rect: cellRect(grid, slot) }
+      return { id, pods, name, size, scale, squares, rect: cellRect(grid, slots.get(id)!) }
     })
     const byPod = new Map<string, Cell>()
     for (const cell of cells) for (const { key } of cell.pods) byPod.set(key, cell)
@@ -244,7 +241,7 @@ function workerPlan(body: Rect, size: RowSize): Plan {
   return { grid: workerGrid(body, size), size, body }
 }
 
-export function sameGrid(a: CellGrid, b: CellGrid): boolean {
+function sameGrid(a: CellGrid, b: CellGrid): boolean {
   return (
     a.x === b.x &&
     a.y === b.y &&

@@ -24,11 +24,6 @@ interface Props {
    * detail zoom level.
    */
   readonly detail: number
-  /**
-   * The cell's CSS `grid-area`. If undefined, the cell is positioned with a transform, and its
-   * moves are animated.
-   */
-  readonly area?: string
   /** The pod's next deadline from the lab, used if the API shows no countdown. */
   readonly timer?: LabTimer
   /** The pod's latest metrics. Undefined if there are none, or if the stage has too many pods. */
@@ -48,7 +43,7 @@ export function podSubject(key: string): Subject {
  * The cell of a single pod. The DOM element is reused when the pod is bound, so that it slides from
  * the waiting area to its node.
  */
-export const PodCell = memo(function PodCell({ cell, detail, area, timer, sample }: Props) {
+export const PodCell = memo(function PodCell({ cell, detail, timer, sample }: Props) {
   const entry = cell.pods[0]!
   const { pod, view, matchesFilter, mismatch } = entry
   const rate = usePodRate(entry.key)
@@ -64,8 +59,8 @@ export const PodCell = memo(function PodCell({ cell, detail, area, timer, sample
       data-detail={detail > 1 || undefined}
       data-dim={!matchesFilter || undefined}
       data-truth={mismatch}
-      className={`pod-cell ${podToneClass[view.state]}`}
-      style={cellStyle(cell, area)}
+      className={`pod-cell ${podToneClass(view.state)}`}
+      style={cellStyle(cell)}
     >
       {detail > 1 ? (
         <Detail maxFactor={detail} available={cell.rect} lines={podDetailLines(entry)}>
@@ -94,8 +89,7 @@ function PodUsageBar({ owner, use }: { readonly owner: string; readonly use: Res
   return isAutoscaled || isHighUse(use) ? <UsageBar use={use} /> : null
 }
 
-export function cellStyle({ rect, scale }: Cell, area?: string): CSSProperties {
-  if (area) return { gridArea: area }
+export function cellStyle({ rect, scale }: Cell): CSSProperties {
   const scaling = scale === 1 ? '' : ` scale(${scale})`
   return {
     width: rect.width / scale,
@@ -107,7 +101,6 @@ export function cellStyle({ rect, scale }: Cell, area?: string): CSSProperties {
 function sameProps(a: Props, b: Props): boolean {
   return (
     a.detail === b.detail &&
-    a.area === b.area &&
     a.timer === b.timer &&
     a.sample === b.sample &&
     a.cell.pods[0] === b.cell.pods[0] &&

@@ -1,10 +1,10 @@
+import { Check, CircleDashed, CircleDot, Flag, type LucideIcon, RotateCw, X } from 'lucide-react'
 import { formatCount } from '../../base/words'
 import { type ContainerView, containerViews } from '../../kinds/pod/container-view'
 import { podIp } from '../../kinds/pod/phase'
 import { CountdownText } from '../../marks/countdown'
-import { PodIcon } from '../../marks/pod-icon'
+import { CELL_ICON, PodIcon } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
-import { SpriteIcon, type SpriteIconName } from '../../marks/sprite-icon'
 import type { StagePod } from './pod-index'
 
 /**
@@ -48,13 +48,13 @@ export function podDetailLines(entry: StagePod): readonly string[] {
   ]
 }
 
-const STATE_ICONS: { readonly [state in ContainerView['state']]: SpriteIconName } = {
-  waiting: 'CircleDashed',
-  'backing-off': 'RotateCw',
-  running: 'CircleDot',
-  ready: 'Check',
-  succeeded: 'Flag',
-  failed: 'X',
+const STATE_ICONS: { readonly [state in ContainerView['state']]: LucideIcon } = {
+  waiting: CircleDashed,
+  'backing-off': RotateCw,
+  running: CircleDot,
+  ready: Check,
+  succeeded: Flag,
+  failed: X,
 }
 
 function restartsText({ restarts }: ContainerView): string {
@@ -63,9 +63,10 @@ function restartsText({ restarts }: ContainerView): string {
 
 function ContainerLine({ view }: { readonly view: ContainerView }) {
   const { container, state, word, probes } = view
+  const Icon = STATE_ICONS[state]
   return (
     <span className="detail-line" title={container.image}>
-      <SpriteIcon icon={STATE_ICONS[state]} size={11} />
+      <Icon size={11} {...CELL_ICON} />
       <span className="detail-word">{container.name}</span>
       <span className="shrink-0">{word}</span>
       <span className="shrink-0 tabular-nums">{restartsText(view)}</span>

@@ -1,10 +1,11 @@
 import './pod-cell.css'
-import { Gauge } from 'lucide-react'
+import { Gauge, RotateCw } from 'lucide-react'
 import { widthOf } from '../../base/text-width'
 import { formatCount } from '../../base/words'
 import type { LabTimer } from '../../kinds/kind'
 import type { PodUse } from '../../kinds/load/usage'
 import { nameParts, shortImages } from '../../kinds/pod/names'
+import { CELL_ICON } from '../../marks/pod-icon'
 import {
   availableNameWidth,
   CELL_METRICS,
@@ -14,7 +15,6 @@ import {
   textWidth,
 } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
-import { SpriteIcon } from '../../marks/sprite-icon'
 import { usageLines } from '../load/pod-usage'
 import type { ShownPod } from './pod-index'
 import { PodStatusIcon } from './pod-status-icon'
@@ -126,7 +126,7 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
       )}
       {view.restarts > 0 && (
         <span className="pod-restarts" title={restarts}>
-          {!spellsRestarts && <SpriteIcon icon="RotateCw" size={10} />}
+          {!spellsRestarts && <RotateCw size={10} {...CELL_ICON} />}
           {spellsRestarts ? restarts : view.restarts}
         </span>
       )}

@@ -41,7 +41,7 @@ export const PodRow = memo(function PodRow({ podKey, width, note }: Props) {
       subject={{ kind: 'pod', key: podKey }}
       {...podAttributes(entry)}
       title={podTitle(entry)}
-      className={`pod-cell pod-row ${podToneClass[entry.view.state]}`}
+      className={`pod-cell pod-row ${podToneClass(entry.view.state)}`}
     >
       <PodLabel
         entry={entry}

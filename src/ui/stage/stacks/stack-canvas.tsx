@@ -5,7 +5,7 @@ import { useUi } from '../../session/ui-state'
 import { selectByClick } from '../close-ups/double-click'
 import { type FineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
-import { CellBatches } from '../overview/paint-cells'
+import { paintCells } from '../overview/paint-cells'
 import { podSubject } from '../pods/pod-cell'
 import type { StagePod } from '../pods/pod-index'
 import { podTitle } from '../pods/pod-label'
@@ -41,13 +41,10 @@ export function StackCanvas({ pods, squares, width, height }: Props) {
     if (!ctx) return
     slots.current.sync(pods.map(({ key }) => key))
     slots.current.compact(roundUpToStep(pods.length))
-    const batches = new CellBatches()
-    for (const pod of pods) {
-      batches.add(pod, squareOf(pod, squares, slots.current))
-    }
+    const cells = pods.map((pod) => ({ pod, rect: squareOf(pod, squares, slots.current) }))
     ctx.setTransform(RATIO, 0, 0, RATIO, 0, 0)
     ctx.clearRect(0, 0, width, height)
-    batches.paint(ctx, palette, squares.pitch)
+    paintCells(ctx, palette, { cells, size: squares.pitch })
     if (selected) {
       const { x, y, width: side } = squareOf(selected, squares, slots.current)
       ctx.strokeStyle = palette.accent

@@ -18,15 +18,13 @@ const SHARES_WIDTH = 20
 interface Props {
   readonly cell: Cell
   readonly detail: number
-  /** The cell's CSS `grid-area`. If undefined, the cell is positioned with a transform. */
-  readonly area?: string
 }
 
 /**
  * The cell of a stack: several pods shown as a count, colored by the most severe state. Clicking it
  * lists the pods.
  */
-export const StackCell = memo(function StackCell({ cell, detail, area }: Props) {
+export const StackCell = memo(function StackCell({ cell, detail }: Props) {
   const { pods, name = '' } = cell
   const counts = countPodsByState(cell)
   const worst = counts[0]!.state
@@ -49,8 +47,8 @@ export const StackCell = memo(function StackCell({ cell, detail, area }: Props) 
       data-revision={revision}
       data-detail={detail > 1 || undefined}
       data-dim={!pods.some(({ matchesFilter }) => matchesFilter) || undefined}
-      className={`pod-cell pod-stack ${podToneClass[worst]}`}
-      style={cellStyle(cell, area)}
+      className={`pod-cell pod-stack ${podToneClass(worst)}`}
+      style={cellStyle(cell)}
     >
       {detail > 1 ? (
         <StackDetail cell={cell} counts={counts} maxFactor={detail} />
@@ -116,7 +114,7 @@ function Shares({
       {counts.map(({ state, count }) => (
         <span
           key={state}
-          className={podToneClass[state]}
+          className={podToneClass(state)}
           data-state={state}
           style={{ width: `${(100 * count) / total}%` }}
         />

@@ -1,7 +1,7 @@
+import { Layers2 } from 'lucide-react'
 import { nameParts } from '../../kinds/pod/names'
-import { PodIcon, podToneClass } from '../../marks/pod-icon'
+import { CELL_ICON, PodIcon, podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
-import { SpriteIcon } from '../../marks/sprite-icon'
 import type { Cell } from '../pods/cell-allocator'
 import { Detail } from '../pods/detail'
 import { linesFit, measureLines, neededScale } from '../pods/detail-size'
@@ -38,7 +38,7 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
   return (
     <Detail maxFactor={maxFactor} available={rect} lines={lines}>
       <span className="detail-title">
-        <SpriteIcon icon="Layers2" size={14} />
+        <Layers2 size={14} {...CELL_ICON} />
         {revision && <RevisionTag {...revision} />}
         <b>{name === '' ? 'Other' : name}</b> ×{pods.length}
       </span>
@@ -48,7 +48,7 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
           style={{ gridTemplateColumns: `repeat(${columns}, max-content)` }}
         >
           {pods.map((entry, index) => (
-            <span key={entry.key} className={`detail-line ${podToneClass[entry.view.state]}`}>
+            <span key={entry.key} className={`detail-line ${podToneClass(entry.view.state)}`}>
               <PodIcon view={entry.view} size={11} />
               {names[index]}
             </span>

@@ -102,7 +102,7 @@ function List({ cell }: { readonly cell: Cell }) {
           <li key={entry.key} className="h-6">
             <button
               type="button"
-              className={`pod-cell pod-row ${podToneClass[entry.view.state]}`}
+              className={`pod-cell pod-row ${podToneClass(entry.view.state)}`}
               data-look={entry.view.state}
               data-hue={entry.hue}
               title={podTitle(entry)}

@@ -95,7 +95,7 @@ function Pods({ pods = [], missingPods = 0 }: Gap) {
         return (
           <i
             key={pod.metadata.uid}
-            className={podToneClass[view.state]}
+            className={podToneClass(view.state)}
             title={`${pod.metadata.name}: ${view.word}`}
           >
             <PodIcon view={view} />
