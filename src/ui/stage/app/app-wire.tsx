@@ -3,8 +3,7 @@ import type { Point } from '../../base/rect'
 import { objectAttribute } from '../../kinds/graph/graph'
 import { relationSubject } from '../../kinds/graph/relation-subject'
 import { sameSubject, useUi } from '../../session/ui-state'
-import { roundedPath } from '../layout/wires'
-import { pointAt } from '../messages/message-path'
+import { pointAt, roundedPath } from '../layout/polyline'
 import { FlowWire } from '../requests/flow-wire'
 import type { StageEdge } from '../surface/surface-geometry'
 import { WireHit } from '../surface/wire'
@@ -81,7 +80,7 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
 
 /** The mark of an optional call. */
 function Ring({ points }: Pick<StageEdge, 'points'>) {
-  const { x, y } = pointAt({ points, curved: false }, 0.7)
+  const { x, y } = pointAt(points, 0.7)
   return <circle className="app-ring" cx={x} cy={y} r={4} />
 }
 

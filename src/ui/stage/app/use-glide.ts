@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import { prefersReducedMotion } from '../surface/reduced-motion'
 import { blendLayouts } from './layout/blend'
 import type { AppLayout } from './layout/map'
 
@@ -10,8 +11,7 @@ const GLIDING_CARDS_MAX = 120
 export function useGlide(target: AppLayout): AppLayout {
   const [frame, setFrame] = useState({ target, layout: target })
   const drawn = useRef(target)
-  const isInstant =
-    target.cards.size > GLIDING_CARDS_MAX || matchMedia('(prefers-reduced-motion: reduce)').matches
+  const isInstant = target.cards.size > GLIDING_CARDS_MAX || prefersReducedMotion()
   useEffect(() => {
     const from = drawn.current
     const startMs = performance.now()

@@ -16,9 +16,10 @@ import { masterSlots, workerSlots } from './component-slots'
 import { squareAt } from './fine-grid'
 import { gapPath } from './gap-path'
 import { heartbeatPath } from './heartbeat-path'
+import { roundedPath } from './polyline'
 import { Slots } from './slots'
 import { layOutStage, type StageInput, type StageLayout } from './stage-layout'
-import { entranceWire, roundedPath } from './wires'
+import { entranceWire } from './wires'
 import type { ChainOutline } from './workload-row'
 
 function machines(role: string, count: number): string[] {

@@ -3,44 +3,6 @@ import { centre, type Point, type Rect } from '../../base/rect'
 import { GAP, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
 
-const RADIUS = 7
-
-/** Returns an SVG path of straight segments through the points, with rounded corners. */
-export function roundedPath(points: readonly Point[]): string {
-  const [first, ...rest] = points.filter((p, i) => i === 0 || !samePoint(p, points[i - 1]!))
-  if (!first) return ''
-  let path = `M${round(first.x)},${round(first.y)}`
-  let from = first
-  rest.forEach((corner, index) => {
-    const next = rest[index + 1]
-    if (!next) {
-      path += `L${round(corner.x)},${round(corner.y)}`
-      return
-    }
-    const a = towards(corner, from)
-    const b = towards(corner, next)
-    path += `L${round(a.x)},${round(a.y)}Q${round(corner.x)},${round(corner.y)} ${round(b.x)},${round(b.y)}`
-    from = corner
-  })
-  return path
-}
-
-function samePoint(a: Point, b: Point): boolean {
-  return Math.abs(a.x - b.x) < 0.5 && Math.abs(a.y - b.y) < 0.5
-}
-
-function round(value: number): number {
-  return Math.round(value * 10) / 10
-}
-
-function towards(corner: Point, other: Point): Point {
-  const dx = other.x - corner.x
-  const dy = other.y - corner.y
-  const length = Math.hypot(dx, dy)
-  const fraction = Math.min(RADIUS, length / 2) / (length || 1)
-  return { x: corner.x + dx * fraction, y: corner.y + dy * fraction }
-}
-
 /**
  * Routes a wire from the bottom edge of a machine to the top edge of a machine in a lower row. If
  * other rows lie between them, the wire runs beside those cards, not behind them. `row` is the gap

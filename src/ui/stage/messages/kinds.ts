@@ -1,18 +1,18 @@
 import type { MessageKind } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
+import { CIRCLE } from '../surface/dot-canvas'
 
 export interface MessageKindStyle {
   readonly kind: MessageKind
   readonly label: string
   readonly description: string
   readonly color: keyof Palette
-  /**
-   * The polygon of the message's marker, centered on 0,0 with a radius of about 1. Empty for a
-   * circle.
-   */
-  readonly shape: readonly (readonly [x: number, y: number])[]
-  readonly hollow?: boolean
+  /** An SVG path around 0,0 with a radius of about 1. */
+  readonly shape: string
+  readonly isHollow?: boolean
 }
+
+const DIAMOND = 'M0,-1.1 L1.1,0 L0,1.1 L-1.1,0 Z'
 
 /**
  * The marker style for each kind of message between machines. Kinds differ by shape first and color
@@ -24,71 +24,52 @@ export const MESSAGE_KIND_STYLES: readonly MessageKindStyle[] = [
     label: 'Raft',
     description: 'Consensus among etcd members',
     color: 'amber',
-    shape: [],
+    shape: CIRCLE,
   },
   {
     kind: 'etcd',
     label: 'etcd',
     description: "The API servers' reads and writes in an external etcd",
     color: 'amber',
-    shape: [
-      [-0.85, -0.85],
-      [0.85, -0.85],
-      [0.85, 0.85],
-      [-0.85, 0.85],
-    ],
+    shape: 'M-.85,-.85 H.85 V.85 H-.85 Z',
   },
   {
     kind: 'api',
     label: 'API',
     description: 'API requests and responses',
     color: 'accent',
-    shape: [
-      [1.2, 0],
-      [-0.9, 0.95],
-      [-0.9, -0.95],
-    ],
+    shape: 'M1.2,0 L-.9,.95 V-.95 Z',
   },
   {
     kind: 'watch',
     label: 'watch',
     description: 'Updates from an API server to its watchers',
     color: 'blue',
-    shape: [],
-    hollow: true,
+    shape: CIRCLE,
+    isHollow: true,
   },
   {
     kind: 'probe',
     label: 'probe',
     description: 'Health checks',
     color: 'grey',
-    shape: [
-      [0, -1.1],
-      [1.1, 0],
-      [0, 1.1],
-      [-1.1, 0],
-    ],
-    hollow: true,
+    shape: DIAMOND,
+    isHollow: true,
   },
   {
     kind: 'traffic',
     label: 'traffic',
     description: 'Requests to pods, from one worker to another',
     color: 'green',
-    shape: [
-      [0, -1.1],
-      [1.1, 0],
-      [0, 1.1],
-      [-1.1, 0],
-    ],
+    shape: DIAMOND,
   },
   {
     kind: 'other',
     label: 'other',
     description: 'Everything else',
     color: 'muted',
-    shape: [],
-    hollow: true,
+    shape: CIRCLE,
+    isHollow: true,
   },
 ]
 

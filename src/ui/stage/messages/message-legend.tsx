@@ -3,7 +3,7 @@ import { useSession } from '../../session/session'
 import { MESSAGE_KIND_STYLES, type MessageKindStyle } from './kinds'
 
 interface Props {
-  readonly hidden: ReadonlySet<MessageKind>
+  readonly hidden: readonly MessageKind[]
   onToggle(kind: MessageKind): void
   /** Descriptions of the most recent network messages between machines, newest last. */
   readonly latest: readonly string[]
@@ -31,12 +31,12 @@ export function MessageLegend({ hidden, onToggle, latest }: Props) {
             key={kindStyle.kind}
             type="button"
             className="message-kind"
-            aria-pressed={!hidden.has(kindStyle.kind)}
-            title={`${kindStyle.description}. Click to ${hidden.has(kindStyle.kind) ? 'show' : 'hide'}.`}
+            aria-pressed={!hidden.includes(kindStyle.kind)}
+            title={`${kindStyle.description}. Click to ${hidden.includes(kindStyle.kind) ? 'show' : 'hide'}.`}
             data-kind={kindStyle.kind}
             onClick={() => onToggle(kindStyle.kind)}
           >
-            <KindMarker kindStyle={kindStyle} />
+            <KindMarker {...kindStyle} />
             {kindStyle.label}
           </button>
         ))}
@@ -55,16 +55,11 @@ export function MessageLegend({ hidden, onToggle, latest }: Props) {
   )
 }
 
-function KindMarker({ kindStyle }: { readonly kindStyle: MessageKindStyle }) {
-  const color = `var(--${kindStyle.color})`
-  const paint = { fill: kindStyle.hollow ? 'none' : color, stroke: color, strokeWidth: 0.35 }
+function KindMarker({ color, shape, isHollow }: MessageKindStyle) {
+  const stroke = `var(--${color})`
   return (
     <svg width={13} height={13} viewBox="-1.5 -1.5 3 3" aria-hidden>
-      {kindStyle.shape.length === 0 ? (
-        <circle r="1" {...paint} />
-      ) : (
-        <polygon points={kindStyle.shape.map((point) => point.join(',')).join(' ')} {...paint} />
-      )}
+      <path d={shape} fill={isHollow ? 'none' : stroke} stroke={stroke} strokeWidth={0.35} />
     </svg>
   )
 }

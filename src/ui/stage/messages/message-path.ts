@@ -1,30 +1,26 @@
 import type { LinkMessage } from '../../../lab/inspection'
 import { centre, type Point, type Rect } from '../../base/rect'
 import { gapPath } from '../layout/gap-path'
-import type { StageLayout } from '../layout/stage-layout'
 import { entranceWire, etcdWire } from '../layout/wires'
-import { machineRect } from '../stage-context'
-import type { StageModel } from '../stage-model'
+import { machineRect, type StageContextValue } from '../stage-context'
 
-/**
- * The path of a message between two machines: a polyline, or a quadratic curve defined by three
- * points.
- */
+type Stage = Pick<StageContextValue, 'model' | 'layout'>
+
 export interface MessagePath {
   readonly points: readonly Point[]
-  readonly curved: boolean
   /** True if the path follows a wire that the stage already draws. */
-  readonly onWire?: boolean
+  readonly isOnWire: boolean
 }
 
 const CURVE_OFFSET = 46
+const CURVE_SEGMENTS = 16
 
 /**
  * Whether a message flies between its machines. Apps' requests from outside use the link of the
  * user's computer, which is above the masters, so only the traffic plane draws them.
  */
 export function isMessageDrawn(
-  { workers }: Pick<StageModel, 'workers'>,
+  { workers }: Pick<Stage['model'], 'workers'>,
   { kind, from, to }: Pick<LinkMessage, 'kind' | 'from' | 'to'>,
 ): boolean {
   return kind !== 'traffic' || (workers.includes(from) && workers.includes(to))
@@ -32,128 +28,52 @@ export function isMessageDrawn(
 
 /**
  * Routes a message along an existing wire if there is one. Messages between masters use the gap
- * below them, and all others follow a curve.
+ * below them, and all others follow a curve. Undefined if a focus leaves one of the machines out.
  */
-export function messagePath(
-  model: StageModel,
-  layout: StageLayout,
-  [from, to]: readonly [from: string, to: string],
-): MessagePath {
-  const entrance = entrancePath(model, layout, from, to) ?? etcdPath(model, layout, from, to)
-  if (entrance) return { points: entrance, curved: false, onWire: true }
-  if (model.masters.includes(from) && model.masters.includes(to)) {
-    const points = gapPath(layout, [from, to], 1)
-    if (points) return { points, curved: false }
-  }
-  const a = rectOf(model, layout, from)
-  const b = rectOf(model, layout, to)
-  const [start, end] = ports(a, b)
-  const sameRow = Math.abs(a.y - b.y) < 2
-  const middle = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 }
-  const control = sameRow
-    ? { x: middle.x, y: middle.y + CURVE_OFFSET }
-    : { x: middle.x + (a.y < b.y ? CURVE_OFFSET : -CURVE_OFFSET) / 2, y: middle.y }
-  return { points: [start, control, end], curved: true }
+export function messagePath(stage: Stage, from: string, to: string): MessagePath | undefined {
+  const wire = wireBetween(stage, from, to) ?? wireBetween(stage, to, from)?.toReversed()
+  if (wire) return { points: wire, isOnWire: true }
+  const [a, b] = [rectOf(stage, from), rectOf(stage, to)]
+  if (!a || !b) return undefined
+  const isAmongMasters = [from, to].every((id) => stage.model.masters.includes(id))
+  const points = (isAmongMasters && gapPath(stage.layout, [from, to], 1)) || curve(a, b)
+  return { points, isOnWire: false }
 }
 
-/**
- * Returns a machine's rectangle. A machine that is not on the stage, such as an image registry, is
- * placed at the top right corner.
- */
-function rectOf(model: StageModel, layout: StageLayout, id: string): Rect {
-  const rect = machineRect({ model, layout }, id)
-  if (rect) return rect
+/** Returns the wire that API requests take from one machine to the next. Undefined if there is none. */
+function wireBetween({ model, layout }: Stage, from: string, to: string) {
+  const { clients, balancers, masters, etcd } = model
+  const [a, b] = [layout.machines.get(from), layout.machines.get(to)]
+  if (!a || !b) return undefined
+  if (clients.includes(from) && balancers.includes(to)) return entranceWire(layout, b, a)
+  if (balancers.includes(from) && masters.includes(to)) return entranceWire(layout, a, b)
+  return masters.includes(from) && etcd.includes(to) ? etcdWire(layout, a, b) : undefined
+}
+
+/** A machine that never has a card, such as an image registry, is placed at the top right corner. */
+function rectOf(stage: Stage, id: string): Rect | undefined {
+  const { model, layout } = stage
+  const rect = machineRect(stage, id)
+  if (rect || model.hidden?.includes(id)) return rect
   const client = layout.machines.get(model.clients[0] ?? '')
   return { x: layout.width - 12, y: client?.y ?? 0, width: 12, height: 1 }
 }
 
-function ports(a: Rect, b: Rect): readonly [Point, Point] {
-  const from = centre(a)
-  const to = centre(b)
-  if (Math.abs(a.y - b.y) < 2) {
-    return [
-      { x: from.x, y: a.y + a.height },
-      { x: to.x, y: b.y + b.height },
-    ]
-  }
-  return a.y < b.y
-    ? [
-        { x: from.x, y: a.y + a.height },
-        { x: to.x, y: b.y },
-      ]
-    : [
-        { x: from.x, y: a.y },
-        { x: to.x, y: b.y + b.height },
-      ]
-}
-
-function entrancePath(
-  model: StageModel,
-  layout: StageLayout,
-  from: string,
-  to: string,
-): readonly Point[] | undefined {
-  const isBalancer = (id: string) => model.balancers.includes(id)
-  const isEntry = (id: string) => model.clients.includes(id) || model.masters.includes(id)
-  const [balancer, other] = isBalancer(from) ? [from, to] : [to, from]
-  if (!isBalancer(balancer) || !isEntry(other)) return undefined
-  const at = layout.machines.get(balancer)
-  const end = layout.machines.get(other)
-  if (!at || !end) return undefined
-  const across = Math.abs(at.y - end.y) < 2
-  const points = entranceWire(layout, at, end)
-  const towards = across ? balancer : other
-  return towards === to ? points : [...points].reverse()
-}
-
-/**
- * Returns the path between a master and a dedicated etcd machine, in either direction. Undefined
- * for other pairs.
- */
-function etcdPath(
-  { masters, etcd }: StageModel,
-  layout: StageLayout,
-  from: string,
-  to: string,
-): readonly Point[] | undefined {
-  const isDown = masters.includes(from) && etcd.includes(to)
-  if (!isDown && !(masters.includes(to) && etcd.includes(from))) return undefined
-  const master = layout.machines.get(isDown ? from : to)
-  const member = layout.machines.get(isDown ? to : from)
-  if (!master || !member) return undefined
-  const points = etcdWire(layout, master, member)
-  return isDown ? points : [...points].reverse()
-}
-
-/**
- * Returns the point at `progress` (0 to 1) along a path, and the path's direction there in radians.
- */
-export function pointAt(
-  { points, curved }: MessagePath,
-  progress: number,
-): Point & { angle: number } {
-  const t = Math.min(1, Math.max(0, progress))
-  if (curved) {
-    const [a, b, c] = points as readonly [Point, Point, Point]
-    const u = 1 - t
-    const x = u * u * a.x + 2 * u * t * b.x + t * t * c.x
-    const y = u * u * a.y + 2 * u * t * b.y + t * t * c.y
-    const dx = u * (b.x - a.x) + t * (c.x - b.x)
-    const dy = u * (b.y - a.y) + t * (c.y - b.y)
-    return { x, y, angle: Math.atan2(dy, dx) }
-  }
-  const lengths = points.slice(1).map((p, i) => Math.hypot(p.x - points[i]!.x, p.y - points[i]!.y))
-  let left = t * lengths.reduce((sum, length) => sum + length, 0)
-  for (let i = 0; i < lengths.length; i += 1) {
-    const length = lengths[i]!
-    const a = points[i]!
-    const b = points[i + 1]!
-    if (left <= length || i === lengths.length - 1) {
-      const s = length === 0 ? 0 : left / length
-      const angle = Math.atan2(b.y - a.y, b.x - a.x)
-      return { x: a.x + (b.x - a.x) * s, y: a.y + (b.y - a.y) * s, angle }
+/** Samples a quadratic curve between the facing edges of two cards, or below both in one row. */
+function curve(a: Rect, b: Rect): readonly Point[] {
+  const isSameRow = Math.abs(a.y - b.y) < 2
+  const portOf = (card: Rect, other: Rect) => ({
+    x: centre(card).x,
+    y: isSameRow || card.y < other.y ? card.y + card.height : card.y,
+  })
+  const [start, end] = [portOf(a, b), portOf(b, a)]
+  const [dx, dy] = isSameRow ? [0, 1] : [Math.sign(b.y - a.y) / 2, 0]
+  return Array.from({ length: CURVE_SEGMENTS + 1 }, (_, index) => {
+    const t = index / CURVE_SEGMENTS
+    const bulge = 2 * t * (1 - t) * CURVE_OFFSET
+    return {
+      x: start.x + (end.x - start.x) * t + dx * bulge,
+      y: start.y + (end.y - start.y) * t + dy * bulge,
     }
-    left -= length
-  }
-  return { ...points[0]!, angle: 0 }
+  })
 }

@@ -1,43 +1,73 @@
-import { useStoreApi } from '@xyflow/react'
-import { type RefObject, useEffect, useRef, useState } from 'react'
+import { useReactFlow } from '@xyflow/react'
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import type { LinkMessage, MessageKind } from '../../../lab/inspection'
+import { distance, type Point } from '../../base/rect'
 import { usePalette } from '../../base/theme/palette'
 import { clockText } from '../../base/time'
 import { useSession } from '../../session/session'
 import { useStageContext } from '../stage-context'
+import { DotCanvas, type DotFrame } from '../surface/dot-canvas'
+import { prefersReducedMotion } from '../surface/reduced-motion'
+import { InFlightMessages } from './in-flight-messages'
+import { type MessageDot, messageDots } from './message-dots'
 import { MessageLegend } from './message-legend'
-import { MessageRenderer } from './message-renderer'
+import { isMessageDrawn } from './message-path'
 import { useSlowMode } from './slow-mode'
 import { virtualClock } from './virtual-clock'
 
 const LATEST_COUNT = 5
+/** The pointer is on a message within this many of its radii. */
+const HIT_RADII = 2.5
 
 export default function SlowMessages() {
-  const frame = useRef<HTMLDivElement>(null)
-  const canvas = useRef<HTMLCanvasElement>(null)
-  const [hidden, setHidden] = useState<ReadonlySet<MessageKind>>(new Set())
-  const [latest, setLatest] = useState<readonly LinkMessage[]>([])
-  const legend = useSlowMode((state) => state.on)
-  const tooltip = useMessageAnimation({ frame, canvas, hidden, setLatest })
+  const session = useSession()
+  const stage = useStageContext()
+  const palette = usePalette()
+  const isOn = useSlowMode((state) => state.on)
+  const now = useMemo(() => virtualClock(session), [session])
+  const [inFlight] = useState(() => new InFlightMessages())
+  const [hidden, setHidden] = useState<readonly MessageKind[]>([])
+  const [seen, setSeen] = useState({ count: 0, latest: [] as readonly LinkMessage[] })
+  useEffect(() => {
+    if (!isOn) return
+    return session.engine.lab.subscribeMessages((messages) => {
+      inFlight.add(
+        messages.filter((message) => isMessageDrawn(stage.model, message)),
+        now(),
+      )
+      setSeen(({ count, latest }) => ({
+        count: count + messages.length,
+        latest: [...latest, ...messages].slice(-LATEST_COUNT),
+      }))
+    })
+  }, [session, stage.model, isOn, inFlight, now])
+  const layer = useRef<HTMLDivElement>(null)
+  const painted = useRef<readonly MessageDot[]>([])
+  const nextFrame = (elapsedMs: number, zoom: number): DotFrame => {
+    inFlight.advance(now(), elapsedMs, prefersReducedMotion())
+    const shown = inFlight.messages.filter(({ message }) => !hidden.includes(message.kind))
+    const frame = messageDots(shown, { stage, palette, zoom })
+    painted.current = frame.dots
+    layer.current?.setAttribute('data-count', String(frame.dots.length))
+    const isAtRest = session.lab.get()?.speed === 0 && inFlight.isAtRest(now())
+    return { ...frame, isMoving: inFlight.messages.length > 0 && !isAtRest }
+  }
+  const toggle = (kind: MessageKind) =>
+    setHidden(hidden.includes(kind) ? hidden.filter((one) => one !== kind) : [...hidden, kind])
+  const tooltip = useTooltip(layer, painted)
   return (
-    <div ref={frame} className="message-layer" data-testid="moving-messages">
-      <canvas ref={canvas} aria-hidden />
+    <div ref={layer} className="message-layer" data-testid="moving-messages" data-seen={seen.count}>
+      <DotCanvas nextFrame={nextFrame} />
       {tooltip && (
         <div className="overview-tip" style={{ left: tooltip.x, top: tooltip.y }} aria-hidden>
           {describeMessage(tooltip.message)}
         </div>
       )}
-      {legend && (
+      {isOn && (
         <MessageLegend
           hidden={hidden}
-          onToggle={(kind) =>
-            setHidden((before) => {
-              const next = new Set(before)
-              if (!next.delete(kind)) next.add(kind)
-              return next
-            })
-          }
-          latest={latest.map(describeMessage)}
+          onToggle={toggle}
+          latest={seen.latest.map(describeMessage)}
         />
       )}
     </div>
@@ -50,74 +80,23 @@ function describeMessage({ label, from, to, sentAt, arrivesAt, lost }: LinkMessa
   return `${label}: ${from} → ${to}, sent ${clockText(sentAt, 3)}, ${end}`
 }
 
-interface MessageAnimationOptions {
-  readonly frame: RefObject<HTMLDivElement | null>
-  readonly canvas: RefObject<HTMLCanvasElement | null>
-  readonly hidden: ReadonlySet<MessageKind>
-  setLatest(messages: readonly LinkMessage[]): void
-}
-
-interface Tooltip {
-  readonly x: number
-  readonly y: number
-  readonly message: LinkMessage
-}
-
-/**
- * Runs the message animation, and returns the tooltip for the message under the pointer, if any.
- */
-function useMessageAnimation({
-  frame,
-  canvas,
-  hidden,
-  setLatest,
-}: MessageAnimationOptions): Tooltip | undefined {
-  const session = useSession()
-  const store = useStoreApi()
-  const palette = usePalette()
-  const stage = useStageContext()
-  const rendererRef = useRef<MessageRenderer>(undefined)
-  const [tooltip, setTooltip] = useState<Tooltip>()
+/** Returns the message under the pointer, and the pointer's position on the layer. */
+function useTooltip(
+  layer: RefObject<HTMLElement | null>,
+  painted: RefObject<readonly MessageDot[]>,
+) {
+  const { screenToFlowPosition } = useReactFlow()
+  const [tooltip, setTooltip] = useState<Point & { readonly message: LinkMessage }>()
   useEffect(() => {
-    const host = frame.current!
-    const renderer = new MessageRenderer({
-      canvas: canvas.current!,
-      view: store.getState,
-      now: virtualClock(session),
-      isPaused: () => session.lab.get()?.speed === 0,
-      onDrawn: (count) => {
-        host.dataset.count = String(count)
-      },
-    })
-    rendererRef.current = renderer
-    let recent: LinkMessage[] = []
-    const unsubscribe = session.engine.lab.subscribeMessages((messages) => {
-      if (!useSlowMode.getState().on) return
-      renderer.add(messages)
-      recent = [...recent, ...messages].slice(-LATEST_COUNT)
-      setLatest(recent)
-      host.dataset.seen = String(Number(host.dataset.seen ?? 0) + messages.length)
-    })
-    const unsubscribeViewport = store.subscribe(() => renderer.redraw())
-    const unsubscribeLab = session.lab.subscribe(() => renderer.redraw())
-    const onMove = (event: MouseEvent) => {
-      const box = host.getBoundingClientRect()
-      const at = { x: event.clientX - box.left, y: event.clientY - box.top }
-      const message = renderer.messageAt(at)
-      setTooltip(message && { ...at, message })
+    const stage = layer.current!.closest<HTMLElement>('.stage')!
+    const onMove = (pointer: MouseEvent) => {
+      const { left, top } = stage.getBoundingClientRect()
+      const at = screenToFlowPosition({ x: pointer.x, y: pointer.y })
+      const dot = painted.current.find((dot) => distance(dot, at) <= HIT_RADII * dot.radius)
+      setTooltip(dot && { x: pointer.x - left, y: pointer.y - top, message: dot.message })
     }
-    const stage = host.closest<HTMLElement>('.stage')
-    stage?.addEventListener('mousemove', onMove)
-    return () => {
-      unsubscribe()
-      unsubscribeViewport()
-      unsubscribeLab()
-      stage?.removeEventListener('mousemove', onMove)
-      renderer.stop()
-    }
-  }, [session, store, frame, canvas, setLatest])
-  useEffect(() => {
-    if (rendererRef.current) rendererRef.current.options = { palette, stage, hidden }
-  })
+    stage.addEventListener('mousemove', onMove)
+    return () => stage.removeEventListener('mousemove', onMove)
+  }, [layer, painted, screenToFlowPosition])
   return tooltip
 }

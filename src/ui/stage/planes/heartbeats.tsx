@@ -16,8 +16,8 @@ import { useSession } from '../../session/session'
 import { hidesExplanations, spoilers, useSpoilers } from '../../session/spoilers'
 import { tierOf } from '../layout/component-slots'
 import { heartbeatPath } from '../layout/heartbeat-path'
+import { roundedPath } from '../layout/polyline'
 import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
-import { roundedPath } from '../layout/wires'
 import { useStageContext } from '../stage-context'
 
 /** Undefined for a real cluster, and while the page hides explanations. */

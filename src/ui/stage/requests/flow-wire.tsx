@@ -1,6 +1,6 @@
 import './flow-wire.css'
 import { type SVGProps, useMemo } from 'react'
-import { roundedPath } from '../layout/wires'
+import { roundedPath } from '../layout/polyline'
 import type { StageEdge } from '../surface/surface-geometry'
 import { useFlows } from './flow-context'
 import { type Flow, failsLater, isBroken, perSecondText } from './flows'

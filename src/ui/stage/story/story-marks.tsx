@@ -2,18 +2,11 @@ import './story-marks.css'
 import { useViewport } from '@xyflow/react'
 import { useEffect, useRef, useState } from 'react'
 import type { Place } from '../../../lab/story'
-import {
-  centre,
-  contains,
-  distance,
-  inflate,
-  overlaps,
-  type Point,
-  type Rect,
-} from '../../base/rect'
+import { centre, contains, inflate, overlaps, type Point, type Rect } from '../../base/rect'
 import { useSession } from '../../session/session'
 import { stageCommands } from '../../session/stage-commands'
 import { useStory } from '../../session/story-state'
+import { roundedPath, toward } from '../layout/polyline'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
 import { useZoomLevel } from '../surface/zoom-level'
 import { StageMeasure } from './measure'
@@ -25,7 +18,6 @@ const POLL_INTERVAL_MS = 150
 /** The gap between the actor and its outline, in pixels. */
 const GAP = 2
 const HEAD_LENGTH = 10
-const CORNER_RADIUS = 7
 /** How far the arrow may leave the stage's layout, in pixels. */
 const OVERHANG = 4
 
@@ -134,24 +126,4 @@ function Arrow({ route, targetId }: Marks) {
       <path className="story-arrow-head" d={head} />
     </svg>
   )
-}
-
-/** Returns the SVG path through `points`, with rounded corners. */
-function roundedPath(points: readonly Point[]): string {
-  const commands = points.map((point, index) => {
-    const before = points[index - 1]
-    const after = points[index + 1]
-    if (!before || !after) return `${before ? 'L' : 'M'}${point.x},${point.y}`
-    const radius = Math.min(CORNER_RADIUS, distance(point, before) / 2, distance(point, after) / 2)
-    const start = toward(point, before, radius)
-    const end = toward(point, after, radius)
-    return `L${start.x},${start.y} Q${point.x},${point.y} ${end.x},${end.y}`
-  })
-  return commands.join(' ')
-}
-
-/** Returns the point at `length` from `from`, in the direction of `to`. */
-function toward(from: Point, to: Point, length: number): Point {
-  const part = length / (distance(from, to) || 1)
-  return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
 }

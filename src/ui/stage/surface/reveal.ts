@@ -2,6 +2,7 @@ import { useReactFlow } from '@xyflow/react'
 import { useCallback, useEffect, useRef } from 'react'
 import { centre, type Rect } from '../../base/rect'
 import type { Subject } from '../../session/ui-state'
+import { prefersReducedMotion } from './reduced-motion'
 import { type FrameSize, type SurfaceGeometry, subjectId } from './surface-geometry'
 import type { SurfaceView } from './viewport'
 import { zoomLevelOf } from './zoom-level'
@@ -53,7 +54,7 @@ export function useReveal({
       if (isVisible && legible && zoom >= Math.min(ZOOM_READABLE, geometry.scale)) return
       const next = legible ? zoom : ZOOM_READABLE
       const middle = centre(rect)
-      const duration = animationMs()
+      const duration = prefersReducedMotion() ? 0 : ANIMATION_MS
       animating.current = { id, until: performance.now() + duration }
       show(
         { x: width / 2 - middle.x * next, y: height / 2 - middle.y * next, zoom: next },
@@ -80,8 +81,4 @@ export function useReveal({
 
 function rectOf(geometry: SurfaceGeometry, subject: Subject): Rect | undefined {
   return geometry.rectOf ? geometry.rectOf(subject) : geometry.rects().get(subjectId(subject))
-}
-
-function animationMs(): number {
-  return matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : ANIMATION_MS
 }

@@ -5,7 +5,7 @@ import { useAll, useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { hidesExplanations, useSpoilers } from '../../session/spoilers'
 import type { Subject } from '../../session/ui-state'
-import { roundedPath } from '../layout/wires'
+import { roundedPath } from '../layout/polyline'
 import { tracedLegs, useEdges } from '../requests/flow-context'
 import { type SurfaceGeometry, subjectId } from './surface-geometry'
 

@@ -9,8 +9,7 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { gapPath } from '../layout/gap-path'
-import { roundedPath } from '../layout/wires'
-import { pointAt } from '../messages/message-path'
+import { pointAt, roundedPath } from '../layout/polyline'
 import { useStageContext } from '../stage-context'
 import { WireHit } from '../surface/wire'
 import { CutMark } from './entrance-wire'
@@ -48,7 +47,7 @@ export function FaultWires() {
         const { from, to, state } = fault
         const points = gapPath(layout, [from, to], index)
         if (!points) return null
-        const at = pointAt({ points, curved: false }, 0.5)
+        const at = pointAt(points, 0.5)
         const d = roundedPath(points)
         return (
           <g

@@ -1,7 +1,7 @@
 // Draws the wires of a compact map. They curve in the gutters, and pass columns in their lanes.
 import { groupBy } from '../../../../std/group-by'
 import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
-import { pointAt } from '../../messages/message-path'
+import { pointAt } from '../../layout/polyline'
 import { sum } from '../layout/columns'
 import type { MapLink, MapWire, Path, Placement } from '../layout/map'
 import { FAILURE_WIDTH, labelBox, NOTE_CHARACTER_WIDTH } from '../layout/place-labels'
@@ -39,7 +39,7 @@ export function drawWires(
   return new Map(
     links.map((link) => {
       const points = pathOf(link)
-      const { x, y } = pointAt({ points, curved: false }, 0.5)
+      const { x, y } = pointAt(points, 0.5)
       const labelAt = { x, y }
       const failureAt = failureSpot(placement.cards.get(link.to)!, points.at(-1)!, cards)
       const noteAt = link.note ? noteSpot(link.note, points, cards) : undefined
