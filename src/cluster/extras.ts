@@ -7,6 +7,7 @@ import { metallbSpeaker } from '../add-ons/cloud/metallb/speaker'
 import { coreDns } from '../add-ons/coredns/coredns'
 import { DiskBackend } from '../add-ons/csi/backend/backend'
 import { csiDriver } from '../add-ons/csi/driver'
+import { flanneld } from '../add-ons/flannel/flanneld'
 import { gatewayController } from '../add-ons/ingress/gateway/controller'
 import { ingressNginx } from '../add-ons/ingress/nginx/controller'
 import { metricsServer } from '../add-ons/metrics-server/metrics-server'
@@ -16,6 +17,7 @@ import { systemProcesses } from '../cli/login/system-processes'
 import { CommandLog } from '../cli/workstation/command-log'
 import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
+import { describeWrites, isObjectWrite } from '../explain/stories/object-write'
 import { callsInCopy, isStandIn } from '../lab/calls/stand-in-images'
 import { VolumeManager } from '../node/kubelet/volume-manager/volume-manager'
 import type { VolumeHost } from '../node/kubelet/volume-manager/volume-plugin'
@@ -44,8 +46,9 @@ export const extras = {
   createVolumeManager: (host: VolumeHost) =>
     new VolumeManager(host, () => machineNetwork(host.env)),
   createFileServer,
-  // The add-ons that run in pods: DNS, ingress, the Gateway API, MetalLB and an operator.
+  // The add-ons that run in pods: DNS, flannel, ingress, the Gateway API, MetalLB and an operator.
   coreDns,
+  flanneld,
   gatewayController,
   ingressNginx,
   metallbController,
@@ -66,6 +69,9 @@ export const extras = {
   // The sentences of the captions, Follow and Why.
   createNarration,
   createStories,
+  // The writes at which a `step` stops, and their summary.
+  isObjectWrite,
+  describeWrites,
   // The data of the close-ups of the API server and etcd.
   inspectRaft,
   inspectRequests,

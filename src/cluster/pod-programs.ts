@@ -15,7 +15,6 @@ import type { Storage } from './storage'
 
 type PodPrograms = { readonly [repository: string]: PodProgram }
 
-const flannelModule = new LazyModule(() => import('../add-ons/flannel/flanneld'))
 const scriptsModule = new LazyModule(() => import('../add-ons/scripts/manager'))
 
 const coreDnsProgram = (apiServer: string, extras: () => Extras): PodProgram => ({
@@ -35,7 +34,7 @@ export function podProgramsOf(
   const apiServer = apiServerOf(spec)
   const flannel: PodProgram = {
     path: '/opt/bin/flanneld',
-    start: (context) => withModule(flannelModule, ({ flanneld }) => flanneld(apiServer, context)),
+    start: (context) => extras().flanneld(apiServer, context),
   }
   return {
     'ghcr.io/flannel-io/flannel': flannel,

@@ -2,7 +2,7 @@ import { notSimulatedNotice } from '../../api/machinery/not-simulated'
 import type { FileContent, OpenFile } from '../../api/pki/files'
 import type { ProcessProgramFactory } from '../../node/runtime/component'
 import type { ContainerConfig, Mount } from '../../node/runtime/cri'
-import { LazyModule } from '../../sim/lazy-module'
+import type { LazyModule } from '../../sim/lazy-module'
 import { reportNotice } from '../../sim/notices'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Micros, millis } from '../../sim/time'
@@ -11,6 +11,7 @@ import { goQuote } from '../../std/go-text'
 import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFiles, machineFilesIfUsed } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
+import { changedGates } from './feature-gates'
 import { flagSupport } from './flag-support'
 import { type Flags, parseFlags } from './flags'
 import { checkRequiredFiles } from './required-files'
@@ -76,20 +77,16 @@ export function componentProgram(name: string, factory: ComponentFactory): Proce
   }
 }
 
-const featureGatesModule = new LazyModule(() => import('./feature-gates'))
-
 /** Makes a component exit for an invalid feature gate, and report those that differ from the default. */
 function withFeatureGates(name: string, flags: Flags, program: ProcessFactory): ProcessFactory {
   const entries = flags.list('feature-gates')
   if (entries.length === 0 || name === 'etcd' || !flagSupport[name]) return program
-  return withModule(featureGatesModule, ({ changedGates }) => {
-    const changed = changedGates(entries)
-    if (typeof changed === 'string') return commandFailed(changed)
-    return (env) => {
-      reportNotice(env, notSimulatedNotice(changed, 'feature gate'))
-      return program(env)
-    }
-  })
+  const changed = changedGates(entries)
+  if (typeof changed === 'string') return failingProcess(commandFailed(changed))
+  return (env) => {
+    reportNotice(env, notSimulatedNotice(changed, 'feature gate'))
+    return program(env)
+  }
 }
 
 /** A component that loads a module before it starts, or before it fails to start. */

@@ -18,7 +18,6 @@ import type { RequestCause } from '../../client/causes'
 import { needsRun, needsRunStatus } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { mayWriteExpression, streamKind, type WireRequest } from '../../client/wire'
-import { LazyModule } from '../../sim/lazy-module'
 import type { Peer, Service, StreamEnd } from '../../sim/network'
 import { type Task, wait } from '../../sim/task'
 import type { RemoteHandler } from './aggregation/aggregator'
@@ -32,6 +31,7 @@ import { serveResource } from './handlers/resource'
 import { deprecationWarnings, withWarnings } from './handlers/warnings'
 import { serveWatch, watchNeedsStreamStatus } from './handlers/watch'
 import type { HealthHandler } from './health'
+import { serveMetrics } from './metrics/metrics-page'
 import { countRequest, type RequestSeries } from './metrics/request-metrics'
 import { ObservedStream } from './observed-stream'
 import { LeavesMirror } from './outbound/leaves-mirror'
@@ -49,8 +49,6 @@ const remoteWatchStatus = failure(
 )
 
 const refusalsMax = 100
-
-const metricsPage = new LazyModule(() => import('./metrics/metrics-page'))
 
 export interface Refusal {
   /** The component's name in the cause record. */
@@ -320,10 +318,7 @@ export class RequestServer implements Service {
     const { path } = request
     const health = yield* this.health.serve(path, query)
     if (health) return health
-    if (path === '/metrics') {
-      const { serveMetrics } = yield* wait(this.#backend.env.load(metricsPage))
-      return serveMetrics(this.#backend)
-    }
+    if (path === '/metrics') return serveMetrics(this.#backend)
     const { address: serverAddress, gitVersion } = this.#serverInfo
     const accept = request.accept
     const { aggregator, resources } = this.#backend

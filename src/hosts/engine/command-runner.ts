@@ -12,7 +12,6 @@ import { parseCommand } from '../../lab/parse-command'
 import type { Attempt } from '../../lab/run'
 import type { NextRowRequest, NextRowResult } from '../../lab/story'
 import type { CauseStep } from '../../sim/causes'
-import { LazyModule } from '../../sim/lazy-module'
 import type { Future } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Driver } from './driver'
@@ -35,8 +34,6 @@ import {
   trafficRequestTimeout,
   typedLineTimeout,
 } from './timeouts'
-
-const objectWriteModule = new LazyModule(() => import('./object-write'))
 
 type LineWait = Pick<TypedLine, 'session' | 'within' | 'endsWithStep'>
 type ClockActivity = 'advancing' | 'settling' | 'stepping'
@@ -200,9 +197,7 @@ export class CommandRunner {
   }
 
   async #stepToObjectWrite(): Promise<CommandResult> {
-    await this.#driver.load(objectWriteModule)
-    if (this.#driver.isStopped) return this.#failure(stoppedResponse.body.message)
-    const { describeWrites, isObjectWrite } = objectWriteModule.require()
+    const { describeWrites, isObjectWrite } = this.#driver.extras
     const writes: CauseStep[] = []
     const unsubscribe = this.#cluster.sim.causes.subscribe((step) => {
       if (isObjectWrite(step)) writes.push(step)

@@ -62,12 +62,8 @@ export class Driver {
   /** `onTerminalInput` is called with the id of a connection that has just received input. */
   constructor(options: EngineOptions, onTerminalInput: (connection: number) => void) {
     const { spec, catchesProgramErrors } = options
-    const extras = () => {
-      assert(this.#extras, 'the extras were used before they were loaded')
-      return this.#extras
-    }
     this.#options = options
-    this.cluster = new Cluster(spec, extras, { catchesProgramErrors })
+    this.cluster = new Cluster(spec, () => this.extras, { catchesProgramErrors })
     this.apiProbe = new ApiProbe(this.cluster)
     this.downloads = new DownloadRunner(this.cluster, (command) =>
       this.admit(() => this.enter({ command }, () => this.cluster.perform(command))),
@@ -110,6 +106,11 @@ export class Driver {
 
   get isStopped(): boolean {
     return this.#isStopped
+  }
+
+  get extras(): Extras {
+    assert(this.#extras, 'the extras were used before they were loaded')
+    return this.#extras
   }
 
   /** Answers Follow and Why. Undefined until `loadExtras` has finished. */

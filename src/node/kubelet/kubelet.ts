@@ -7,7 +7,6 @@ import { recoveryCause } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { Informer } from '../../client/informer'
 import { type Cause, mergeCauses } from '../../sim/causes'
-import { LazyModule } from '../../sim/lazy-module'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type ShutdownInhibitor, shutdownInhibitorName } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
@@ -24,6 +23,7 @@ import { ServiceEnvironments } from './containers/service-environment'
 import { EvictionManager } from './eviction/eviction-manager'
 import { type EvictionPolicy, evictionPolicy } from './eviction/thresholds'
 import type { NodeFacts } from './node-object'
+import { shutDownPods } from './node-shutdown'
 import { NodeStatusUpdater } from './node-status-updater'
 import type { KubeletOptions } from './options'
 import { cleanUpOrphan } from './orphans'
@@ -50,7 +50,6 @@ const clientBurst = 100
 /** The delay between a change in the static pod directory and reading the directory. */
 const fileEventDelay: Micros = millis(100)
 
-const shutdownModule = new LazyModule(() => import('./node-shutdown'))
 const shutdownRejection = {
   reason: 'NodeShutdown',
   message: 'Pod was rejected as the node is shutting down.',
@@ -197,7 +196,6 @@ export class Kubelet implements Process, ShutdownInhibitor {
   *#shutDown(): Task<void> {
     this.#isShuttingDown = true
     this.#nodeStatus.sync()
-    const { shutDownPods } = yield* wait(this.#env.load(shutdownModule))
     yield* shutDownPods(this.#context, [...this.#workers.values()])
   }
 

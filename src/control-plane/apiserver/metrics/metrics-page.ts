@@ -1,4 +1,4 @@
-// The API server's `/metrics`, in Prometheus' text format. Loaded on first use.
+// The API server's `/metrics`, in Prometheus' text format.
 import type { ApiResponse } from '../../../client/request'
 import { seconds } from '../../../sim/time'
 import { builtInResources } from '../resources'

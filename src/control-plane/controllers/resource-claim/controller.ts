@@ -18,7 +18,7 @@ import type { Informer } from '../../../client/informer'
 import { isNotFound, localError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import { type Task, wait } from '../../../sim/task'
-import type { ControllerContext } from '../context'
+import type { Controller, ControllerContext } from '../context'
 
 const podClaimAnnotation = 'resource.kubernetes.io/pod-claim-name'
 const workers = 50
@@ -33,7 +33,7 @@ function isDone({ metadata, spec, status: { phase } }: Pod): boolean {
  * Creates the ResourceClaims of pods from their templates, and releases a claim's devices once no
  * pod uses them. Upstream's pkg/controller/resourceclaim.
  */
-export class ResourceClaimController {
+class ResourceClaimController {
   readonly #env: ControllerContext['env']
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -165,4 +165,22 @@ export class ResourceClaimController {
     if (!pod || !isDone(pod) || reservedFor.length > 0 || deletionTimestamp) return synced
     return yield* this.#client.delete(RESOURCECLAIMS, claim.metadata)
   }
+}
+
+/** Starts the controller when the first claim, or pod with claims, appears. */
+export const resourceClaimController: Controller = {
+  name: 'resourceclaim-controller',
+  setup(context) {
+    const pods = context.informer(PODS).store
+    let hasStarted = false
+    const start = () => {
+      if (!hasStarted) context.env.spawn(new ResourceClaimController(context).run())
+      hasStarted = true
+    }
+    return () => {
+      pods.addHandler({ onAdd: ({ spec }) => spec.resourceClaims && start() })
+      // The garbage collector runs this informer anyway.
+      context.metadataInformer(RESOURCECLAIMS).store.addHandler({ onAdd: start })
+    }
+  },
 }

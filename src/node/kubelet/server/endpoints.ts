@@ -2,12 +2,12 @@
 // `InstallAuthRequiredHandlers` in pkg/kubelet/server.
 
 import type { KubeletRequest, KubeletResponse } from '../../../client/kubelet-api'
-import { LazyModule } from '../../../sim/lazy-module'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
 import { podUsage } from '../pod-usage'
+import { formatCadvisorMetrics } from './cadvisor-metrics'
 import { formatResourceMetrics } from './resource-metrics'
 import type { KubeletServerHost } from './server-host'
 import { statsSummary } from './stats-summary'
@@ -68,10 +68,7 @@ const resourceMetrics: Endpoint = ({ cri }, _, { acceptsStats }) => {
   return { status: 200, body: formatResourceMetrics(stats), contentType: prometheusText }
 }
 
-const cadvisorModule = new LazyModule(() => import('./cadvisor-metrics'))
-
-export function* cadvisorMetrics(host: KubeletServerHost, env: ProcessEnv): Task<KubeletResponse> {
-  const { formatCadvisorMetrics } = yield* wait(env.load(cadvisorModule))
+const cadvisorMetrics: Endpoint = (host, env) => {
   return { status: 200, body: formatCadvisorMetrics(host, env.host), contentType: prometheusText }
 }
 
@@ -97,6 +94,7 @@ const configz: Endpoint = ({ options: { configuration } }) => {
 export const readOnlyEndpoints: ReadonlyMap<string, Endpoint> = new Map<string, Endpoint>([
   ['/healthz', () => ({ status: 200, body: 'ok' })],
   ['/metrics', metrics],
+  ['/metrics/cadvisor', cadvisorMetrics],
   ['/metrics/resource', resourceMetrics],
   ['/pods', (host) => podList(host.pods())],
   ['/stats/summary', summary],

@@ -12,13 +12,7 @@ import { type HostServer, hostServerName } from '../../../userland/net/host-serv
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { AuthFilter } from './auth-filter'
 import { followLog, readLog } from './container-logs'
-import {
-  cadvisorMetrics,
-  debuggingEndpoints,
-  notFound,
-  readOnlyEndpoints,
-  runInContainer,
-} from './endpoints'
+import { debuggingEndpoints, notFound, readOnlyEndpoints, runInContainer } from './endpoints'
 import type { KubeletServerHost } from './server-host'
 import { serveStreamingRequest } from './streaming-server'
 import { serveSystemLog } from './system-logs'
@@ -52,12 +46,12 @@ export class KubeletServer {
       this.#listen(kubeletPort, { handle: (request) => env.spawn(this.#serveHttps(request)) })
     }
     this.#listen(readOnlyPort, {
-      handle: (request) => env.spawn(this.#serveReadOnlyHttp(request)),
+      handle: (request) => toHttpResponse(this.#serveReadOnly(toKubeletRequest(request))),
     })
     // Another port number could belong to a component, whose messages this server can't parse.
     if (readOnlyPort === usualReadOnlyPort) {
       const onCall: Service['onCall'] = (request, reply) =>
-        env.spawn(this.#serveReadOnly(request as KubeletRequest)).onDone(reply)
+        reply(this.#serveReadOnly(request as KubeletRequest))
       env.network.listen(readOnlyPort, { onCall })
     }
     this.#listen(healthzPort, {
@@ -110,20 +104,14 @@ export class KubeletServer {
     if (path.startsWith('/containerLogs/')) return readLog(env, this.#host, request)
     if (`${path}/`.startsWith('/logs/'))
       return serveSystemLog(this.#env, this.#host, decodeFormValue(path.slice('/logs'.length)))
-    if (path === '/metrics/cadvisor') return yield* cadvisorMetrics(this.#host, env)
     const endpoint = readOnlyEndpoints.get(path) ?? debuggingEndpoints.get(path)
     return endpoint?.(this.#host, env, request) ?? notFound
   }
 
-  *#serveReadOnly(request: KubeletRequest): Task<KubeletResponse> {
+  #serveReadOnly(request: KubeletRequest): KubeletResponse {
     const path = request.path.replace(/\/$/, '')
     if (debuggingPaths.test(path)) return debuggingDisabled
-    if (path === '/metrics/cadvisor') return yield* cadvisorMetrics(this.#host, this.#env)
     return readOnlyEndpoints.get(path)?.(this.#host, this.#env, request) ?? notFound
-  }
-
-  *#serveReadOnlyHttp(request: HttpRequest): Task<HttpResponse> {
-    return toHttpResponse(yield* this.#serveReadOnly(toKubeletRequest(request)))
   }
 
   *#serveStream(env: ProcessEnv, request: KubeletRequest, stream: StreamEnd): Task<void> {

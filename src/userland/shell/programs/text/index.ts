@@ -2,6 +2,7 @@ import { LazyModule } from '../../../../sim/lazy-module'
 import { lazyProgram } from '../../lazy-program'
 import { awk } from './awk/awk'
 import { base64 } from './base64'
+import { bc } from './bc/bc'
 import { cat } from './cat'
 import { md5sum, sha1sum, sha224sum, sha256sum, sha384sum, sha512sum } from './checksums'
 import { cmp } from './cmp'
@@ -41,7 +42,6 @@ import { wc } from './wc'
 import { xargs } from './xargs/xargs'
 import { yes } from './yes'
 
-const bcModule = new LazyModule(() => import('./bc/bc'))
 const yqModule = new LazyModule(() => import('./yq/yq'))
 
 /**
@@ -50,7 +50,7 @@ const yqModule = new LazyModule(() => import('./yq/yq'))
 export const textPrograms = withOutOfMemoryGuards({
   awk,
   base64,
-  bc: lazyProgram(bcModule, ({ bc }) => bc),
+  bc,
   cat,
   cmp,
   column,

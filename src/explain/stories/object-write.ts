@@ -1,12 +1,12 @@
 // Selects and describes the writes at which a `step` to `objectWrite` stops.
 import { writeOf } from '../../client/causes'
-import { actorTitle } from '../../explain/stories/actors'
-import { predicateOf } from '../../explain/stories/clause'
-import { labelOf } from '../../explain/stories/names'
-import { describeStep } from '../../explain/stories/step-clauses'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { formatCount } from '../../lab/words'
 import type { CauseStep } from '../../sim/causes'
+import { actorTitle } from './actors'
+import { predicateOf } from './clause'
+import { labelOf } from './names'
+import { describeStep } from './step-clauses'
 
 /** Whether a step writes an object other than a Lease, outside the system namespaces. No step writes an Event. */
 export function isObjectWrite(step: CauseStep): boolean {
