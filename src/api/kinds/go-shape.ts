@@ -1,5 +1,6 @@
 import { setOwn } from '../../std/json'
 import { gatewayGroup } from '../gateway-group'
+import { zeroOf } from '../schema/decode-value'
 import { type FieldNode, type StructType, structOfKind, type TypeNode } from '../schema/schema'
 import { NULLABLE, POINTERS, UNSET_VALUES, VALUE_STRUCTS, VALUE_TIMES } from './go-shape-tables'
 
@@ -162,7 +163,8 @@ function absentValue(
     return zeroStruct(type)
   }
   if (!always || isListedIn(NULLABLE)) return undefined
-  const zero = zeroOf(type)
+  // Go marshals a nil slice of bytes as `null`.
+  const zero = type.kind === 'bytes' ? null : zeroOf(type)
   return () => zero
 }
 
@@ -171,24 +173,6 @@ function zeroStruct(type: StructType): () => unknown {
   return () => {
     zero ??= Object.freeze(structWriter(type)(Object.freeze({})) as object)
     return zero
-  }
-}
-
-function zeroOf(type: TypeNode): unknown {
-  switch (type.kind) {
-    case 'string':
-      return ''
-    case 'int32':
-    case 'int64':
-    case 'double':
-    case 'intOrString':
-      return 0
-    case 'bool':
-      return false
-    case 'quantity':
-      return '0'
-    default:
-      return null
   }
 }
 

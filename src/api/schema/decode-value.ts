@@ -414,7 +414,7 @@ function copyPrefix(
 }
 
 /** Go's zero value of a type, which replaces a `null` in a list or map. */
-function zeroOf(type: TypeNode): unknown {
+export function zeroOf(type: TypeNode): unknown {
   switch (type.kind) {
     case 'struct':
       return {}

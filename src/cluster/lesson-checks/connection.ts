@@ -5,7 +5,7 @@ import type { ContainerPort } from '../../api/generated/core-v1'
 import type { NetworkPolicy } from '../../api/generated/networking-v1'
 import { containersOf } from '../../api/kinds/admission/plugins/pod-security/violations'
 import { addressAt, isInRange, parseRange } from '../../api/machinery/address-range'
-import { parsePeer, parsePort, portMax } from '../../lab/lesson-checks/queries'
+import { parsePeer, parsePort } from '../../lab/lesson-checks/queries'
 import {
   type Direction,
   evaluatePolicies,
@@ -14,6 +14,7 @@ import {
   type PolicyPort,
   policyOf,
 } from '../../node/network/policies'
+import { portMax } from '../../std/ports'
 import { objectsOf } from './get-objects'
 import type { ListKeys } from './stored-resources'
 import { findWorkloads } from './workloads'

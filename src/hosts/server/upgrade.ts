@@ -5,10 +5,10 @@ import { isTrue, requestInfo } from '../../api/machinery/request-info'
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport } from '../../client/transport'
+import { isPortText } from '../../std/ports'
 import { bodyBytesMax, parseRequestUrl, toApiRequest } from './http-request'
 import { rejectionReason } from './loopback'
 import { logOverWebSocket } from './programs/log-socket'
-import { isPort } from './programs/ports'
 import { execOverSpdy, portForwardOverSpdy, type SpdyHandler } from './programs/spdy'
 import { execOverWebSocket, portForwardOverWebSocket } from './programs/web-socket'
 import { sendApiResponse, sendStatus } from './respond'
@@ -178,7 +178,7 @@ function parsePorts(request: IncomingMessage): number[] {
   const ports = parseRequestUrl(request)
     .searchParams.getAll('ports')
     .flatMap((list) => list.split(','))
-  const invalid = ports.find((port) => !isPort(port))
+  const invalid = ports.find((port) => !isPortText(port))
   if (invalid !== undefined) throw new Error(`invalid port "${invalid}": use 1 to 65535`)
   return ports.map(Number)
 }

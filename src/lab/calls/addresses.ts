@@ -1,5 +1,6 @@
 // Finds the addresses in one value: URLs, connection strings, `host:port`, and names alone.
-import { isPort } from './annotation'
+
+import { isPort } from '../../std/ports'
 import { meaningOf } from './keys'
 
 export interface Address {

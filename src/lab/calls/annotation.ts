@@ -1,5 +1,6 @@
 // The annotation with which a pod lists its calls: `db:5432, cache optional, invoices.billing:9000`.
 
+import { isPort } from '../../std/ports'
 import { maskPasswords } from './mask'
 
 export const callsAnnotation = 'kubarium.io/calls'
@@ -18,11 +19,7 @@ export interface ParsedCalls {
 }
 
 const entryPattern = /^([a-z0-9][a-z0-9.-]{0,252})(?::(\d{1,5}))?(?:\s+(optional|required))?$/
-const portMax = 65_535
 const quotedLengthMax = 60
-
-export const isPort = (port: number): boolean =>
-  Number.isInteger(port) && port > 0 && port <= portMax
 
 /** Parses entries that are separated by commas or line breaks. Letter case doesn't matter. */
 export function parseCalls(text: string): ParsedCalls {

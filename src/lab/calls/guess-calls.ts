@@ -1,11 +1,12 @@
 // Decides which addresses in a container's configuration are calls, and which of those are required.
 import { groupBy } from '../../std/group-by'
+import { isPort } from '../../std/ports'
 import { type Address, addressesIn } from './addresses'
-import { isPort } from './annotation'
 import type { Call } from './call'
-import { isDatabase, isOtherProtocol, isTelemetry, meaningOf, usualPort, wordsOf } from './keys'
+import { isDatabase, isTelemetry, meaningOf, wordsOf } from './keys'
 import { locate, namesOf, type Scope, selects, targetKey } from './locate'
 import { maskPasswords } from './mask'
+import { isOtherProtocol, usualPort } from './protocol-ports'
 import { type Setting, settingsOf } from './settings'
 import { isTolerant, shortRepository } from './stand-in-images'
 

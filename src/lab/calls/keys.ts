@@ -1,5 +1,6 @@
 // What the name of a variable, a flag or a key says about its value.
 import { memoize } from '../../std/memoize'
+import { databasePorts, usualPort } from './protocol-ports'
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/))
 
@@ -25,29 +26,6 @@ const telemetryWords = setOf(`alertmanager apm collector datadog dd discovery eu
   prometheus pushgateway pyroscope scrape sentry seq statsd telemetry tempo trace traces tracing
   zipkin`)
 
-/** The default port of each protocol other than HTTP, by its URL scheme or its name in a key. */
-const databasePorts: ReadonlyMap<string, number> = new Map(
-  Object.entries({
-    cassandra: 9042,
-    mariadb: 3306,
-    memcached: 11211,
-    mongo: 27017,
-    mongodb: 27017,
-    mssql: 1433,
-    mysql: 3306,
-    oracle: 1521,
-    pg: 5432,
-    postgres: 5432,
-    postgresql: 5432,
-    redis: 6379,
-    rediss: 6379,
-    sqlserver: 1433,
-    valkey: 6379,
-  }),
-)
-const brokerPorts: ReadonlyMap<string, number> = new Map(
-  Object.entries({ amqp: 5672, kafka: 9092, mqtt: 1883, nats: 4222, rabbitmq: 5672, smtp: 25 }),
-)
 const databaseWords = setOf('database datasource db jdbc sql')
 
 /** Splits `DB_HOST`, `--db-host`, `db.host`, `dbHost` and `DBHOST` into `db` and `host`. */
@@ -96,14 +74,6 @@ export const meaningOf = memoize((key: string): KeyMeaning => {
 export const isTelemetry = (words: readonly string[]): boolean =>
   words.some((word) => telemetryWords.has(word))
 
-/** Returns the default port of the database or the broker that the words name. Undefined if none. */
-export const usualPort = (words: readonly string[]): number | undefined =>
-  words.map((word) => databasePorts.get(word) ?? brokerPorts.get(word)).find(Boolean)
-
 export const isDatabase = (words: readonly string[], port: number | undefined): boolean =>
   words.some((word) => databasePorts.has(word) || databaseWords.has(word)) ||
   [...databasePorts.values()].includes(port ?? 0)
-
-/** Whether a port is that of a database or a broker, which doesn't speak HTTP. */
-export const isOtherProtocol = (port: number): boolean =>
-  [...databasePorts.values(), ...brokerPorts.values()].includes(port)

@@ -2,6 +2,7 @@
 import { fail } from '../../api/cel/values'
 import { parseAddress } from '../../api/machinery/address-range'
 import type { Labels } from '../../api/machinery/selectors'
+import { isPort } from '../../std/ports'
 import { type GetArguments, parseFlags, parseGetArguments } from './get-arguments'
 
 export interface Query {
@@ -137,11 +138,9 @@ export function parsePeer(text: string): Peer {
   return { labels: Object.fromEntries(pairs), namespace }
 }
 
-export const portMax = 65_535
-
 export function parsePort(text: string): { port: number; protocol: string } {
   const [, digits, protocol = 'TCP'] = /^(\d+)(?:\/(TCP|UDP|SCTP))?$/.exec(text.toUpperCase()) ?? []
   const port = Number(digits)
-  if (port >= 1 && port <= portMax) return { port, protocol }
+  if (isPort(port)) return { port, protocol }
   return fail(`"${text}" is not a port such as 80 or '53/UDP'`)
 }

@@ -4,6 +4,7 @@ import { validateImageReference } from '../../api/machinery/image-reference'
 import { type Labels, selectorMatches } from '../../api/machinery/selectors'
 import type { LabCommand } from '../../lab/commands'
 import type { StandInContainer, StandInExit } from '../../lab/stand-ins'
+import { isPort } from '../../std/ports'
 import { allContainersOf } from './pod-spec'
 
 export const standInNote =
@@ -62,9 +63,6 @@ export function standInCommands(
 
 const hasValidImage = ({ name, image }: Container): boolean =>
   Boolean(name && image && !validateImageReference(image))
-
-const isPort = (port: unknown): port is number =>
-  typeof port === 'number' && port > 0 && port < 65_536
 
 const hookPorts = ({ lifecycle }: Container): readonly number[] =>
   [lifecycle?.postStart?.httpGet?.port, lifecycle?.preStop?.httpGet?.port].filter(isPort)

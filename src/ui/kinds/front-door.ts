@@ -2,6 +2,7 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import { selectorMatches } from '../../api/machinery/selectors'
+import { isOtherProtocol } from '../../lab/calls/protocol-ports'
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
@@ -18,14 +19,14 @@ const NAME_SCORES: readonly (readonly [ReadonlySet<string>, number])[] = [
   [words('api back backend dashboard express internal report result results stats worker'), -1],
 ]
 
-/** The ports of databases, brokers and other servers that don't speak HTTP. */
-const OTHER_PROTOCOL_PORTS: ReadonlySet<unknown> = new Set([
-  22, 25, 53, 389, 1025, 1433, 1521, 1883, 2049, 2181, 3306, 4222, 4317, 5432, 5672, 6379, 9042,
-  9092, 11211, 26379, 27017, 29092, 50051,
-])
+/** The ports of servers other than databases and brokers that don't speak HTTP, such as SSH and DNS. */
+const OTHER_SERVER_PORTS = [22, 53, 389, 1025, 2049, 2181, 4317, 26379, 29092, 50051]
+
+const isOtherPort = (port: ServicePort['targetPort']): boolean =>
+  typeof port === 'number' && (isOtherProtocol(port) || OTHER_SERVER_PORTS.includes(port))
 
 const speaksHttp = ({ name = '', port, targetPort }: ServicePort): boolean =>
-  !OTHER_PROTOCOL_PORTS.has(port) && !OTHER_PROTOCOL_PORTS.has(targetPort) && !/^grpc/.test(name)
+  !isOtherPort(port) && !isOtherPort(targetPort) && !/^grpc/.test(name)
 
 /** Returns a Service's TCP port that is most likely to serve HTTP. Undefined if it has none. */
 export function webPortOf({ spec }: Service): ServicePort | undefined {

@@ -2,7 +2,7 @@
 // `matchconditions.Matcher`.
 
 import { goQuote } from '../../../std/go-text'
-import type { AdmissionAttributes } from '../../kinds/admission/attributes'
+import { type AdmissionAttributes, admissionRequestOf } from '../../kinds/admission/attributes'
 import type { AdmissionContext } from '../../kinds/admission/context'
 import { serializedForm } from '../../kinds/admission/patched-object'
 import { aggregateMessages } from '../../machinery/field'
@@ -91,7 +91,7 @@ export class Evaluator {
       case 'params':
         return fromJson(params)
       case 'request':
-        return fromJson(requestOf(this.#input))
+        return fromJson(admissionRequestOf(this.#input.requested, this.#input.versioned))
       case 'namespaceObject': {
         const isVisible = resource.namespaced && !this.#input.isMatching
         return fromJson(isVisible ? this.#context.get(NAMESPACES, '', namespace) : null)
@@ -148,35 +148,6 @@ class LazyVariables extends MapValue {
     const { value, error } = this.#results.get(name)!
     if (error === undefined) return value
     return fail(`composited variable ${goQuote(name as string)} fails to evaluate: ${error}`)
-  }
-}
-
-/** The `request` variable: an `AdmissionRequest` without its objects. */
-function requestOf({ requested, versioned }: AdmissionInput): unknown {
-  const kindOf = ({ kind: { group, version, kind } }: AdmissionAttributes) => ({
-    group,
-    version,
-    kind,
-  })
-  const resourceOf = ({ resource: { group, version, resource } }: AdmissionAttributes) => ({
-    group,
-    version,
-    resource,
-  })
-  const { subresource, name, namespace, operation, user, dryRun, options } = versioned
-  return {
-    kind: kindOf(versioned),
-    resource: resourceOf(versioned),
-    subResource: subresource || undefined,
-    requestKind: kindOf(requested),
-    requestResource: resourceOf(requested),
-    requestSubResource: subresource || undefined,
-    name: name || undefined,
-    namespace: namespace || undefined,
-    operation,
-    userInfo: { username: user.user, uid: user.uid, groups: user.groups, extra: user.extra },
-    dryRun,
-    options: options ?? null,
   }
 }
 

@@ -80,3 +80,37 @@ export function isUpdateOf(
 ): boolean {
   return target.operation === 'UPDATE' && target.subresource === '' && isResource(target, resource)
 }
+
+const kindOf = ({ kind: { group, version, kind } }: AdmissionAttributes) => ({
+  group,
+  version,
+  kind,
+})
+
+const resourceOf = ({ resource: { group, version, resource } }: AdmissionAttributes) => ({
+  group,
+  version,
+  resource,
+})
+
+/**
+ * Returns an `AdmissionRequest` without its uid and its objects. `requested` is the request as the
+ * client sent it, and `versioned` has the API version that the rules select.
+ */
+export function admissionRequestOf(requested: AdmissionAttributes, versioned: AdmissionAttributes) {
+  const { subresource, name, namespace, operation, user, dryRun, options } = versioned
+  return {
+    kind: kindOf(versioned),
+    resource: resourceOf(versioned),
+    subResource: subresource || undefined,
+    requestKind: kindOf(requested),
+    requestResource: resourceOf(requested),
+    requestSubResource: subresource || undefined,
+    name: name || undefined,
+    namespace: namespace || undefined,
+    operation,
+    userInfo: { username: user.user, uid: user.uid, groups: user.groups, extra: user.extra },
+    dryRun,
+    options: options ?? null,
+  }
+}

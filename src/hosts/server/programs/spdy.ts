@@ -1,9 +1,9 @@
 // The server side of exec, attach and port-forward over SPDY. The client side is client-go's
 // `remotecommand` and `portforward` packages.
 import type { Connection, ConnectionFrame } from '../../../client/connection'
+import { isPortText } from '../../../std/ports'
 import type { SpdyStream } from '../spdy/connection'
 import { formatExitStatus, parseResize } from './channel-messages'
-import { isPort } from './ports'
 
 /**
  * Translates between the SPDY streams of one exec, attach or port-forward and the connection to the
@@ -129,7 +129,7 @@ export function portForwardOverSpdy(connection: Connection, close: () => void): 
         return
       }
       const port = headers.get('port') ?? ''
-      if (!isPort(port)) throw new Error(`invalid port "${port}"`)
+      if (!isPortText(port)) throw new Error(`invalid port "${port}"`)
       streams.data = stream
       connection.send({ type: 'dial', channel, port: Number(port) })
       stream.onBytes = (bytes) =>

@@ -2,7 +2,7 @@
 import type { Container } from '../../../api/generated/core-v1'
 import type { Call, Services } from '../../../lab/calls/call'
 import { callsByItself, findCalls } from '../../../lab/calls/find-calls'
-import { isOtherProtocol } from '../../../lab/calls/keys'
+import { isOtherProtocol } from '../../../lab/calls/protocol-ports'
 import { Future } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import type { HttpRequest, HttpResponse, NetworkError, PortService } from '../../net/network'

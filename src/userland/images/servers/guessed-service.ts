@@ -1,5 +1,6 @@
 // The ports and responses that stand in for those that an image's description doesn't cover.
 
+import { isPort } from '../../../std/ports'
 import type { HttpRequest, HttpResponse, PortService } from '../../net/network'
 import type { Computer } from '../../shell/process'
 import { serverCertificate } from './certificate'
@@ -9,7 +10,6 @@ import { textResponse } from './http'
 /** Matches an argument that names a local port, such as `--port=8080` or `--listen=:8080`. */
 const portArgument =
   /^(?:--?(?:(?:http|listen|server)[-.])?port=|(?:[^=]*=)?(?:0\.0\.0\.0)?:)(\d+)$/
-const portMax = 65_535
 
 /** The key of the user-described program in an image's `programs`. */
 export const describedProgramName = 'told'
@@ -22,7 +22,7 @@ export const guessNotice = (assumption: string): string =>
 export function guessedPorts({ declared }: Computer, args: readonly string[]): readonly number[] {
   const named = args.map((arg) => Number(portArgument.exec(arg)?.[1] ?? 0))
   const ports = new Set([...(declared?.ports ?? []), ...named])
-  return [...ports].filter((port) => port > 0 && port <= portMax)
+  return [...ports].filter(isPort)
 }
 
 export function guessedResponse(

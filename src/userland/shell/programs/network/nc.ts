@@ -2,6 +2,7 @@
 import { Channel, Future, type Task, wait } from '../../../../sim/task'
 import { millis, seconds } from '../../../../sim/time'
 import type { Bytes } from '../../../../std/bytes'
+import { portMax } from '../../../../std/ports'
 import type { HttpResponse, NetworkError } from '../../../net/network'
 import { formatHttpRequest, parseHttpResponse } from '../../../net/raw-http'
 import type { Options } from '../../getopt'
@@ -46,7 +47,6 @@ const errorMessages: { readonly [error in NetworkError]: string } = {
 
 /** Roughly how long Linux retries a TCP SYN before `connect` times out. */
 const tcpConnectTimeout = seconds(130)
-const portMax = 65_535
 
 export function* nc(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)

@@ -5,7 +5,7 @@ import type { Status } from '../../../../generated/meta-v1'
 import type { KubeObject } from '../../../../object'
 import { decodeValue } from '../../../../schema/decode-value'
 import { typeOf } from '../../../../schema/schema'
-import type { AdmissionAttributes } from '../../attributes'
+import { admissionRequestOf } from '../../attributes'
 import { serializedForm } from '../../patched-object'
 import type { Invocation } from './invocation'
 
@@ -28,39 +28,19 @@ export interface AdmissionResponse {
   readonly warnings?: readonly string[]
 }
 
-const kindOf = ({ kind: { group, version, kind } }: AdmissionAttributes) => ({
-  group,
-  version,
-  kind,
-})
-
-const resourceOf = ({ resource: { group, version, resource } }: AdmissionAttributes) => ({
-  group,
-  version,
-  resource,
-})
-
 /** Builds the review in the first version that both the webhook and the API server support. */
 export function buildReview(invocation: Invocation, uid: string): AdmissionReview {
   const { webhook, requested, versioned } = invocation
-  const { subresource, name, namespace, operation, user, object, oldObject } = versioned
+  const { object, oldObject } = versioned
+  const { dryRun, options, ...described } = admissionRequestOf(requested, versioned)
   const version = webhook.admissionReviewVersions.find((it) => it === 'v1' || it === 'v1beta1')
   const request = {
     uid,
-    kind: kindOf(versioned),
-    resource: resourceOf(versioned),
-    subResource: subresource || undefined,
-    requestKind: kindOf(requested),
-    requestResource: resourceOf(requested),
-    requestSubResource: subresource || undefined,
-    name: name || undefined,
-    namespace: namespace || undefined,
-    operation,
-    userInfo: { username: user.user, uid: user.uid, groups: user.groups, extra: user.extra },
+    ...described,
     object: object ? serializedForm(versioned, object) : null,
     oldObject: oldObject ?? null,
-    dryRun: versioned.dryRun,
-    options: versioned.options ?? null,
+    dryRun,
+    options,
   }
   return { kind: 'AdmissionReview', apiVersion: `${group}/${version}`, request }
 }
