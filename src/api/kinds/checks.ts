@@ -1,6 +1,6 @@
 // Field checks shared by all kinds, mostly from apimachinery's `validation` packages. Each check
 // appends to `errors`.
-import type { LabelSelector } from '../generated/meta-v1'
+import type { LabelSelector, LabelSelectorRequirement } from '../generated/meta-v1'
 import {
   type FieldError,
   forbidden,
@@ -69,13 +69,9 @@ export function checkDNSSubdomain(value: string, path: Path, errors: FieldError[
   reportInvalid(isDNS1123Subdomain(value), value, path, errors)
 }
 
+/** Checks a name with an optional prefix, such as a label's key. */
 export function checkQualifiedName(value: string, path: Path, errors: FieldError[]): void {
   reportInvalid(isQualifiedName(value), value, path, errors)
-}
-
-/** Checks that a label key is a qualified name. */
-export function checkLabelName(key: string, path: Path, errors: FieldError[]): void {
-  reportInvalid(isQualifiedName(key), key, path, errors)
 }
 
 /** Checks the keys and values of a label map (`ValidateLabels`). */
@@ -86,10 +82,25 @@ export function checkLabels(
 ): void {
   if (!labels) return
   for (const key of Object.keys(labels)) {
-    checkLabelName(key, path, errors)
+    checkQualifiedName(key, path, errors)
     const value = labels[key]!
     if (value !== '') reportInvalid(isValidLabelValue(value), value, path, errors)
   }
+}
+
+/** Checks that an operator is `In`, `NotIn`, `Exists` or `DoesNotExist`, and fits its values. */
+export function checkSetOperator(
+  { operator = '', values = [] }: Partial<LabelSelectorRequirement>,
+  path: Path,
+  errors: FieldError[],
+): void {
+  if (operator === 'In' || operator === 'NotIn') {
+    const detail = "must be specified when `operator` is 'In' or 'NotIn'"
+    if (values.length === 0) errors.push(required(path.child('values'), detail))
+  } else if (operator === 'Exists' || operator === 'DoesNotExist') {
+    const detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"
+    if (values.length > 0) errors.push(forbidden(path.child('values'), detail))
+  } else errors.push(invalid(path.child('operator'), operator, 'not a valid selector operator'))
 }
 
 /** Checks a label selector (`ValidateLabelSelector`). An undefined selector is valid. */
@@ -102,30 +113,10 @@ export function checkLabelSelector(
   checkLabels(selector.matchLabels, path.child('matchLabels'), errors)
   selector.matchExpressions?.forEach((item, i) => {
     const at = path.child('matchExpressions').index(i)
-    const values = item.values ?? []
-    const field = at.child('values')
-    switch (item.operator ?? '') {
-      case 'In':
-      case 'NotIn':
-        if (values.length === 0) {
-          errors.push(required(field, "must be specified when `operator` is 'In' or 'NotIn'"))
-        }
-        break
-      case 'Exists':
-      case 'DoesNotExist':
-        if (values.length > 0) {
-          const detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"
-          errors.push(forbidden(field, detail))
-        }
-        break
-      default: {
-        const detail = 'not a valid selector operator'
-        errors.push(invalid(at.child('operator'), item.operator ?? '', detail))
-      }
-    }
-    checkLabelName(item.key ?? '', at.child('key'), errors)
-    values.forEach((value, j) => {
-      reportInvalid(isValidLabelValue(value), value, field.index(j), errors)
+    checkSetOperator(item, at, errors)
+    checkQualifiedName(item.key ?? '', at.child('key'), errors)
+    item.values?.forEach((value, j) => {
+      reportInvalid(isValidLabelValue(value), value, at.child('values').index(j), errors)
     })
   })
 }
@@ -150,6 +141,18 @@ export function checkOneOf(
 ): void {
   if (value !== undefined && allowed.includes(value)) return
   errors.push(value ? notSupported(path, value, allowed) : required(path))
+}
+
+/** Checks that a value is in `allowed`. An unset value is valid. */
+export function checkOptionalOneOf(
+  value: string | undefined,
+  allowed: readonly string[],
+  path: Path,
+  errors: FieldError[],
+): void {
+  if (value !== undefined && !allowed.includes(value)) {
+    errors.push(notSupported(path, value, allowed))
+  }
 }
 
 /** Checks that the number at `path.field` is not negative. An unset value is valid. */

@@ -4,14 +4,8 @@
 import { BODY_LENGTH_MAX } from '../../../std/json'
 import { itemsOf } from '../../custom-resources/schema-parts'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
-import {
-  type FieldError,
-  forbidden,
-  invalid,
-  notSupported,
-  type Path,
-  required,
-} from '../../machinery/field'
+import { checkOptionalOneOf } from '../../kinds/checks'
+import { type FieldError, forbidden, invalid, type Path, required } from '../../machinery/field'
 import { type Schema, type SchemaType, valuesOf } from '../schema-types'
 import { type CompiledRule, compileRules } from './compile-rules'
 import { resolveFieldPath } from './field-path'
@@ -127,9 +121,7 @@ function checkRuleFields(rule: ValidationRule, schema: Schema, path: Path): read
     const detail = 'messageExpression must be non-empty if specified'
     errors.push(required(path.child('messageExpression'), detail))
   }
-  if (reason !== undefined && !REASONS.includes(reason)) {
-    errors.push(notSupported(path.child('reason'), reason, REASONS))
-  }
+  checkOptionalOneOf(reason, REASONS, path.child('reason'), errors)
   if (fieldPath && !resolveFieldPath(fieldPath, schema)) {
     errors.push(invalid(path.child('fieldPath'), fieldPath, 'must be a valid path'))
   }

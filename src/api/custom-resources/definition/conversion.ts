@@ -1,15 +1,9 @@
 // Defaults and validates a CRD's `spec.conversion`: apiextensions-apiserver's
 // `validateCustomResourceConversion`. The errors have the field names of upstream's internal type.
 import type { CustomResourceConversion } from '../../generated/apiextensions-v1'
+import { checkOneOf } from '../../kinds/checks'
 import { validateClientConfig } from '../../kinds/cluster/webhooks'
-import {
-  type FieldError,
-  forbidden,
-  invalid,
-  notSupported,
-  Path,
-  required,
-} from '../../machinery/field'
+import { type FieldError, forbidden, invalid, Path, required } from '../../machinery/field'
 
 const CONVERSION = Path.of('spec', 'conversion')
 const CLIENT_CONFIG = CONVERSION.child('webhookClientConfig')
@@ -36,8 +30,7 @@ export function validateConversion(
   const { strategy } = conversion
   const { clientConfig, conversionReviewVersions: versions = [] } = conversion.webhook ?? {}
   const at = CONVERSION.child('strategy')
-  if (!strategy) errors.push(required(at))
-  else if (!STRATEGIES.includes(strategy)) errors.push(notSupported(at, strategy, STRATEGIES))
+  checkOneOf(strategy, STRATEGIES, at, errors)
   if (strategy !== 'Webhook') {
     const detail = 'should not be set when strategy is not set to Webhook'
     if (clientConfig) errors.push(forbidden(CLIENT_CONFIG, detail))

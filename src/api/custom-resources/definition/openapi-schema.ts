@@ -1,6 +1,7 @@
 // Validates a CRD's OpenAPI schema: apiextensions-apiserver's
 // `ValidateCustomResourceDefinitionOpenAPISchema`.
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
+import { checkOptionalOneOf } from '../../kinds/checks'
 import {
   type FieldError,
   forbidden,
@@ -90,7 +91,7 @@ function checkListType(schema: JSONSchemaProps, path: Path, errors: FieldError[]
   const at = path.child('x-kubernetes-list-type')
   if (listType !== undefined) {
     expectType(schema, 'array', 'list', path, errors)
-    if (!LIST_TYPES.includes(listType)) errors.push(notSupported(at, listType, LIST_TYPES))
+    checkOptionalOneOf(listType, LIST_TYPES, at, errors)
     if (listType === 'map') checkMapKeys(schema, keys, path, errors)
     if (listType === 'set') checkSetItems(itemsOf(schema) ?? {}, path.child('items'), errors)
   }

@@ -7,11 +7,11 @@ import type {
   CustomResourceDefinitionNames,
   CustomResourceDefinitionSpec,
 } from '../../generated/apiextensions-v1'
-import { FIELD_IMMUTABLE } from '../../kinds/checks'
+import { checkOneOf, FIELD_IMMUTABLE } from '../../kinds/checks'
 import { fillEmpty, mapField, put } from '../../kinds/copy-on-write'
 import { allowAnyFinalizer } from '../../kinds/metadata'
 import { type KindStrategy, strategyOf } from '../../kinds/strategy'
-import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
+import { type FieldError, invalid, Path, required } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import { kindErrors } from '../embedded-resources'
 import { supportedFormat } from '../formats'
@@ -100,8 +100,7 @@ function withStorageVersionRecorded(crd: CustomResourceDefinition): CustomResour
 function validateSpec(spec: CustomResourceDefinitionSpec, errors: FieldError[]): void {
   const { group = '', scope, versions = [], names } = spec
   validateGroup(group, errors)
-  if (!scope) errors.push(required(SPEC.child('scope')))
-  else if (!SCOPES.includes(scope)) errors.push(notSupported(SPEC.child('scope'), scope, SCOPES))
+  checkOneOf(scope, SCOPES, SPEC.child('scope'), errors)
   validateVersions(versions, errors)
   for (const field of ['plural', 'singular', 'kind', 'listKind'] as const) {
     if (!names[field]) errors.push(required(NAMES.child(field)))

@@ -11,7 +11,13 @@ import { type FieldError, invalid, notSupported, Path, required } from '../../ma
 import { selectorMatches } from '../../machinery/selectors'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { templateWithDefaults } from '../apps/replicas'
-import { checkLabelSelector, checkNonNegative, checkOneOf, FIELD_IMMUTABLE } from '../checks'
+import {
+  checkLabelSelector,
+  checkNonNegative,
+  checkOneOf,
+  checkOptionalOneOf,
+  FIELD_IMMUTABLE,
+} from '../checks'
 import { fillEmpty, fillUnset, mapField, mapItems, put } from '../copy-on-write'
 import { internalForm } from '../internal-form'
 import { podTemplateDefaults } from '../pod/defaults'
@@ -140,9 +146,7 @@ function validateGeneratedSelector(job: Job, errors: FieldError[]): void {
 function validateJobSpec(spec: JobSpec, path: Path, errors: FieldError[]): void {
   for (const field of NON_NEGATIVE_FIELDS) checkNonNegative(spec[field], path, field, errors)
   const modes = ['Indexed', 'NonIndexed']
-  if (spec.completionMode !== undefined && !modes.includes(spec.completionMode)) {
-    errors.push(notSupported(path.child('completionMode'), spec.completionMode, modes))
-  }
+  checkOptionalOneOf(spec.completionMode, modes, path.child('completionMode'), errors)
   if (spec.completionMode === 'Indexed' && spec.completions === undefined) {
     errors.push(required(path.child('completions'), 'when completion mode is Indexed'))
   }

@@ -18,11 +18,10 @@ import {
   type Path,
   required,
 } from '../../machinery/field'
-import { checkQualifiedName } from '../checks'
+import { checkOptionalOneOf, checkQualifiedName } from '../checks'
 import { fillUnset, mapField } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { matchDefaults, SPEC, validateBindingSpec, validatePolicySpec } from './policy-parts'
-import { checkOptionalOneOf } from './webhooks'
 
 const ACTIONS = ['Audit', 'Deny', 'Warn']
 const REASONS = ['Forbidden', 'Invalid', 'RequestEntityTooLarge']
@@ -113,7 +112,7 @@ export const validatingPolicyBindingStrategy: KindStrategy<ValidatingAdmissionPo
       const actions = spec.validationActions ?? []
       const at = SPEC.child('validationActions')
       actions.forEach((action, i) => {
-        if (!ACTIONS.includes(action)) errors.push(notSupported(at.index(i), action, ACTIONS))
+        checkOptionalOneOf(action, ACTIONS, at.index(i), errors)
         if (actions.indexOf(action) < i) errors.push(duplicate(at.index(i), action))
       })
       if (actions.includes('Deny') && actions.includes('Warn')) {

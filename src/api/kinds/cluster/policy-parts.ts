@@ -16,10 +16,10 @@ import {
   required,
 } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
-import { checkLabelSelector, nameIsPathSegment, reportInvalid } from '../checks'
+import { checkLabelSelector, checkOptionalOneOf, nameIsPathSegment, reportInvalid } from '../checks'
 import { fillUnset, mapField, mapItems } from '../copy-on-write'
 import { validateMatchConditions } from './match-conditions'
-import { checkOptionalOneOf, validateRule } from './webhooks'
+import { validateRule } from './webhooks'
 
 export const SPEC = Path.of('spec')
 

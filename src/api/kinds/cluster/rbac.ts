@@ -10,7 +10,13 @@ import type {
 } from '../../generated/rbac-v1'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { checkLabelSelector, nameIsDNSSubdomain, nameIsPathSegment, reportInvalid } from '../checks'
+import {
+  checkLabelSelector,
+  checkOptionalOneOf,
+  nameIsDNSSubdomain,
+  nameIsPathSegment,
+  reportInvalid,
+} from '../checks'
 import { fillEmpty, mapField, mapItems, put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
@@ -124,9 +130,7 @@ function validateBinding(binding: Binding, namespaced: boolean, errors: FieldErr
     errors.push(notSupported(ROLE_REF.child('apiGroup'), ref.apiGroup ?? '', [GROUP]))
   }
   const kinds = namespaced ? ['Role', 'ClusterRole'] : ['ClusterRole']
-  if (!kinds.includes(ref.kind ?? '')) {
-    errors.push(notSupported(ROLE_REF.child('kind'), ref.kind ?? '', kinds))
-  }
+  checkOptionalOneOf(ref.kind ?? '', kinds, ROLE_REF.child('kind'), errors)
   const at = ROLE_REF.child('name')
   if (!ref.name) errors.push(required(at))
   else reportInvalid(nameIsPathSegment(ref.name, false), ref.name, at, errors)

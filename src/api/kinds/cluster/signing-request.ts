@@ -23,6 +23,7 @@ import { parseCertificateRequest } from '../../pki/certificate-request'
 import { keyUsages } from '../../pki/extensions'
 import { checkSignature } from '../../pki/signature'
 import { withRequester } from '../admission/requester'
+import { checkOneOf } from '../checks'
 import { put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
@@ -95,9 +96,7 @@ function validateConditions(next: Csr, old: Csr, errors: FieldError[]): void {
     const allowed = permanentTypes.includes(type) ? ['True'] : ['False', 'True', 'Unknown']
     const earlier = types.slice(0, i)
     if (!type) errors.push(required(at.child('type')))
-    if (!status) errors.push(required(at.child('status')))
-    else if (!allowed.includes(status))
-      errors.push(notSupported(at.child('status'), status, allowed))
+    checkOneOf(status, allowed, at.child('status'), errors)
     if (
       decisions.includes(type) &&
       earlier.some((other) => other !== type && decisions.includes(other))

@@ -18,7 +18,7 @@ import {
   required,
 } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
-import { checkLabelSelector, reportInvalid } from '../checks'
+import { checkLabelSelector, checkOptionalOneOf, reportInvalid } from '../checks'
 import { fillUnset, mapField, mapItems } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { validateMatchConditions } from './match-conditions'
@@ -158,18 +158,6 @@ function validateReviewVersions(
   })
   if (versions.some((version) => REVIEW_VERSIONS.includes(version))) return
   errors.push(invalid(path, versions, `must include at least one of ${supported}`))
-}
-
-/** Checks that a value is in `allowed`. An unset value is valid. */
-export function checkOptionalOneOf(
-  value: string | undefined,
-  allowed: readonly string[],
-  path: Path,
-  errors: FieldError[],
-): void {
-  if (value !== undefined && !allowed.includes(value)) {
-    errors.push(notSupported(path, value, allowed))
-  }
 }
 
 /** Validates a rule that selects the requests for a webhook or an admission policy. */

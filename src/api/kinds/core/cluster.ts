@@ -9,7 +9,7 @@ import {
   required,
 } from '../../machinery/field'
 import { isQualifiedName, isValidLabelValue } from '../../machinery/names'
-import { checkCIDR, checkLabelName, nameIsDNSLabel, reportInvalid } from '../checks'
+import { checkCIDR, checkQualifiedName, nameIsDNSLabel, reportInvalid } from '../checks'
 import { put } from '../copy-on-write'
 import { checkKubeFinalizer } from '../metadata'
 import { podTemplateDefaults } from '../pod/defaults'
@@ -166,7 +166,7 @@ function validateTaints(taints: readonly Taint[] | undefined, errors: FieldError
   taints?.forEach((taint, i) => {
     const at = TAINTS.index(i)
     const { value = '' } = taint
-    checkLabelName(taint.key ?? '', at.child('key'), errors)
+    checkQualifiedName(taint.key ?? '', at.child('key'), errors)
     const messages = isValidLabelValue(value)
     if (messages.length > 0) errors.push(invalid(at.child('value'), value, messages.join(';')))
     if (!taint.effect) errors.push(required(at.child('effect')))

@@ -1,21 +1,12 @@
 import type { EndpointAddress, EndpointPort, Endpoints } from '../../generated/core-v1'
 import type { Endpoint, EndpointSlice } from '../../generated/discovery-v1'
-import {
-  duplicate,
-  type FieldError,
-  invalid,
-  notSupported,
-  Path,
-  required,
-  tooMany,
-} from '../../machinery/field'
+import { duplicate, type FieldError, invalid, Path, required, tooMany } from '../../machinery/field'
 import { ipFamily } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
   checkDNSLabel,
   checkDNSSubdomain,
   checkIP,
-  checkLabelName,
   checkOneOf,
   checkPort,
   checkQualifiedName,
@@ -119,8 +110,7 @@ export const endpointSliceStrategy: KindStrategy<EndpointSlice> = strategyOf<End
 function validateSlice(slice: EndpointSlice, errors: FieldError[]): void {
   const type = slice.addressType ?? ''
   const at = Path.of('addressType')
-  if (type === '') errors.push(required(at))
-  else if (!ADDRESS_TYPES.includes(type)) errors.push(notSupported(at, type, ADDRESS_TYPES))
+  checkOneOf(type, ADDRESS_TYPES, at, errors)
   const endpoints = slice.endpoints ?? []
   if (endpoints.length > endpointsMax) {
     errors.push(tooMany(ENDPOINTS, endpoints.length, endpointsMax))
@@ -164,7 +154,7 @@ function validateEndpoint(item: Endpoint, type: string, path: Path, errors: Fiel
     reportInvalid(nameIsDNSSubdomain(name, false), name, path.child('nodeName'), errors)
   }
   for (const key of Object.keys(item.deprecatedTopology ?? {})) {
-    checkLabelName(key, path.child('deprecatedTopology').key(key), errors)
+    checkQualifiedName(key, path.child('deprecatedTopology').key(key), errors)
   }
   if (item.hostname !== undefined) checkDNSLabel(item.hostname, path.child('hostname'), errors)
 }

@@ -31,6 +31,7 @@ import {
   checkDNSSubdomain,
   checkIP,
   checkLabelSelector,
+  checkOptionalOneOf,
   checkPort,
   checkPortNumberOrName,
   FIELD_IMMUTABLE,
@@ -307,9 +308,7 @@ function validatePolicy(policy: NetworkPolicy, errors: FieldError[]): void {
 
 function validatePolicyPort(port: NetworkPolicyPort, path: Path, errors: FieldError[]): void {
   const protocols = ['TCP', 'UDP', 'SCTP']
-  if (port.protocol !== undefined && !protocols.includes(port.protocol)) {
-    errors.push(notSupported(path.child('protocol'), port.protocol, protocols))
-  }
+  checkOptionalOneOf(port.protocol, protocols, path.child('protocol'), errors)
   const end = port.endPort
   const at = path.child('endPort')
   if (port.port === undefined) {

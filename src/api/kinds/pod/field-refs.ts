@@ -3,7 +3,7 @@
 import type { ObjectFieldSelector, ResourceFieldSelector } from '../../generated/core-v1'
 import { type FieldError, invalid, notSupported, type Path, required } from '../../machinery/field'
 import { canonicalQuantity } from '../../machinery/quantity'
-import { checkQualifiedName } from '../checks'
+import { checkOptionalOneOf, checkQualifiedName } from '../checks'
 
 const VOLUME_FIELDS = [
   'metadata.annotations',
@@ -84,9 +84,7 @@ function checkFieldRef(
     if (base === 'metadata.annotations') checkQualifiedName(key.toLowerCase(), path, errors)
     else if (base === 'metadata.labels') checkQualifiedName(key, path, errors)
     else errors.push(invalid(path, base, 'does not support subscript'))
-  } else if (!allowed.includes(field)) {
-    errors.push(notSupported(path.child('fieldPath'), field, allowed))
-  }
+  } else checkOptionalOneOf(field, allowed, path.child('fieldPath'), errors)
 }
 
 function conversionError(ref: ObjectFieldSelector): string | undefined {

@@ -20,8 +20,10 @@ import {
 } from '../../machinery/field'
 import { isValidLabelValue } from '../../machinery/names'
 import {
-  checkLabelName,
   checkLabelSelector,
+  checkOptionalOneOf,
+  checkQualifiedName,
+  checkSetOperator,
   nameIsDNSLabel,
   nameIsDNSSubdomain,
   reportInvalid,
@@ -96,33 +98,11 @@ function validateRequirement(
 ): void {
   const values = item.values ?? []
   const at = path.child('values')
-  switch (item.operator ?? '') {
-    case 'In':
-    case 'NotIn':
-      if (values.length === 0) {
-        errors.push(required(at, "must be specified when `operator` is 'In' or 'NotIn'"))
-      }
-      break
-    case 'Exists':
-    case 'DoesNotExist':
-      if (values.length > 0) {
-        const detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"
-        errors.push(forbidden(at, detail))
-      }
-      break
-    case 'Gt':
-    case 'Lt':
-      if (values.length !== 1) {
-        const detail = "must be specified single value when `operator` is 'Lt' or 'Gt'"
-        errors.push(required(at, detail))
-      }
-      break
-    default: {
-      const detail = 'not a valid selector operator'
-      errors.push(invalid(path.child('operator'), item.operator ?? '', detail))
-    }
+  if (item.operator !== 'Gt' && item.operator !== 'Lt') checkSetOperator(item, path, errors)
+  else if (values.length !== 1) {
+    errors.push(required(at, "must be specified single value when `operator` is 'Lt' or 'Gt'"))
   }
-  checkLabelName(item.key ?? '', path.child('key'), errors)
+  checkQualifiedName(item.key ?? '', path.child('key'), errors)
   if (!checkValues) return
   values.forEach((value, i) => {
     reportInvalid(isValidLabelValue(value), value, at.index(i), errors)
@@ -175,7 +155,7 @@ function validatePodTerm(term: Partial<PodAffinityTerm>, path: Path, errors: Fie
   const key = term.topologyKey ?? ''
   const at = path.child('topologyKey')
   if (key === '') errors.push(required(at, 'can not be empty'))
-  checkLabelName(key, at, errors)
+  checkQualifiedName(key, at, errors)
 }
 
 function checkMatchKeys(term: Partial<PodAffinityTerm>, path: Path, errors: FieldError[]): void {
@@ -187,7 +167,7 @@ function checkMatchKeys(term: Partial<PodAffinityTerm>, path: Path, errors: Fiel
       errors.push(forbidden(at, 'must not be specified when labelSelector is not set'))
     } else
       keys.forEach((key, i) => {
-        checkLabelName(key, at.index(i), errors)
+        checkQualifiedName(key, at.index(i), errors)
       })
   }
   const mismatch = new Set(term.mismatchLabelKeys)
@@ -200,7 +180,7 @@ function checkMatchKeys(term: Partial<PodAffinityTerm>, path: Path, errors: Fiel
 
 /** Checks that the effect of a taint or toleration is supported. */
 export function checkTaintEffect(effect: string, path: Path, errors: FieldError[]): void {
-  if (!TAINT_EFFECTS.includes(effect)) errors.push(notSupported(path, effect, TAINT_EFFECTS))
+  checkOptionalOneOf(effect, TAINT_EFFECTS, path, errors)
 }
 
 /** Validates the tolerations of a pod or RuntimeClass (`ValidateTolerations`). */
@@ -214,7 +194,7 @@ export function validateTolerations(
     const at = path.index(i)
     const { key, effect } = toleration
     const operator = toleration.operator ?? ''
-    if (key) checkLabelName(key, at.child('key'), errors)
+    if (key) checkQualifiedName(key, at.child('key'), errors)
     else if (operator !== 'Exists') {
       const detail =
         'operator must be Exists when `key` is empty, which means "match all values and all keys"'
@@ -264,9 +244,7 @@ export function validateTopologySpread(
     if (skew <= 0) errors.push(invalid(at.child('maxSkew'), skew, 'must be greater than zero'))
     if (!item.topologyKey) errors.push(required(at.child('topologyKey'), 'can not be empty'))
     const action = item.whenUnsatisfiable ?? ''
-    if (!actions.includes(action)) {
-      errors.push(notSupported(at.child('whenUnsatisfiable'), action, actions))
-    }
+    checkOptionalOneOf(action, actions, at.child('whenUnsatisfiable'), errors)
     const isDuplicate = constraints
       .slice(i + 1)
       .some((other) => other.topologyKey === item.topologyKey && other.whenUnsatisfiable === action)
@@ -303,7 +281,7 @@ function checkSpreadKeys(item: TopologySpreadConstraint, path: Path, errors: Fie
   const expressionKeys = (selector?.matchExpressions ?? []).map((expression) => expression.key)
   const selectorKeys = [...Object.keys(selector?.matchLabels ?? {}), ...expressionKeys]
   keys.forEach((key, i) => {
-    checkLabelName(key, path.index(i), errors)
+    checkQualifiedName(key, path.index(i), errors)
     // A pod's selector already has one expression for each key, which the API server merged in.
     if (selectorKeys.indexOf(key) === selectorKeys.lastIndexOf(key)) return
     errors.push(invalid(path.index(i), key, 'exists in both matchLabelKeys and labelSelector'))

@@ -17,7 +17,7 @@ import {
   required,
 } from '../../machinery/field'
 import { isConfigMapKey, isRelaxedEnvVarName, isValidPortName } from '../../machinery/names'
-import { checkDNSLabel, checkPort, nameIsDNSSubdomain, reportInvalid } from '../checks'
+import { checkDNSLabel, checkOneOf, checkPort, nameIsDNSSubdomain, reportInvalid } from '../checks'
 import { checkEnvFieldRef, checkResourceFieldRef } from './field-refs'
 import { checkLocalNonReservedPath } from './paths'
 import { validateDevices, validateMounts } from './validate-mounts'
@@ -348,14 +348,8 @@ function validateResizePolicy(
     const { resourceName, restartPolicy } = policy
     if (seen.has(resourceName)) errors.push(duplicate(path.index(i), resourceName))
     seen.add(resourceName)
-    if (!resourceName) errors.push(required(path))
-    else if (!resources.includes(resourceName)) {
-      errors.push(notSupported(path, resourceName, resources))
-    }
-    if (!restartPolicy) errors.push(required(path))
-    else if (!restarts.includes(restartPolicy)) {
-      errors.push(notSupported(path, restartPolicy, restarts))
-    }
+    checkOneOf(resourceName, resources, path, errors)
+    checkOneOf(restartPolicy, restarts, path, errors)
     if (pod.restartPolicy === 'Never' && restartPolicy !== 'NotRequired') {
       const detail = "must be 'NotRequired' when `restartPolicy` is 'Never'"
       errors.push(invalid(path, restartPolicy ?? '', detail))

@@ -8,6 +8,7 @@ import {
   type Path,
   required,
 } from '../../machinery/field'
+import { checkOptionalOneOf } from '../checks'
 import { checkLocalDescendingPath } from './paths'
 import type { Volumes } from './validate-volumes'
 
@@ -84,7 +85,7 @@ function checkPropagation(
   errors: FieldError[],
 ): void {
   const mode = mount.mountPropagation!
-  if (!PROPAGATIONS.includes(mode)) errors.push(notSupported(path, mode, PROPAGATIONS))
+  checkOptionalOneOf(mode, PROPAGATIONS, path, errors)
   if (mode === 'Bidirectional' && container.securityContext?.privileged !== true) {
     const detail = 'Bidirectional mount propagation is available only to privileged containers'
     errors.push(forbidden(path, detail))

@@ -1,14 +1,13 @@
 import type { HTTPGetAction, Lifecycle, LifecycleHandler, Probe } from '../../generated/core-v1'
-import {
-  type FieldError,
-  forbidden,
-  invalid,
-  notSupported,
-  type Path,
-  required,
-} from '../../machinery/field'
+import { type FieldError, forbidden, invalid, type Path, required } from '../../machinery/field'
 import { isHTTPHeaderName } from '../../machinery/names'
-import { checkNonNegative, checkPort, checkPortNumberOrName, reportInvalid } from '../checks'
+import {
+  checkNonNegative,
+  checkOptionalOneOf,
+  checkPort,
+  checkPortNumberOrName,
+  reportInvalid,
+} from '../checks'
 
 type Handler = LifecycleHandler & Probe
 type HandlerKey = 'exec' | 'httpGet' | 'tcpSocket' | 'grpc' | 'sleep'
@@ -140,9 +139,7 @@ function validateAction(
 function validateHttpGet(action: HTTPGetAction, path: Path, errors: FieldError[]): void {
   if (!action.path) errors.push(required(path.child('path')))
   checkPortNumberOrName(action.port, path.child('port'), errors)
-  if (!SCHEMES.includes(action.scheme ?? '')) {
-    errors.push(notSupported(path.child('scheme'), action.scheme ?? '', SCHEMES))
-  }
+  checkOptionalOneOf(action.scheme ?? '', SCHEMES, path.child('scheme'), errors)
   for (const header of action.httpHeaders ?? []) {
     const name = header.name ?? ''
     reportInvalid(isHTTPHeaderName(name), name, path.child('httpHeaders'), errors)

@@ -16,7 +16,7 @@ import {
   required,
   tooLong,
 } from '../../machinery/field'
-import { checkRange, nameIsDNSSubdomain, reportInvalid } from '../checks'
+import { checkOptionalOneOf, checkRange, nameIsDNSSubdomain, reportInvalid } from '../checks'
 import { checkLocalDescendingPath } from './paths'
 
 const idMax = 2 ** 31 - 1
@@ -36,7 +36,7 @@ export function validateSecurityContext(
   if (procMount !== undefined) {
     const at = path.child('procMount')
     const types = ['Default', 'Unmasked']
-    if (!types.includes(procMount)) errors.push(notSupported(at, procMount, types))
+    checkOptionalOneOf(procMount, types, at, errors)
     if (hostUsers && procMount === 'Unmasked') {
       errors.push(invalid(at, procMount, '`hostUsers` must be false to use `Unmasked`'))
     }
@@ -68,8 +68,7 @@ export function validatePodSecurityContext(
   checkOptionalOneOf(
     context.fsGroupChangePolicy,
     ['Always', 'OnRootMismatch'],
-    path,
-    'fsGroupChangePolicy',
+    path.child('fsGroupChangePolicy'),
     errors,
   )
   checkSeccomp(context.seccompProfile, path.child('seccompProfile'), errors)
@@ -79,23 +78,16 @@ export function validatePodSecurityContext(
   checkOptionalOneOf(
     context.supplementalGroupsPolicy,
     groups,
-    path,
-    'supplementalGroupsPolicy',
+    path.child('supplementalGroupsPolicy'),
     errors,
   )
   const changes = ['MountOption', 'Recursive']
-  checkOptionalOneOf(context.seLinuxChangePolicy, changes, path, 'seLinuxChangePolicy', errors)
-}
-
-function checkOptionalOneOf(
-  value: string | undefined,
-  allowed: readonly string[],
-  path: Path,
-  field: string,
-  errors: FieldError[],
-): void {
-  if (value === undefined || allowed.includes(value)) return
-  errors.push(notSupported(path.child(field), value, allowed))
+  checkOptionalOneOf(
+    context.seLinuxChangePolicy,
+    changes,
+    path.child('seLinuxChangePolicy'),
+    errors,
+  )
 }
 
 function checkId(id: number | undefined, path: Path, errors: FieldError[]): void {
@@ -153,7 +145,7 @@ function checkSeccomp(profile: SeccompProfile | undefined, path: Path, errors: F
   if (!profile) return
   const at = path.child('type')
   if (!profile.type) errors.push(required(at, 'type is required when seccompProfile is set'))
-  else if (!PROFILES.includes(profile.type)) errors.push(notSupported(at, profile.type, PROFILES))
+  else checkOptionalOneOf(profile.type, PROFILES, at, errors)
   const file = path.child('localhostProfile')
   if (profile.type === 'Localhost') {
     if (profile.localhostProfile === undefined) {

@@ -4,7 +4,6 @@ import {
   type FieldError,
   forbidden,
   invalid,
-  notSupported,
   type Path,
   required,
 } from '../../machinery/field'
@@ -16,6 +15,7 @@ import {
   checkIP,
   checkLabels,
   checkOneOf,
+  checkOptionalOneOf,
   checkQualifiedName,
   checkRange,
   nameIsDNSSubdomain,
@@ -298,7 +298,7 @@ function validateRemainingFields(spec: PodSpec, path: Path, errors: FieldError[]
     const systems = ['linux', 'windows']
     const at = path.child('os')
     if (!spec.os.name) errors.push(required(at.child('name'), 'cannot be empty'))
-    else if (!systems.includes(spec.os.name)) errors.push(notSupported(at, spec.os.name, systems))
+    else checkOptionalOneOf(spec.os.name, systems, at, errors)
   }
 }
 

@@ -16,7 +16,13 @@ import {
   required,
   tooLong,
 } from '../../machinery/field'
-import { checkDNSLabel, checkRange, nameIsDNSSubdomain, reportInvalid } from '../checks'
+import {
+  checkDNSLabel,
+  checkOptionalOneOf,
+  checkRange,
+  nameIsDNSSubdomain,
+  reportInvalid,
+} from '../checks'
 import { validateClaimTemplate } from '../storage/validate-claim'
 import { checkLocalDescendingPath, checkNoBacksteps } from './paths'
 
@@ -169,9 +175,7 @@ function checkHostPath(source: HostPathVolumeSource, path: Path, errors: FieldEr
     return
   }
   checkNoBacksteps(source.path, path.child('path'), errors)
-  if (source.type !== undefined && !HOST_PATH_TYPES.includes(source.type)) {
-    errors.push(notSupported(path.child('type'), source.type, HOST_PATH_TYPES))
-  }
+  checkOptionalOneOf(source.type, HOST_PATH_TYPES, path.child('type'), errors)
 }
 
 /** Checks that a CSI driver name is a DNS subdomain, ignoring case, of at most 63 characters. */
@@ -268,11 +272,9 @@ function checkAzureDisk(source: AzureDiskVolumeSource, path: Path, errors: Field
   const { cachingMode, kind } = source
   const modes = ['None', 'ReadOnly', 'ReadWrite']
   const kinds = ['Dedicated', 'Managed', 'Shared']
-  if (cachingMode !== undefined && !modes.includes(cachingMode)) {
-    errors.push(notSupported(path.child('cachingMode'), cachingMode, modes))
-  }
+  checkOptionalOneOf(cachingMode, modes, path.child('cachingMode'), errors)
   if (kind === undefined) return
-  if (!kinds.includes(kind)) errors.push(notSupported(path.child('kind'), kind, kinds))
+  checkOptionalOneOf(kind, kinds, path.child('kind'), errors)
   const uri = source.diskURI ?? ''
   const at = path.child('diskURI')
   if (kind === 'Managed') {

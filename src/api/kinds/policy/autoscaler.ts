@@ -17,6 +17,7 @@ import {
 import { canonicalQuantity } from '../../machinery/quantity'
 import {
   checkNonNegative,
+  checkOptionalOneOf,
   isNegativeQuantity,
   isPositiveQuantity,
   nameIsDNSLabel,
@@ -172,7 +173,7 @@ function validateMetric(metric: MetricSpec, path: Path, errors: FieldError[]): v
   if (type === '') {
     errors.push(required(path.child('type'), 'must specify a metric source type'))
   }
-  if (!TYPES.includes(type)) errors.push(notSupported(path.child('type'), type, TYPES))
+  checkOptionalOneOf(type, TYPES, path.child('type'), errors)
   const present = SOURCES.filter((source) => metric[source] !== undefined)
   if (present[0]) validateSource(metric, present[0], path.child(present[0]), errors)
   const expected = SOURCES.find((source) => source.toLowerCase() === type.toLowerCase())
@@ -289,9 +290,7 @@ function validateRules(rules: HPAScalingRules, path: Path, errors: FieldError[])
     errors.push(invalid(at, window, `must be less than or equal to ${windowSecondsMax}`))
   }
   const choices = ['Disabled', 'Max', 'Min']
-  if (rules.selectPolicy !== undefined && !choices.includes(rules.selectPolicy)) {
-    errors.push(notSupported(path.child('selectPolicy'), rules.selectPolicy, choices))
-  }
+  checkOptionalOneOf(rules.selectPolicy, choices, path.child('selectPolicy'), errors)
   if (!rules.policies?.length) {
     errors.push(required(path.child('policies'), 'must specify at least one Policy'))
   }
@@ -303,9 +302,7 @@ function validateRules(rules: HPAScalingRules, path: Path, errors: FieldError[])
   rules.policies?.forEach((policy, i) => {
     const item = path.child('policies').index(i)
     const types = ['Percent', 'Pods']
-    if (!types.includes(policy.type ?? '')) {
-      errors.push(notSupported(item.child('type'), policy.type ?? '', types))
-    }
+    checkOptionalOneOf(policy.type ?? '', types, item.child('type'), errors)
     for (const field of ['value', 'periodSeconds'] as const) {
       const value = policy[field] ?? 0
       if (value <= 0) errors.push(invalid(item.child(field), value, 'must be greater than zero'))

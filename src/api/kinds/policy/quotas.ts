@@ -11,7 +11,6 @@ import {
   type FieldError,
   forbidden,
   invalid,
-  notSupported,
   Path,
   required,
 } from '../../machinery/field'
@@ -21,6 +20,7 @@ import { checkAtMost100Percent, checkIntOrPercent } from '../apps/replicas'
 import {
   checkLabelSelector,
   checkNonNegative,
+  checkOptionalOneOf,
   FIELD_IMMUTABLE,
   nameIsPathSegment,
   reportInvalid,
@@ -69,9 +69,7 @@ export const disruptionBudgetStrategy: KindStrategy<PodDisruptionBudget> =
       checkLabelSelector(spec.selector, SPEC.child('selector'), errors)
       const policies = ['AlwaysAllow', 'IfHealthyBudget']
       const policy = spec.unhealthyPodEvictionPolicy
-      if (policy !== undefined && !policies.includes(policy)) {
-        errors.push(notSupported(SPEC.child('unhealthyPodEvictionPolicy'), policy, policies))
-      }
+      checkOptionalOneOf(policy, policies, SPEC.child('unhealthyPodEvictionPolicy'), errors)
     },
     validateStatusUpdate({ status }, _old, errors) {
       for (const field of [
@@ -241,9 +239,7 @@ export const priorityClassStrategy: KindStrategy<PriorityClass> = strategyOf<Pri
     }
     const policies = ['PreemptLowerPriority', 'Never']
     const policy = object.preemptionPolicy
-    if (policy !== undefined && !policies.includes(policy)) {
-      errors.push(notSupported(Path.of('preemptionPolicy'), policy, policies))
-    }
+    checkOptionalOneOf(policy, policies, Path.of('preemptionPolicy'), errors)
   },
   validateUpdate(next, old, errors) {
     if ((next.value ?? 0) !== (old.value ?? 0)) {

@@ -1,14 +1,7 @@
 import type { ServiceSpec } from '../../generated/core-v1'
-import {
-  duplicate,
-  type FieldError,
-  invalid,
-  notSupported,
-  Path,
-  required,
-} from '../../machinery/field'
+import { duplicate, type FieldError, invalid, Path, required } from '../../machinery/field'
 import { ipFamily, isValidIP } from '../../machinery/names'
-import { checkIP } from '../checks'
+import { checkIP, checkOptionalOneOf } from '../checks'
 import { isHeadless } from './defaults'
 
 const CLUSTER_IPS = Path.of('spec', 'clusterIPs')
@@ -34,14 +27,10 @@ export function validateClusterIPFields(spec: ServiceSpec, errors: FieldError[])
   }
   const families = spec.ipFamilies ?? []
   families.forEach((family, i) => {
-    if (!FAMILIES.includes(family)) {
-      errors.push(notSupported(IP_FAMILIES.index(i), family, FAMILIES))
-    }
+    checkOptionalOneOf(family, FAMILIES, IP_FAMILIES.index(i), errors)
     if (families.indexOf(family) < i) errors.push(duplicate(IP_FAMILIES.index(i), family))
   })
-  if (spec.ipFamilyPolicy !== undefined && !POLICIES.includes(spec.ipFamilyPolicy)) {
-    errors.push(notSupported(POLICY, spec.ipFamilyPolicy, POLICIES))
-  }
+  checkOptionalOneOf(spec.ipFamilyPolicy, POLICIES, POLICY, errors)
   if (checkEachIP(ips, errors)) checkIPsMatchFamilies(spec, ips, errors)
 }
 

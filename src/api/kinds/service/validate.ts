@@ -4,7 +4,6 @@ import {
   type FieldError,
   forbidden,
   invalid,
-  notSupported,
   Path,
   required,
 } from '../../machinery/field'
@@ -17,6 +16,7 @@ import {
   checkIP,
   checkLabels,
   checkOneOf,
+  checkOptionalOneOf,
   checkPort,
   checkPortNumberOrName,
   checkQualifiedName,
@@ -214,13 +214,9 @@ function validateTraffic(spec: ServiceSpec, errors: FieldError[]): void {
     if (TYPES.includes(spec.type ?? '') && spec.type !== 'ExternalName') {
       errors.push(required(internalAt))
     }
-  } else if (!POLICIES.includes(internal)) {
-    errors.push(notSupported(internalAt, internal, POLICIES))
-  }
+  } else checkOptionalOneOf(internal, POLICIES, internalAt, errors)
   const distribution = spec.trafficDistribution
-  if (distribution !== undefined && !DISTRIBUTIONS.includes(distribution)) {
-    errors.push(notSupported(SPEC.child('trafficDistribution'), distribution, DISTRIBUTIONS))
-  }
+  checkOptionalOneOf(distribution, DISTRIBUTIONS, SPEC.child('trafficDistribution'), errors)
 }
 
 /**
@@ -302,9 +298,7 @@ export function validateLoadBalancerStatus(
       if (ingress.ip) errors.push(required(mode, 'must be specified when `ip` is set'))
     } else if (!ingress.ip) {
       errors.push(forbidden(mode, 'may not be specified when `ip` is not set'))
-    } else if (!modes.includes(ingress.ipMode)) {
-      errors.push(notSupported(mode, ingress.ipMode, modes))
-    }
+    } else checkOptionalOneOf(ingress.ipMode, modes, mode, errors)
     if (!ingress.hostname) return
     checkDNSSubdomain(ingress.hostname, at.child('hostname'), errors)
     if (ipFamily(ingress.hostname) !== undefined) {

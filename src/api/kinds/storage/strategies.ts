@@ -20,7 +20,13 @@ import {
 import { isQualifiedName } from '../../machinery/names'
 import { canonicalQuantity } from '../../machinery/quantity'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { checkOneOf, FIELD_IMMUTABLE, isPositiveQuantity, reportInvalid } from '../checks'
+import {
+  checkOneOf,
+  checkOptionalOneOf,
+  FIELD_IMMUTABLE,
+  isPositiveQuantity,
+  reportInvalid,
+} from '../checks'
 import { fillEmpty, fillUnset, put } from '../copy-on-write'
 import { checkNoBacksteps } from '../pod/paths'
 import { validateNodeSelector } from '../pod/validate-affinity'
@@ -144,9 +150,7 @@ function validateVolume(spec: PersistentVolumeSpec, errors: FieldError[]): void 
     errors.push(forbidden(SPEC.child('persistentVolumeReclaimPolicy'), detail))
   }
   checkClassName(spec.storageClassName, SPEC.child('storageClassName'), errors)
-  if (spec.volumeMode !== undefined && !VOLUME_MODES.includes(spec.volumeMode)) {
-    errors.push(notSupported(SPEC.child('volumeMode'), spec.volumeMode, VOLUME_MODES))
-  }
+  checkOptionalOneOf(spec.volumeMode, VOLUME_MODES, SPEC.child('volumeMode'), errors)
   const attributes = spec.volumeAttributesClassName
   if (attributes === undefined) return
   const at = SPEC.child('volumeAttributesClassName')
@@ -293,9 +297,7 @@ export const csiDriverStrategy: KindStrategy<CSIDriver> = strategyOf<CSIDriver>(
 
 function validateDriver({ spec }: CSIDriver, errors: FieldError[]): void {
   const policy = spec?.fsGroupPolicy
-  if (policy !== undefined && !FS_GROUP_POLICIES.includes(policy)) {
-    errors.push(notSupported(SPEC.child('fsGroupPolicy'), policy, FS_GROUP_POLICIES))
-  }
+  checkOptionalOneOf(policy, FS_GROUP_POLICIES, SPEC.child('fsGroupPolicy'), errors)
   spec?.volumeLifecycleModes?.forEach((mode) => {
     if (LIFECYCLES.includes(mode)) return
     errors.push(notSupported(SPEC.child('volumeLifecycleModes'), mode, LIFECYCLES))

@@ -3,20 +3,14 @@ import type {
   PersistentVolumeClaimTemplate,
   TypedObjectReference,
 } from '../../generated/core-v1'
-import {
-  type FieldError,
-  forbidden,
-  invalid,
-  notSupported,
-  type Path,
-  required,
-} from '../../machinery/field'
+import { type FieldError, forbidden, invalid, type Path, required } from '../../machinery/field'
 import { canonicalQuantity } from '../../machinery/quantity'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
   checkDNSSubdomain,
   checkLabelSelector,
   checkLabels,
+  checkOptionalOneOf,
   isPositiveQuantity,
   nameIsDNSLabel,
   nameIsDNSSubdomain,
@@ -60,9 +54,7 @@ export function validateClaimSpec(
   checkAccessModes(spec.accessModes, path.child('accessModes'), errors)
   checkSize(spec, path.child('resources').key('storage'), errors)
   checkClassName(spec.storageClassName, path.child('storageClassName'), errors)
-  if (spec.volumeMode !== undefined && !VOLUME_MODES.includes(spec.volumeMode)) {
-    errors.push(notSupported(path.child('volumeMode'), spec.volumeMode, VOLUME_MODES))
-  }
+  checkOptionalOneOf(spec.volumeMode, VOLUME_MODES, path.child('volumeMode'), errors)
   if (spec.dataSource) checkDataSource(spec.dataSource, path.child('dataSource'), errors)
   if (spec.dataSourceRef) checkDataSource(spec.dataSourceRef, path.child('dataSourceRef'), errors)
   if (spec.dataSource && spec.dataSourceRef && !spec.dataSourceRef.namespace) {
@@ -85,7 +77,7 @@ export function checkAccessModes(
 ): void {
   if (!modes) return
   for (const mode of modes) {
-    if (!ACCESS_MODES.includes(mode)) errors.push(notSupported(path, mode, ACCESS_MODES))
+    checkOptionalOneOf(mode, ACCESS_MODES, path, errors)
   }
   const others = modes.some((mode) => mode !== 'ReadWriteOncePod' && ACCESS_MODES.includes(mode))
   if (others && modes.includes('ReadWriteOncePod')) {
