@@ -22,6 +22,11 @@ export function findCondition<C extends Condition>(
   return undefined
 }
 
+/** apimachinery's `IsStatusConditionTrue`. */
+export function hasCondition(object: WithConditions | undefined, type: string): boolean {
+  return findCondition(object, type)?.status === 'True'
+}
+
 export function readyCondition<C extends Condition>(
   object: WithConditions<C> | undefined,
 ): C | undefined {

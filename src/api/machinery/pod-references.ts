@@ -1,4 +1,5 @@
 import type { Pod, Volume } from '../generated/core-v1'
+import { containersOf } from './pod-containers'
 
 /** An object in a pod's namespace that the pod refers to. */
 export interface PodReference {
@@ -26,8 +27,7 @@ export function* podReferences(pod: Pod): Generator<PodReference> {
     yield { resource: 'resourceclaims', name: resourceClaimName ?? generated?.resourceClaimName }
   }
   for (const volume of spec.volumes ?? []) yield* volumeReferences(pod, volume)
-  const { initContainers = [], containers = [], ephemeralContainers = [] } = spec
-  for (const { envFrom, env } of [...initContainers, ...containers, ...ephemeralContainers]) {
+  for (const { envFrom, env } of containersOf(spec)) {
     for (const { secretRef, configMapRef } of envFrom ?? []) {
       yield* configReferences(secretRef, configMapRef)
     }

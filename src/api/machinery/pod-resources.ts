@@ -26,7 +26,8 @@ function maxOf(a: Amounts, b: Amounts): Amounts {
   return higher
 }
 
-const isPodLevelResource = (name: string): boolean =>
+/** Whether a resource may appear in the pod-level `spec.resources`. */
+export const isPodLevelResource = (name: string): boolean =>
   name === 'cpu' || name === 'memory' || name.startsWith('hugepages-')
 
 /**

@@ -118,3 +118,9 @@ export function joinTruncated(list: readonly string[], max = 3): string {
   if (list.length <= max) return list.join(',')
   return `${list.slice(0, max).join(',')} + ${list.length - max} more...`
 }
+
+/** The printer of a kind that has no columns of its own. */
+export const NAME_AND_AGE = printer<KubeObject>([NAME, AGE], (object, now) => [
+  object.metadata.name,
+  age(object, now),
+])

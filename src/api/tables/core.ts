@@ -16,7 +16,6 @@ import type {
   Service,
 } from '../generated/core-v1'
 import type { EndpointSlice } from '../generated/discovery-v1'
-import type { KubeObject } from '../object'
 import {
   AGE,
   age,
@@ -25,6 +24,7 @@ import {
   joinTruncated,
   labelsText,
   NAME,
+  NAME_AND_AGE,
   NONE,
   type Printer,
   printer,
@@ -56,11 +56,6 @@ const SECRET = printer<Secret>(
     age(secret, now),
   ],
 )
-
-const SERVICE_ACCOUNT = printer<KubeObject>([NAME, AGE], (account, now) => [
-  account.metadata.name,
-  age(account, now),
-])
 
 const SERVICE = printer<Service>(
   [
@@ -288,7 +283,7 @@ export const CORE_PRINTERS: { readonly [kind: string]: Printer } = {
   '/Namespace': NAMESPACE,
   '/ConfigMap': CONFIG_MAP,
   '/Secret': SECRET,
-  '/ServiceAccount': SERVICE_ACCOUNT,
+  '/ServiceAccount': NAME_AND_AGE,
   '/Service': SERVICE,
   '/Endpoints': ENDPOINTS,
   'discovery.k8s.io/EndpointSlice': ENDPOINT_SLICE,

@@ -1,12 +1,6 @@
 // Table printers for dynamic resource allocation, after Kubernetes' `pkg/printers/internalversion`.
 import type { ResourceClaim, ResourceSlice } from '../generated/resource-v1'
-import type { KubeObject } from '../object'
-import { AGE, age, NAME, type Printer, printer, text } from './column'
-
-const NAME_AND_AGE = printer<KubeObject>([NAME, AGE], (object, now) => [
-  object.metadata.name,
-  age(object, now),
-])
+import { AGE, age, NAME, NAME_AND_AGE, type Printer, printer, text } from './column'
 
 const RESOURCE_CLAIM = printer<ResourceClaim>(
   [NAME, text('State', 'Whether devices are allocated, and pods may use them.'), AGE],

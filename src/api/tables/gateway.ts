@@ -1,14 +1,7 @@
 // Table printers for the Gateway API, after the `additionalPrinterColumns` of its CRDs.
-import type {
-  BackendTLSPolicy,
-  Gateway,
-  GatewayClass,
-  GRPCRoute,
-  HTTPRoute,
-  ReferenceGrant,
-} from '../generated/gateway-v1'
+import type { Gateway, GatewayClass, GRPCRoute, HTTPRoute } from '../generated/gateway-v1'
 import type { Condition } from '../generated/meta-v1'
-import { AGE, age, NAME, type Printer, printer, text, wide } from './column'
+import { AGE, age, NAME, NAME_AND_AGE, type Printer, printer, text, wide } from './column'
 
 const statusOf = (conditions: readonly Condition[] | undefined, type: string) =>
   conditions?.find((condition) => condition.type === type)?.status ?? ''
@@ -54,11 +47,6 @@ const ROUTE = printer<HTTPRoute | GRPCRoute>(
     return [route.metadata.name, hostnames ? JSON.stringify(hostnames) : '', age(route, now)]
   },
 )
-
-const NAME_AND_AGE = printer<ReferenceGrant | BackendTLSPolicy>([NAME, AGE], (object, now) => [
-  object.metadata.name,
-  age(object, now),
-])
 
 export const GATEWAY_PRINTERS: { readonly [kind: string]: Printer } = {
   'gateway.networking.k8s.io/GatewayClass': CLASS,

@@ -1,5 +1,6 @@
 // The table printer for pods: Kubernetes' `printPod`.
 import type { ContainerStatus, Pod } from '../generated/core-v1'
+import { hasCondition } from '../machinery/conditions'
 import { humanDuration, parseTime } from '../machinery/time'
 import { AGE, type Cell, NAME, NONE, type Printer, text, timeSince, wide } from './column'
 
@@ -61,14 +62,6 @@ function readinessGates(pod: Pod): string {
   let met = 0
   for (const { conditionType } of gates) if (hasCondition(pod, conditionType)) met += 1
   return `${met}/${gates.length}`
-}
-
-function hasCondition(pod: Pod, type: string): boolean {
-  return (
-    pod.status?.conditions?.some(
-      (condition) => condition.type === type && condition.status === 'True',
-    ) ?? false
-  )
 }
 
 function isSidecar(pod: Pod, name: string): boolean {

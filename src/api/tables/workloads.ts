@@ -8,6 +8,7 @@ import type {
 } from '../generated/apps-v1'
 import type { CronJob, Job } from '../generated/batch-v1'
 import type { ReplicationController } from '../generated/core-v1'
+import { hasCondition } from '../machinery/conditions'
 import { humanDuration, parseTime } from '../machinery/time'
 import { controllerOf } from '../object'
 import {
@@ -167,14 +168,12 @@ const JOB = printer<Job>(
 )
 
 function jobStatus(job: Job): string {
-  const has = (type: string): boolean =>
-    job.status?.conditions?.some((c) => c.type === type && c.status === 'True') ?? false
-  if (has('Complete')) return 'Complete'
-  if (has('Failed')) return 'Failed'
+  if (hasCondition(job, 'Complete')) return 'Complete'
+  if (hasCondition(job, 'Failed')) return 'Failed'
   if (job.metadata.deletionTimestamp) return 'Terminating'
-  if (has('Suspended')) return 'Suspended'
-  if (has('FailureTarget')) return 'FailureTarget'
-  if (has('SuccessCriteriaMet')) return 'SuccessCriteriaMet'
+  if (hasCondition(job, 'Suspended')) return 'Suspended'
+  if (hasCondition(job, 'FailureTarget')) return 'FailureTarget'
+  if (hasCondition(job, 'SuccessCriteriaMet')) return 'SuccessCriteriaMet'
   return 'Running'
 }
 

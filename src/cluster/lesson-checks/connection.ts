@@ -3,8 +3,8 @@ import type { Meter } from '../../api/cel/meter'
 import { fail } from '../../api/cel/values'
 import type { ContainerPort } from '../../api/generated/core-v1'
 import type { NetworkPolicy } from '../../api/generated/networking-v1'
-import { containersOf } from '../../api/kinds/admission/plugins/pod-security/violations'
 import { addressAt, isInRange, parseRange } from '../../api/machinery/address-range'
+import { containersOf } from '../../api/machinery/pod-containers'
 import { parsePeer, parsePort } from '../../lab/lesson-checks/queries'
 import {
   type Direction,

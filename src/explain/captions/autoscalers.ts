@@ -9,7 +9,7 @@ import { capitalize, formatCount } from '../../lab/words'
 import type { CauseStep } from '../../sim/causes'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
-import { type Change, type Narrator, reportAction, subjectOf } from './narrator'
+import { about, type Change, type Narrator, reportAction } from './narrator'
 
 type Autoscaler = HorizontalPodAutoscaler
 
@@ -84,10 +84,6 @@ export class AutoscalerNarrator implements Narrator {
   #reviseForecast(autoscaler: Autoscaler, ahead: Forecast | undefined): void {
     this.#context.captions.revise(this.#waits.get(keyOf(autoscaler)), { ahead })
   }
-}
-
-function about(autoscaler: Autoscaler): Pick<Draft, 'subjects' | 'namespace'> {
-  return { subjects: [subjectOf(autoscaler)], namespace: autoscaler.metadata.namespace }
 }
 
 /** Undefined unless an autoscaler has lost its metrics for a reason that doesn't pass by itself. */

@@ -1,3 +1,4 @@
+import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import type { LabCommand, NetworkGroups } from '../../lab/commands'
 import { parseDuration } from '../../lab/duration'
@@ -81,9 +82,9 @@ export class FaultNarrator implements Narrator {
   /** Whether a machine is a worker whose failure the control plane can't record at present. */
   #isUnnoticed(machine: string): boolean {
     const { facts, index } = this.#context
-    const conditions = index.node(machine)?.status?.conditions ?? []
-    const isReady = conditions.some(({ type, status }) => type === 'Ready' && status === 'True')
-    return isReady && facts.machine(machine)?.role === 'worker' && !hasQuorum(facts)
+    return (
+      isReady(index.node(machine)) && facts.machine(machine)?.role === 'worker' && !hasQuorum(facts)
+    )
   }
 
   #draftOf(command: LabCommand, step: CauseStep): Draft | undefined {

@@ -47,6 +47,11 @@ export function subjectOf({ apiVersion = '', kind = '', metadata }: KubeObject):
   return { apiVersion, kind, namespace: metadata.namespace ?? '', name: metadata.name }
 }
 
+/** Returns the fields of a caption about one object. */
+export function about(object: KubeObject): Pick<Caption, 'subjects' | 'namespace'> {
+  return { subjects: [subjectOf(object)], namespace: object.metadata.namespace }
+}
+
 export function machineSubjects(names: readonly string[]): readonly CaptionSubject[] {
   const subject = (name: string) => ({ apiVersion: 'v1', kind: 'Node', namespace: '', name })
   return names.slice(0, subjectsMax).map(subject)

@@ -1,5 +1,6 @@
 // Diagnoses why a pod doesn't run, from the status that its kubelet or the scheduler wrote.
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/generated/core-v1'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { keyOf } from '../../api/object'
 import type { Forecast } from '../../lab/caption'
 import { parseDuration } from '../../lab/duration'
@@ -43,11 +44,7 @@ export const troubleReasons: { readonly [kind in TroubleKind]: string } = {
 export function troubleOf(pod: Pod, context: Context): Trouble | undefined {
   const { status, metadata } = pod
   if (metadata.deletionTimestamp || status?.phase === 'Succeeded') return undefined
-  const containers = [
-    ...(status?.initContainerStatuses ?? []),
-    ...(status?.containerStatuses ?? []),
-  ]
-  for (const container of containers) {
+  for (const container of containerStatusesOf(pod)) {
     const trouble = waitingTrouble(container) ?? crashTrouble(container, pod, context)
     if (trouble) return trouble
   }

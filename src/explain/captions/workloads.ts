@@ -13,12 +13,12 @@ import type { Context, Draft } from './context'
 import { hasLatestTemplate } from './latest-template'
 import {
   type ActionReport,
+  about,
   beginsDeletion,
   type Change,
   itsPods,
   type Narrator,
   reportAction,
-  subjectOf,
   unknownActor,
 } from './narrator'
 import { idOf } from './object-index'
@@ -300,10 +300,6 @@ export class WorkloadNarrator implements Narrator {
     const prominence = isMinor ? { isMinor } : ({ mark } as const)
     if (text) this.#context.add({ ...about(workload), tone: 'good', reason, text, ...prominence })
   }
-}
-
-function about(workload: Workload): Pick<Draft, 'subjects' | 'namespace'> {
-  return { subjects: [subjectOf(workload)], namespace: workload.metadata.namespace }
 }
 
 /** Returns the subject of a sentence about a step. Undefined for the user and unknown actors. */

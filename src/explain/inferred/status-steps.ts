@@ -1,5 +1,6 @@
 // The steps that an object's conditions, container statuses and taints show. They outlast Events.
 import type { ContainerStatus, Node, Pod } from '../../api/generated/core-v1'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import type { KubeObject } from '../../api/object'
 import { unknownActor } from '../captions/narrator'
 import { bindWording, nodeWording, quote, startWording } from './event-steps'
@@ -94,8 +95,7 @@ function podDraft(pod: Pod, { type, status, reason, message = '' }: Condition): 
 }
 
 function containerSteps(pod: Pod): InferredStep[] {
-  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
-  return [...initContainerStatuses, ...containerStatuses].flatMap((status) => runSteps(pod, status))
+  return containerStatusesOf(pod).flatMap((status) => runSteps(pod, status))
 }
 
 /** Returns the start and the end of a container's last two runs. */

@@ -1,7 +1,12 @@
 // Describes the writes that report how an object is doing.
 import type { Node, Pod, Taint } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
-import { findCondition, isReady, readyCondition } from '../../api/machinery/conditions'
+import {
+  findCondition,
+  hasCondition,
+  isReady,
+  readyCondition,
+} from '../../api/machinery/conditions'
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { KubeObject } from '../../api/object'
 import { stepObject } from '../../client/causes'
@@ -108,11 +113,12 @@ export function describeNode(before: Node, after: Node): WriteClause | undefined
         : `reported ${subject} as ${status === 'True' ? 'Ready' : 'NotReady'}`
     return { topic: clause(''), text: clause(label), plural: clause }
   }
-  const isTrue = (node: Node, type: string) => findCondition(node, type)?.status === 'True'
-  const pressure = pressureTypes.find((type) => isTrue(before, type) !== isTrue(after, type))
+  const pressure = pressureTypes.find(
+    (type) => hasCondition(before, type) !== hasCondition(after, type),
+  )
   if (pressure) {
-    const text = `reported that ${label} ${isTrue(after, pressure) ? 'has' : 'no longer has'} ${pressure}`
-    return { topic: `${pressure} ${isTrue(after, pressure)}`, text }
+    const text = `reported that ${label} ${hasCondition(after, pressure) ? 'has' : 'no longer has'} ${pressure}`
+    return { topic: `${pressure} ${hasCondition(after, pressure)}`, text }
   }
   const [old, present] = [before, after].map(({ spec }) => (spec.taints ?? []).map(taintText))
   const added = present?.filter((taint) => !old?.includes(taint)) ?? []

@@ -1,6 +1,7 @@
 // Decides how the copy reproduces each pod that isn't ready in the real cluster.
-import type { ContainerStatus, Pod, PodSpec } from '../../api/generated/core-v1'
+import type { Pod, PodSpec } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { allContainersOf } from './pod-spec'
 
 /** The readiness gate that keeps a pod unready. Nothing sets its condition. */
@@ -25,11 +26,6 @@ export const faultNotes: { readonly [type in PodFault['type']]: string } = {
 
 const pullReasons = ['ErrImagePull', 'ImagePullBackOff', 'ErrImageNeverPull']
 
-const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
-  ...(status?.initContainerStatuses ?? []),
-  ...(status?.containerStatuses ?? []),
-]
-
 const imageOf = (spec: PodSpec, container: string): string =>
   allContainersOf(spec).find(({ name }) => name === container)?.image ?? ''
 
@@ -52,7 +48,7 @@ export const pulledImages = (pods: readonly Pod[]): ReadonlySet<string> =>
  */
 export function faultOf(pod: Pod, pulled: ReadonlySet<string>): PodFault | undefined {
   if (!pod.spec.nodeName || !pod.status?.phase || isReady(pod)) return undefined
-  for (const { name, ready, state, lastState } of statusesOf(pod)) {
+  for (const { name, ready, state, lastState } of containerStatusesOf(pod)) {
     const image = imageOf(pod.spec, name)
     if (!name || !image) continue
     const reason = state?.waiting?.reason ?? ''

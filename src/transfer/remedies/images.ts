@@ -1,6 +1,7 @@
 // Finds images that are local, private or invalid, and `postgres` tags that now refuse the app's data directory.
 import type { Pod } from '../../api/generated/core-v1'
 import { isImageReference } from '../../api/machinery/image-reference'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { editDistance } from '../../std/closest-word'
 import { formatCommandLine } from '../../std/command-line'
 import { groupBy } from '../../std/group-by'
@@ -13,7 +14,6 @@ import {
   type Obstacle,
   type Remedy,
   replacePodLines,
-  statusesOf,
   workloadOf,
 } from './obstacle'
 
@@ -34,7 +34,7 @@ export function imageObstacles(app: App): readonly Obstacle[] {
 
 function pullObstacles(app: App): readonly Obstacle[] {
   const failures = app.waitingPods().flatMap((pod) =>
-    statusesOf(pod).flatMap(({ name, state }) => {
+    containerStatusesOf(pod).flatMap(({ name, state }) => {
       const { image = '' } = allContainersOf(pod.spec).find((one) => one.name === name) ?? {}
       const { reason, message = '' } = state?.waiting ?? {}
       const isMissing =

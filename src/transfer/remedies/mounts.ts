@@ -8,6 +8,7 @@ import type {
 } from '../../api/generated/core-v1'
 import type { VolumeAttachment } from '../../api/generated/storage-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { controllerOf, keyOf } from '../../api/object'
 import { claimKeysOf, claimNameOf } from '../../api/storage/claims'
 import { formatCommandLine } from '../../std/command-line'
@@ -21,7 +22,6 @@ import {
   type Obstacle,
   patchLine,
   replacePodLines,
-  statusesOf,
   workloadOf,
 } from './obstacle'
 
@@ -104,7 +104,9 @@ function directoryObstacles(app: App): readonly Obstacle[] {
     app
       .waitingPods()
       .filter((pod) =>
-        statusesOf(pod).every(({ restartCount, state }) => state?.waiting && !restartCount),
+        containerStatusesOf(pod).every(
+          ({ restartCount, state }) => state?.waiting && !restartCount,
+        ),
       )
       .map((pod) => [pod.metadata.uid, pod]),
   )

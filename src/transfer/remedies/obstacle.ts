@@ -1,6 +1,7 @@
 // What the rules of this directory read, and what they return.
-import type { ContainerStatus, Node, Pod } from '../../api/generated/core-v1'
+import type { Node, Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import type { ClusterSpec } from '../../lab/spec'
 import { isSystemNamespace } from '../../lab/system-namespaces'
@@ -132,13 +133,8 @@ export function workloadOf(pod: Pod): { readonly kind: string; readonly name: st
 export const listWorkloads = (pods: readonly Pod[]): string =>
   listNames(pods.map((pod) => workloadOf(pod).name))
 
-export const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
-  ...(status?.initContainerStatuses ?? []),
-  ...(status?.containerStatuses ?? []),
-]
-
 export const hasCrashed = (pod: Pod, container: string): boolean =>
-  statusesOf(pod).some(
+  containerStatusesOf(pod).some(
     ({ name, state, lastState }) =>
       name === container && (state?.terminated ?? lastState?.terminated)?.exitCode,
   )

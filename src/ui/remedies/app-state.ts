@@ -1,8 +1,9 @@
 // Gives the rules for remedies the objects that the page has loaded.
 import type { Pod } from '../../api/generated/core-v1'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { resourcePath } from '../../api/object'
 import { PODS } from '../../api/resources'
-import { type AppState, statusesOf } from '../../transfer/remedies/obstacle'
+import type { AppState } from '../../transfer/remedies/obstacle'
 import { accessKeyOf } from '../session/kind-access'
 import { lastApplyOf } from '../session/last-apply'
 import { MutableSource } from '../session/mutable-source'
@@ -32,7 +33,8 @@ export const appStateOf = perSession((session) => {
 
   const crashLog = (pod: Pod, container: string) => {
     const id = `${pod.metadata.uid} ${container}`
-    const { restartCount, state } = statusesOf(pod).find(({ name }) => name === container) ?? {}
+    const { restartCount, state } =
+      containerStatusesOf(pod).find(({ name }) => name === container) ?? {}
     // Once a run has ended, the kubelet removes the log of the previous one.
     const previous = `${state?.running !== undefined}`
     const run = `${restartCount} ${previous}`

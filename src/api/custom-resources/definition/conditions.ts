@@ -12,9 +12,6 @@ export interface DefinitionCondition {
   readonly message: string
 }
 
-export const hasCondition = (crd: CustomResourceDefinition, type: string): boolean =>
-  findCondition(crd, type)?.status === 'True'
-
 /** Sets a condition at the RFC 3339 time `now`. Returns the same object if it is already set. */
 export function withCondition(
   crd: CustomResourceDefinition,

@@ -6,10 +6,10 @@ import type {
   CustomResourceDefinition,
   CustomResourceDefinitionNames,
 } from '../../generated/apiextensions-v1'
-import { findCondition } from '../../machinery/conditions'
+import { findCondition, hasCondition } from '../../machinery/conditions'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { approvalOf } from './api-approval'
-import { type DefinitionCondition, hasCondition, withCondition } from './conditions'
+import { type DefinitionCondition, withCondition } from './conditions'
 
 /**
  * Returns a CRD after the next step of its controllers, or the same object if nothing is left to

@@ -7,6 +7,7 @@ import type {
   JobSpec,
   PodFailurePolicyRule,
 } from '../../generated/batch-v1'
+import { hasCondition } from '../../machinery/conditions'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { selectorMatches } from '../../machinery/selectors'
 import { semanticEqual } from '../../machinery/semantic-equal'
@@ -187,9 +188,7 @@ function checkImmutableFields(next: Job, old: Job, errors: FieldError[]): void {
 
 /** Whether a Job is suspended and has no pods, so that parts of its template may change. */
 function isAtRest({ spec, status }: Job): boolean {
-  const hasStopped = status?.conditions?.some(
-    ({ type, status }) => type === 'Suspended' && status === 'True',
-  )
+  const hasStopped = hasCondition({ status }, 'Suspended')
   return Boolean(spec.suspend && !status?.active && (hasStopped || !status?.startTime))
 }
 

@@ -1,5 +1,6 @@
 import type { PodSpec } from '../../generated/core-v1'
 import { type FieldError, forbidden, invalid, type Path } from '../../machinery/field'
+import { containersOf } from '../../machinery/pod-containers'
 import { checkLocalDescendingPath } from './paths'
 
 type Annotations = Readonly<Record<string, string>>
@@ -89,12 +90,7 @@ function checkAppArmor(
   errors: FieldError[],
 ): void {
   const name = key.slice(APP_ARMOR.length)
-  const containers = [
-    ...(spec.containers ?? []),
-    ...(spec.initContainers ?? []),
-    ...(spec.ephemeralContainers ?? []),
-  ]
-  if (!containers.some((container) => container.name === name)) {
+  if (!containersOf(spec).some((container) => container.name === name)) {
     errors.push(invalid(path.key(key), name, 'container not found'))
   }
   if (profile === '' || profile === 'runtime/default' || profile === 'unconfined') return

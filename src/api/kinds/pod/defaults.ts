@@ -1,4 +1,5 @@
 import type { Container, Pod, PodSpec, PodTemplateSpec } from '../../generated/core-v1'
+import { isPodLevelResource } from '../../machinery/pod-resources'
 import {
   addQuantity,
   compareQuantity,
@@ -120,11 +121,6 @@ function podLevelRequestDefaults(spec: PodSpec): PodSpec {
   }
   if (Object.keys(out).length === Object.keys(requests ?? {}).length) return spec
   return { ...spec, resources: { ...spec.resources, requests: out } }
-}
-
-/** Whether a resource may appear in the pod-level `spec.resources`. */
-export function isPodLevelResource(name: string): boolean {
-  return name === 'cpu' || name === 'memory' || name.startsWith('hugepages-')
 }
 
 /**

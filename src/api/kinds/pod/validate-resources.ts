@@ -10,6 +10,7 @@ import {
   required,
 } from '../../machinery/field'
 import { isQualifiedName } from '../../machinery/names'
+import { isPodLevelResource } from '../../machinery/pod-resources'
 import {
   canonicalQuantity,
   compareQuantity,
@@ -17,7 +18,6 @@ import {
   parseQuantity,
 } from '../../machinery/quantity'
 import { checkDNSLabel, isNegativeQuantity, reportInvalid } from '../checks'
-import { isPodLevelResource } from './defaults'
 
 const STANDARD_RESOURCES: ReadonlySet<string> = new Set([
   'cpu',

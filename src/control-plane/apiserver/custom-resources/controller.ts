@@ -1,9 +1,9 @@
 // Runs the controllers of apiextensions-apiserver. Every API server runs them, without leader
 // election: their writes are idempotent.
 
-import { hasCondition } from '../../../api/custom-resources/definition/conditions'
 import { nextStatus } from '../../../api/custom-resources/definition/status'
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
+import { hasCondition } from '../../../api/machinery/conditions'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../api/object'
 import type { WatchEvent } from '../../../client/request'

@@ -1,11 +1,11 @@
 // Lists the resources of established CRDs in discovery: apiextensions-apiserver's
 // `DiscoveryController`.
-import { hasCondition } from '../../../api/custom-resources/definition/conditions'
 import { gatewayGroup } from '../../../api/gateway-group'
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionVersion,
 } from '../../../api/generated/apiextensions-v1'
+import { hasCondition } from '../../../api/machinery/conditions'
 import {
   API_GROUPS,
   type ApiGroup,

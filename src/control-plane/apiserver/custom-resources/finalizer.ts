@@ -1,11 +1,11 @@
 // Deletes the objects of a deleted CRD, and then the CRD: apiextensions-apiserver's `CRDFinalizer`.
 import {
   cleanupFinalizer,
-  hasCondition,
   withCondition,
 } from '../../../api/custom-resources/definition/conditions'
 import { gatewayGroup } from '../../../api/gateway-group'
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
+import { hasCondition } from '../../../api/machinery/conditions'
 import { notFoundStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'

@@ -1,8 +1,7 @@
 // The checks that precede the generic handlers for a custom resource: apiextensions-apiserver's
 // `crdHandler.ServeHTTP`.
-import { hasCondition } from '../../../api/custom-resources/definition/conditions'
 import type { Status } from '../../../api/generated/meta-v1'
-import { findCondition } from '../../../api/machinery/conditions'
+import { findCondition, hasCondition } from '../../../api/machinery/conditions'
 import {
   failure,
   forbiddenStatus,

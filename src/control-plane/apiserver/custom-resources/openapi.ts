@@ -1,6 +1,5 @@
 // Publishes the CRDs in `/openapi/v2` and `/openapi/v3`: apiextensions-apiserver's `openapi` and
 // `openapiv3` controllers.
-import { hasCondition } from '../../../api/custom-resources/definition/conditions'
 import {
   definitionName,
   listDefinition,
@@ -8,6 +7,7 @@ import {
   objectDefinition,
 } from '../../../api/custom-resources/openapi-schema'
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
+import { hasCondition } from '../../../api/machinery/conditions'
 import { type Descriptions, descriptions } from '../../../api/schema/descriptions'
 import { type CustomGroupVersion, OpenApiWithCustomKinds } from '../../../api/schema/openapi'
 import { schemaOfVersion } from './conversion'

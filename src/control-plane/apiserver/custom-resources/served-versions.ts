@@ -4,7 +4,6 @@
 import { applyTypeOf, configurationTypeOf } from '../../../api/custom-resources/apply-type'
 import { customPrinter } from '../../../api/custom-resources/columns'
 import { coerceObject, decodeCustomResource } from '../../../api/custom-resources/decoding'
-import { hasCondition } from '../../../api/custom-resources/definition/conditions'
 import { scaleFields, valueAt } from '../../../api/custom-resources/scale'
 import {
   type CustomVersion,
@@ -15,6 +14,7 @@ import type {
   CustomResourceDefinition,
   CustomResourceDefinitionVersion,
 } from '../../../api/generated/apiextensions-v1'
+import { hasCondition } from '../../../api/machinery/conditions'
 import { compareKubeVersions } from '../../../api/machinery/kube-version'
 import type { StructType, TypeNode } from '../../../api/schema/schema'
 import { type CustomResource, type ServedResource, toServedResource } from '../resources'

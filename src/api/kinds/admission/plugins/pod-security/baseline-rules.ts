@@ -7,8 +7,8 @@ import type {
   Probe,
   SELinuxOptions,
 } from '../../../../generated/core-v1'
+import { containersOf } from '../../../../machinery/pod-containers'
 import {
-  containersOf,
   formatNames,
   formatSetters,
   joinQuoted,

@@ -1,5 +1,6 @@
 // The PodSecurity admission plugin (`k8s.io/pod-security-admission/admission`).
-import type { Container, Namespace, Pod, PodTemplateSpec } from '../../../../generated/core-v1'
+import type { Namespace, Pod, PodTemplateSpec } from '../../../../generated/core-v1'
+import { containersOf } from '../../../../machinery/pod-containers'
 import type { KubeObject } from '../../../../object'
 import { NAMESPACES, PODS } from '../../../../resources'
 import { type AdmissionAttributes, isResource } from '../../attributes'
@@ -119,14 +120,10 @@ export function extractPod(object: KubeObject): PodParts | undefined {
  * container matters (upstream's `isSignificantPodUpdate`).
  */
 function isSignificantUpdate(pod: Pod, old: Pod): boolean {
-  const images = ({ spec }: Pod) => {
-    const all: readonly Container[] = [
-      ...spec.containers,
-      ...(spec.initContainers ?? []),
-      ...(spec.ephemeralContainers ?? []),
-    ]
-    return all.map(({ name, image }) => `${name} ${image}`).join('\n')
-  }
+  const images = ({ spec }: Pod) =>
+    containersOf(spec)
+      .map(({ name, image }) => `${name} ${image}`)
+      .join('\n')
   return pod.spec !== old.spec && images(pod) !== images(old)
 }
 

@@ -1,8 +1,8 @@
 // The restricted level of the Pod Security Standards (`k8s.io/pod-security-admission/policy`).
 import type { Container, Volume } from '../../../../generated/core-v1'
+import { containersOf } from '../../../../machinery/pod-containers'
 import { checkProcMount, checkSeccomp, isConfinedProfile } from './baseline-rules'
 import {
-  containersOf,
   formatNames,
   formatSetters,
   joinQuoted,

@@ -1,5 +1,5 @@
 // Types and message formatting shared by the Pod Security checks.
-import type { Container, Pod, PodSpec } from '../../../../generated/core-v1'
+import type { Container, Pod } from '../../../../generated/core-v1'
 
 /**
  * A failed Pod Security check, like upstream's `CheckResult`. The reason is a short label such as
@@ -21,15 +21,6 @@ export interface SecurityRule {
    * Returns undefined if the pod passes. `minor` is the policy version that the namespace selects.
    */
   readonly check: (pod: PodParts, minor: number) => SecurityViolation | undefined
-}
-
-/** All containers of a pod, in the order in which violation messages list them. */
-export function containersOf({
-  initContainers = [],
-  containers,
-  ephemeralContainers = [],
-}: PodSpec): readonly Container[] {
-  return [...initContainers, ...containers, ...ephemeralContainers]
 }
 
 export const namesOf = (containers: readonly Container[]) => containers.map(({ name }) => name)
