@@ -1,4 +1,4 @@
-type Plain = { readonly [key: string]: unknown }
+import type { Fields } from './plain-object'
 
 /**
  * Deep equality of JSON values, like `reflect.DeepEqual` on unstructured objects: an absent field,
@@ -11,11 +11,11 @@ export function jsonEqual(a: unknown, b: unknown): boolean {
     if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false
     return a.every((item, i) => jsonEqual(item, b[i]))
   }
-  return containsFields(a as Plain, b as Plain) && hasNoOtherFields(b as Plain, a as Plain)
+  return containsFields(a as Fields, b as Fields) && hasNoOtherFields(b as Fields, a as Fields)
 }
 
-const containsFields = (a: Plain, b: Plain): boolean =>
+const containsFields = (a: Fields, b: Fields): boolean =>
   Object.keys(a).every((key) => jsonEqual(a[key], Object.hasOwn(b, key) ? b[key] : undefined))
 
-const hasNoOtherFields = (b: Plain, a: Plain): boolean =>
+const hasNoOtherFields = (b: Fields, a: Fields): boolean =>
   Object.keys(b).every((key) => b[key] === undefined || Object.hasOwn(a, key))

@@ -2,7 +2,7 @@
 // `typeValidator`, `stringValidator`, `formatValidator` and `numberValidator`.
 
 import { bytesOf } from '../../std/bytes'
-import { goJson, goQuote } from '../../std/go-text'
+import { goFloat, goJson, goQuote } from '../../std/go-text'
 import { jsonEqual } from '../../std/json-equal'
 import { compileGoRegexp } from '../../std/regex/go-regexp'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
@@ -89,13 +89,6 @@ function isInRange({ type }: JSONSchemaProps, format: string | undefined, value:
   if (type === 'number') return format !== 'float' || Math.abs(value) <= float32Max
   if (type !== 'integer') return true
   return format === 'int32' ? (value | 0) === value : typeNameOf(value) === 'integer'
-}
-
-/** Formats a float64 as Go's `%v` does, which uses an exponent from a million on. */
-function goFloat(value: number): string {
-  const size = Math.abs(value)
-  if (size === 0 || (size >= 1e-4 && size < 1e6)) return String(value)
-  return value.toExponential().replace(/e([+-])(\d)$/, (_, sign, digit) => `e${sign}0${digit}`)
 }
 
 export function numberErrors(schema: JSONSchemaProps, value: number, path: string): FieldError[] {

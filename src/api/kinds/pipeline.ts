@@ -2,6 +2,7 @@
 // handlers and `genericregistry.Store`. The admission plugins are in `admission/all-plugins.ts`.
 
 import { jsonEqual } from '../../std/json-equal'
+import type { Fields } from '../../std/plain-object'
 import type { Pod, Service } from '../generated/core-v1'
 import type { ObjectMeta } from '../generated/meta-v1'
 import { type FieldError, invalid, invalidStatus } from '../machinery/field'
@@ -69,8 +70,6 @@ export interface Update extends Write {
   /** True if the body is the result of patching the stored object and has already been decoded. */
   readonly isDecoded?: boolean | undefined
 }
-
-type Plain = Readonly<Record<string, unknown>>
 
 /**
  * Prepares a POSTed body for storage: decoding, defaults, mutating admission, name and system
@@ -260,8 +259,8 @@ function isOfKind(body: unknown, old: KubeObject): body is KubeObject {
  * that later steps can skip them by comparing references.
  */
 function shareUnchangedFields(next: KubeObject, old: KubeObject, isEqual: Equality): KubeObject {
-  const before = old as unknown as Plain
-  const source = next as unknown as Plain
+  const before = old as unknown as Fields
+  const source = next as unknown as Fields
   let out: Record<string, unknown> | undefined
   for (const key of Object.keys(source)) {
     if (key === 'metadata' || source[key] === before[key]) continue

@@ -1,6 +1,6 @@
 // Label selectors and field selectors: apimachinery's `labels` and `fields` packages.
 
-import { goQuote } from '../../std/go-text'
+import { compareText, goQuote } from '../../std/go-text'
 import type { LabelSelector } from '../generated/meta-v1'
 import { type Token, tokenizeLabelSelector } from './label-lexer'
 import { isQualifiedName, isValidLabelValue } from './names'
@@ -286,7 +286,7 @@ export function selectorMatches(
  */
 export function formatRequirements(requirements: Requirements): string {
   return [...requirements]
-    .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
+    .sort((a, b) => compareText(a.key, b.key))
     .map(({ key, operator, values }) => {
       switch (operator) {
         case 'exists':

@@ -1,3 +1,5 @@
+import type { Fields } from '../../std/plain-object'
+
 /**
  * Deep equality of plain API data, like apimachinery's `equality.Semantic.DeepEqual`: absent,
  * `null` and an empty list are equal. Shared subtrees are compared by reference only.
@@ -9,10 +11,8 @@ export function semanticEqual(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object') return Number.isNaN(a) && Number.isNaN(b)
   if (Array.isArray(a)) return Array.isArray(b) && equalLists(a, b)
   if (Array.isArray(b)) return false
-  return equalObjects(a as Plain, b as Plain)
+  return equalObjects(a as Fields, b as Fields)
 }
-
-type Plain = { readonly [key: string]: unknown }
 
 function isAbsent(value: unknown): value is null | undefined {
   return value === undefined || value === null || (Array.isArray(value) && value.length === 0)
@@ -28,7 +28,7 @@ function equalLists(a: readonly unknown[], b: readonly unknown[]): boolean {
  * Compares two objects field by field. Uses `Object.keys`, because in a `for … in` loop V8
  * recompiles the property lookup as the keys change.
  */
-function equalObjects(a: Plain, b: Plain): boolean {
+function equalObjects(a: Fields, b: Fields): boolean {
   for (const key of Object.keys(a)) {
     if (!semanticEqual(a[key], Object.hasOwn(b, key) ? b[key] : undefined)) return false
   }

@@ -1,7 +1,7 @@
 // Creates patches from the differences between objects: apimachinery's `strategicpatch` and
 // `jsonmergepatch`.
 import { setOwn } from '../../std/json'
-import { isPlainObject } from '../../std/plain-object'
+import { fieldOf, isPlainObject } from '../../std/plain-object'
 import { semanticEqual } from '../machinery/semantic-equal'
 import type { FieldNode, TypeNode } from '../schema/schema'
 
@@ -65,7 +65,7 @@ export function threeWayMergePatch({ original, modified, current }: ThreeWayInpu
 export function mergeDiff(before: Plain, after: Plain): Plain {
   const patch: Fields = {}
   for (const [key, value] of Object.entries(after)) {
-    const old = getOwn(before, key)
+    const old = fieldOf(before, key)
     if (isPlainObject(value) && isPlainObject(old)) {
       const part = mergeDiff(old, value)
       if (Object.keys(part).length > 0) setOwn(patch, key, part)
@@ -164,7 +164,7 @@ function diffItems(
   { items, mergeKey }: ListShape,
   scope: DiffScope,
 ): void {
-  const nameOf = (item: unknown) => getOwn(item, mergeKey)
+  const nameOf = (item: unknown) => fieldOf(item, mergeKey)
   if (before.length === 0) {
     if (after.length > 0 && scope.changes) setOwn(patch, key, after)
     return
@@ -216,7 +216,7 @@ function diffScalars(
 function mergePatches(type: TypeNode | undefined, first: Plain, second: Plain): Plain {
   const out: Fields = { ...first }
   for (const [key, value] of Object.entries(second)) {
-    const other = getOwn(first, key)
+    const other = fieldOf(first, key)
     const { mergeKey, childType } = patchMetaOf(type, key)
     if (isPlainObject(value) && isPlainObject(other))
       setOwn(out, key, mergePatches(childType, other, value))
@@ -233,13 +233,13 @@ function mergePatchItems(
   first: readonly unknown[],
   second: readonly unknown[],
 ): readonly unknown[] {
-  const hasKey = (name: unknown) => (item: unknown) => getOwn(item, mergeKey) === name
+  const hasKey = (name: unknown) => (item: unknown) => fieldOf(item, mergeKey) === name
   const both = second.map((item) => {
-    const other = first.find(hasKey(getOwn(item, mergeKey)))
+    const other = first.find(hasKey(fieldOf(item, mergeKey)))
     return other ? mergePatches(items, plainOf(other), plainOf(item)) : item
   })
-  const rest = first.filter((item) => !second.some(hasKey(getOwn(item, mergeKey))))
-  const isDeletion = (item: unknown) => getOwn(item, '$patch') === 'delete'
+  const rest = first.filter((item) => !second.some(hasKey(fieldOf(item, mergeKey))))
+  const isDeletion = (item: unknown) => fieldOf(item, '$patch') === 'delete'
   return [...rest.filter((item) => !isDeletion(item)), ...both, ...rest.filter(isDeletion)]
 }
 
@@ -259,6 +259,3 @@ function patchMetaOf(type: TypeNode | undefined, key: string): PatchMeta {
 }
 
 const plainOf = (value: unknown): Plain => (isPlainObject(value) ? value : {})
-
-const getOwn = (value: unknown, key: string): unknown =>
-  isPlainObject(value) && Object.hasOwn(value, key) ? value[key] : undefined

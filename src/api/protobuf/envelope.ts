@@ -1,5 +1,7 @@
 // Kubernetes' protobuf envelope, a magic prefix and a `runtime.Unknown`: apimachinery's
 // `serializer/protobuf`.
+
+import type { Fields } from '../../std/plain-object'
 import { string } from './codec'
 import { codecOf, readMessage } from './message-codec'
 import { messageOfKind } from './messages'
@@ -7,15 +9,13 @@ import { ProtobufError } from './protobuf-error'
 import { BYTES, WireReader } from './reader'
 import { WireWriter } from './writer'
 
-type Plain = { readonly [key: string]: unknown }
-
 export interface VersionedKind {
   readonly apiVersion: string
   readonly kind: string
 }
 
 type ProtobufResult =
-  | { readonly ok: true; readonly object: Plain }
+  | { readonly ok: true; readonly object: Fields }
   /**
    * Decoding failed. `kind` is set if the protobuf envelope was valid but the object inside it was
    * not.
@@ -74,12 +74,12 @@ function readEnvelope(bytes: Uint8Array): VersionedKind & { readonly raw: Uint8A
 }
 
 /** Encodes an object in the protobuf envelope. Undefined if its kind has no protobuf message. */
-export function writeProtobuf(object: Plain): Uint8Array | undefined {
+export function writeProtobuf(object: Fields): Uint8Array | undefined {
   const writer = new WireWriter()
   return writeObject(writer, object) ? writer.finish() : undefined
 }
 
-function writeObject(writer: WireWriter, object: Plain): boolean {
+function writeObject(writer: WireWriter, object: Fields): boolean {
   const { apiVersion = '', kind = '' } = object as Partial<VersionedKind>
   const message = messageOfKind(apiVersion, kind)
   if (message === undefined) return false
@@ -104,7 +104,7 @@ export function writeWatchFrame(event: {
   readonly object: unknown
 }): Uint8Array | undefined {
   const writer = new WireWriter()
-  if (!writeObject(writer, event.object as Plain)) return undefined
+  if (!writeObject(writer, event.object as Fields)) return undefined
   for (const key of [RAW_OBJECT, EVENT_OBJECT]) {
     writer.varint(writer.size)
     writer.byte(key)

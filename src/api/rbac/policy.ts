@@ -1,6 +1,7 @@
 // Finds the roles that are bound to a user: upstream's `DefaultRuleResolver` and `RBACAuthorizer`.
 
 import { goQuote } from '../../std/go-text'
+import { addToGroup } from '../../std/group-by'
 import type {
   ClusterRole,
   PolicyRule,
@@ -62,7 +63,7 @@ export function policyOf(objects: Iterable<KubeObject>): Policy {
     if (object.kind === 'Role' || object.kind === 'ClusterRole') {
       roles.set(`${namespace}/${name}`, object)
     } else if (object.kind === 'RoleBinding' || object.kind === 'ClusterRoleBinding') {
-      append(bindings, namespace, object as Binding)
+      addToGroup(bindings, namespace, object as Binding)
     }
   }
   const noBindings: readonly Binding[] = []
@@ -178,21 +179,19 @@ function subjectIndexOf(bindings: readonly Binding[]): SubjectIndex {
   bindings.forEach((binding, order) => {
     for (const subject of binding.subjects ?? []) {
       const grant = { binding, subject, order }
-      if (subject.kind === 'Group') append(index.groups, subject.name, grant)
-      else if (subject.kind === 'User') append(index.users, subject.name, grant)
+      if (subject.kind === 'Group') addToGroup(index.groups, subject.name, grant)
+      else if (subject.kind === 'User') addToGroup(index.users, subject.name, grant)
       else if (subject.kind === 'ServiceAccount') {
-        append(index.users, serviceAccountUser(subjectNamespace(grant), subject.name).user, grant)
+        addToGroup(
+          index.users,
+          serviceAccountUser(subjectNamespace(grant), subject.name).user,
+          grant,
+        )
       }
     }
   })
   subjectIndexCache.set(bindings, index)
   return index
-}
-
-function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
-  const list = lists.get(key)
-  if (list) list.push(item)
-  else lists.set(key, [item])
 }
 
 /** Formats a grant as `RoleBinding "tom-edits/press" of Role "editor" to User "tom"`. */

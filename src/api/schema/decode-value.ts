@@ -3,6 +3,7 @@
 import { invalidBase64Offset } from '../../std/base64'
 import { goQuote } from '../../std/go-text'
 import { setOwn } from '../../std/json'
+import type { Fields } from '../../std/plain-object'
 import { canonicalQuantity, parseQuantity } from '../machinery/quantity'
 import {
   formatMicroTime,
@@ -29,9 +30,7 @@ export interface DecodedValue {
   readonly strict: readonly string[]
 }
 
-type Plain = { readonly [key: string]: unknown }
-
-const EMPTY: Plain = {}
+const EMPTY: Fields = {}
 
 /** The type of a JSON value, as Go's error messages name it. Undefined counts as null. */
 export type JsonType = 'null' | 'string' | 'number' | 'bool' | 'array' | 'object'
@@ -121,15 +120,16 @@ const isCanonicalScalar: {
  */
 function isCanonicalMap(values: TypeNode, value: unknown): boolean {
   if (typeof value !== 'object' || Array.isArray(value)) return false
-  const map = value as Plain
+  const map = value as Fields
   for (const key of Object.keys(map)) if (!isCanonical(values, map[key], undefined)) return false
   return true
 }
 
 function isCanonicalStruct(type: StructType, value: unknown, baseline: unknown): boolean {
   if (typeof value !== 'object' || Array.isArray(value)) return false
-  const object = value as Plain
-  const before = typeof baseline === 'object' && baseline !== null ? (baseline as Plain) : undefined
+  const object = value as Fields
+  const before =
+    typeof baseline === 'object' && baseline !== null ? (baseline as Fields) : undefined
   const { fields } = type
   for (const key of Object.keys(object)) {
     const field = fields.get(key)
@@ -304,7 +304,7 @@ class Decoder {
     if (typeof value !== 'object' || Array.isArray(value)) {
       return this.#recordTypeError(jsonType(value), type)
     }
-    const map = value as Plain
+    const map = value as Fields
     const keys = Object.keys(map)
     let out: { [key: string]: unknown } | undefined
     for (let i = 0; i < keys.length; i++) {
@@ -326,9 +326,9 @@ class Decoder {
     if (typeof value !== 'object' || Array.isArray(value)) {
       return this.#recordTypeError(jsonType(value), type)
     }
-    const object = value as Plain
+    const object = value as Fields
     const keys = Object.keys(object)
-    const before = typeof baseline === 'object' && baseline !== null ? (baseline as Plain) : EMPTY
+    const before = typeof baseline === 'object' && baseline !== null ? (baseline as Fields) : EMPTY
     const outer = this.#struct
     let out: { [key: string]: unknown } | undefined
     for (let i = 0; i < keys.length; i++) {
@@ -404,7 +404,7 @@ function conversionErrorMessage(actual: string, type: TypeNode): string {
 
 /** Returns a copy of an object with only the first `count` of its fields. */
 function copyPrefix(
-  object: Plain,
+  object: Fields,
   keys: readonly string[],
   count: number,
 ): { [key: string]: unknown } {

@@ -3,6 +3,7 @@
 
 import { goQuote } from '../../std/go-text'
 import { parseJson } from '../../std/json'
+import type { Fields } from '../../std/plain-object'
 import type { Status } from '../generated/meta-v1'
 import { badRequestStatus, requestEntityTooLargeStatus } from '../machinery/status'
 import type { KubeObject } from '../object'
@@ -35,12 +36,10 @@ export type DecodeResult =
   | { readonly ok: true; readonly object: KubeObject; readonly warnings: readonly string[] }
   | { readonly ok: false; readonly status: Status }
 
-type Plain = { readonly [key: string]: unknown }
-
 /**
  * Decodes a request body as the API server does. Checks the kind, the version, field types, and
  * unknown and duplicate fields. Drops nulls and unknown fields, and canonicalizes quantities and
- * times. Plain data that needs no change is returned by reference. Does not apply defaults or Go's
+ * times. Fields data that needs no change is returned by reference. Does not apply defaults or Go's
  * zero values.
  */
 export function decodeBody(request: DecodeRequest): DecodeResult {
@@ -123,7 +122,7 @@ export function parseTypeMeta(
   const type = jsonType(body)
   if (type === 'null') return {}
   if (type !== 'object') return typeError(type, `value of type ${TYPE_META_STRUCT}`)
-  const { apiVersion, kind } = body as Plain
+  const { apiVersion, kind } = body as Fields
   if (typeof apiVersion === 'string' && typeof kind === 'string' && apiVersion && kind) {
     return { apiVersion, kind }
   }

@@ -2,8 +2,7 @@
 
 import type { KubeObject } from '../../api/object'
 import { definitionOfKind } from '../../api/schema/schema'
-
-type Fields = { readonly [field: string]: unknown }
+import type { Fields } from '../../std/plain-object'
 
 export function isCustomObject({ apiVersion = '', kind = '' }: KubeObject): boolean {
   const [group = '', version = ''] = apiVersion.split('/')

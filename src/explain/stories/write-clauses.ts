@@ -9,6 +9,7 @@ import { controllerOf, type KubeObject } from '../../api/object'
 import type { Write } from '../../client/causes'
 import { formatCount, formatList } from '../../lab/words'
 import type { CauseStep, StepObject } from '../../sim/causes'
+import type { Fields } from '../../std/plain-object'
 import { describeAutoscaler } from './autoscaler-clauses'
 import type { Clause } from './clause'
 import { isCustomObject, withConventionalStatus } from './custom-objects'
@@ -31,7 +32,6 @@ const fieldsMax = 3
 /** The part of a clause that depends on the write. The subject defaults to the written object. */
 export type WriteClause = Omit<Clause, 'kind' | 'subjects'> & Partial<Clause>
 
-type Fields = { readonly [field: string]: unknown }
 type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
 
 export function describeWrite(step: CauseStep, write: Write): Clause {

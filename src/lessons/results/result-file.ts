@@ -2,7 +2,7 @@
 import type { Build } from '../../lab/build'
 import { count } from '../../lab/checks'
 import { buildName, parseRunValue, type RunFile, serializeRun } from '../../lab/run-file'
-import { isPlainObject } from '../../std/plain-object'
+import { type Fields, isPlainObject } from '../../std/plain-object'
 import { variantOf } from '../format/variant-number'
 
 /** What the student's page recorded about a step. No replay can confirm it. */
@@ -109,8 +109,6 @@ export function parseResult(text: string, engine: string): ParsedResult {
   }
   return { ok: true, result: { ...names, ...ids, steps: steps.map(parseStepReport), runs } }
 }
-
-type Fields = { readonly [field: string]: unknown }
 
 const nameOf = (value: unknown): string | undefined =>
   typeof value === 'string' ? shorten(value, NAME_LENGTH_MAX) : undefined

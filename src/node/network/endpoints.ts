@@ -1,6 +1,7 @@
 import type { ServicePort } from '../../api/generated/core-v1'
 import type { Endpoint, EndpointSlice } from '../../api/generated/discovery-v1'
 import type { Family } from '../../api/machinery/address-range'
+import { addToGroup } from '../../std/group-by'
 
 export interface Backend {
   readonly ip: string
@@ -123,10 +124,4 @@ function groupByNode(ready: readonly Backend[], terminating: readonly Backend[])
   for (const backend of terminating) addToGroup(fallbacks, backend.endpoint.nodeName ?? '', backend)
   for (const [node, backends] of fallbacks) if (!groups.has(node)) groups.set(node, backends)
   return groups
-}
-
-function addToGroup(groups: Map<string, Backend[]>, name: string, backend: Backend): void {
-  const group = groups.get(name)
-  if (group) group.push(backend)
-  else groups.set(name, [backend])
 }

@@ -9,6 +9,7 @@ import {
   quantityOf,
 } from '../../api/machinery/quantity'
 import { defaultSpec, workersMax } from '../../lab/spec'
+import { groupBy } from '../../std/group-by'
 import { defaultResources } from './nodes'
 import { isPod, templateOf, type Workload } from './workloads'
 
@@ -20,11 +21,8 @@ const headroom = 2
 
 /** Returns a Node for each node name that the pods have. */
 export function nodesOfPods(pods: readonly Pod[]): readonly Node[] {
-  const byNode = new Map<string, Pod[]>()
-  for (const pod of pods) {
-    const { nodeName } = pod.spec
-    if (nodeName) byNode.set(nodeName, [...(byNode.get(nodeName) ?? []), pod])
-  }
+  const byNode = groupBy(pods, ({ spec }) => spec.nodeName ?? '')
+  byNode.delete('')
   return [...byNode].map(([name, own], index) => {
     const specs = own.map(({ spec }) => spec)
     const zone = own.map(({ metadata }) => metadata.labels?.[zoneLabel]).find(Boolean)

@@ -1,5 +1,6 @@
 // Checks that a CRD's schema is structural: apiextensions-apiserver's `ValidateStructural`.
 
+import { compareText } from '../../../std/go-text'
 import { compileGoRegexp } from '../../../std/regex/go-regexp'
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
 import {
@@ -47,7 +48,7 @@ export function validateStructure(schema: JSONSchemaProps, path: Path): readonly
   for (const [nested, at] of junctors(schema, path)) checkComplete(schema, path, nested, at, errors)
   return errors
     .map((error) => ({ error, text: fieldErrorText(error) }))
-    .sort((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0))
+    .sort((a, b) => compareText(a.text, b.text))
     .map(({ error }) => error)
 }
 

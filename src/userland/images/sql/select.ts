@@ -1,3 +1,4 @@
+import { groupBy } from '../../../std/group-by'
 import type { SqlParser } from './parser'
 import type { Result, Table } from './tables'
 import {
@@ -188,12 +189,6 @@ function groupRows(
   hasAggregate: boolean,
 ): readonly (readonly Row[])[] {
   if (keys.length === 0) return hasAggregate ? [rows] : rows.map((row) => [row])
-  const groups = new Map<string, Row[]>()
-  for (const row of rows) {
-    const key = JSON.stringify(keys.map((expression) => expression(row, [])))
-    const group = groups.get(key)
-    if (group) group.push(row)
-    else groups.set(key, [row])
-  }
+  const groups = groupBy(rows, (row) => JSON.stringify(keys.map((key) => key(row, []))))
   return [...groups.values()]
 }

@@ -1,3 +1,4 @@
+import { compareText } from '../../../std/go-text'
 import { likeMatcher } from '../../../std/regex/glob'
 import { throwSqlError } from './error'
 import type { SqlParser } from './parser'
@@ -82,7 +83,7 @@ export function compare(a: Value, b: Value): number {
   if (a === b) return 0
   const [x, y] = [Number(a), Number(b)]
   if (a !== '' && b !== '' && !Number.isNaN(x) && !Number.isNaN(y)) return x - y
-  return String(a) < String(b) ? -1 : String(a) > String(b) ? 1 : 0
+  return compareText(String(a), String(b))
 }
 
 function like(value: Value, pattern: Value, ignoresCase: boolean): boolean {

@@ -1,6 +1,7 @@
 // Linux's CPU scheduler, as rates. It acts only when work starts or ends, so a busy loop needs no
 // events while it runs.
 import { type Micros, millis } from '../../../sim/time'
+import { groupBy } from '../../../std/group-by'
 import { type Claim, divideFairly } from './fair-share'
 import { Meter } from './meter'
 import { loadDecay, MovingAverages } from './moving-averages'
@@ -95,12 +96,7 @@ export class CpuScheduler {
 
   /** Divides the CPUs among the parents, then within each. Returns the parents' total demand. */
   #divide(now: Micros, capacity: number): number {
-    const childrenOf = new Map<ParentCgroup, Runnable[]>()
-    for (const cgroup of this.#runnable) {
-      const siblings = childrenOf.get(cgroup.parent)
-      if (siblings) siblings.push(cgroup)
-      else childrenOf.set(cgroup.parent, [cgroup])
-    }
+    const childrenOf = groupBy(this.#runnable, ({ parent }) => parent)
     const parents = [...childrenOf].map(([{ weight, sharedLimit }, children]) => {
       const demand = children.reduce((sum, child) => sum + child.demand, 0)
       return { weight, children, demand: Math.min(demand, sharedLimit ?? demand) }

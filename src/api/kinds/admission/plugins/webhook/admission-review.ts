@@ -1,6 +1,7 @@
 // Builds an AdmissionReview and checks the response: apiserver's `admission/plugin/webhook/request`.
 
 import { goQuote } from '../../../../../std/go-text'
+import type { Fields } from '../../../../../std/plain-object'
 import type { Status } from '../../../../generated/meta-v1'
 import type { KubeObject } from '../../../../object'
 import { decodeValue } from '../../../../schema/decode-value'
@@ -45,8 +46,6 @@ export function buildReview(invocation: Invocation, uid: string): AdmissionRevie
   return { kind: 'AdmissionReview', apiVersion: `${group}/${version}`, request }
 }
 
-type Plain = { readonly [field: string]: unknown }
-
 /** The JSON type and the Go type of each scalar field of an AdmissionResponse. */
 const scalarFields = [
   ['uid', 'string', 'types.UID'],
@@ -62,7 +61,7 @@ function unmarshalError(value: unknown, field: string, goType: string): string {
 }
 
 /** Decodes the `response` of a review. Returns Go's error if a field has the wrong type. */
-export function decodeResponse(body: Plain): AdmissionResponse | undefined | string {
+export function decodeResponse(body: Fields): AdmissionResponse | undefined | string {
   const { response } = body
   if (response === undefined || response === null) return undefined
   if (typeof response !== 'object' || Array.isArray(response)) {
@@ -88,7 +87,7 @@ export function decodeResponse(body: Plain): AdmissionResponse | undefined | str
  */
 export function verifyResponse(
   sent: AdmissionReview,
-  received: { readonly body: Plain; readonly response: AdmissionResponse },
+  received: { readonly body: Fields; readonly response: AdmissionResponse },
   phase: 'mutating' | 'validating',
 ): string | undefined {
   if (sent.apiVersion !== `${group}/v1`) return undefined

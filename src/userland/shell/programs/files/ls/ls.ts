@@ -1,5 +1,6 @@
 // `ls`, in the variants of busybox and GNU coreutils.
 import { type Task, wait } from '../../../../../sim/task'
+import { compareText } from '../../../../../std/go-text'
 import type { FileNode } from '../../../../files/node'
 import type { Options } from '../../../getopt'
 import { type OptionRules, parseOptions } from '../../../options'
@@ -182,8 +183,7 @@ class Listing {
     const sortOption = options.last('S', 't', 'X', 'U', 'f', 'sort')
     const sortKey = sortOption === 'sort' ? options.value('sort') : sortOption
     const extension = (name: string) => /\.[^.]*$/.exec(name)?.[0] ?? ''
-    const byName = (a: ListingEntry, b: ListingEntry) =>
-      a.name < b.name ? -1 : a.name > b.name ? 1 : 0
+    const byName = (a: ListingEntry, b: ListingEntry) => compareText(a.name, b.name)
     const orders: { readonly [sortKey: string]: (a: ListingEntry, b: ListingEntry) => number } = {
       S: (a, b) => sizeOf(b.node) - sizeOf(a.node),
       t: (a, b) => b.node.modified - a.node.modified,
