@@ -4,7 +4,7 @@ import { root, type User } from '../../userland/files/user'
 import { absolute } from '../../userland/files/walk'
 import type { ImageFallback } from '../../userland/images/fallback'
 import { type Image, isPartial } from '../../userland/images/image'
-import { type Executable, findExecutable } from '../../userland/shell/execute'
+import { defaultPath, type Executable, findExecutable } from '../../userland/shell/execute'
 import type { Computer } from '../../userland/shell/process'
 import { argvOf } from './command'
 import type { ContainerConfig, ContainerStatus } from './cri'
@@ -21,9 +21,6 @@ export type Launch =
       readonly isBroken: boolean
       readonly why: string
     }
-
-/** The `PATH` that is used when neither the pod nor the image sets one. */
-const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 export interface LaunchContext {
   readonly computer: Pick<Computer, 'program' | 'files' | 'fallback'>

@@ -2,8 +2,10 @@
 import {
   decodeRecordData,
   encodeRecordData,
+  long,
   type RecordDataReader,
   recordTypes,
+  short,
 } from './record-data'
 
 export type ResponseCode = 'NOERROR' | 'FORMERR' | 'SERVFAIL' | 'NXDOMAIN' | 'NOTIMP' | 'REFUSED'
@@ -77,9 +79,6 @@ export function newDnsQuery(
 
 export const hasBit = ({ bits }: DnsMessage, name: keyof typeof headerBits): boolean =>
   (bits & headerBits[name]) !== 0
-
-const short = (value: number) => String.fromCharCode((value >>> 8) & 255, value & 255)
-const long = (value: number) => short(value >>> 16) + short(value)
 
 /** Encodes a DNS message in wire format, one byte per character. Names are not compressed. */
 export const encodeMessage = (message: DnsMessage): string => encode(message, undefined)

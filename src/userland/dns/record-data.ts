@@ -31,8 +31,8 @@ export interface RecordDataReader {
   name(): string
 }
 
-const short = (value = 0) => String.fromCharCode((value >>> 8) & 255, value & 255)
-const long = (value = 0) => short(value >>> 16) + short(value)
+export const short = (value = 0) => String.fromCharCode((value >>> 8) & 255, value & 255)
+export const long = (value = 0) => short(value >>> 16) + short(value)
 
 /** Encodes a record's data from zone file syntax to wire format. */
 export function encodeRecordData(

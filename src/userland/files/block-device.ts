@@ -50,11 +50,6 @@ export class BlockDevice {
     return (this.fileSystem?.tree ?? this.raw)?.written ?? 0
   }
 
-  /** The names of the machines that the disk is attached to. */
-  get attachedTo(): readonly string[] {
-    return [...this.#attachments.keys()]
-  }
-
   /**
    * Attaches the disk, and returns its path on the machine, such as `/dev/sdb`. The call is
    * idempotent. The attachment survives a power-off.

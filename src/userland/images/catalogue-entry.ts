@@ -2,6 +2,7 @@
 // images, so it must not import the list of official tags, as `define.ts` does.
 
 import type { FileList } from '../files/build'
+import { defaultPath } from '../shell/execute'
 import { type BaseImage, imageTree, once } from './bases/base'
 import type { Image } from './image'
 
@@ -35,8 +36,6 @@ export interface CatalogueEntry {
   /** Returns the image for a tag. Repeated calls with the same tag return the same object. */
   image(tag: string): Image
 }
-
-const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 /** Defines a repository in which every tag exists. */
 export function catalogueEntry(

@@ -221,3 +221,18 @@ export interface Network {
   close(port: number, protocol?: Transport): void
   readonly sockets: readonly Socket[]
 }
+
+/** glibc's message for each error, from `strerror` or `gai_strerror`. */
+export const networkErrorMessages: { readonly [error in NetworkError]: string } = {
+  refused: 'Connection refused',
+  reset: 'Connection reset by peer',
+  unreachable: 'No route to host',
+  timeout: 'Connection timed out',
+  name: 'Name or service not known',
+  again: 'Temporary failure in name resolution',
+}
+
+/** Returns a response's header by its name in lower case. Undefined if it is absent. */
+export function headerOf({ headers = {} }: HttpResponse, name: string): string | undefined {
+  return Object.entries(headers).find(([other]) => other.toLowerCase() === name)?.[1]
+}

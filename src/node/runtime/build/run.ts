@@ -4,7 +4,7 @@ import { Future, firstOf, type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
 import type { User } from '../../../userland/files/user'
-import { findExecutable } from '../../../userland/shell/execute'
+import { defaultPath, findExecutable } from '../../../userland/shell/execute'
 import { noInput, outputTo } from '../../../userland/shell/streams'
 import { BuildComputer } from './build-computer'
 import type { BuildStage } from './stage'
@@ -12,7 +12,6 @@ import { parseExecForm, splitFlags } from './words'
 
 const runTimeout: Micros = minutes(10)
 const stderrMax = 16_384
-const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 interface RunResult {
   /** The command's exit code. Undefined if it timed out. */

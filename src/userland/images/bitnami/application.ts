@@ -4,6 +4,7 @@ import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import type { Task } from '../../../sim/task'
 import type { FileList } from '../../files/build'
 import { newDirectory, newProgram } from '../../files/node'
+import { defaultPath } from '../../shell/execute'
 import type { Program } from '../../shell/process'
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
@@ -52,7 +53,7 @@ export function bitnamiContents(application: BitnamiApplication): ImageContents 
     user: '1001',
     ports,
     variables: {
-      PATH: `/${home}/bin:/opt/bitnami/common/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`,
+      PATH: `/${home}/bin:/opt/bitnami/common/bin:${defaultPath}`,
       BITNAMI_APP_NAME: name,
       ...variables,
     },

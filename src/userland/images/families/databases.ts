@@ -1,5 +1,6 @@
 import type { FileList } from '../../files/build'
 import { newDirectory, newLink, newProgram } from '../../files/node'
+import { defaultPath } from '../../shell/execute'
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
 import { baseOf, derivedFrom, type ImageContents, type ImageTag, image, images } from '../define'
@@ -54,7 +55,7 @@ function postgresContents(tag: ImageTag): ImageContents {
     stopSignal: 'SIGINT',
     isComplete: true,
     variables: {
-      PATH: `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin${tag.has('alpine') ? '' : `:/${bin}`}`,
+      PATH: `${defaultPath}${tag.has('alpine') ? '' : `:/${bin}`}`,
       LANG: 'en_US.utf8',
       PG_MAJOR: major,
       PG_VERSION: `${version}-1.pgdg13+1`,

@@ -1,5 +1,6 @@
 import type { FileList } from '../../files/build'
 import { newDirectory, newProgram } from '../../files/node'
+import { defaultPath } from '../../shell/execute'
 import { httpdOf } from '../apache/httpd'
 import type { PhpScript } from '../apache/script'
 import {
@@ -46,7 +47,7 @@ function httpd(tag: ImageTag): ImageContents {
     variables: {
       HTTPD_PREFIX: `/${apacheRoot}`,
       HTTPD_VERSION: tag.version,
-      PATH: `/${apacheRoot}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`,
+      PATH: `/${apacheRoot}/bin:${defaultPath}`,
     },
     programs: {
       httpd: httpdOf(apacheOptions),
@@ -223,7 +224,7 @@ export const webImages = [
     variables: {
       CATALINA_HOME: '/usr/local/tomcat',
       TOMCAT_VERSION: tag.version,
-      PATH: '/usr/local/tomcat/bin:/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+      PATH: `/usr/local/tomcat/bin:/opt/java/openjdk/bin:${defaultPath}`,
     },
     programs: {
       'catalina.sh': textServer({

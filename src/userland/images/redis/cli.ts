@@ -1,5 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { networkErrorMessages } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { newLineReader } from '../servers/lines'
 import { decodeResp, formatReply, type Reply, splitRedisArgs } from './resp'
@@ -113,16 +114,8 @@ class RedisClient {
       this.#process.computer.network.sendMessage(host, port, protocolMessage, seconds(30)),
     )
     if (outcome.ok) return outcome.value === '' ? { ok: '' } : decodeResp(outcome.value)
-    const messages = {
-      refused: 'Connection refused',
-      timeout: 'Connection timed out',
-      reset: 'Connection reset by peer',
-      unreachable: 'No route to host',
-      name: 'Name or service not known',
-      again: 'Temporary failure in name resolution',
-    }
     yield* this.#process.errors.write(
-      `Could not connect to Redis at ${this.#address}: ${messages[outcome.fault]}\n`,
+      `Could not connect to Redis at ${this.#address}: ${networkErrorMessages[outcome.fault]}\n`,
     )
     return 'gone'
   }

@@ -4,6 +4,7 @@ import { seconds } from '../../../sim/time'
 import { type Bytes, bytesOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
 import type { OpenMode } from '../../files/file-system'
+import { networkErrorMessages } from '../../net/network'
 import { fileStream, inputOf } from '../streams'
 import { ShellError } from './control'
 import { type Descriptors, Stream } from './descriptors'
@@ -186,14 +187,7 @@ function* connect(
   const { network } = shell.process.computer
   const connection = yield* wait(network.connect(host, port, seconds(127)))
   if (connection.ok) return new Stream({ input: inputOf(''), output: discard })
-  const message = {
-    refused: 'Connection refused',
-    timeout: 'Connection timed out',
-    reset: 'Connection reset by peer',
-    unreachable: 'No route to host',
-    name: 'Name or service not known',
-    again: 'Temporary failure in name resolution',
-  }[connection.fault]
+  const message = networkErrorMessages[connection.fault]
   const isUnknown = connection.fault === 'name' || connection.fault === 'again'
   if (isUnknown) yield* shell.reportError(`${host}: ${message}`)
   else yield* shell.reportError(`connect: ${message}`)

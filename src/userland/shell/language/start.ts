@@ -1,5 +1,6 @@
 import type { Task } from '../../../sim/task'
 import { losslessTextOf } from '../../../std/bytes'
+import { defaultPath } from '../execute'
 import type { Process } from '../process'
 import { reportShellOptions, setOptions } from './builtins/options'
 import { Stream } from './descriptors'
@@ -149,8 +150,6 @@ function newShell(process: Process, dialect: Dialect): Shell {
   }
   return shell
 }
-
-const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 interface Invocation {
   readonly operands: readonly string[]

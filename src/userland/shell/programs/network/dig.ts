@@ -12,6 +12,7 @@ import {
 import { recordTypes } from '../../../dns/record-data'
 import { candidateNames } from '../../../dns/resolver'
 import type { NetworkError } from '../../../net/network'
+import { formatDate } from '../../dates'
 import { reportUnsimulated } from '../../options'
 import type { Process } from '../../process'
 import {
@@ -22,7 +23,6 @@ import {
   reverseName,
   type ServerResponse,
 } from './addresses'
-import { formatUnixDate } from './calendar'
 
 const version = '9.20.11'
 /** The EDNS UDP payload size that `dig` advertises by default, in bytes. */
@@ -207,7 +207,7 @@ export function* dig(process: Process): Task<number> {
       formatResponse(response),
       flags.has('nostats')
         ? ''
-        : `;; Query time: ${elapsedMillis} msec\n;; SERVER: ${serverInfo}\n;; WHEN: ${formatUnixDate(process.computer.now())}\n;; MSG SIZE  rcvd: ${response.size}\n\n`,
+        : `;; Query time: ${elapsedMillis} msec\n;; SERVER: ${serverInfo}\n;; WHEN: ${formatDate(process.computer.now(), '%a %b %e %T %Z %Y')}\n;; MSG SIZE  rcvd: ${response.size}\n\n`,
     ].join(''),
   )
   return 0

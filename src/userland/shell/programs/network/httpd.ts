@@ -1,4 +1,5 @@
 import { Future, type Task, wait } from '../../../../sim/task'
+import { absolute } from '../../../files/walk'
 import type { HttpResponse } from '../../../net/network'
 import { parseOptions } from '../../options'
 import type { Process } from '../../process'
@@ -36,7 +37,7 @@ export function* httpd(process: Process): Task<number> {
   const { network } = process.computer
   const port = Number(/\d+$/.exec(options.value('p') ?? '80')?.[0])
   const files = process.files.copy()
-  files.cwd = absolutePath(files.cwd, options.value('h') ?? '.')
+  files.cwd = absolute(files.cwd, options.value('h') ?? '.')
   const program = function* (server: Process): Task<number> {
     const isListening = network.listen(port, server.pid, {
       name: 'httpd',
@@ -95,10 +96,6 @@ export function* httpd(process: Process): Task<number> {
     parent: 1,
   })
   return 0
-}
-
-function absolutePath(directory: string, path: string): string {
-  return path.startsWith('/') ? path : `${directory}/${path}`
 }
 
 function decodeSpaces(path: string): string {

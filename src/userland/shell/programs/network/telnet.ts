@@ -1,20 +1,11 @@
 // `telnet` and `traceroute`.
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
-import type { NetworkError } from '../../../net/network'
+import { networkErrorMessages } from '../../../net/network'
 import { parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { findAddress, resolveAddress } from './addresses'
 import { relayConnection } from './relay'
-
-const errorMessages: { readonly [error in NetworkError]: string } = {
-  refused: 'Connection refused',
-  reset: 'Connection reset by peer',
-  unreachable: 'No route to host',
-  timeout: 'Connection timed out',
-  name: 'Name or service not known',
-  again: 'Temporary failure in name resolution',
-}
 
 /** Roughly how long Linux retries a TCP SYN before `connect` times out. */
 const tcpConnectTimeout = seconds(130)
@@ -48,7 +39,7 @@ export function* telnet(process: Process): Task<number> {
   if (isGnu) yield* process.print(`Trying ${address}...\n`)
   const outcome = yield* wait(process.computer.network.connect(address, port, tcpConnectTimeout))
   if (!outcome.ok) {
-    const reason = errorMessages[outcome.fault]
+    const reason = networkErrorMessages[outcome.fault]
     yield* process.reportError(
       isGnu
         ? `Unable to connect to remote host: ${reason}`

@@ -1,15 +1,20 @@
 import { bytesOf } from '../../../../std/bytes'
 
-const characterEscapes: { readonly [letter: string]: string } = {
+/** C's escapes for control characters, by the letter after the backslash. */
+export const controlEscapes: { readonly [letter: string]: string } = {
   a: '\x07',
   b: '\b',
-  e: '\x1b',
-  E: '\x1b',
   f: '\f',
   n: '\n',
   r: '\r',
   t: '\t',
   v: '\v',
+}
+
+const characterEscapes: typeof controlEscapes = {
+  ...controlEscapes,
+  e: '\x1b',
+  E: '\x1b',
   '\\': '\\',
 }
 

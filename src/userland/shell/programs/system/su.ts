@@ -3,6 +3,7 @@ import type { Task } from '../../../../sim/task'
 import type { User } from '../../../files/user'
 import { type Account, Accounts } from '../../accounts'
 import { execProgram } from '../../child'
+import { defaultPath } from '../../execute'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { reportSpawnError } from './spawn-error'
@@ -93,11 +94,7 @@ function* execUserShell(
   if (options.isLogin) {
     const home = files.stat(account.home)
     files.cwd = home.ok && home.value.type === 'folder' ? account.home : '/'
-    const defaultPath =
-      account.uid === 0
-        ? '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
-        : '/usr/local/bin:/usr/bin:/bin'
-    variables.set('PATH', defaultPath)
+    variables.set('PATH', account.uid === 0 ? defaultPath : '/usr/local/bin:/usr/bin:/bin')
   }
   const argv = [shell, ...(options.isLogin ? ['-l'] : []), ...options.shellArgs]
   const result = yield* execProgram(process, argv, { files, variables })

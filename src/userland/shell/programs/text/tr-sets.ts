@@ -1,18 +1,9 @@
 import { bytesOf } from '../../../../std/bytes'
 import { characterClasses } from '../../../../std/regex/bracket'
+import { controlEscapes } from '../shell/escapes'
 
 /** Thrown for an invalid `tr` set. The message is printed to the user. */
 export class InvalidSetError extends Error {}
-
-const escapes: { readonly [letter: string]: string } = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-}
 
 /**
  * Expands a `tr` set such as `a-z\n[:digit:][x*3]` to its bytes. `[x*]` repeats until the set has
@@ -80,5 +71,5 @@ function readByte(text: string): { byte: string; width: number } {
     return { byte: String.fromCharCode(Number.parseInt(octal, 8)), width: 1 + octal.length }
   }
   const letter = text[1] as string
-  return { byte: escapes[letter] ?? letter, width: 2 }
+  return { byte: controlEscapes[letter] ?? letter, width: 2 }
 }

@@ -4,7 +4,7 @@ import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
 import { encodeBase64 } from '../../../../../std/base64'
 import { type Bytes, bytesOf } from '../../../../../std/bytes'
-import type { HttpResponse } from '../../../../net/network'
+import { type HttpResponse, headerOf } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
 import { reportUnsimulated } from '../../../options'
@@ -321,10 +321,6 @@ class Download {
       )
     yield* this.#process.print(text)
   }
-}
-
-function headerOf({ headers = {} }: HttpResponse, name: string): string | undefined {
-  return Object.entries(headers).find(([other]) => other.toLowerCase() === name)?.[1]
 }
 
 function formatResponseHead({ status, headers = {} }: HttpResponse, { scheme }: ParsedUrl): string {

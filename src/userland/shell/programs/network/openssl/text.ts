@@ -11,7 +11,7 @@ import {
 } from '../../../../../api/pki/signature'
 import type { Micros } from '../../../../../sim/time'
 import type { Bytes } from '../../../../../std/bytes'
-import { monthName, toCalendarTime } from '../calendar'
+import { formatDate } from '../../../dates'
 
 /** Each usage's name in Kubernetes, in openssl's configuration, and in openssl's output. */
 export const usageNames: readonly (readonly [string, string, string])[] = [
@@ -58,8 +58,7 @@ function formatHexLines(bytes: Bytes, bytesPerLine: number): string[] {
 
 /** Formats a time as `Jan  1 00:00:00 2026 GMT`. */
 export function formatCertificateDate(wallTime: Micros): string {
-  const { year, month, day, time } = toCalendarTime(Math.max(0, wallTime))
-  return `${monthName(month)} ${String(day).padStart(2)} ${time} ${year} GMT`
+  return formatDate(Math.max(0, wallTime), '%b %e %T %Y GMT')
 }
 
 export function formatModulus(publicKey: Bytes): string {

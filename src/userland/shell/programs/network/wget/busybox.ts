@@ -2,13 +2,13 @@
 import type { Task } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
 import { errorText } from '../../../../files/errno'
-import type { NetworkError } from '../../../../net/network'
+import { headerOf, type NetworkError } from '../../../../net/network'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
 import { parseOptions, reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { resolveAddress } from '../addresses'
 import { verifyServerCertificate } from '../trust'
-import { defaultFileName, headerOf, sendWgetRequest, statusLine } from './request'
+import { defaultFileName, sendWgetRequest, statusLine } from './request'
 
 const rules = {
   short: 'cqSO:o:P:T:U:Y:',

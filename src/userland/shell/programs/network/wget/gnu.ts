@@ -5,17 +5,22 @@ import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
 import { bytesOf } from '../../../../../std/bytes'
 import { errorText } from '../../../../files/errno'
-import type { HttpResponse, NetworkError } from '../../../../net/network'
+import {
+  type HttpResponse,
+  headerOf,
+  type NetworkError,
+  networkErrorMessages,
+} from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
+import { formatDate } from '../../../dates'
 import type { Options } from '../../../getopt'
 import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { findAddress, isAddress, printHostAdvice } from '../addresses'
-import { formatTimestamp } from '../calendar'
 import { tryDownload } from '../download'
 import { verifyServerCertificate } from '../trust'
-import { buildWgetRequest, defaultFileName, headerOf, sendWgetRequest, statusLine } from './request'
+import { buildWgetRequest, defaultFileName, sendWgetRequest, statusLine } from './request'
 
 const rules = {
   short: 'cqvdnSO:o:P:T:U:t:NrkKpEHl:A:R:bi:xVhe:Q:w:',
@@ -62,15 +67,6 @@ const rules = {
   usage: '[OPTION]... [URL]...',
 }
 
-const errorMessages: { readonly [error in NetworkError]: string } = {
-  refused: 'Connection refused',
-  reset: 'Connection reset by peer',
-  unreachable: 'No route to host',
-  timeout: 'Connection timed out',
-  name: 'Name or service not known',
-  again: 'Temporary failure in name resolution',
-}
-
 const timeoutOptions = ['T', 'connect-timeout']
 const defaultTries = 20
 const redirectsMax = 20
@@ -106,11 +102,11 @@ function* fetchUrl(process: Process, options: Options, url: string): Task<number
     }
     if (options.has('spider')) yield* log('Spider mode enabled. Check if remote file exists.\n')
     const displayUrl = `${to.scheme}://${to.host}${hasDefaultPort(to) ? '' : `:${to.port}`}${to.path}`
-    yield* log(`--${formatTimestamp(computer.now())}--  ${displayUrl}\n`)
+    yield* log(`--${formatDate(computer.now(), '%F %T')}--  ${displayUrl}\n`)
     const response = yield* send(process, options, { to, log })
     if (typeof response === 'number') return response
     if (typeof response === 'string') {
-      yield* log(`failed: ${errorMessages[response]}.\n`)
+      yield* log(`failed: ${networkErrorMessages[response]}.\n`)
       const isFinal = response === 'refused' && !options.has('retry-connrefused')
       if (isFinal || attempt >= tries) return 4
       yield* log('Retrying.\n\n')
@@ -143,7 +139,9 @@ function* fetchUrl(process: Process, options: Options, url: string): Task<number
       if (options.has('spider') && response.status === 404) {
         yield* log('Remote file does not exist -- broken link!!!\n\n')
       } else
-        yield* log(`${formatTimestamp(computer.now())} ERROR ${response.status}: ${reason}.\n\n`)
+        yield* log(
+          `${formatDate(computer.now(), '%F %T')} ERROR ${response.status}: ${reason}.\n\n`,
+        )
       return 8
     }
     return yield* saveBody(process, options, { to, response, log })
@@ -234,7 +232,7 @@ function* saveBody(
       return 3
     }
   }
-  const timestamp = formatTimestamp(process.computer.now())
+  const timestamp = formatDate(process.computer.now(), '%F %T')
   const end = path === '-' ? 'written to stdout' : `‘${path}’ saved`
   yield* log(
     `\n     0K                                                       100% 1.20M=0s\n\n${timestamp} (1.20 MB/s) - ${end} [${length}/${length}]\n\n`,

@@ -61,10 +61,6 @@ export function buildWgetRequest(
   return to.scheme === 'https' ? { ...request, tls: to.host } : request
 }
 
-export function headerOf({ headers = {} }: HttpResponse, name: string): string | undefined {
-  return Object.entries(headers).find(([other]) => other.toLowerCase() === name)?.[1]
-}
-
 export function statusLine({ status }: HttpResponse): string {
   return `HTTP/1.1 ${status} ${reasonPhrases[status] ?? ''}`
 }

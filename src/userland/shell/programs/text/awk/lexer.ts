@@ -1,3 +1,4 @@
+import { controlEscapes } from '../../shell/escapes'
 import { AwkSyntaxError } from './syntax'
 
 export interface Token {
@@ -30,17 +31,7 @@ export const awkBuiltins = new Set(
 /** The additional built-in functions of busybox's awk. */
 export const busyboxBuiltins = new Set('and compl gensub lshift or rshift xor'.split(' '))
 
-const escapes: { readonly [letter: string]: string } = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-  '\\': '\\',
-  '"': '"',
-}
+const escapes: typeof controlEscapes = { ...controlEscapes, '\\': '\\', '"': '"' }
 
 /**
  * Expands the escape sequences in an awk string. An unknown escape keeps its backslash only if
