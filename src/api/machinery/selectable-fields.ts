@@ -1,5 +1,7 @@
 // The fields that each kind supports in field selectors: Kubernetes' field label conversion
 // functions and `ToSelectableFields`.
+
+import { fieldOf } from '../../std/plain-object'
 import type { KubeObject } from '../object'
 import type { FieldTerm } from './selectors'
 
@@ -135,10 +137,5 @@ function stringOf(value: unknown): string {
 }
 
 function valueAt(object: object, field: string): unknown {
-  let value: unknown = object
-  for (const name of field.split('.')) {
-    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) return undefined
-    value = (value as { readonly [name: string]: unknown })[name]
-  }
-  return value
+  return field.split('.').reduce<unknown>(fieldOf, object)
 }

@@ -148,24 +148,17 @@ export function newLink(target: string, metadata: MetadataOverrides = {}): Symbo
   return { type: 'link', target, ...withDefaults(metadata, 0o777) }
 }
 
-/** Creates a file whose content is generated on every read. */
-export function newLiveFile(
-  read: () => Bytes,
-  metadata: MetadataOverrides = {},
-  write = (_: Bytes) => {},
-) {
-  const file: RegularFile = {
+/** Creates a file whose content is generated on every read. Writes have no effect. */
+export function newLiveFile(read: () => Bytes, metadata: MetadataOverrides = {}): RegularFile {
+  return {
     type: 'file',
     isLive: true,
     get content() {
       return read()
     },
-    set content(bytes) {
-      write(bytes)
-    },
+    set content(_) {},
     ...withDefaults(metadata, 0o444),
   }
-  return file
 }
 
 /** Creates a directory whose entries are generated once, on first access. */

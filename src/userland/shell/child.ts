@@ -78,11 +78,7 @@ export function* execProgram(
 }
 
 /** Runs a program as a child of the process and waits for its exit code. */
-export function* runChild(
-  process: Process,
-  args: readonly string[],
-  overrides?: ChildOverrides,
-): Task<number | SpawnError> {
-  const child = startChild(process, args, overrides)
+export function* runChild(process: Process, args: readonly string[]): Task<number | SpawnError> {
+  const child = startChild(process, args)
   return 'exited' in child ? yield* wait(child.exited) : child
 }

@@ -1,6 +1,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
 import { forbidden, invalid, invalidStatus, wholeObject } from '../../../api/machinery/field'
+import { isTrue } from '../../../api/machinery/request-info'
 import {
   badRequestStatus,
   failure,
@@ -140,7 +141,7 @@ function* resolveLogLocation(
 function parseLogOptions({ query, info }: ResourceRequest): Result<Query> {
   const options: { [name: string]: string } = {}
   for (const name of [...booleanOptions].sort()) {
-    if (name !== 'insecureSkipTLSVerifyBackend' && parseBoolean(query[name])) options[name] = 'true'
+    if (name !== 'insecureSkipTLSVerifyBackend' && isTrue(query[name])) options[name] = 'true'
   }
   for (const name of integerOptions) {
     const text = query[name]
@@ -179,13 +180,6 @@ function validateLogOptions({ tailLines, limitBytes, sinceSeconds, sinceTime }: 
   }
   return errors
 }
-
-/**
- * Parses a boolean query parameter as Kubernetes does: true if it is present and not `false` or
- * `0`.
- */
-const parseBoolean = (text: string | undefined): boolean =>
-  text !== undefined && text !== '0' && text.toLowerCase() !== 'false'
 
 /**
  * Validates the requested container name. An empty name selects the pod's only container, and is an
@@ -253,5 +247,5 @@ function kubeletUnreachableStatus(
 
 /** Whether a request is for `pods/log` with `follow=true`. */
 export function isFollowLogRequest({ info, query }: ResourceRequest): boolean {
-  return info.resource === 'pods' && info.subresource === 'log' && parseBoolean(query.follow)
+  return info.resource === 'pods' && info.subresource === 'log' && isTrue(query.follow)
 }

@@ -4,7 +4,7 @@ import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { readResolverSettings } from '../../shell/programs/network/addresses'
 import { formatDialError, GoFlags, reportBindError } from '../servers/go'
-import { pathOf, queryOf, textResponse } from '../servers/http'
+import { errorResponse, pathOf, queryOf, textResponse } from '../servers/http'
 import { Server } from '../servers/server'
 
 const requestTimeout = seconds(30)
@@ -53,9 +53,6 @@ const consumptions: { readonly [path: string]: Consumption } = {
     formatResult: (amount, metric) => `Bumped metric ${metric} by ${amount}`,
   },
 }
-
-const errorResponse = (text: string, status = 400): HttpResponse =>
-  textResponse(`${text}\n`, status)
 
 /**
  * `agnhost resource-consumer-controller`: splits a requested load into several requests to the

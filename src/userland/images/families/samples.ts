@@ -37,11 +37,11 @@ function singleProgram(
 }
 
 const requestLine = ({ request }: TextServerContext) => `${request.method} ${request.path} HTTP/1.1`
-const formatHeaders = ({ request }: TextServerContext, separator = ': ') =>
+const formatHeaders = ({ request }: TextServerContext) =>
   Object.entries(request.headers)
     .map(
       ([name, value]) =>
-        `${name.replace(/(^|-)([a-z])/g, (_, a: string, b: string) => a + b.toUpperCase())}${separator}${value}\n`,
+        `${name.replace(/(^|-)([a-z])/g, (_, a: string, b: string) => a + b.toUpperCase())}: ${value}\n`,
     )
     .join('')
 

@@ -21,9 +21,7 @@ import { isWriteCommand, RedisStore } from './store'
  */
 const commandBytesMax = 1_048_576
 
-type Settings = { readonly [name: string]: string }
-
-const defaultSettings: Settings = {
+const defaultSettings: { readonly [name: string]: string } = {
   appendonly: 'no',
   bind: '* -::*',
   databases: '16',
@@ -42,10 +40,8 @@ const defaultSettings: Settings = {
  * precedence. Sizes such as `2mb` are converted to bytes. Returns an error message if the file
  * can't be read.
  */
-function readSettings(process: Process, imageSettings: Settings): Map<string, string> | string {
-  const settings = new Map(
-    Object.entries({ ...defaultSettings, dir: process.files.cwd, ...imageSettings }),
-  )
+function readSettings(process: Process): Map<string, string> | string {
+  const settings = new Map(Object.entries({ ...defaultSettings, dir: process.files.cwd }))
   // Sentinel isn't simulated: an ordinary server on its port logs that the mode has no effect.
   if (process.args.some((arg) => /^(--|(.*\/)?redis-)sentinel$/.test(arg)))
     settings.set('port', '26379').set('sentinel', '')
@@ -99,8 +95,8 @@ function logLine({ pid, computer }: Process, level: string, text: string): strin
   return `${pid}:M ${dayFirstTime(computer.now())} ${level} ${text}\n`
 }
 
-/** Creates `redis-server`. `imageSettings` are the defaults that differ in an image. */
-export function redisServer(version: string, imageSettings: Settings = {}) {
+/** Creates `redis-server`. */
+export function redisServer(version: string) {
   return function* (process: Process): Task<number> {
     if (/^(-v|--version)$/.test(process.args[1] ?? '')) {
       yield* process.print(
@@ -108,7 +104,7 @@ export function redisServer(version: string, imageSettings: Settings = {}) {
       )
       return 0
     }
-    const settings = readSettings(process, imageSettings)
+    const settings = readSettings(process)
     const formatLog = (level: string, text: string, role = 'M') =>
       logLine(process, level, text).replace(':M', `:${role}`)
     yield* process.print(formatLog('*', 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo', 'C'))

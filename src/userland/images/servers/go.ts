@@ -101,13 +101,7 @@ export function* reportBindError(process: Process, port: number): Task<number> {
 }
 
 /** Formats a network error as Go's `net.Dial` reports it. */
-export function formatDialError(
-  error: NetworkError,
-  host: string,
-  port: number,
-  address = host,
-): string {
-  const prefix = `dial tcp ${address}:${port}`
+export function formatDialError(error: NetworkError, host: string, port: number): string {
   if (error === 'name') return `dial tcp: lookup ${host}: no such host`
   if (error === 'again') return `dial tcp: lookup ${host}: i/o timeout`
   const messages = {
@@ -116,5 +110,5 @@ export function formatDialError(
     unreachable: 'connect: no route to host',
     timeout: 'i/o timeout',
   }
-  return `${prefix}: ${messages[error]}`
+  return `dial tcp ${host}:${port}: ${messages[error]}`
 }

@@ -62,3 +62,7 @@ function percentDecode(text: string): string {
 export function clientPort(from: string, count: number): number {
   return 32_768 + ((from.length * 7919 + count * 2) % 28_232)
 }
+
+/** Go's `http.Error`. */
+export const errorResponse = (text: string, status = 400): HttpResponse =>
+  textResponse(`${text}\n`, status)

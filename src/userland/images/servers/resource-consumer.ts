@@ -5,7 +5,7 @@ import type { HttpRequest, HttpResponse } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { GoFlags, goLog, reportBindError, unsimulatedGoFlags } from './go'
-import { pathOf, queryOf, textResponse } from './http'
+import { errorResponse, pathOf, queryOf, textResponse } from './http'
 import { Server } from './server'
 import { cpuWorker, memoryWorker, startWorker, type Worker } from './stress-workers'
 
@@ -25,8 +25,6 @@ export function* resourceConsumer(process: Process): Task<number> {
   server.exitOnSignal(['TERM', 'INT'], 2)
   return yield* server.run()
 }
-
-const errorResponse = (text: string, status = 400) => textResponse(`${text}\n`, status)
 
 /** The parameter that has the amount, by path. */
 const amountNames: ReadonlyMap<string, string> = new Map([
