@@ -5,7 +5,7 @@ import type { Plugin } from 'esbuild'
 export const assetPlugin: Plugin = {
   name: 'assets',
   setup(build) {
-    build.onLoad({ filter: /\.(js|wasm)$|[/\\]bundled[/\\]/ }, ({ path, suffix }) => {
+    build.onLoad({ filter: /\.(js|jq|wasm)$|[/\\]bundled[/\\]/ }, ({ path, suffix }) => {
       if (suffix === '') return undefined
       return { contents: fs.readFileSync(path), loader: suffix === '?raw' ? 'text' : 'dataurl' }
     })

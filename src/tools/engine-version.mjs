@@ -9,7 +9,7 @@ import { root } from './setup.mjs'
 
 const importPattern = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^./'][^/']*)/gm
 /** Code, its data, and the files of Helm's built-in charts. */
-const sourcePattern = /\.(ts|js|json)$|[/\\]helm[/\\]bundled[/\\]/
+const sourcePattern = /\.(ts|js|jq|json)$|[/\\]helm[/\\]bundled[/\\]/
 
 function* sources(directory) {
   const entries = fs.readdirSync(directory, { withFileTypes: true })
