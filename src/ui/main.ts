@@ -3,11 +3,12 @@ import type { Moment } from '../lab/moment'
 import type { PackagedLesson } from '../lessons/packaged-lesson'
 import { isAttachUrl } from './base/attach-mode'
 import { isEmbedded } from './base/embedded'
+import { trackModality } from './base/modality'
 import { waitForModuleDownloads } from './base/module-downloads'
 import { showOutages } from './base/outage-notice'
 import { randomUuid } from './base/random-uuid'
+import { readSetting } from './base/saved-data'
 import { packagedLesson } from './base/scorm-mode'
-import { readSetting } from './base/settings'
 import { supportTranslation } from './base/translation/detect-translator'
 import { correctZoomedRects } from './base/zoomed-rects'
 import { startEarlyEngine } from './lessons/class/early-engine'
@@ -23,6 +24,7 @@ const root = document.getElementById('root')
 if (!root) throw new Error('index.html has no element with the id "root"')
 
 supportTranslation()
+trackModality()
 correctZoomedRects()
 const packaged = packagedLesson()
 
@@ -46,7 +48,7 @@ function startAttached(root: HTMLElement): void {
 
 async function startLesson(root: HTMLElement): Promise<void> {
   const name = randomUuid()
-  const progress = readSetting<{ readonly lessons?: object } | null>('lessons', null)
+  const progress = readSetting('progress') as { readonly lessons?: object } | undefined
   const hasAttempt = (id: string) => Object.hasOwn(progress?.lessons ?? {}, id)
   const [takeEngine, { renderLessonPage }] = await Promise.all([
     startEarlyEngine(location.hash, { name, hasAttempt }),
@@ -62,7 +64,7 @@ async function startPackage(root: HTMLElement, lesson: PackagedLesson): Promise<
     import('./lessons/scorm/open-package'),
     import('./app/lesson-page'),
   ])
-  await renderLessonPage(root, { open: () => openPackage(lesson, lms) })
+  await renderLessonPage(root, { open: (page) => openPackage(page, lesson, lms) })
 }
 
 function startSimulator(root: HTMLElement): void {

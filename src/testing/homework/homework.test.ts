@@ -24,7 +24,7 @@ async function solveFirstStep(): Promise<Tab> {
 }
 
 async function configMapsIn({ run }: Tab) {
-  return (await run.session.engine.lab.objects(['ConfigMap'])).map(({ metadata }) => metadata.name)
+  return (await run.present.engine.lab.objects(['ConfigMap'])).map(({ metadata }) => metadata.name)
 }
 
 it('keeps a finished lesson that was opened in a second tab', async () => {
@@ -36,13 +36,13 @@ it('keeps a finished lesson that was opened in a second tab', async () => {
   const third = await Tab.open(link)
   expect(await configMapsIn(third)).toContain('message')
   await third.expectEarned([0, 1])
-  expect((await third.page.collectResult(third.lesson)).runs).toHaveLength(1)
+  expect((await third.code.collectResult(third.lesson)).runs).toHaveLength(1)
 })
 
 it('keeps the steps through an earlier step and a step link, until a confirmed restart', async () => {
   const tab = await solveFirstStep()
   await tab.solve(CREATE)
-  await setRunName(tab.run.id!, 'Mine')
+  await setRunName(tab.run.start.id!, 'Mine')
   await tab.openStep(0)
   await tab.expectEarned([0, 1])
   expect(await allRuns()).toContainEqual(expect.objectContaining({ name: 'Mine' }))
@@ -55,7 +55,7 @@ it('keeps the steps through an earlier step and a step link, until a confirmed r
     ?.run()
   await tab.expectEarned([0, 1])
 
-  const { dialog } = tab.page.useActionDialog.getState()
+  const { dialog } = tab.code.actionDialogStore(tab.page.shown).getState()
   if (dialog?.kind !== 'confirm') expect.fail('the page asked for no confirmation')
   dialog.run()
   await tab.expectEarned([])
@@ -81,7 +81,7 @@ it.each(['sessionStorage', 'localStorage', 'indexedDB'])(
     const blocked = { getItem: deny, setItem: deny, removeItem: deny, open: deny }
     vi.stubGlobal(kind, blocked)
     const tab = await Tab.open(link, kind === 'sessionStorage' ? blocked : undefined)
-    expect(tab.page.usePersistenceStatus.getState().failure).toBeDefined()
+    expect(tab.code.persistenceStatusStore(tab.page).getState().failure).toBeDefined()
     await tab.solve(SCALE)
     await tab.openStep(0)
     await tab.expectEarned([0])
@@ -94,8 +94,8 @@ describe('after an update', () => {
     await before.type('kubectl create configmap draft')
     vi.stubEnv('KUBARIUM_ENGINE', 'next')
     const tab = await before.reload()
-    expect(tab.page.ENGINE_VERSION).toBe('next')
-    expect(await tab.run.session.engine.lab.restoreReport()).toBeUndefined()
+    expect(tab.code.ENGINE_VERSION).toBe('next')
+    expect(await tab.run.present.engine.lab.restoreReport()).toBeUndefined()
     expect(await configMapsIn(tab)).toContain('draft')
     await tab.solve(CREATE)
     await tab.expectEarned([0, 1])
@@ -104,7 +104,7 @@ describe('after an update', () => {
   it("an attempt continues on the lesson's new Start, and a divergence is reported", async () => {
     const tab = await Tab.open()
     const openWithStart = async (line: string) => {
-      await tab.page.openLesson({
+      await tab.code.openLesson(tab.page, {
         id: 'board',
         text: lessonText.replace('kubectl rollout', `${line}\n$&`),
       })
@@ -117,10 +117,10 @@ describe('after an update', () => {
 
     await openWithStart('kubectl create configmap added')
     expect(await configMapsIn(tab)).toEqual(expect.arrayContaining(['added', 'draft']))
-    expect(tab.page.useClassError.getState().message).toBe('')
+    expect(tab.code.classErrorStore(tab.page).getState().message).toBe('')
 
     await openWithStart('kubectl create configmap draft')
-    expect(tab.page.useClassError.getState().message).toMatch(/couldn't repeat.*draft/)
+    expect(tab.code.classErrorStore(tab.page).getState().message).toMatch(/couldn't repeat.*draft/)
     await tab.expectEarned([0])
   })
 })
@@ -138,14 +138,14 @@ describe('the progress of version 0.1.0', () => {
     await tab.openProgress(oldProgress)
     await tab.follow(link)
     expect(tab.lesson.lesson.title).toBe('Two copies of the notice board')
-    expect(tab.page.hasSolution(tab.lesson)).toBe(false)
+    expect(tab.code.hasSolution(tab.lesson)).toBe(false)
     await tab.expectEarned([0, 1])
     await tab.follow('#lesson=healthy-pods-no-site')
     expect(await tab.stepsDoneInResult()).toEqual([0])
     await tab.follow('#lesson=pods')
     expect(tab.lesson.status.step).toBe(1)
     await tab.expectEarned([0])
-    expect(tab.page.useClassError.getState().message).toBe('')
+    expect(tab.code.classErrorStore(tab.page).getState().message).toBe('')
   })
 
   it('in the browser keeps its steps when their runs are deleted', async () => {
@@ -154,7 +154,7 @@ describe('the progress of version 0.1.0', () => {
     for (const id of Object.keys(runs)) await storeRunFile(runs[id], id)
     const tab = await Tab.open()
     await until(() => expect(localStorage.getItem('kubarium.lessons')).not.toContain('"format":1'))
-    await tab.page.deleteUnlockedRuns()
+    await tab.code.deleteUnlockedRuns()
     await tab.follow(`${link}&step=1`)
     await tab.expectEarned([0, 1])
   })
@@ -163,9 +163,9 @@ describe('the progress of version 0.1.0', () => {
     const tab = await Tab.open()
     await tab.openProgress(oldProgress.replace('"type":"speed","speed":10', '"type":"removed"'))
     await tab.follow(link)
-    expect(tab.page.useClassError.getState().message).toMatch(/can't play action/)
+    expect(tab.code.classErrorStore(tab.page).getState().message).toMatch(/can't play action/)
     expect(tab.stepsDoneInMenu()).toEqual([0, 1])
-    expect((await tab.page.collectResult(tab.lesson)).runs).toMatchObject([
+    expect((await tab.code.collectResult(tab.lesson)).runs).toMatchObject([
       { engine: '0d67e1d7f786' },
     ])
   })
@@ -179,7 +179,7 @@ describe('the progress of version 0.1.0', () => {
     vi.stubGlobal('fetch', download)
     await tab.openProgress(oldProgress)
     expect(download).not.toHaveBeenCalled()
-    await tab.page.openLessonLink('#lesson=pods')
+    await tab.code.openLessonLink(tab.page, '#lesson=pods')
     await tab.settle()
     expect(tab.lesson.status.step).toBe(1)
     expect(download).toHaveBeenCalledTimes(3)

@@ -33,14 +33,14 @@ beforeEach(resetBrowser)
 afterAll(resetBrowser)
 
 const expectVerdict = (tab: Tab, verdict: object) =>
-  until(() => expect(tab.page.verdictOf(tab.lesson)).toEqual(verdict))
-const shownIn = ({ page }: Tab) => page.useDirection.getState().shown
+  until(() => expect(tab.code.verdictOf(tab.lesson)).toEqual(verdict))
+const shownIn = (tab: Tab) => tab.code.directionStore(tab.page).getState().shown
 
 it('names the extra actions, and judges the prediction only after a retry', async () => {
   let tab = await Tab.open(await encodeLessonHash({ lesson: { text }, hidesSolutions: false }))
   await tab.solve(`${create}; lab powerOff worker-3`)
   await tab.openStep(1)
-  tab.page.answerQuestion(1)
+  tab.code.answerQuestion(tab.page, 1)
   await tab.solve('kubectl delete pod none; lab powerOff worker-2; lab powerOff worker-1')
   tab = await tab.reload()
   await expectVerdict(tab, {
@@ -50,9 +50,9 @@ it('names the extra actions, and judges the prediction only after a retry', asyn
   expect(shownIn(tab)).toMatchObject({ focus: [{ role: 'worker' }], open: undefined })
   expect(await tab.scores()).toMatchObject({ predictionsMade: 0, predictionsRight: 0 })
 
-  await tab.page.retryStep()
+  await tab.code.retryStep(tab.page)
   await tab.settle()
-  await tab.run.session.engine.lab.command([{ type: 'powerOff', machine: 'worker-1' }])
+  await tab.run.present.engine.lab.command([{ type: 'powerOff', machine: 'worker-1' }])
   await tab.solve('kubectl get pods; kubectl create configmap harmless')
   await expectVerdict(tab, { type: 'judged', right: [0] })
   expect(shownIn(tab).open).toEqual({ kind: 'etcd' })
@@ -62,7 +62,7 @@ it('names the extra actions, and judges the prediction only after a retry', asyn
     predictionsRight: 0,
   })
 
-  tab.page.leaveLesson()
+  tab.code.leaveLesson(tab.page)
   expect(shownIn(tab)).toEqual({ focus: [] })
 }, 300_000)
 

@@ -30,7 +30,7 @@ const actions: { readonly [name: string]: (tab: Tab, random: Random) => Promise<
   stepLink: (tab, random) => tab.follow(`${link}&step=${random.between(1, STEPS.length)}`),
   reload: (tab) => tab.reload(),
   async goBack(tab, random) {
-    const { steps = [] } = await tab.run.session.engine.lab.state()
+    const { steps = [] } = await tab.run.present.engine.lab.state()
     await tab.continueFrom(steps[random.below(steps.length)]!.beganAt)
   },
   async otherTab(tab) {
@@ -38,17 +38,20 @@ const actions: { readonly [name: string]: (tab: Tab, random: Random) => Promise<
     other?.bringToFront()
     return other ?? Tab.open(link)
   },
-  async prune({ page }) {
+  async prune({ code }) {
     for (const { id } of await allRuns()) await setRunName(id, '')
-    await page.deleteUnlockedRuns()
+    await code.deleteUnlockedRuns()
   },
   async closeAll(tab, random) {
     for (const open of openTabs) await open.close()
-    if (random.chance(500)) await tab.page.deleteUnlockedRuns()
+    if (random.chance(500)) await tab.code.deleteUnlockedRuns()
     return Tab.open(link)
   },
   async resetCluster(tab) {
-    await tab.run.switchRun({ spec: tab.run.session.spec, id: await tab.page.claimNewRunId() })
+    await tab.code.switchRun(tab.run, {
+      spec: tab.run.present.spec,
+      id: await tab.code.claimNewRunId(),
+    })
     await until(() => expect(tab.lesson === undefined).toBe(true))
     await tab.follow(link)
   },
@@ -72,7 +75,7 @@ it.each(Array.from({ length: SEEDS }, (_, index) => FIRST_SEED + index))(
         history.push(`solve ${step}`)
         await tab.solve(solutionOf(step))
         solved.add(step)
-        if (random.chance(700)) await tab.page.nextStep().then(() => tab.settle())
+        if (random.chance(700)) await tab.code.nextStep(tab.page).then(() => tab.settle())
       }
       const name = names[random.below(names.length)]!
       history.push(name)

@@ -10,6 +10,7 @@ import { Engine } from '../../hosts/engine/engine'
 import { waitForStep } from '../../lessons/play/step'
 import { serializeResult } from '../../lessons/results/result-file'
 import { checkFile, resultRows } from '../../lessons/results/result-rows'
+import type { Page } from '../../ui/session/owners/page'
 import { LocksFixture } from '../../ui/session/runs/locks-fixture'
 import '../fixtures/all-modules'
 
@@ -34,7 +35,7 @@ export const startEngine: StartEngine = (spec, { past } = {}) => {
   return { lab, transport: lab.transport, onFailure: () => {}, close: () => lab.close() }
 }
 
-async function loadPage() {
+async function loadCode() {
   vi.resetModules()
   await import('../../ui/lessons/lesson-driver')
   return {
@@ -52,8 +53,9 @@ async function loadPage() {
     ...(await import('../../ui/lessons/track-lesson')),
     ...(await import('../../ui/lessons/verdict')),
     ...(await import('../../ui/session/direction-state')),
-    ...(await import('../../ui/base/presenter-mode')),
-    ...(await import('../../ui/session/runs/current-run')),
+    ...(await import('../../ui/session/view/presenter-mode')),
+    ...(await import('../../ui/app/create-page')),
+    ...(await import('../../ui/session/runs/switch-run')),
     ...(await import('../../ui/session/runs/persist-run')),
     ...(await import('../../ui/session/runs/tab-run')),
     ...(await import('../../ui/session/runs/visit')),
@@ -86,35 +88,36 @@ function newTabStorage(): TabStorage {
 }
 
 export class Tab {
-  readonly page: Awaited<ReturnType<typeof loadPage>>
+  readonly code: Awaited<ReturnType<typeof loadCode>>
+  readonly page: Page
   readonly #storage: TabStorage
   readonly #root = createRoot(document.createElement('div'))
 
-  private constructor(page: Tab['page'], storage: TabStorage) {
-    this.page = page
+  private constructor(code: Tab['code'], storage: TabStorage) {
+    this.code = code
+    this.page = code.createPage({ startEngine })
     this.#storage = storage
   }
 
   /** Loads the page, and opens a lesson's link if there is one. */
   static async open(link?: string, storage = newTabStorage()): Promise<Tab> {
     vi.stubGlobal('sessionStorage', storage)
-    const tab = new Tab(await loadPage(), storage)
-    const { App, resolveRunStart } = tab.page
-    const run = await resolveRunStart()
-    const engine = startEngine(run.spec, run)
-    tab.#root.render(<App initialRun={run} engine={engine} startEngine={startEngine} />)
+    const tab = new Tab(await loadCode(), storage)
+    const { App, resolveRunStart, showRun, openRunSession } = tab.code
+    const start = await resolveRunStart()
+    showRun(start, openRunSession(tab.page, start))
+    tab.#root.render(<App page={tab.page} />)
     openTabs.add(tab)
-    await until(() => expect(tab.run).toBeDefined())
     if (link) await tab.follow(link)
     return tab
   }
 
   get lesson() {
-    return this.page.useLesson.getState().open!
+    return this.code.lessonStore(this.page).getState().open!
   }
 
   get run() {
-    return this.page.useCurrentRun.getState().run!
+    return this.page.run
   }
 
   bringToFront(): void {
@@ -125,53 +128,51 @@ export class Tab {
   /** Waits until the lesson shows the state of the tab's cluster, and stores that run. */
   async settle(): Promise<void> {
     await until(async () => {
-      const { open, opening, failure } = this.page.useLesson.getState()
+      const { open, opening, failure } = this.code.lessonStore(this.page).getState()
       expect(opening ?? failure).toBeUndefined()
-      expect(open?.session.id).toBe(this.run.session.id)
-      expect(open?.status).toEqual((await this.run.session.engine.lab.state()).steps?.at(-1))
+      expect(open?.session.id).toBe(this.run.present.id)
+      expect(open?.status).toEqual((await this.run.present.engine.lab.state()).steps?.at(-1))
     })
-    const written = new Promise((resolve) => this.page.usePersistenceStatus.subscribe(resolve))
-    await Promise.all([this.page.flushRun(), written])
+    const written = new Promise((resolve) =>
+      this.code.persistenceStatusStore(this.page).subscribe(resolve),
+    )
+    await Promise.all([this.code.flushRun(this.page), written])
   }
 
   async follow(link: string): Promise<void> {
-    await this.page.openLessonLink(link)
+    await this.code.openLessonLink(this.page, link)
     await this.settle()
   }
 
   async openStep(step: number): Promise<void> {
-    await this.page.openStep(step)
+    await this.code.openStep(this.page, step)
     await this.settle()
   }
 
   async type(line: string): Promise<void> {
-    await this.run.session.engine.lab.command([{ type: 'typeLine', session: 'student', line }])
+    await this.run.present.engine.lab.command([{ type: 'typeLine', session: 'student', line }])
     await this.settle()
   }
 
   async solve(line: string): Promise<void> {
     await this.type(line)
-    expect((await waitForStep(this.run.session.engine.lab)).doneAt).toBeDefined()
+    expect((await waitForStep(this.run.present.engine.lab)).doneAt).toBeDefined()
     await this.settle()
   }
 
   /** Goes back to an earlier moment, and continues from there. */
   async continueFrom(time: number): Promise<void> {
-    const { useVisit } = this.page
-    const { id } = this.run
-    useVisit.getState().goBack?.(time)
-    await until(() => expect(useVisit.getState().moment).toBeDefined())
-    useVisit.getState().continueFromHere?.()
-    await until(() => expect(this.run.id).not.toBe(id))
+    await this.code.goBack(this.run, time)
+    await this.code.continueFromVisit(this.run)
     await this.settle()
   }
 
   async close(): Promise<void> {
     openTabs.delete(this)
     this.#root.unmount()
-    this.run.session.close()
-    this.page.releaseOtherRuns('')
-    await until(async () => expect(await this.page.lockedRunIds()).not.toContain(this.run.id))
+    this.page.close()
+    this.code.releaseOtherRuns('')
+    await until(async () => expect(await this.code.lockedRunIds()).not.toContain(this.run.start.id))
   }
 
   async reload(): Promise<Tab> {
@@ -182,16 +183,16 @@ export class Tab {
   }
 
   async saveProgress(): Promise<string> {
-    await this.page.saveProgress()
-    return vi.mocked(this.page.downloadText).mock.lastCall![1]
+    await this.code.saveProgress(this.page)
+    return vi.mocked(this.code.downloadText).mock.lastCall![1]
   }
 
   openProgress(text: string): Promise<void> {
-    return this.page.openProgress(new File([text], 'progress.json'))
+    return this.code.openProgress(this.page, new File([text], 'progress.json'))
   }
 
   menu() {
-    return this.page.lessonMenu(this.lesson).flat()
+    return this.code.lessonMenu(this.lesson).flat()
   }
 
   stepsDoneInMenu(): readonly number[] {
@@ -201,10 +202,10 @@ export class Tab {
   /** Saves the result, and verifies it as the teacher does. */
   async scores() {
     const { lesson } = this.lesson
-    const text = serializeResult({ ...(await this.page.collectResult(this.lesson)), name: 'A' })
+    const text = serializeResult({ ...(await this.code.collectResult(this.lesson)), name: 'A' })
     const checked = await checkFile('', text, {
       lesson,
-      engineVersion: this.page.ENGINE_VERSION,
+      engineVersion: this.code.ENGINE_VERSION,
       startEngine: (spec, past) => startEngine(spec, { past }),
     })
     const [row] = resultRows(lesson, [checked])

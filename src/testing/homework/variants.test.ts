@@ -43,19 +43,19 @@ beforeEach(resetBrowser)
 afterAll(resetBrowser)
 
 async function open(tab: Tab, source = text): Promise<Tab> {
-  await tab.page.openLesson({ id: 'note', text: source })
+  await tab.code.openLesson(tab.page, { id: 'note', text: source })
   await tab.settle()
   return tab
 }
 
 const variantIn = (tab: Tab) => tab.lesson.lesson.variant?.number
 
-async function checkResult({ page, lesson }: Tab) {
-  const result = serializeResult({ ...(await page.collectResult(lesson)), name: 'A' })
+async function checkResult({ code, lesson }: Tab) {
+  const result = serializeResult({ ...(await code.collectResult(lesson)), name: 'A' })
   const copy = parseValidLesson(text)
   const checked = await checkFile('', result, {
     lesson: copy,
-    engineVersion: page.ENGINE_VERSION,
+    engineVersion: code.ENGINE_VERSION,
     startEngine: (spec, past) => startEngine(spec, { past }),
   })
   const row = resultRows(copy, [checked])[0]!
@@ -67,15 +67,15 @@ it('keeps the number through presenter mode and a reload, and verifies with it',
   let tab = await open(await Tab.open())
   const variant = variantIn(tab)
   expect(variant).toBeGreaterThan(99_999)
-  tab.page.usePresenter.setState({ on: true })
+  tab.code.presenterStore(tab.page).setState({ on: true })
   await until(() => expect(variantIn(tab)).toBe(1))
   await tab.settle()
-  tab.page.usePresenter.setState({ on: false })
-  await tab.page.restartLesson(tab.lesson)
+  tab.code.presenterStore(tab.page).setState({ on: false })
+  await tab.code.restartLesson(tab.lesson)
   await tab.settle()
 
   tab = await tab.reload()
-  tab.page.answerQuestion(0)
+  tab.code.answerQuestion(tab.page, 0)
   await tab.solve(solutionMoves(tab.lesson.lesson.steps[0]!)[0]!.text)
   const { scores, notes } = await checkResult(tab)
   expect(scores).toMatchObject({ stepsDone: 1, predictionsRight: 1 })
@@ -87,14 +87,14 @@ it('continues with the number of a progress file', async () => {
   await tab.openProgress(progress)
   await open(tab)
   expect(tab.lesson.status.doneAt).toBeDefined()
-  expect((await tab.page.collectResult(tab.lesson)).runs).toMatchObject([{ variant: 969349 }])
+  expect((await tab.code.collectResult(tab.lesson)).runs).toMatchObject([{ variant: 969349 }])
 })
 
 it('keeps the values, the prediction and the solved step of an earlier revision', async () => {
   const tab = await open(await Tab.open(), earlierText)
-  tab.page.answerQuestion(1)
+  tab.code.answerQuestion(tab.page, 1)
   await tab.solve('kubectl create configmap shop-note')
-  tab.page.leaveLesson()
+  tab.code.leaveLesson(tab.page)
   await open(tab)
   expect([variantIn(tab), tab.lesson.answer]).toEqual([1, 0])
   const earlier = await checkResult(tab)

@@ -49,10 +49,12 @@ it.each(howTos.filter(({ title }) => title !== 'Adding an action'))(
 )
 
 it("Adding an action: a pod's menu has it, and Undo reverts it", async () => {
-  const { Engine, extras, openSession, kubectl, actionsFor, undoLatest, useUi } = product
+  const { Engine, extras, openSession, kubectl, actionsFor, undoLatest, uiStore } = product
   const lab = new Engine({ spec, speed: 0, loadExtras: async () => extras, onFailure: expect.fail })
   const engine = { lab, transport: lab.transport, onFailure: () => {}, close: () => lab.close() }
-  const session = openSession(engine, spec)
+  const page = product.pageFixture()
+  const session = openSession(page, engine, { spec })
+  page.run = new product.Run({ spec, id: undefined }, session)
   onTestFinished(() => session.close())
   const until = (assertion: () => void) => vi.waitFor(assertion, { timeout: 60_000 })
   const key = 'default/web'
@@ -63,9 +65,9 @@ it("Adding an action: a pod's menu has it, and Undo reverts it", async () => {
 
   const actions = actionsFor(session, { kind: 'pod', key })
   await actions.find(({ label }) => label === 'Mark as canary')?.run()
-  expect(useUi.getState().notice?.text).toBe('Marked web as canary.')
+  expect(uiStore(page.run).getState().notice?.text).toBe('Marked web as canary.')
   await until(() => expect(labels()?.track).toBe('canary'))
 
-  undoLatest()
+  undoLatest(session)
   await until(() => expect(labels()).not.toHaveProperty('track'))
 })

@@ -6,19 +6,20 @@ import * as extras from '../../cluster/extras'
 import type { StartEngine } from '../../hosts/engine/client'
 import { Engine } from '../../hosts/engine/engine'
 import { App } from '../../ui/app/app'
-import { useCurrentRun } from '../../ui/session/runs/current-run'
+import { createPage } from '../../ui/app/create-page'
+import type { Page } from '../../ui/session/owners/page'
+import { showRun } from '../../ui/session/runs/switch-run'
 import { type RunStart, releaseOtherRuns, resolveRunStart } from '../../ui/session/runs/tab-run'
-import { setExercise } from '../../ui/session/spoilers'
+import { openSession } from '../../ui/session/session'
 import { frameMs, passPageTime } from './page-time'
-import { resetStores } from './stores'
 import '../fixtures/all-modules'
 
 /** Page time for the boot, the first lists, and the nested lazy components. */
-const loadMs = 1500
+export const loadMs = 1500
 
 /** The engines that the open page has started, oldest first. */
 export const engines: Engine[] = []
-let root: Root | undefined
+let open: { readonly page: Page; readonly root: Root } | undefined
 
 const startEngine: StartEngine = (spec, { past, speed = 0 } = {}) => {
   const loadExtras = async () => extras
@@ -32,28 +33,31 @@ function onCaughtError(error: unknown): void {
   void Promise.reject(error)
 }
 
+/** Renders a page in `container`, with its first run. */
+export function mountPage(container: HTMLElement, start: RunStart, keyScope?: HTMLElement) {
+  const page = createPage({ startEngine, keyScope })
+  showRun(start, openSession(page, startEngine(start.spec, start), start))
+  const root = createRoot(container, { onCaughtError })
+  root.render(<App page={page} />)
+  return { page, root }
+}
+
 /** Loads the page with the run in browser storage, or else a new one. `overrides` changes that run. */
-export async function loadPage(overrides?: Partial<RunStart>): Promise<void> {
+export async function loadPage(overrides?: Partial<RunStart>): Promise<Page> {
   // Start on a frame, so that the order of timers and frames doesn't depend on earlier tests.
   await passPageTime(frameMs - (performance.now() % frameMs))
-  resetStores()
-  const run = { ...(await resolveRunStart()), ...overrides }
-  setExercise(run.exerciseFrom)
-  root = createRoot(document.body.appendChild(document.createElement('div')), { onCaughtError })
-  root.render(
-    <App initialRun={run} engine={startEngine(run.spec, run)} startEngine={startEngine} />,
-  )
+  const start = { ...(await resolveRunStart()), ...overrides }
+  open = mountPage(document.body.appendChild(document.createElement('div')), start)
   await passPageTime(loadMs)
+  return open.page
 }
 
 /** Closes the open page, if any. Browser storage keeps its contents. */
 export async function closePage(): Promise<void> {
-  if (!root) return
-  const { run } = useCurrentRun.getState()
-  root.unmount()
-  root = undefined
-  run?.shown.close()
-  run?.session.close()
+  if (!open) return
+  open.root.unmount()
+  open.page.close()
+  open = undefined
   for (const engine of engines.splice(0)) engine.close()
   await passPageTime(frameMs)
   releaseOtherRuns('')

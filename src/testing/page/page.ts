@@ -3,8 +3,7 @@ import { expect } from 'vitest'
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import { parseDuration } from '../../lab/duration'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
-import { writeSetting } from '../../ui/base/settings'
-import { useCurrentRun } from '../../ui/session/runs/current-run'
+import type { Page } from '../../ui/session/owners/page'
 import type { RunStart } from '../../ui/session/runs/tab-run'
 import type { Session } from '../../ui/session/session'
 import { clearBrowserStorage, closePage, loadPage } from './lifecycle'
@@ -20,12 +19,12 @@ const shortcutMs = 1100
 const showTimeoutMs = 10_000
 const keyPressesMax = 80
 
-export interface PageOptions {
+export interface RenderOptions {
   /** Changes to the spec of a new visitor's cluster, whose seed is fixed. */
   readonly spec?: Partial<ClusterSpec>
   /** Changes to the first run, such as a `past` to replay. */
   readonly run?: Partial<RunStart>
-  /** The saved settings. By default, the user has seen the welcome. */
+  /** The saved settings, by their keys in `localStorage`. By default, the user has seen the welcome. */
   readonly settings?: { readonly [name: string]: unknown }
   /** The URL's fragment, with its `#`. */
   readonly hash?: string
@@ -40,20 +39,21 @@ export async function renderPage({
   run,
   settings,
   hash = '',
-}: PageOptions = {}): Promise<Page> {
+}: RenderOptions = {}): Promise<TestPage> {
   await closePage()
   await clearBrowserStorage()
   Object.assign(window, { innerWidth: 1280, innerHeight: 720 })
   history.replaceState(null, '', `/${hash}`)
   for (const [name, value] of Object.entries({ tour: { seen: true }, ...settings })) {
-    writeSetting(name, value)
+    localStorage.setItem(`kubarium.${name}`, JSON.stringify(value))
   }
-  await loadPage({ spec: { ...defaultSpec, ...newClusterDefaults, ...spec }, ...run })
-  return new Page()
+  return new TestPage(
+    await loadPage({ spec: { ...defaultSpec, ...newClusterDefaults, ...spec }, ...run }),
+  )
 }
 
 /** The page object of component tests. Each action resolves once the page has rendered its effect. */
-export class Page extends Queries {
+export class TestPage extends Queries {
   /** For input that has no method here. Call `wait` afterwards. */
   readonly user = userEvent.setup({
     delay: frameMs,
@@ -61,13 +61,17 @@ export class Page extends Queries {
     pointerEventsCheck: 0,
   })
 
-  constructor() {
-    super(() => document.body)
+  /** The page under test, which owns the stores. */
+  owner: Page
+
+  constructor(owner: Page, root = document.body) {
+    super(() => root)
+    this.owner = owner
   }
 
   /** The session that the page shows: a replay's while the user visits an earlier moment. */
   get session(): Session {
-    return useCurrentRun.getState().run!.shown
+    return this.owner.shown
   }
 
   /** The virtual time on the page's clock, in microseconds. */
@@ -193,7 +197,7 @@ export class Page extends Queries {
   /** Loads the page again from browser storage. Module variables outside of stores keep their values. */
   async reload(): Promise<void> {
     await closePage()
-    await loadPage()
+    this.owner = await loadPage()
   }
 }
 

@@ -2,9 +2,8 @@
 import './browser'
 import './production-react'
 import { afterAll, vi } from 'vitest'
+import { trackModality } from '../../ui/base/modality'
 import { closePage } from './lifecycle'
-
-vi.mock('zustand', () => import('./stores'))
 
 // Monaco needs a layout engine. When it fails to start, the editor falls back to its textarea.
 vi.mock('../../ui/editor/monaco/manifest-editor', () => ({
@@ -16,4 +15,5 @@ vi.mock('../../ui/editor/monaco/monaco', () => ({
   prepareMonaco: () => Promise.reject(new Error('jsdom has no layout')),
 }))
 
+trackModality()
 afterAll(closePage)

@@ -3,7 +3,7 @@ import { Unbroken } from '../base/unbroken'
 import { formatList } from '../base/words'
 import { actAs, useActingUser } from '../session/acting-user'
 import { useAll, useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 
 const ADMINS = 'kubeadm:cluster-admins'
 const SUPER_ADMIN_KUBECTL = 'sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf'
@@ -12,6 +12,7 @@ const BAR_CLASS = 'flex items-center gap-2 px-4 py-1 text-[13px] leading-[17px]'
 
 /** Appears above the stage while the page acts as another user, or its own user is locked out. */
 export function AccessBar() {
+  const session = useSession()
   const isLockedOut = useValue(useSession().api).state === 'forbidden'
   const actingAs = useActingUser((state) => state.actingAs)
   if (isLockedOut) return <LockedOut />
@@ -31,7 +32,7 @@ export function AccessBar() {
         type="button"
         className="btn h-6 shrink-0 px-2 text-xs"
         title="Act as the administrator again"
-        onClick={() => actAs(undefined)}
+        onClick={() => actAs(session, undefined)}
       >
         Exit
       </button>

@@ -19,22 +19,23 @@ import { viewActions } from './view-actions'
  * single objects.
  */
 export function pageActions(session: Session): readonly PageAction[] {
+  const { page } = session
   return supported(session, [
     ...clockActions(session),
     ...clusterActions(session),
     ...zoneActions(session),
-    ...needing('setup', setupActions()),
+    ...needing('setup', setupActions(page)),
     ...needing('runs', runActions(session)),
     ...transferActions(session),
-    ...viewActions(),
-    ...needing('lessons', learnActions()),
-    { ...welcomeAction, group: 'View', keywords: 'tour demo' },
+    ...viewActions(page),
+    ...needing('lessons', learnActions(page)),
+    { ...welcomeAction(session.page), group: 'View', keywords: 'tour demo' },
     ...stageActions(session),
-    ...filterActions(),
+    ...filterActions(session),
   ])
 }
 
 /** The page's actions and the editor's, for the command palette and the keyboard help. */
 export function allActions(session: Session): readonly PageAction[] {
-  return [...pageActions(session), ...supported(session, editorActions())]
+  return [...pageActions(session), ...supported(session, editorActions(session.page))]
 }

@@ -4,7 +4,7 @@ import { withoutAddOns } from '../../lab/spec'
 import { renderPage } from '../../testing/page/page'
 import { editCall } from '../commands/workloads/call-actions'
 import { openChartFile } from '../editor/chart/chart-tabs'
-import { useCharts } from '../editor/chart/charts'
+import { chartsStore } from '../editor/chart/charts'
 import { findTab } from '../editor/tabs/tabs'
 
 const web = (annotation = '') =>
@@ -63,8 +63,8 @@ it("explains a call, and edits it in another of an app's files", async () => {
     { name: appFileName, data: '{"kind": "manifests", "path": ""}' },
   ]
   await page.command({ type: 'writeDirectory', path: 'shop', files })
-  await page.shows(() => expect(useCharts.getState().charts).toHaveLength(1))
-  await openChartFile(session, useCharts.getState().charts!, 'shop/others.yaml')
+  await page.shows(() => expect(chartsStore(page.owner.run).getState().charts).toHaveLength(1))
+  await openChartFile(session, chartsStore(page.owner.run).getState().charts!, 'shop/others.yaml')
   await page.wait()
   await page.click('apply')
   await page.untilReady('web-', 1)
@@ -77,15 +77,15 @@ it("explains a call, and edits it in another of an app's files", async () => {
   expect(page.text('call-details')).toMatch(/Guessed, required.*DB_URL=postgres:\/\/shop:\*\*\*@db/)
   await page.click(page.role('button', 'Make optional'))
   const calls = 'annotations: {kubarium.io/calls: "db:5432 optional, pay.example.com:443"}, '
-  await page.shows(() => expect(findTab('shop/web.yaml')?.text).toBe(web(calls)))
+  await page.shows(() => expect(findTab(page.owner, 'shop/web.yaml')?.text).toBe(web(calls)))
   await page.shows(() =>
     expect(page.text('call-details')).toContain('Apply makes this call optional'),
   )
   await page.click('undo')
-  await page.shows(() => expect(findTab('shop/web.yaml')?.text).toBe(web()))
+  await page.shows(() => expect(findTab(page.owner, 'shop/web.yaml')?.text).toBe(web()))
 
   await addCall()
-  expect(findTab('shop/others.yaml')?.text).toContain(
+  expect(findTab(page.owner, 'shop/others.yaml')?.text).toContain(
     '      template:\n        metadata:\n          annotations:\n            kubarium.io/calls: "db:5432"\n',
   )
 

@@ -6,7 +6,7 @@ import { startVisitors } from '../commands/visitors'
 import { parseExample } from '../editor/examples/example'
 import twoTiers from '../editor/examples/topics/first-steps/02-two-tiers.yaml?raw'
 import { runManifest } from '../editor/run/manifest-command'
-import { activeTab, TABS_MAX, useTabs } from '../editor/tabs/tabs'
+import { activeTab, TABS_MAX, tabsStore } from '../editor/tabs/tabs'
 import { visitorsOf } from '../kinds/visitors'
 import { chooseView } from '../session/direction-state'
 import type { Session } from '../session/session'
@@ -22,11 +22,11 @@ export async function deployDemo(session: Session): Promise<void> {
     throw new Error('The app needs an ingress controller. Create a new cluster that has one.')
   }
   const { yaml, watch } = parseExample(twoTiers)
-  if (!useTabs.getState().open('two-tiers.yaml', yaml, watch)) {
+  if (!tabsStore(session.page).getState().open('two-tiers.yaml', yaml, watch)) {
     throw new Error(`${TABS_MAX} tabs are open. Close one of them, then try again.`)
   }
-  const { name, text } = activeTab(useTabs.getState())
-  chooseView('machines')
+  const { name, text } = activeTab(tabsStore(session.page).getState())
+  chooseView(session.page, 'machines')
   await new Promise<void>((resolve) => whenUp(session, resolve))
 
   const { deployments, services, configMaps, ingresses } = session.cluster

@@ -1,34 +1,34 @@
 // Follow, Why and going back.
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { engines } from '../../testing/page/lifecycle'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 import { startProgram } from '../commands/kubectl'
 import { followNextInput, type StoryMove, stepStory } from '../commands/story'
-import { usePlayback } from '../follow/playback-state'
-import { useDirection } from '../session/direction-state'
-import { useCurrentRun } from '../session/runs/current-run'
-import { useVisit } from '../session/runs/visit'
-import { useStory } from '../session/story-state'
+import { playbackStore } from '../follow/playback-state'
+import { directionStore } from '../session/direction-state'
+import { switchRun } from '../session/runs/switch-run'
+import { goBack } from '../session/runs/visit'
+import { storyStore } from '../session/story-state'
 
 const CREATE = ['kubectl', 'create', 'deployment', 'web', '--image=nginx:1.27']
 
-let page: Page
+let page: TestPage
 
-const currentRun = () => useCurrentRun.getState().run!
-const isVisit = () => currentRun().shown !== currentRun().session
+const currentRun = () => page.owner.run
+const isVisit = () => currentRun().isVisit
 const state = () => page.session.engine.lab.state()
-const rows = () => usePlayback.getState().story?.rows ?? []
+const rows = () => playbackStore(page.owner).getState().story?.rows ?? []
 const listedRows = () => page.all('follow-row').length
 const replicaSets = () =>
   page.session.cluster.replicaSets.all().filter(({ metadata }) => metadata.namespace === 'default')
 
 function untilAt(position: number) {
   const expected = { position, isLoaded: true, isMoving: false }
-  return page.shows(() => expect(usePlayback.getState()).toMatchObject(expected))
+  return page.shows(() => expect(playbackStore(page.owner).getState()).toMatchObject(expected))
 }
 
 async function move(to: StoryMove, position: number): Promise<void> {
-  stepStory(to)
+  stepStory(page.owner, to)
   await untilAt(position)
 }
 
@@ -39,7 +39,7 @@ async function createAndFollow(): Promise<void> {
     { command: CREATE, staysPaused: true, write: { args: CREATE.slice(1) } },
     {},
   )
-  await page.shows(() => expect(useStory.getState().arrow?.number).toBe(1))
+  await page.shows(() => expect(storyStore(page.owner).getState().arrow?.number).toBe(1))
 }
 
 beforeEach(async () => {
@@ -70,7 +70,7 @@ it('steps to each row and back without a replay, and returns to the present and 
   expect(page.session).toBe(present)
 
   await move(0, 0)
-  useStory.getState().close()
+  storyStore(page.owner).getState().close()
   await page.shows(async () => expect((await state()).speed).toBe(0.1))
   expect(page.session).toBe(present)
 })
@@ -81,15 +81,15 @@ it('starts a past change at its first row, ends the story, and closes it with th
     { type: 'settle' },
   ])
   const object = { kind: 'Deployment', namespace: 'default', name: 'web' }
-  useStory.getState().follow({ type: 'object', object })
-  await page.shows(() => expect(useStory.getState().arrow?.number).toBe(1))
+  storyStore(page.owner).getState().follow({ type: 'object', object })
+  await page.shows(() => expect(storyStore(page.owner).getState().arrow?.number).toBe(1))
   expect(isVisit()).toBe(true)
   await page.shows(() => expect(listedRows()).toBe(1))
 
   const stage = page.all('page')[0]
   const last = rows().length - 1
   await move(last, last)
-  for (let count = 0; count < 3; count++) stepStory('back')
+  for (let count = 0; count < 3; count++) stepStory(page.owner, 'back')
   await untilAt(last - 3)
   expect((await state()).time).toBe(rows()[last - 3]!.moment)
   expect(engines).toHaveLength(2)
@@ -101,8 +101,8 @@ it('starts a past change at its first row, ends the story, and closes it with th
     expect(document.body.textContent).toContain('Nothing more follows for now.'),
   )
 
-  await currentRun().switchRun({ spec: page.session.spec, id: undefined })
-  expect(useStory.getState().request).toBeUndefined()
+  await switchRun(currentRun(), { spec: page.session.spec, id: undefined })
+  expect(storyStore(page.owner).getState().request).toBeUndefined()
   await page.shows(() => expect(page.session.engine.lab).toBe(engines.at(-1)))
   expect(engines.filter(({ driver }) => !driver.isStopped)).toHaveLength(1)
 })
@@ -114,22 +114,21 @@ it('never shows an empty or starting cluster when going back, even without an et
     { type: 'advance', by: '2s' },
   ])
   await page.shows(() => expect(page.session.api.get().state).not.toBe('starting'))
-  // The page publishes a session when it first renders it.
   const renders: { readonly nodes: number; readonly api: string }[] = []
   onTestFinished(
-    useCurrentRun.subscribe(() => {
+    page.owner.subscribe(() => {
       const { cluster, api } = page.session
       renders.push({ nodes: cluster.nodes.all().length, api: api.get().state })
     }),
   )
-  useVisit.getState().goBack?.(results[1]!.time)
+  void goBack(currentRun(), results[1]!.time)
   await page.shows(() => expect(isVisit()).toBe(true))
   expect(renders).not.toEqual([])
   expect(renders.filter(({ nodes, api }) => nodes !== 5 || api === 'starting')).toEqual([])
 })
 
 it("opens each actor's close-up until the user closes it", async () => {
-  const opened = () => useDirection.getState().shown.open
+  const opened = () => directionStore(page.owner).getState().shown.open
   await createAndFollow()
   await page.click(page.role('switch', 'Show close-ups'))
   expect(opened()?.kind).toBe('api-server')
@@ -146,7 +145,7 @@ it("opens each actor's close-up until the user closes it", async () => {
     'pod pods',
   ])
   await page.click(page.role('button', 'Close the close-up'))
-  await move('next', usePlayback.getState().position + 1)
+  await move('next', playbackStore(page.owner).getState().position + 1)
   await page.wait()
   expect(opened()).toBeUndefined()
 })

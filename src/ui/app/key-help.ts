@@ -1,5 +1,5 @@
 import { type Gated, supported } from '../session/capabilities'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { allActions } from './actions'
 
 /** One row of the keyboard help: the keys, and what they do. */

@@ -1,6 +1,7 @@
 import { DialogFrame } from '../base/dialog-frame'
 import { Toggle } from '../base/toggle'
-import { useUi } from '../session/ui-state'
+import { usePage } from '../session/owners/contexts'
+import { openDialog } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { type KeyHelp, useKeyHelp } from './key-help'
 import { MachineLegend, PodLegend } from './legend'
@@ -14,14 +15,14 @@ const TOUCH_HELP: readonly KeyHelp[] = [
 
 /** The dialog that lists the keyboard shortcuts and explains the stage's symbols. */
 export function KeysDialog() {
+  const page = usePage()
   const help = useKeyHelp()
-  const openDialog = useUi((state) => state.openDialog)
   const { singleKeys, set } = useView()
   return (
     <DialogFrame
       title="Keyboard shortcuts and symbols"
       wide="full"
-      onClose={() => openDialog(undefined)}
+      onClose={() => openDialog(page, undefined)}
     >
       <div className="grid gap-x-8 gap-y-5 min-[760px]:grid-cols-2 min-[1100px]:grid-cols-3">
         <div className="gap-8 min-[1100px]:col-span-2 min-[1100px]:columns-2">

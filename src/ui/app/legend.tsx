@@ -3,7 +3,7 @@ import { type Mark, MarkChip } from '../marks/mark'
 import { PodIcon, podToneClass } from '../marks/pod-icon'
 import { UsageBar } from '../marks/usage-bar'
 import { type Capability, supports } from '../session/capabilities'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 
 const PODS: readonly (readonly [state: PodState, word: string, meaning: string])[] = [
   ['unscheduled', 'waits', 'no node yet'],

@@ -2,49 +2,58 @@
 import { startEngine, startEngineLater } from '../../hosts/engine/client'
 import type { TakeEngine } from '../lessons/class/early-engine'
 import { openLessonLink } from '../lessons/class/open-link'
-import { useCurrentRun } from '../session/runs/current-run'
+import type { Page } from '../session/owners/page'
+import { postponedRunStore } from '../session/runs/postponed-run'
+import { openRunSession, showRun } from '../session/runs/switch-run'
 import { engineNameFor, type RunStart, resolveRunStart } from '../session/runs/tab-run'
 import { openSession } from '../session/session'
 import { postponeWelcome } from '../welcome/welcome-state'
-import { renderPage } from './page'
+import { createPage } from './create-page'
+import { renderApp } from './page'
 import { takeLessonLink } from './share/lesson-inputs'
-import { openRun } from './use-run'
 import { preloadLessonPanels } from './workspace'
 
 interface Options {
   readonly takeEngine?: TakeEngine
   readonly engineName?: string
   /** Opens the lesson. The default is the one in the URL fragment. */
-  open?(): Promise<void>
+  open?(page: Page): Promise<void>
 }
 
 /** The tab's own run starts only if the lesson continues in it, or doesn't open. */
 export async function renderLessonPage(
   root: HTMLElement,
-  { takeEngine, engineName, open = () => takeLessonLink(openLessonLink) }: Options,
+  { takeEngine, engineName, open = openFragment }: Options,
 ): Promise<void> {
+  const page = createPage({ startEngine })
+  const start = await resolveRunStart()
   let resolve: () => void
   const isNeeded = new Promise<void>((done) => {
     resolve = done
   })
   const startOwnRun = () => {
-    useCurrentRun.setState({ startOwnRun: undefined, openFirstRun: undefined })
+    postponedRunStore(page).setState({}, true)
     takeEngine?.()
     resolve()
   }
-  const openFirstRun = (run: RunStart) => {
-    const engine = takeEngine?.(run.past?.time ? undefined : run.spec)
-    if (!engine) return openRun(run, startEngine)
-    engineNameFor(run.id, engineName)
-    return openSession(engine, run.spec, true)
+  const openFirstRun = (next: RunStart) => {
+    const engine = takeEngine?.(next.past?.time ? undefined : next.spec)
+    if (!engine) return openRunSession(page, next)
+    engineNameFor(next.id, engineName)
+    return openSession(page, engine, next)
   }
-  useCurrentRun.setState({ startOwnRun, openFirstRun })
-  postponeWelcome()
-  const opened = open()
-  // The overlays register the editor tabs, in which the lesson opens its files.
-  const [run] = await Promise.all([resolveRunStart(), import('./overlays'), preloadLessonPanels()])
-  const options = () => ({ ...run, name: engineNameFor(run.id) })
-  renderPage(root, run, startEngineLater(run.spec, options, isNeeded))
+  const options = () => ({ ...start, name: engineNameFor(start.id) })
+  const session = openSession(page, startEngineLater(start.spec, options, isNeeded), start)
+  postponedRunStore(page).setState({ session, startOwnRun, openFirstRun })
+  showRun(start, session)
+  postponeWelcome(page)
+  const opened = open(page)
+  await preloadLessonPanels()
+  renderApp(root, page)
   await opened
   startOwnRun()
+}
+
+function openFragment(page: Page): Promise<void> {
+  return takeLessonLink(page, (hash) => openLessonLink(page, hash))
 }

@@ -7,18 +7,26 @@ import { quorumText } from '../kinds/machine/etcd'
 import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import { spoilersOf } from '../session/spoilers'
+import { openDialog } from '../session/ui-state'
 
-function sizeOf({ masters, etcdMachines }: ClusterSpec, voterCount: number | undefined): string {
+function sizeOf(
+  page: Page,
+  { masters, etcdMachines }: ClusterSpec,
+  voterCount: number | undefined,
+): string {
   const members = voterCount ?? (etcdMachines || masters)
   const isOnePerMaster = etcdMachines === 0 && members === masters
-  return isOnePerMaster ? quorumText(masters) : quorumText(members, 'etcd member')
+  return isOnePerMaster
+    ? quorumText(spoilersOf(page), masters)
+    : quorumText(spoilersOf(page), members, 'etcd member')
 }
 
 /** The left end of the top bar: the name, the cluster's size, which opens New cluster, and Learn. */
 export function Logo() {
-  const openDialog = useUi((state) => state.openDialog)
+  const page = usePage()
   return (
     <div className="flex items-center gap-1.5">
       <img src="./kubarium.svg" alt="" width={22} height={22} />
@@ -32,7 +40,7 @@ export function Logo() {
         <button
           type="button"
           className="btn btn-quiet"
-          onClick={() => openDialog('learn')}
+          onClick={() => openDialog(page, 'learn')}
           data-testid="learn"
         >
           <GraduationCap size={15} aria-hidden /> <span className="max-[479px]:sr-only">Learn</span>
@@ -43,16 +51,16 @@ export function Logo() {
 }
 
 function ClusterChip() {
+  const page = usePage()
   const { spec, lab } = useSession()
   const voterCount = useValue(useMemo(() => derive([lab], () => lab.get()?.etcdVoterCount), [lab]))
-  const openDialog = useUi((state) => state.openDialog)
-  const current = spec.nodes ? 'a simulated copy of a real cluster' : sizeOf(spec, voterCount)
+  const current = spec.nodes ? 'a simulated copy of a real cluster' : sizeOf(page, spec, voterCount)
   return (
     <Tip text={`New cluster… Current: ${current}`} keys="n">
       <button
         type="button"
         className="btn btn-quiet gap-0 pr-1.5 font-normal text-muted"
-        onClick={() => openDialog('set-up')}
+        onClick={() => openDialog(page, 'set-up')}
         data-testid="cluster-chip"
       >
         {spec.nodes ? 'Copy' : <Count count={spec.masters} noun="master" />}&nbsp;·&nbsp;

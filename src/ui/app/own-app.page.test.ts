@@ -78,7 +78,7 @@ it('App shows no false red, drift or unapplied Job, and the list names a foreign
   ])
   expect(document.body.textContent).not.toContain('not applied')
 
-  setExercise(0)
+  setExercise(page.owner, 0)
   await page.wait()
   expect(page.has('remedies')).toBe(false)
 })

@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest'
 import { withoutAddOns } from '../../lab/spec'
 import { web } from '../../testing/page/manifests'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 
-let page: Page
+let page: TestPage
 
 const field = (label: string) =>
   page.within('action-dialog').role('textbox', new RegExp(`^${label}`)) as HTMLInputElement

@@ -1,14 +1,27 @@
 import { createRoot } from 'react-dom/client'
 import { type EngineClient, startEngine } from '../../hosts/engine/client'
+import { openBootSession } from '../session/moments/boot-session'
+import type { Page } from '../session/owners/page'
+import { showRun } from '../session/runs/switch-run'
 import type { RunStart } from '../session/runs/tab-run'
-import { setExercise } from '../session/spoilers'
+import { openSession } from '../session/session'
 import { App } from './app'
+import { createPage } from './create-page'
 import '../base/theme/theme.css'
 
 export { preloadMachinesStage } from '../stage/arranged-stage'
 
 /** Renders the page for an engine that is already running. */
-export function renderPage(root: HTMLElement, initialRun: RunStart, engine: EngineClient): void {
-  setExercise(initialRun.exerciseFrom)
-  createRoot(root).render(<App initialRun={initialRun} engine={engine} startEngine={startEngine} />)
+export function renderPage(root: HTMLElement, start: RunStart, engine: EngineClient): void {
+  const page = createPage({ startEngine })
+  const { bootMoment } = start
+  showRun(
+    start,
+    bootMoment ? openBootSession(page, engine, bootMoment) : openSession(page, engine, start),
+  )
+  renderApp(root, page)
+}
+
+export function renderApp(root: HTMLElement, page: Page): void {
+  createRoot(root).render(<App page={page} />)
 }

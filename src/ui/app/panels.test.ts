@@ -1,61 +1,72 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { usePresenter } from '../base/presenter-mode'
-import { endSession } from '../base/stores'
 import { requestEditorAction } from '../editor/editor-commands'
-import { useStory } from '../session/story-state'
-import { useUi } from '../session/ui-state'
-import { useView } from '../session/view-settings'
+import type { Page } from '../session/owners/page'
+import { pageFixture } from '../session/session-fixture'
+import { storyStore } from '../session/story-state'
+import { select } from '../session/ui-state'
+import { presenterStore } from '../session/view/presenter-mode'
+import { viewStore } from '../session/view-settings'
 import { isPanelShown, toggleConnectionTest, toggleManifest, toggleTerminal } from './panels'
 
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
+
 const shown = () =>
-  (['manifest', 'follow', 'terminal', 'inspector'] as const).filter((panel) => isPanelShown(panel))
-const follow = () => useStory.getState().follow({ type: 'step', id: 1 })
-const inspect = () => useUi.getState().select({ kind: 'machine', key: 'worker-1' })
+  (['manifest', 'follow', 'terminal', 'inspector'] as const).filter((panel) =>
+    isPanelShown(page, panel),
+  )
+const follow = () => storyStore(page).getState().follow({ type: 'step', id: 1 })
+const inspect = () => select(page, { kind: 'machine', key: 'worker-1' })
 
 beforeEach(() => {
   vi.stubGlobal('document', { activeElement: null })
-  endSession()
-  useStory.getState().close()
-  useView.setState({ editorOpen: true })
+
+  storyStore(page).getState().close()
+  viewStore(page).setState({ editorOpen: true })
 })
 
 describe('in the normal view', () => {
-  beforeEach(() => usePresenter.setState({ on: false }))
+  beforeEach(() => presenterStore(page).setState({ on: false }))
 
   it('shows a new story in front of the manifest, and the inspector beside it', () => {
     follow()
     inspect()
     expect(shown()).toEqual(['follow', 'inspector'])
-    toggleManifest()
+    toggleManifest(page)
     expect(shown()).toEqual(['manifest', 'inspector'])
-    toggleManifest()
+    toggleManifest(page)
     expect(shown()).toEqual(['follow', 'inspector'])
   })
 })
 
 describe('in presenter mode', () => {
-  beforeEach(() => usePresenter.setState({ on: true }))
+  beforeEach(() => presenterStore(page).setState({ on: true }))
 
   it('shows and applies the manifest without leaving the mode', () => {
     expect(shown()).toEqual([])
-    toggleManifest()
+    toggleManifest(page)
     expect(shown()).toEqual(['manifest'])
-    toggleManifest()
+    toggleManifest(page)
     expect(shown()).toEqual([])
-    requestEditorAction('apply')
+    requestEditorAction(page, 'apply')
     expect(shown()).toEqual(['manifest'])
-    expect(usePresenter.getState().on).toBe(true)
+    expect(presenterStore(page).getState().on).toBe(true)
   })
 
   it('shows one panel at a time', () => {
-    const seen = [toggleManifest, toggleTerminal, toggleConnectionTest, toggleTerminal].map(
-      (toggle) => {
-        toggle()
-        return shown()
-      },
-    )
+    const seen = [
+      () => toggleManifest(page),
+      () => toggleTerminal(page),
+      () => toggleConnectionTest(page),
+      () => toggleTerminal(page),
+    ].map((toggle) => {
+      toggle()
+      return shown()
+    })
     expect(seen).toEqual([['manifest'], ['terminal'], ['inspector'], ['terminal']])
-    toggleTerminal()
+    toggleTerminal(page)
     expect(shown()).toEqual([])
   })
 
@@ -63,14 +74,14 @@ describe('in presenter mode', () => {
     follow()
     inspect()
     expect(shown()).toEqual(['inspector'])
-    useUi.getState().select(undefined)
+    select(page, undefined)
     expect(shown()).toEqual(['follow'])
   })
 
   it('leaves the manifest of the normal view open', () => {
-    toggleManifest()
-    toggleManifest()
-    usePresenter.setState({ on: false })
+    toggleManifest(page)
+    toggleManifest(page)
+    presenterStore(page).setState({ on: false })
     expect(shown()).toEqual(['manifest'])
   })
 })

@@ -1,53 +1,42 @@
 // Decides which panels are shown, and toggles those that have a button.
 
-import { usePresenter } from '../base/presenter-mode'
 import { small } from '../base/window-width'
 import { closeConnectionTest, openConnectionTest } from '../commands/connection-test'
-import { useShell } from '../commands/shell/shell-state'
-import { useConnectionTest } from '../session/connection-test'
-import { useLessonTab } from '../session/lesson-tab'
+import { shellStore, useShell } from '../commands/shell/shell-state'
+import { connectionTestStore, useConnectionTest } from '../session/connection-test'
+import { lessonTabStore, useLessonTab } from '../session/lesson-tab'
+import { usePage } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
 import {
   type Panel,
+  panelOrderStore,
   raisePanel,
   removePanel,
   showManifest,
   usePanelOrder,
 } from '../session/panel-order'
-import { useStory } from '../session/story-state'
-import { useUi } from '../session/ui-state'
-import { useView } from '../session/view-settings'
-
-useView.subscribe(({ editorOpen }, before) => {
-  if (editorOpen && !before.editorOpen) raisePanel('manifest')
-})
-useStory.subscribe(({ request }, before) => {
-  if (request && request !== before.request) raisePanel('follow')
-})
-useUi.subscribe(({ selection }, before) => {
-  if (selection && selection !== before.selection) raisePanel('inspector')
-})
-useShell.subscribe(({ isOpen, current }, before) => {
-  if (isOpen && (!before.isOpen || current !== before.current)) raisePanel('terminal')
-})
-usePresenter.subscribe(({ on }) => {
-  if (on) removePanel('manifest')
-})
+import { storyStore, useStory } from '../session/story-state'
+import { select, uiStore, useUi } from '../session/ui-state'
+import { presenterStore, usePresenter } from '../session/view/presenter-mode'
+import { useView, viewStore } from '../session/view-settings'
 
 /**
  * Returns the open panels, the latest last. In presenter mode, the manifest counts only once the
  * user has opened it there.
  */
-function openPanels(): readonly Panel[] {
-  const { order } = usePanelOrder.getState()
-  const isManifestWanted = !usePresenter.getState().on || order.includes('manifest')
-  const hasSlides = usePresenter.getState().on && !useLessonTab.getState().examView
+function openPanels(page: Page): readonly Panel[] {
+  const { order } = panelOrderStore(page).getState()
+  const isManifestWanted = !presenterStore(page).getState().on || order.includes('manifest')
+  const hasSlides = presenterStore(page).getState().on && !lessonTabStore(page).getState().examView
   const isOpen: { readonly [panel in Panel]: boolean } = {
-    manifest: useView.getState().editorOpen && isManifestWanted,
+    manifest: viewStore(page).getState().editorOpen && isManifestWanted,
     // Presenter mode and a small window show the lesson at the bottom of the page instead.
-    lesson: useLessonTab.getState().isOpen && !hasSlides && !small.matches(),
-    follow: useStory.getState().request !== undefined,
-    terminal: useShell.getState().isOpen,
-    inspector: useUi.getState().selection !== undefined || useConnectionTest.getState().isOpen,
+    lesson: lessonTabStore(page).getState().isOpen && !hasSlides && !small.matches(),
+    follow: storyStore(page).getState().request !== undefined,
+    terminal: shellStore(page.shown).getState().isOpen,
+    inspector:
+      uiStore(page.run).getState().selection !== undefined ||
+      connectionTestStore(page.shown).getState().isOpen,
   }
   return (Object.keys(isOpen) as Panel[])
     .filter((panel) => isOpen[panel])
@@ -56,6 +45,7 @@ function openPanels(): readonly Panel[] {
 
 /** Returns the open panels like `openPanels`, and renders the component again when they change. */
 export function useOpenPanels(): readonly Panel[] {
+  const page = usePage()
   usePanelOrder((state) => state.order)
   usePresenter((state) => state.on)
   useView((state) => state.editorOpen)
@@ -65,7 +55,7 @@ export function useOpenPanels(): readonly Panel[] {
   useShell((state) => state.isOpen)
   useUi((state) => state.selection !== undefined)
   useConnectionTest((state) => state.isOpen)
-  return openPanels()
+  return openPanels(page)
 }
 
 /** The tab in front of the left panel: the lesson, the manifest or Follow. Undefined if none is open. */
@@ -74,39 +64,45 @@ export function frontTab(open: readonly Panel[]): Panel | undefined {
 }
 
 /** Whether a panel is open and in front. In presenter mode, all panels share one place. */
-export function isPanelShown(panel: Panel, open: readonly Panel[] = openPanels()): boolean {
-  if (usePresenter.getState().on) return open.at(-1) === panel
+export function isPanelShown(
+  page: Page,
+  panel: Panel,
+  open: readonly Panel[] = openPanels(page),
+): boolean {
+  if (presenterStore(page).getState().on) return open.at(-1) === panel
   if (panel === 'terminal' || panel === 'inspector') return open.includes(panel)
   return frontTab(open) === panel
 }
 
 /** Gives the stage its full width back in presenter mode. An open story stays. */
-function closePresenterPanels(): void {
-  removePanel('manifest')
-  useShell.getState().hide()
-  useUi.getState().select(undefined)
-  closeConnectionTest()
+function closePresenterPanels(page: Page): void {
+  removePanel(page, 'manifest')
+  shellStore(page.shown).getState().hide()
+  select(page, undefined)
+  closeConnectionTest(page.shown)
 }
 
-export function toggleManifest(): void {
-  if (!isPanelShown('manifest')) showManifest()
-  else if (usePresenter.getState().on) closePresenterPanels()
-  else useView.getState().set({ editorOpen: false })
+export function toggleManifest(page: Page): void {
+  if (!isPanelShown(page, 'manifest')) showManifest(page)
+  else if (presenterStore(page).getState().on) closePresenterPanels(page)
+  else viewStore(page).getState().set({ editorOpen: false })
 }
 
-export function toggleTerminal(): void {
-  const { isOpen, toggle } = useShell.getState()
-  if (!isOpen || !usePresenter.getState().on) toggle()
-  else if (isPanelShown('terminal')) closePresenterPanels()
-  else raisePanel('terminal')
+export function toggleTerminal(page: Page): void {
+  const { isOpen, toggle } = shellStore(page.shown).getState()
+  if (!isOpen || !presenterStore(page).getState().on) toggle()
+  else if (isPanelShown(page, 'terminal')) closePresenterPanels(page)
+  else raisePanel(page, 'terminal')
 }
 
-export function isConnectionTestShown(open?: readonly Panel[]): boolean {
-  return isPanelShown('inspector', open) && useUi.getState().selection === undefined
+export function isConnectionTestShown(page: Page, open?: readonly Panel[]): boolean {
+  return (
+    isPanelShown(page, 'inspector', open) && uiStore(page.run).getState().selection === undefined
+  )
 }
 
-export function toggleConnectionTest(): void {
-  if (!isConnectionTestShown()) openConnectionTest()
-  else if (usePresenter.getState().on) closePresenterPanels()
-  else closeConnectionTest()
+export function toggleConnectionTest(page: Page): void {
+  if (!isConnectionTestShown(page)) openConnectionTest(page.shown)
+  else if (presenterStore(page).getState().on) closePresenterPanels(page)
+  else closeConnectionTest(page.shown)
 }

@@ -4,13 +4,14 @@ import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 import { Switch } from 'react-aria-components/Switch'
 import { formatBuild } from '../../lab/build'
 import { DialogFrame } from '../base/dialog-frame'
-import { clearSettings } from '../base/settings'
-import { type ThemeChoice, useThemeChoice } from '../base/theme/theme-choice'
+import { clearSettings } from '../base/saved-data'
+import { usePage } from '../session/owners/contexts'
 import { deleteAllProofs } from '../session/runs/proofs'
 import { deleteUnlockedRuns } from '../session/runs/tab-run'
 import { THIS_BUILD } from '../session/runs/this-build'
-import { useUi } from '../session/ui-state'
-import { useView } from '../session/view-settings'
+import { notify, openDialog } from '../session/ui-state'
+import { type ThemeChoice, themeChoiceStore, useThemeChoice } from '../session/view/theme-choice'
+import { useView, viewStore } from '../session/view-settings'
 import { AllowedSitesList } from './downloads/allowed-sites-list'
 
 const THEMES = [
@@ -35,11 +36,12 @@ const SWITCHES = [
 
 /** The Settings dialog: theme, view options, and clearing the data saved in this browser. */
 export function SettingsDialog() {
+  const page = usePage()
   const view = useView()
   const { theme, choose } = useThemeChoice()
   const [clearCount, setClearCount] = useState(0)
   return (
-    <DialogFrame title="Settings" onClose={() => useUi.getState().openDialog(undefined)}>
+    <DialogFrame title="Settings" onClose={() => openDialog(page, undefined)}>
       <div className="grid gap-5 text-sm" data-testid="settings">
         <RadioGroup
           aria-label="Theme"
@@ -86,16 +88,16 @@ export function SettingsDialog() {
 }
 
 function ClearSavedData({ onCleared }: { onCleared(): void }) {
+  const page = usePage()
   const [isConfirming, setIsConfirming] = useState(false)
-  const notify = useUi((state) => state.notify)
   const clearData = () => {
-    useView.getState().reset()
-    useThemeChoice.getState().choose('system')
+    viewStore(page).getState().reset()
+    themeChoiceStore(page).getState().choose('system')
     clearSettings()
     void Promise.allSettled([deleteUnlockedRuns(), deleteAllProofs()])
     setIsConfirming(false)
     onCleared()
-    notify('Saved data cleared. The cluster keeps running.', 'good')
+    notify(page, 'Saved data cleared. The cluster keeps running.', 'good')
   }
   return (
     <div className="border-t border-line pt-4">

@@ -1,8 +1,6 @@
 import { Suspense, useEffect, useState } from 'react'
-import { Announcer } from '../base/announcer'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyComponent } from '../base/lazy-component'
-import { usePresenter } from '../base/presenter-mode'
 import { small } from '../base/window-width'
 import { startFirstLesson } from '../lessons/learn-actions'
 import { ExerciseBar } from '../runs/exercise-bar'
@@ -12,13 +10,15 @@ import { TaskBar } from '../runs/task-bar'
 import { VisitBar } from '../runs/visit-bar'
 import { useCapability } from '../session/capabilities'
 import { useLessonTab } from '../session/lesson-tab'
+import { usePage } from '../session/owners/contexts'
 import type { Session } from '../session/session'
 import { useStory } from '../session/story-state'
+import { Announcer } from '../session/view/announcer'
+import { usePresenter } from '../session/view/presenter-mode'
 import { useView } from '../session/view-settings'
 import { Welcome } from '../welcome/welcome'
 import { useWelcome } from '../welcome/welcome-state'
 import { isPanelShown, useOpenPanels } from './panels'
-import type { RunControls } from './run-overlays'
 import { TopBar } from './top-bar'
 import { EditorTabs, Lazy, Workspace } from './workspace'
 
@@ -34,12 +34,7 @@ const Overlays = lazyComponent(() => import('./overlays'))
 
 const deployDemo = async (session: Session) => (await import('./deploy-demo')).deployDemo(session)
 
-interface Props {
-  /** Undefined if the session has no runs. */
-  readonly runs?: RunControls
-}
-
-export function AppShell({ runs }: Props) {
+export function AppShell() {
   const isExam = useLessonTab((state) => state.examView === 'screen')
   useRenderWhenPanelsLoad()
   return (
@@ -55,7 +50,7 @@ export function AppShell({ runs }: Props) {
       <Announcer />
       <ErrorBoundary what="A menu or dialog">
         <Suspense>
-          <Overlays runs={runs} />
+          <Overlays />
         </Suspense>
       </ErrorBoundary>
     </div>
@@ -73,10 +68,11 @@ function useRenderWhenPanelsLoad(): void {
 
 /** The page layout: the top bar, the stage with its panels, and the timeline or the captions. */
 function Layout() {
+  const page = usePage()
   const isPresenting = usePresenter((state) => state.on)
   const showsTimeline = useView(({ timelineOpen }) => timelineOpen) && !isPresenting
   // Back and Next lead to the past and the present, so the visit's own bar would only shift the layout.
-  const isFollowShown = isPanelShown('follow', useOpenPanels())
+  const isFollowShown = isPanelShown(page, 'follow', useOpenPanels())
   const isSteppingStory = useStory((state) => state.ownsMoment) && isFollowShown
   const hasWelcome = useCapability('lessons')
   const isFirstScreen = useWelcome((state) => state.open && !state.isOpenedByUser) && hasWelcome
@@ -98,7 +94,7 @@ function Layout() {
       <ExerciseBar />
       <RestoreProblems />
       <Workspace />
-      {hasWelcome && <Welcome onDeploy={deployDemo} onStartLesson={startFirstLesson} />}
+      {hasWelcome && <Welcome onDeploy={deployDemo} onStartLesson={() => startFirstLesson(page)} />}
       <PersistenceWarning />
       {!isSteppingStory && <VisitBar />}
       {showsTimeline && (

@@ -3,7 +3,6 @@ import '../filter/filter.css'
 import { Cable } from 'lucide-react'
 import { Suspense, useEffect, useMemo } from 'react'
 import { lazyComponent } from '../base/lazy-component'
-import { usePresenter } from '../base/presenter-mode'
 import { Tip } from '../base/tip'
 import { FilterButton } from '../filter/filter-button'
 import { SearchBox } from '../filter/search-box'
@@ -15,7 +14,9 @@ import { derive } from '../session/derive'
 import { useStageView } from '../session/direction-state'
 import { isFiltering, useFilter } from '../session/filter-state'
 import { useValue } from '../session/hooks'
-import { type Session, useSession } from '../session/session'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Session } from '../session/session'
+import { usePresenter } from '../session/view/presenter-mode'
 import { useXray } from '../session/xray-state'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { FocusButton } from '../stage/focus/focus-button'
@@ -80,7 +81,8 @@ function isLargeCluster({ cluster: { nodes, pods } }: Session) {
 }
 
 function ConnectionButton() {
-  const isShown = isConnectionTestShown(useOpenPanels())
+  const page = usePage()
+  const isShown = isConnectionTestShown(page, useOpenPanels())
   return (
     <Tip text="Send a request and see its path" keys="c">
       <button
@@ -89,7 +91,7 @@ function ConnectionButton() {
         aria-label="Test a connection"
         aria-pressed={isShown}
         data-testid="connection-toggle"
-        onClick={toggleConnectionTest}
+        onClick={() => toggleConnectionTest(page)}
       >
         <Cable size={14} aria-hidden />
         <span>Test a connection</span>

@@ -2,8 +2,20 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { createStore, setMany } from 'idb-keyval'
-import { beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import 'fake-indexeddb/auto'
+import { shellHistoryStore } from '../commands/shell/shell-history'
+import { activeTab, exampleHintOf, isEdited, tabsStore } from '../editor/tabs/tabs'
+import { recentIds } from '../palette/find'
+import { arrangementStore } from '../session/arrangement-state'
+import { allowedSites } from '../session/downloads/allowed-sites'
+import { allRuns, captionsOf, outcomeOf, pastOf } from '../session/runs/storage'
+import { pageFixture } from '../session/session-fixture'
+import { themeChoiceStore } from '../session/view/theme-choice'
+import { viewStore } from '../session/view-settings'
+import { stageOptionsStore } from '../stage/surface/stage-options'
+import { tablesStore } from '../tables/tables-state'
+import { welcomeStore } from '../welcome/welcome-state'
 
 function readFixture(file: string): string {
   return fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')
@@ -17,13 +29,11 @@ function loadLocalStorageOf(commit: string): void {
 
 beforeEach(() => {
   localStorage.clear()
-  vi.resetModules()
 })
 
-it('loads the settings saved by 9fb8431', async () => {
+it('loads the settings saved by 9fb8431', () => {
   loadLocalStorageOf('9fb8431')
-  const { useView } = await import('../session/view-settings')
-  expect(useView.getState()).toMatchObject({
+  expect(viewStore(pageFixture()).getState()).toMatchObject({
     showSystem: true,
     editorOpen: false,
     feedOpen: true,
@@ -33,103 +43,97 @@ it('loads the settings saved by 9fb8431', async () => {
     vimKeys: false,
     singleKeys: true,
   })
-  const { useTables } = await import('../tables/tables-state')
-  expect(useTables.getState().tab).toBe('pods')
-  const { useThemeChoice } = await import('../base/theme/theme-choice')
-  expect(useThemeChoice.getState().theme).toBe('dark')
-  const { useArrangement } = await import('../session/arrangement-state')
-  expect(useArrangement.getState().arrangement).toBe('app')
-  const { useStageOptions } = await import('../stage/surface/stage-options')
-  expect(useStageOptions.getState()).toMatchObject({ minimap: false, follow: true })
-  const { useWelcome } = await import('../welcome/welcome-state')
-  expect(useWelcome.getState()).toMatchObject({ open: false, seen: true })
+  expect(tablesStore(pageFixture()).getState().tablesTab).toBe('pods')
+  expect(themeChoiceStore(pageFixture()).getState().theme).toBe('dark')
+  expect(arrangementStore(pageFixture()).getState().arrangement).toBe('app')
+  expect(stageOptionsStore(pageFixture()).getState()).toMatchObject({
+    minimap: false,
+    follow: true,
+  })
+  expect(welcomeStore(pageFixture()).getState()).toMatchObject({ open: false })
 })
 
-it('remembers that Vim keys are on', async () => {
+it('remembers that Vim keys are on', () => {
   loadLocalStorageOf('036a8bfb')
-  const { useView } = await import('../session/view-settings')
-  expect(useView.getState().vimKeys).toBe(true)
+  expect(viewStore(pageFixture()).getState().vimKeys).toBe(true)
 })
 
-it('remembers that single-key shortcuts are off', async () => {
+it('remembers that single-key shortcuts are off', () => {
   loadLocalStorageOf('a2a8771b')
-  const { useView } = await import('../session/view-settings')
-  expect(useView.getState().singleKeys).toBe(false)
+  expect(viewStore(pageFixture()).getState().singleKeys).toBe(false)
 })
 
-it("loads the tab of a chart's file", async () => {
+it("loads the tab of a chart's file", () => {
   loadLocalStorageOf('0e9e49b9')
-  const { activeTab, useTabs } = await import('../editor/tabs/tabs')
-  expect(activeTab(useTabs.getState())).toMatchObject({ chart: 'web', name: 'web/values.yaml' })
+  expect(activeTab(tabsStore(pageFixture()).getState())).toMatchObject({
+    chart: 'web',
+    name: 'web/values.yaml',
+  })
 })
 
-it("loads the tab of an app's file", async () => {
+it("loads the tab of an app's file", () => {
   loadLocalStorageOf('app-tab')
-  const { activeTab, useTabs } = await import('../editor/tabs/tabs')
-  expect(activeTab(useTabs.getState())).toMatchObject({
+  expect(activeTab(tabsStore(pageFixture()).getState())).toMatchObject({
     app: 'folder',
     name: 'folder/service.yaml',
   })
 })
 
-it('opens App for the recent commands that opened Ownership and Traffic', async () => {
+it('opens App for the recent commands that opened Ownership and Traffic', () => {
   loadLocalStorageOf('9fb8431')
   localStorage.setItem('kubarium.palette.recent', '["arrange traffic","arrange ownership"]')
-  const { recentIds } = await import('../palette/find')
   expect(recentIds()).toEqual(['arrange app'])
 })
 
-it('loads the editor tabs and recent commands saved by 9fb8431', async () => {
+it('loads the editor tabs and recent commands saved by 9fb8431', () => {
   loadLocalStorageOf('9fb8431')
-  const { activeTab, isEdited, useTabs, exampleHintOf } = await import('../editor/tabs/tabs')
-  const { tabs } = useTabs.getState()
+  const { tabs } = tabsStore(pageFixture()).getState()
   expect(tabs.map(({ name }) => name)).toEqual(['web.yaml', 'tea.yaml'])
   expect(exampleHintOf(tabs[0]!)).toContain('Three pods')
-  const tea = activeTab(useTabs.getState())
+  const tea = activeTab(tabsStore(pageFixture()).getState())
   expect(tea.text).toContain('leaf: black')
   expect(tea.cursor).toEqual({ line: 6, column: 14, scrollTop: 40 })
   expect(tabs.map(isEdited)).toEqual([false, true])
-  const { recentIds } = await import('../palette/find')
   expect(recentIds()).toEqual(['tables', 'do machine worker-2 power-off', 'speed 60'])
 })
 
-it('loads the single manifest saved by 4d66985', async () => {
+it('loads the single manifest saved by 4d66985', () => {
   loadLocalStorageOf('4d66985')
-  const { useTabs } = await import('../editor/tabs/tabs')
-  expect(useTabs.getState().tabs).toMatchObject([
+  expect(tabsStore(pageFixture()).getState().tabs).toMatchObject([
     { name: 'web.yaml', text: expect.stringContaining('name: tea') },
   ])
 })
 
-it('loads the shell history saved by e404144', async () => {
+it('loads the shell history saved by e404144', () => {
   loadLocalStorageOf('e404144')
-  const { useShellHistory } = await import('../commands/shell/shell-history')
-  expect(useShellHistory.getState().lines).toEqual(['kubectl get pods', 'kubectl logs -f web'])
+  expect(shellHistoryStore(pageFixture()).getState().typedLines).toEqual([
+    'kubectl get pods',
+    'kubectl logs -f web',
+  ])
 })
 
-it('loads the allowed download sites saved by 4f468bf1', async () => {
+it('loads the allowed download sites saved by 4f468bf1', () => {
   loadLocalStorageOf('4f468bf1')
-  const { allowedSites } = await import('../session/downloads/allowed-sites')
   expect(allowedSites()).toEqual(['k8s.io', 'github.com'])
 })
 
-it('loads the editor tabs and the shell history saved by 50d60180', async () => {
+it('loads the editor tabs and the shell history saved by 50d60180', () => {
   const saved: Record<string, string> = JSON.parse(
     readFixture('50d60180/browser.json'),
   ).localStorage
   for (const [key, text] of Object.entries(saved)) localStorage.setItem(key, text)
   const expected = JSON.parse(readFixture('50d60180/expect.json'))
-  const { tabs } = (await import('../editor/tabs/tabs')).useTabs.getState()
+  const { tabs } = tabsStore(pageFixture()).getState()
   expect(tabs.map(({ name }) => name)).toEqual(['web.yaml', ...expected.tabs, 'web/values.yaml'])
   for (const text of expected.tabTexts) expect(JSON.stringify(tabs)).toContain(text)
-  const { useShellHistory } = await import('../commands/shell/shell-history')
-  expect(useShellHistory.getState().lines).toContain('kubectl apply -f shout-controller.yaml')
+  expect(shellHistoryStore(pageFixture()).getState().typedLines).toContain(
+    'kubectl apply -f shout-controller.yaml',
+  )
 })
 
 it('loads the run saved by 16cc9c2', async () => {
   const saved = Object.entries(JSON.parse(readFixture('runs-16cc9c2.json')))
   await setMany(saved, createStore('kubarium', 'runs'))
-  const { allRuns, outcomeOf, pastOf, captionsOf } = await import('../session/runs/storage')
   const [run] = await allRuns()
   expect(run).toMatchObject({ id: 'tab', selection: { kind: 'machine', key: 'worker-2' } })
   expect(await pastOf(run!)).toMatchObject({ time: 20_172_400, inputs: { length: 3 } })

@@ -1,14 +1,14 @@
 // Text that misses the editor, confirmations by keyboard, and the setting for single-key shortcuts.
 import { expect, it } from 'vitest'
 import { engines } from '../../testing/page/lifecycle'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 import { typedText } from '../../testing/page/typed-text'
 
 const spec = { masters: 1, workers: 2 }
 /** These begin with `kind`, a comment, spaces, a blank line and `apiVersion`. */
 const SEEDS = [1, 3, 4, 5, 7]
 
-const inputsOf = async (page: Page) => (await page.session.engine.lab.run(0)).inputs
+const inputsOf = async (page: TestPage) => (await page.session.engine.lab.run(0)).inputs
 const isPresenting = () => document.documentElement.dataset.presenter === 'true'
 
 it('adds no input when random text follows a click on a power button', async () => {

@@ -21,22 +21,24 @@ import {
   Sun,
 } from 'lucide-react'
 import { MenuButton, type MenuEntry } from '../base/menu-button'
-import { usePresenter } from '../base/presenter-mode'
-import { type Theme, useTheme } from '../base/theme/theme'
-import { useThemeChoice } from '../base/theme/theme-choice'
 import { Tip } from '../base/tip'
 import { small } from '../base/window-width'
-import { useActionDialog } from '../commands/dialog-state'
+import { setDialog } from '../commands/dialog-state'
 import { openSplitDialog } from '../commands/machines/network-split'
 import { openFilter, openSearch } from '../filter/search-tools'
-import { usePalette } from '../palette/palette-state'
+import { paletteStore } from '../palette/palette-state'
 import { saveRun } from '../runs/save-run'
 import { type Gated, needing, supported } from '../session/capabilities'
 import { stageView, toggleTables } from '../session/direction-state'
-import { type Session, useSession } from '../session/session'
-import { useUi } from '../session/ui-state'
-import { useView } from '../session/view-settings'
-import { useXray } from '../session/xray-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import type { Session } from '../session/session'
+import { openDialog } from '../session/ui-state'
+import { presenterStore } from '../session/view/presenter-mode'
+import { type Theme, useTheme } from '../session/view/theme'
+import { themeChoiceStore } from '../session/view/theme-choice'
+import { viewStore } from '../session/view-settings'
+import { xrayStore } from '../session/xray-state'
 import { pictureActions } from '../stage/picture/picture-actions'
 import { transferEntries } from '../transfer/transfer-actions'
 import { welcomeAction } from '../welcome/welcome-state'
@@ -49,11 +51,12 @@ type Entry = MenuEntry & Gated
  * and always in a small window, where it switches between editor and stage.
  */
 export function TopActions() {
+  const page = usePage()
   const session = useSession()
   const theme = useTheme()
   const open = useOpenPanels()
   const hasManifestButton = small.use() || !open.includes('manifest')
-  const showsManifest = isPanelShown('manifest', open)
+  const showsManifest = isPanelShown(page, 'manifest', open)
   return (
     <fieldset className="flex items-center gap-1" aria-label="View" data-testid="view-actions">
       {hasManifestButton && (
@@ -62,7 +65,7 @@ export function TopActions() {
             type="button"
             className="btn btn-quiet"
             aria-pressed={showsManifest}
-            onClick={toggleManifest}
+            onClick={() => toggleManifest(page)}
           >
             <FileCode size={15} aria-hidden /> Manifest
           </button>
@@ -73,7 +76,7 @@ export function TopActions() {
           type="button"
           className="btn btn-quiet max-[719px]:hidden"
           data-testid="presenter-toggle"
-          onClick={usePresenter.getState().toggle}
+          onClick={presenterStore(page).getState().toggle}
         >
           <Presentation size={15} aria-hidden /> Present
         </button>
@@ -81,9 +84,12 @@ export function TopActions() {
       <MenuButton
         label="Menu"
         groups={() =>
-          [runEntries(session), exportEntries(session), stageEntries(), pageEntries(theme)].map(
-            (entries) => supported(session, entries),
-          )
+          [
+            runEntries(session),
+            exportEntries(session),
+            stageEntries(page),
+            pageEntries(page, theme),
+          ].map((entries) => supported(session, entries))
         }
         className="btn btn-quiet"
         testId="page-menu-toggle"
@@ -95,17 +101,17 @@ export function TopActions() {
 }
 
 function runEntries(session: Session): readonly Entry[] {
-  const { openDialog } = useUi.getState()
-  const confirmReset = () => useActionDialog.getState().setDialog({ kind: 'reset' })
+  const { page } = session
+  const confirmReset = () => setDialog(page, { kind: 'reset' })
   return needing<Entry>('runs', [
     {
       id: 'share',
       label: 'Copy link to this cluster…',
       icon: Link,
-      run: () => openDialog('share'),
+      run: () => openDialog(page, 'share'),
     },
     { id: 'save-run', label: 'Save this run…', icon: Download, run: () => saveRun(session) },
-    { id: 'runs', label: 'Runs…', icon: History, run: () => openDialog('runs') },
+    { id: 'runs', label: 'Runs…', icon: History, run: () => openDialog(page, 'runs') },
     { id: 'reset', label: 'Reset cluster…', keys: 'r', icon: RotateCcw, run: confirmReset },
   ])
 }
@@ -115,26 +121,32 @@ function exportEntries(session: Session): readonly Entry[] {
   return [...transferEntries(session), ...available]
 }
 
-function stageEntries(): readonly Entry[] {
-  const { showSystem, set } = useView.getState()
-  const xray = useXray.getState()
+function stageEntries(page: Page): readonly Entry[] {
+  const { showSystem, set } = viewStore(page).getState()
+  const xray = xrayStore(page.shown).getState()
   return [
     {
       id: 'split',
       label: 'Split the network…',
       icon: SplitSquareHorizontal,
       needs: 'faults',
-      run: openSplitDialog,
+      run: () => openSplitDialog(page),
     },
-    { id: 'search', label: 'Search by name', keys: '/', icon: Search, run: openSearch },
-    { id: 'filter', label: 'Filter…', icon: SlidersHorizontal, run: openFilter },
+    {
+      id: 'search',
+      label: 'Search by name',
+      keys: '/',
+      icon: Search,
+      run: () => openSearch(page.shown),
+    },
+    { id: 'filter', label: 'Filter…', icon: SlidersHorizontal, run: () => openFilter(page.shown) },
     {
       id: 'tables',
       label: 'Tables',
       keys: 't',
       icon: ListTree,
-      pressed: stageView() === 'tables',
-      run: toggleTables,
+      pressed: stageView(page) === 'tables',
+      run: () => toggleTables(page),
     },
     {
       id: 'xray',
@@ -142,7 +154,7 @@ function stageEntries(): readonly Entry[] {
       keys: 'x',
       icon: ScanEye,
       pressed: xray.on,
-      isDisabled: stageView() !== 'machines',
+      isDisabled: stageView(page) !== 'machines',
       needs: 'xray',
       run: xray.toggle,
     },
@@ -156,9 +168,8 @@ function stageEntries(): readonly Entry[] {
   ]
 }
 
-function pageEntries(theme: Theme): readonly Entry[] {
-  const { openDialog } = useUi.getState()
-  const { singleKeys, set } = useView.getState()
+function pageEntries(page: Page, theme: Theme): readonly Entry[] {
+  const { singleKeys, set } = viewStore(page).getState()
   const other = theme === 'dark' ? 'light' : 'dark'
   return [
     {
@@ -166,14 +177,14 @@ function pageEntries(theme: Theme): readonly Entry[] {
       label: 'Find a command…',
       keys: 'Ctrl/Cmd + K',
       icon: Command,
-      run: usePalette.getState().toggle,
+      run: paletteStore(page).getState().toggle,
     },
     {
       id: 'keys',
       label: 'Keyboard shortcuts and symbols',
       keys: '?',
       icon: Keyboard,
-      run: () => openDialog('keys'),
+      run: () => openDialog(page, 'keys'),
     },
     {
       id: 'single-keys',
@@ -182,13 +193,13 @@ function pageEntries(theme: Theme): readonly Entry[] {
       pressed: singleKeys,
       run: () => set({ singleKeys: !singleKeys }),
     },
-    { ...welcomeAction, icon: Eye },
+    { ...welcomeAction(page), icon: Eye },
     {
       id: 'theme',
       label: `Switch to ${other} theme`,
       icon: other === 'dark' ? Moon : Sun,
-      run: () => useThemeChoice.getState().choose(other),
+      run: () => themeChoiceStore(page).getState().choose(other),
     },
-    { id: 'settings', label: 'Settings…', icon: Settings, run: () => openDialog('settings') },
+    { id: 'settings', label: 'Settings…', icon: Settings, run: () => openDialog(page, 'settings') },
   ]
 }

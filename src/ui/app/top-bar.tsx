@@ -1,9 +1,10 @@
 import { Cable, FileCode, type LucideIcon, SquareTerminal, X } from 'lucide-react'
 import { IconButton } from '../base/icon-button'
-import { usePresenter } from '../base/presenter-mode'
 import { Tip } from '../base/tip'
 import { ClockControls } from '../clock/clock-controls'
 import { Needs } from '../session/capabilities'
+import { usePage } from '../session/owners/contexts'
+import { presenterStore, usePresenter } from '../session/view/presenter-mode'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { FocusButton } from '../stage/focus/focus-button'
 import { Logo } from './logo'
@@ -35,6 +36,7 @@ export function TopBar() {
 
 /** The top bar of presenter mode: the arrangements, the clock, and a button for each panel. */
 function PresenterBar() {
+  const page = usePage()
   const open = useOpenPanels()
   return (
     <header className="presenter-bar enlarged">
@@ -49,16 +51,16 @@ function PresenterBar() {
           icon={FileCode}
           label="Manifest"
           keys="m"
-          isShown={isPanelShown('manifest', open)}
-          onClick={toggleManifest}
+          isShown={isPanelShown(page, 'manifest', open)}
+          onClick={() => toggleManifest(page)}
         />
         <Needs capability="terminal">
           <PanelButton
             icon={SquareTerminal}
             label="Terminal"
             keys="`"
-            isShown={isPanelShown('terminal', open)}
-            onClick={toggleTerminal}
+            isShown={isPanelShown(page, 'terminal', open)}
+            onClick={() => toggleTerminal(page)}
           />
         </Needs>
         <Needs capability="traffic">
@@ -66,8 +68,8 @@ function PresenterBar() {
             icon={Cable}
             label="Test a connection"
             keys="c"
-            isShown={isConnectionTestShown(open)}
-            onClick={toggleConnectionTest}
+            isShown={isConnectionTestShown(page, open)}
+            onClick={() => toggleConnectionTest(page)}
           />
         </Needs>
         <IconButton
@@ -76,7 +78,7 @@ function PresenterBar() {
           keys="Esc"
           className="btn-quiet"
           data-testid="leave-presenter"
-          onClick={usePresenter.getState().toggle}
+          onClick={presenterStore(page).getState().toggle}
         />
       </fieldset>
     </header>

@@ -1,10 +1,11 @@
-import { usePresenter } from '../base/presenter-mode'
-import { type ThemeChoice, useThemeChoice } from '../base/theme/theme-choice'
 import { inGroup, type PageAction } from '../commands/action'
 import { type Arrangement, arrangements } from '../session/arrangement-state'
 import { chooseView, nextArrangement, stageView, toggleTables } from '../session/direction-state'
-import { useUi } from '../session/ui-state'
-import { useView } from '../session/view-settings'
+import type { Page } from '../session/owners/page'
+import { openDialog } from '../session/ui-state'
+import { presenterStore } from '../session/view/presenter-mode'
+import { type ThemeChoice, themeChoiceStore } from '../session/view/theme-choice'
+import { viewStore } from '../session/view-settings'
 import { isPanelShown, toggleManifest, toggleTerminal } from './panels'
 
 const ARRANGEMENT_LABELS: { readonly [arrangement in Arrangement]: string } = {
@@ -19,34 +20,38 @@ const THEME_LABELS: { readonly [choice in ThemeChoice]: string } = {
 }
 
 /** The page actions of the View group: arrangement, panels, theme and dialogs. */
-export function viewActions(): readonly PageAction[] {
-  return inGroup('View', [...arrangementActions(), ...panelActions(), ...themeAndDialogActions()])
+export function viewActions(page: Page): readonly PageAction[] {
+  return inGroup('View', [
+    ...arrangementActions(page),
+    ...panelActions(page),
+    ...themeAndDialogActions(page),
+  ])
 }
 
 type ViewAction = Omit<PageAction, 'group'>
 
-function arrangementActions(): readonly ViewAction[] {
+function arrangementActions(page: Page): readonly ViewAction[] {
   const choices = arrangements.map((item) => ({
     id: `arrange ${item}`,
     label: ARRANGEMENT_LABELS[item],
-    disabled: item === stageView() ? 'Current view' : undefined,
-    run: () => chooseView(item),
+    disabled: item === stageView(page) ? 'Current view' : undefined,
+    run: () => chooseView(page, item),
   }))
   const next = { id: 'arrange next', label: 'Next view: Machines or App', keys: 'a' }
-  return [...choices, { ...next, binding: 'a', run: nextArrangement }]
+  return [...choices, { ...next, binding: 'a', run: () => nextArrangement(page) }]
 }
 
-function panelActions(): readonly ViewAction[] {
-  const view = useView.getState()
-  const presenter = usePresenter.getState()
+function panelActions(page: Page): readonly ViewAction[] {
+  const view = viewStore(page).getState()
+  const presenter = presenterStore(page).getState()
   return [
     {
       id: 'tables',
-      label: stageView() === 'tables' ? 'Back to the stage' : 'Show tree and tables',
+      label: stageView(page) === 'tables' ? 'Back to the stage' : 'Show tree and tables',
       help: 'Switch between stage and tables',
       keys: 't',
       binding: 't',
-      run: toggleTables,
+      run: () => toggleTables(page),
     },
     {
       id: 'presenter',
@@ -58,20 +63,20 @@ function panelActions(): readonly ViewAction[] {
     },
     {
       id: 'manifest',
-      label: isPanelShown('manifest') ? 'Hide manifest' : 'Show manifest',
+      label: isPanelShown(page, 'manifest') ? 'Hide manifest' : 'Show manifest',
       help: 'Show or hide the manifest',
       keys: 'm',
       binding: 'm',
-      run: toggleManifest,
+      run: () => toggleManifest(page),
     },
     {
       id: 'terminal',
-      label: isPanelShown('terminal') ? 'Hide terminal' : 'Open a terminal',
+      label: isPanelShown(page, 'terminal') ? 'Hide terminal' : 'Open a terminal',
       help: 'Open or hide the terminal',
       keys: '`',
       binding: 'Backquote',
       needs: 'terminal',
-      run: toggleTerminal,
+      run: () => toggleTerminal(page),
     },
     {
       id: 'events',
@@ -89,8 +94,8 @@ function panelActions(): readonly ViewAction[] {
   ]
 }
 
-function singleKeysAction(): ViewAction {
-  const { singleKeys, set } = useView.getState()
+function singleKeysAction(page: Page): ViewAction {
+  const { singleKeys, set } = viewStore(page).getState()
   return {
     id: 'single-keys',
     label: `Turn single-key shortcuts ${singleKeys ? 'off' : 'on'}`,
@@ -98,8 +103,8 @@ function singleKeysAction(): ViewAction {
   }
 }
 
-function themeAndDialogActions(): readonly ViewAction[] {
-  const { theme: chosen, choose } = useThemeChoice.getState()
+function themeAndDialogActions(page: Page): readonly ViewAction[] {
+  const { theme: chosen, choose } = themeChoiceStore(page).getState()
   const themes = (['light', 'dark', 'system'] as const).map((theme) => ({
     id: `theme ${theme}`,
     label: THEME_LABELS[theme],
@@ -108,14 +113,14 @@ function themeAndDialogActions(): readonly ViewAction[] {
   }))
   return [
     ...themes,
-    singleKeysAction(),
-    { id: 'settings', label: 'Settings…', run: () => useUi.getState().openDialog('settings') },
+    singleKeysAction(page),
+    { id: 'settings', label: 'Settings…', run: () => openDialog(page, 'settings') },
     {
       id: 'keys',
       label: 'Keyboard shortcuts and symbols',
       keys: '?',
       binding: ['?', 'Shift+?'],
-      run: () => useUi.getState().openDialog('keys'),
+      run: () => openDialog(page, 'keys'),
     },
   ]
 }

@@ -1,8 +1,7 @@
 import { type ReactNode, Suspense, useEffect } from 'react'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyComponent } from '../base/lazy-component'
-import { usePresenter } from '../base/presenter-mode'
-import { readSetting, writeSetting } from '../base/settings'
+import { readSetting, writeSetting } from '../base/saved-data'
 import { type SidePanel, Split } from '../base/split'
 import { narrow, small, useWindowWidth } from '../base/window-width'
 import { useShell } from '../commands/shell/shell-state'
@@ -11,9 +10,10 @@ import { Needs } from '../session/capabilities'
 import { useStageView } from '../session/direction-state'
 import { useIsEngineLoaded } from '../session/engine-loaded'
 import { useLessonTab } from '../session/lesson-tab'
+import { usePage, useSession } from '../session/owners/contexts'
 import { type Panel, useScriptTab } from '../session/panel-order'
-import { useSession } from '../session/session'
-import { useView } from '../session/view-settings'
+import { usePresenter } from '../session/view/presenter-mode'
+import { viewStore } from '../session/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
 import { AccessBar } from './access-bar'
 import { frontTab, isPanelShown, useOpenPanels } from './panels'
@@ -57,6 +57,7 @@ function presenterTerminalWidth(windowWidth: number): number {
  * during a lesson. Presenter mode shows one panel at a time, on the left.
  */
 export function Workspace() {
+  const page = usePage()
   const open = useOpenPanels()
   const isSmall = small.use()
   const isNarrow = narrow.use()
@@ -64,7 +65,7 @@ export function Workspace() {
   const windowWidth = useWindowWidth()
   const hasLesson = useLessonTab((state) => state.isOpen)
   useEffect(() => {
-    useView.setState({ editorOpen: !isSmall && readSetting('editorOpen', true) })
+    viewStore(page).setState({ editorOpen: !isSmall && readSetting('editorOpen') })
   }, [isSmall])
   const isEngineLoaded = useIsEngineLoaded()
   useEffect(() => {
@@ -109,7 +110,7 @@ export function Workspace() {
     : { ...tabsPanel, content: column }
   const right = isInspecting &&
     !isInspectorLeft && {
-      ...savedPanel('inspector-panel', 'Inspector width', 'size.inspector', INSPECTOR_WIDTH),
+      ...savedPanel('inspector-panel', 'Inspector width', 'inspectorWidth', INSPECTOR_WIDTH),
       content: <InspectorView />,
     }
   const isStageCovered = isSmall && !hasLesson && (front === 'manifest' || front === 'inspector')
@@ -139,7 +140,7 @@ export function Workspace() {
             )}
           </div>
           <Terminal
-            isShown={isPanelShown('terminal', open)}
+            isShown={isPanelShown(page, 'terminal', open)}
             width={isPresenting ? presenterTerminalWidth(windowWidth) : undefined}
           />
         </div>
@@ -152,7 +153,7 @@ export function Workspace() {
 function useTabsPanel({ isLessonBeside = false, canWiden = false }) {
   const share = Math.round(useWindowWidth() / 4)
   const isScript = useScriptTab(({ isShown }) => isShown) && canWiden
-  const saved = savedPanel('editor-panel', 'Manifest width', 'size.manifest', 340)
+  const saved = savedPanel('editor-panel', 'Manifest width', 'manifestWidth', 340)
   const { label, min, width } = saved
   if (isLessonBeside)
     return { id: 'writing-panel', label, min: 600, width: share + (isScript ? 520 : 420) }
@@ -160,11 +161,16 @@ function useTabsPanel({ isLessonBeside = false, canWiden = false }) {
 }
 
 /** Returns a side panel whose width is saved under `setting`. */
-function savedPanel(id: string, label: string, setting: string, defaultWidth: number) {
+function savedPanel(
+  id: string,
+  label: string,
+  setting: `${'manifest' | 'inspector'}Width`,
+  defaultWidth: number,
+) {
   return {
     id,
     label,
-    width: readSetting(setting, defaultWidth),
+    width: readSetting(setting) ?? defaultWidth,
     min: PANEL_WIDTH_MIN,
     onResizeEnd: (width: number) => writeSetting(setting, width),
   }

@@ -5,28 +5,22 @@
 let byPointer = false
 let wasLastInputPointer = false
 
-addEventListener(
-  'pointerdown',
-  () => {
+/** Starts the tracking, once for the document. */
+export function trackModality(): void {
+  const onPointerDown = () => {
     wasLastInputPointer = true
     byPointer = true
-  },
-  true,
-)
-addEventListener(
-  'keydown',
-  () => {
+  }
+  const onKeyDown = () => {
     wasLastInputPointer = false
-  },
-  true,
-)
-addEventListener(
-  'focusin',
-  () => {
+  }
+  const onFocus = () => {
     byPointer = wasLastInputPointer
-  },
-  true,
-)
+  }
+  addEventListener('pointerdown', onPointerDown, true)
+  addEventListener('keydown', onKeyDown, true)
+  addEventListener('focusin', onFocus, true)
+}
 
 export function isFocusedByPointer(): boolean {
   return byPointer

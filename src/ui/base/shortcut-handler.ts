@@ -37,29 +37,3 @@ function isInScrollingList(target: Element): boolean {
 export function isPrintable({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean {
   return key?.length === 1 && !metaKey && (!ctrlKey || altKey)
 }
-
-type SingleKeyHandler = (event: KeyboardEvent, action: () => void, isDelayed: boolean) => void
-
-/** Undefined until the typing guard has loaded. Printable keys run no shortcut before that. */
-let singleKeyHandler: SingleKeyHandler | undefined
-
-export function registerSingleKeyHandler(handler: SingleKeyHandler | undefined): void {
-  singleKeyHandler = handler
-}
-
-/**
- * Wraps an action in a key handler that ignores key presses meant for the focused element. Set
- * `isDelayed` if the action does more than change the view: a printable key then waits until it has
- * turned out not to begin a text.
- */
-export function shortcutHandler(
-  action: () => void,
-  { isDelayed = false } = {},
-): (event: KeyboardEvent) => void {
-  return (event) => {
-    if (!isShortcutAllowed(event)) return
-    event.preventDefault()
-    if (isPrintable(event)) singleKeyHandler?.(event, action, isDelayed)
-    else action()
-  }
-}

@@ -3,8 +3,7 @@ import { userEvent } from '@testing-library/user-event'
 import { tinykeys } from 'tinykeys'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { typedText } from '../../testing/page/typed-text'
-import { shortcutHandler } from './shortcut-handler'
-import { guardAgainstTyping } from './typing-guard'
+import { TypingGuard } from './typing-guard'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -18,14 +17,16 @@ function setUp({ hasShortcuts = true } = {}) {
   const effects: string[] = []
   const buttons = [...document.querySelectorAll('button')]
   for (const button of buttons) button.onclick = () => effects.push(button.textContent)
+  const onDiscard = vi.fn()
+  const guard = new TypingGuard({ hasShortcuts: () => hasShortcuts, onDiscard })
+  const ended = new AbortController()
+  guard.listen(document, ended.signal)
   const handlers = [...VIEW_KEYS, ...RUN_KEYS].map((key) => [
     key,
-    shortcutHandler(() => effects.push(key), { isDelayed: RUN_KEYS.includes(key) }),
+    guard.handlerFor(() => effects.push(key), { isDelayed: RUN_KEYS.includes(key) }),
   ])
-  const onDiscard = vi.fn()
   const unbind = tinykeys(window, Object.fromEntries(handlers))
-  const stopGuard = guardAgainstTyping({ hasShortcuts: () => hasShortcuts, onDiscard })
-  const stop = () => [unbind(), stopGuard()]
+  const stop = () => [unbind(), ended.abort()]
   onTestFinished(() => void stop())
   const user = userEvent.setup({ delay: null })
   /** Presses each key, and lets `gapMs` pass after it. */

@@ -1,6 +1,6 @@
 // Protects the page from text that the user types while no text field has the focus. Its letters
 // would be shortcuts, and its spaces and Enters would press the focused button.
-import { isPrintable, isShortcutAllowed, registerSingleKeyHandler } from './shortcut-handler'
+import { isPrintable, isShortcutAllowed } from './shortcut-handler'
 
 /** This many different printable keys within `TYPING_WINDOW_MS` count as typing. */
 const TYPING_KEY_COUNT = 3
@@ -30,18 +30,13 @@ interface Options {
   onDiscard(): void
 }
 
-/** Starts the guard, and with it the single-key shortcuts. Returns the function that stops both. */
-export function guardAgainstTyping(options: Options): () => void {
-  return new TypingGuard(options).listen()
-}
-
 /**
  * Recognizes typing by a printable key that nothing handles, or by three different ones within a
  * second. It then cancels the delayed shortcuts, and discards further keys. A click, a navigation key
  * or a shortcut with Ctrl ends that. Shortcuts also resume after a pause, but Enter doesn't, because
  * a typist may pause before the end of a line.
  */
-class TypingGuard {
+export class TypingGuard {
   readonly #options: Options
   /** The latest keys that may belong to a text, oldest first. */
   #keys: KeyboardEvent[] = []
@@ -58,18 +53,26 @@ class TypingGuard {
     this.#options = options
   }
 
-  listen(): () => void {
-    const listeners = new AbortController()
-    const options = { capture: true, signal: listeners.signal }
-    // On `document`, so that the palette's listener on `window` gets its keys first.
-    document.addEventListener('keydown', (event) => this.#onKeyDown(event), options)
-    document.addEventListener('keyup', (event) => this.#onKeyUp(event), options)
-    document.addEventListener('pointerdown', (event) => this.#onPointerDown(event), options)
-    registerSingleKeyHandler((...shortcut) => this.#runShortcut(...shortcut))
-    return () => {
-      registerSingleKeyHandler(undefined)
-      listeners.abort()
-      clearTimeout(this.#timer)
+  /** Starts the guard within an element, or the whole document, until `signal` aborts. */
+  listen(scope: GlobalEventHandlers, signal: AbortSignal): void {
+    const options = { capture: true, signal }
+    scope.addEventListener('keydown', (event) => this.#onKeyDown(event), options)
+    scope.addEventListener('keyup', (event) => this.#onKeyUp(event), options)
+    scope.addEventListener('pointerdown', (event) => this.#onPointerDown(event), options)
+    signal.addEventListener('abort', () => clearTimeout(this.#timer))
+  }
+
+  /**
+   * Wraps an action in a key handler that ignores key presses meant for the focused element. Set
+   * `isDelayed` if the action does more than change the view: a printable key then waits until it has
+   * turned out not to begin a text.
+   */
+  handlerFor(action: () => void, { isDelayed = false } = {}): (event: KeyboardEvent) => void {
+    return (event) => {
+      if (!isShortcutAllowed(event)) return
+      event.preventDefault()
+      if (isPrintable(event)) this.#runShortcut(event, action, isDelayed)
+      else action()
     }
   }
 

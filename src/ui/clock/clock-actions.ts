@@ -3,8 +3,8 @@ import { timersOf } from '../kinds/cluster/timers'
 import { needing, supports } from '../session/capabilities'
 import { allSpeeds, clockModeOf, type Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
-import { hiddenReason } from '../session/spoilers'
-import { useStory } from '../session/story-state'
+import { hiddenReason, spoilersOf } from '../session/spoilers'
+import { storyStore } from '../session/story-state'
 import { settle, step, toNextTimer } from './fast-forward'
 import { stepBack, stepFollow, stepForward } from './next'
 import { changeSpeed, setSpeed, speedText, togglePause } from './speed'
@@ -40,10 +40,20 @@ function pagingActions(session: Session): readonly TimeAction[] {
   const next = { id: 'next', keys: 'Page Down', binding: 'PageDown' }
   const back = { id: 'back', keys: 'Page Up', binding: 'PageUp' }
   if (!supports(session, 'clock')) {
-    const disabled = useStory.getState().request ? undefined : "Follow isn't open"
+    const disabled = storyStore(session.page).getState().request ? undefined : "Follow isn't open"
     return [
-      { ...next, label: 'Next step in Follow', disabled, run: () => stepFollow('next') },
-      { ...back, label: 'Previous step in Follow', disabled, run: () => stepFollow('back') },
+      {
+        ...next,
+        label: 'Next step in Follow',
+        disabled,
+        run: () => stepFollow(session.page, 'next'),
+      },
+      {
+        ...back,
+        label: 'Previous step in Follow',
+        disabled,
+        run: () => stepFollow(session.page, 'back'),
+      },
     ]
   }
   return [
@@ -99,7 +109,7 @@ export function speedActions(session: Session): readonly TimeAction[] {
       help: 'Run to the next timer',
       keys: 'j',
       binding: 'j',
-      disabled: timer ? undefined : (hiddenReason() ?? 'No timers pending'),
+      disabled: timer ? undefined : (hiddenReason(spoilersOf(session.page)) ?? 'No timers pending'),
       run: () => void toNextTimer(session),
     },
     {

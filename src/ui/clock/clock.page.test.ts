@@ -2,11 +2,11 @@
 import { beforeEach, expect, it } from 'vitest'
 import { seconds } from '../../sim/time'
 import { crashingPod, web } from '../../testing/page/manifests'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 
 const CAPTIONS_MAX = 20
 
-let page: Page
+let page: TestPage
 
 const speed = () => page.get('clock').dataset.speed
 const marks = (title: string) => page.all('mark').filter((mark) => mark.title.includes(title))

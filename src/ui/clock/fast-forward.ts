@@ -6,15 +6,11 @@ import { fastForward, stopClock, stoppedText } from '../commands/clock'
 import { timersOf } from '../kinds/cluster/timers'
 import { timerEventText } from '../kinds/object-timer'
 import type { Session } from '../session/session'
-import { hiddenReason } from '../session/spoilers'
-import { useUi } from '../session/ui-state'
+import { hiddenReason, spoilersOf } from '../session/spoilers'
+import { notify } from '../session/ui-state'
 import { describeEvent } from './step'
 
 const SETTLE_MINUTES = 10
-
-function notify(text: string, tone: 'plain' | 'good' | 'bad' = 'plain'): void {
-  useUi.getState().notify(text, tone)
-}
 
 /** Cancels the active fast-forward. Virtual time stays at the point that it has reached. */
 export function cancelFastForward({ engine }: Session): void {
@@ -23,14 +19,15 @@ export function cancelFastForward({ engine }: Session): void {
 
 /** Fast-forwards until the cluster is idle, for at most ten virtual minutes. */
 export async function settle(session: Session): Promise<void> {
+  const { page } = session
   const command = { type: 'settle', within: `${SETTLE_MINUTES}m` } as const
   const result = await fastForward(session, command, { label: 'Until idle' })
   if (!result) return
-  if (result.ok) notify(`Idle at ${clockText(result.time, 1)}.`)
-  else if (result.error === 'cancelled') notify(stoppedText(result.time))
+  if (result.ok) notify(page, `Idle at ${clockText(result.time, 1)}.`)
+  else if (result.error === 'cancelled') notify(page, stoppedText(result.time))
   else {
     const stillBusy = `Still busy after ${SETTLE_MINUTES} min.`
-    notify(`${stillBusy} See Events for details.`, 'bad')
+    notify(page, `${stillBusy} See Events for details.`, 'bad')
   }
 }
 
@@ -38,9 +35,10 @@ export async function settle(session: Session): Promise<void> {
  * Fast-forwards until the earliest pending timer expires, and shows a notice that names the timer.
  */
 export async function toNextTimer(session: Session): Promise<void> {
+  const { page } = session
   const timer = timersOf(session).get()[0]
   if (!timer) {
-    notify(hiddenReason() ?? 'No timers pending.')
+    notify(page, hiddenReason(spoilersOf(session.page)) ?? 'No timers pending.')
     return
   }
   const to = Math.ceil(timer.latestMicros)
@@ -50,10 +48,10 @@ export async function toNextTimer(session: Session): Promise<void> {
     { label: timer.description, to },
   )
   if (!result) return
-  if (!result.ok && result.error !== 'cancelled') notify(result.error, 'bad')
-  else if (!result.ok) notify(stoppedText(result.time))
+  if (!result.ok && result.error !== 'cancelled') notify(page, result.error, 'bad')
+  else if (!result.ok) notify(page, stoppedText(result.time))
   else {
-    notify(`Timer ended at ${clockText(timer.endMicros, 0)}: ${timerEventText(timer)}.`)
+    notify(page, `Timer ended at ${clockText(timer.endMicros, 0)}: ${timerEventText(timer)}.`)
   }
 }
 
@@ -66,9 +64,9 @@ export async function step(session: Session, to: 'event' | 'objectWrite'): Promi
   if (!result.ok) {
     const text =
       result.error === 'cancelled' ? stoppedText(result.time) : `${capitalize(result.error)}.`
-    notify(text, result.error === 'cancelled' ? 'plain' : 'bad')
+    notify(session.page, text, result.error === 'cancelled' ? 'plain' : 'bad')
     return
   }
   const text = result.summary ?? (await describeEvent(session))
-  notify(`${clockText(result.time, 3)} ${text}`)
+  notify(session.page, `${clockText(result.time, 3)} ${text}`)
 }

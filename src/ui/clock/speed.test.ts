@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
 import type { LabCommand } from '../../lab/commands'
-import { endSession } from '../base/stores'
 import { stopClock } from '../commands/clock'
 import type { Speed } from '../session/clock-mode'
-import type { Session } from '../session/session'
+import { sessionWith } from '../session/session-fixture'
 import { togglePause } from './speed'
 
 /** A fake session whose lab state follows the last `speed` command. */
@@ -14,7 +13,8 @@ function clockAt(start: Speed) {
     state.activity = state.speed === 0 ? 'paused' : 'playing'
     return []
   }
-  const session = { lab: { get: () => state }, engine: { lab: { command } } } as unknown as Session
+  const parts = { lab: { get: () => state }, engine: { lab: { command } } }
+  const session = sessionWith(parts)
   return { session, state }
 }
 
@@ -27,7 +27,6 @@ it('resumes at the speed before the pause, but not at the speed of a previous cl
   togglePause(session)
   togglePause(session)
   expect(state.speed).toBe(10)
-  endSession()
   const next = clockAt(0)
   togglePause(next.session)
   expect(next.state.speed).toBe(1)

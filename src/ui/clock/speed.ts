@@ -1,4 +1,4 @@
-import { stopClock, useResumeSpeed } from '../commands/clock'
+import { resumeSpeedStore, stopClock } from '../commands/clock'
 import { runLab } from '../commands/lab'
 import { allSpeeds, isFastForwarding, type Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
@@ -20,7 +20,7 @@ export function setSpeed(session: Session, speed: Speed): void {
  */
 export function changeSpeed(session: Session, by: 1 | -1): void {
   const speed = session.lab.get()?.speed ?? 1
-  const index = allSpeeds.indexOf(speed === 0 ? useResumeSpeed.getState().speed : speed)
+  const index = allSpeeds.indexOf(speed === 0 ? resumeSpeedStore(session).getState().speed : speed)
   const next = allSpeeds[Math.min(allSpeeds.length - 1, Math.max(0, index + by))]
   if (next !== undefined) setSpeed(session, next)
 }
@@ -29,7 +29,8 @@ export function changeSpeed(session: Session, by: 1 | -1): void {
 export function togglePause(session: Session): void {
   const lab = session.lab.get()
   if (!lab) return
-  if (lab.speed === 0 && !isFastForwarding(lab)) setSpeed(session, useResumeSpeed.getState().speed)
+  if (lab.speed === 0 && !isFastForwarding(lab))
+    setSpeed(session, resumeSpeedStore(session).getState().speed)
   else {
     if (isFastForwarding(lab)) session.engine.lab.cancel()
     void stopClock(session)

@@ -1,9 +1,10 @@
 // Builds the notice that describes a step to the next event of the simulation.
 import type { TraceRecord } from '../../lab/state'
+import { perSession } from '../session/owners/stores'
 import type { Session } from '../session/session'
 
 /** The id of the newest trace record found in each session. The next search starts at that id. */
-const lastRecordIds = new WeakMap<Session, number>()
+const lastRecordOf = perSession(() => ({ id: 0 }))
 
 /**
  * Finds the newest record of the simulation's trace. The lab does not expose its id, so this does
@@ -13,7 +14,7 @@ async function latestRecord(session: Session): Promise<TraceRecord | undefined> 
   const { lab } = session.engine
   const recordAfter = async (id: number) => (await lab.trace(id, 1).catch(() => []))[0]
   let found: TraceRecord | undefined
-  let low = Math.max(0, (lastRecordIds.get(session) ?? 0) - 1)
+  let low = Math.max(0, lastRecordOf(session).id - 1)
   let stride = 1
   for (let record = await recordAfter(low); record; record = await recordAfter(low + stride)) {
     found = record
@@ -28,7 +29,7 @@ async function latestRecord(session: Session): Promise<TraceRecord | undefined> 
   }
   const last = await recordAfter(low)
   const newest = last ?? found
-  if (newest) lastRecordIds.set(session, newest.id)
+  if (newest) lastRecordOf(session).id = newest.id
   return newest
 }
 

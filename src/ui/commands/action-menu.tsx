@@ -3,29 +3,32 @@ import { type ReactElement, useRef } from 'react'
 import { Menu, MenuItem, MenuSection, SubmenuTrigger } from 'react-aria-components/Menu'
 import { Popover } from 'react-aria-components/Popover'
 import { kindTitle } from '../session/object-path'
-import { useSession } from '../session/session'
-import { type MenuChoice, type OpenMenu, useUi } from '../session/ui-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import { type MenuChoice, type OpenMenu, openMenu, select } from '../session/ui-state'
 import type { ActionSection, ObjectAction } from './action'
 import { actionsFor } from './actions'
 import { foldMenu } from './fold-menu'
 import { useUserChanges } from './story-actions'
 
-function inspectChoice({ subject, label }: MenuChoice): ObjectAction {
-  const run = () => useUi.getState().select(subject)
+function inspectChoice(page: Page, { subject, label }: MenuChoice): ObjectAction {
+  const run = () => select(page, subject)
   return { id: subject.key, label, icon: Search, section: 'look', run }
 }
 
 /** The context menu of an item on the stage, opened at the pointer or beside the item. */
 export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
+  const page = usePage()
   const session = useSession()
   const anchor = useRef<HTMLSpanElement>(null)
-  const openMenu = useUi((state) => state.openMenu)
   const { subject, choices = [] } = menu
   useUserChanges()
-  const actions = subject ? foldMenu(actionsFor(session, subject)) : choices.map(inspectChoice)
+  const actions = subject
+    ? foldMenu(actionsFor(session, subject))
+    : choices.map((value) => inspectChoice(page, value))
   const label = subject ? `Actions for ${kindTitle(subject)}` : 'More'
   const close = () => {
-    openMenu(undefined)
+    openMenu(page, undefined)
     menu.opener?.focus()
   }
   return (

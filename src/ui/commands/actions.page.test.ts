@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { web } from '../../testing/page/manifests'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
 
 const budget = `apiVersion: policy/v1
@@ -17,7 +17,7 @@ spec:
 const UNDO = '{Control>}z{/Control}'
 const PALETTE = '{Control>}k{/Control}'
 
-let page: Page
+let page: TestPage
 
 const dialog = () => page.within('action-dialog')
 const powerOf = (machine: string) => page.machine(machine).dataset.power

@@ -21,7 +21,8 @@ import { isRunning } from '../kinds/pod/phase'
 import { needing, supported } from '../session/capabilities'
 import { kindTitle, pathOfSubject } from '../session/object-path'
 import type { Session } from '../session/session'
-import { type Subject, useUi } from '../session/ui-state'
+import type { Subject } from '../session/subject'
+import { select } from '../session/ui-state'
 import { serviceAccountActions } from './access/access-actions'
 import { type ObjectAction, submenu } from './action'
 import { closeUpActions } from './close-up-actions'
@@ -33,7 +34,7 @@ import { providerActions } from './machines/provider-actions'
 import { deleteObject } from './objects/delete-object'
 import { editYaml } from './objects/edit-yaml'
 import { sendServiceRequest } from './service-request'
-import { useShell } from './shell/shell-state'
+import { shellStore } from './shell/shell-state'
 import { outOfServiceActions, storageActions } from './storage-actions'
 import { storyActions } from './story-actions'
 import { sendVisitorsAction } from './visitors'
@@ -53,7 +54,7 @@ export function actionsFor(session: Session, subject: Subject): readonly ObjectA
     label: 'Inspect',
     icon: Search,
     section: 'look',
-    run: () => useUi.getState().select(subject),
+    run: () => select(session.page, subject),
   }
   const actions = [
     inspect,
@@ -89,7 +90,7 @@ function kindActions(session: Session, subject: Subject): readonly ObjectAction[
       return [
         ...actions,
         ...gateActions(session, key),
-        ...needing('impersonation', serviceAccountActions(key)),
+        ...needing('impersonation', serviceAccountActions(session, key)),
         ...storageActions(session, key),
         ...objectActions(session, subject),
       ]
@@ -112,9 +113,9 @@ function podActions(session: Session, subject: Subject): readonly ObjectAction[]
   const running = isRunning(pod)
   const actions: ObjectAction[] = [
     ...describeActions(session, pod),
-    shellAction(key, pod),
+    shellAction(session, key, pod),
     crashAction(session, key),
-    connectionTestAction({ from: `pod/${key}` }, running ? undefined : 'Not running'),
+    connectionTestAction(session, { from: `pod/${key}` }, running ? undefined : 'Not running'),
     {
       id: 'delete',
       label: 'Delete',
@@ -171,7 +172,7 @@ function describeActions(session: Session, pod: Pod): readonly ObjectAction[] {
     }))
 }
 
-function shellAction(key: string, pod: Pod): ObjectAction {
+function shellAction(session: Session, key: string, pod: Pod): ObjectAction {
   const running = containerViews(pod).filter(({ startedAt }) => startedAt !== undefined)
   const names = running.map(({ container }) => container.name)
   const entry = {
@@ -184,7 +185,8 @@ function shellAction(key: string, pod: Pod): ObjectAction {
     common: true,
     disabled: names.length === 0 ? 'No running container' : undefined,
   } as const
-  const openIn = (name: string) => () => useShell.getState().open({ pod: key, container: name })
+  const openIn = (name: string) => () =>
+    shellStore(session).getState().open({ pod: key, container: name })
   if (names.length < 2) return { ...entry, run: openIn(names[0] ?? '') }
   return submenu(
     entry,
@@ -244,7 +246,11 @@ function serviceActions(session: Session, key: string): readonly ObjectAction[] 
       run: () => void sendServiceRequest(session, key),
     },
     sendVisitorsAction(session, key),
-    connectionTestAction({ to: targetOf(key, port) }, port === undefined ? 'No port' : undefined),
+    connectionTestAction(
+      session,
+      { to: targetOf(key, port) },
+      port === undefined ? 'No port' : undefined,
+    ),
   ]
 }
 
@@ -256,6 +262,7 @@ function gateActions(session: Session, path: string): readonly ObjectAction[] {
   return [
     {
       ...connectionTestAction(
+        session,
         { from: 'internet', to },
         to === undefined ? 'No address' : undefined,
       ),
@@ -273,6 +280,7 @@ function targetOf(key: string, port = 80): string {
 
 /** The action that opens the connection test with its source or target filled in. */
 function connectionTestAction(
+  session: Session,
   prefill: { readonly from?: string; readonly to?: string | undefined },
   disabled: string | undefined,
 ): ObjectAction {
@@ -287,7 +295,7 @@ function connectionTestAction(
     disabled,
     run: () => {
       const { from, to } = prefill
-      openConnectionTest({ ...(from && { from }), ...(to && { to }) })
+      openConnectionTest(session, { ...(from && { from }), ...(to && { to }) })
     },
   }
 }
@@ -345,7 +353,9 @@ function linkActions(session: Session, key: string): readonly ObjectAction[] {
   if (service) {
     const port = service.spec?.ports?.[0]?.port
     const disabled = port === undefined ? 'No port' : undefined
-    return [{ ...connectionTestAction({ to: targetOf(from, port) }, disabled), primary: true }]
+    return [
+      { ...connectionTestAction(session, { to: targetOf(from, port) }, disabled), primary: true },
+    ]
   }
   const machines = session.lab.get()?.machines ?? []
   const ends = [from, to].map((id) => machines.find((machine) => machine.id === id))

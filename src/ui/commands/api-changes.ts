@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object'
 import { pathOf } from '../session/object-path'
 import type { Session } from '../session/session'
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 import { recreateObject } from './objects/recreate-object'
 import { describeApiError, isSuccess, sendAsUser } from './requests'
 import { notifyDone } from './undo-history'

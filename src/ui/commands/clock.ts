@@ -1,8 +1,8 @@
 // Pauses and fast-forwards the clock: the operations that the clock's buttons share with other features.
 import type { CommandResult, LabCommand } from '../../lab/commands'
-import { sessionStore } from '../base/stores'
 import { clockText } from '../base/time'
 import type { Speed } from '../session/clock-mode'
+import { sessionStore } from '../session/owners/stores'
 import type { Session } from '../session/session'
 import { runLab } from './lab'
 import { virtualWait } from './virtual-wait'
@@ -17,10 +17,11 @@ export interface FastForward {
   readonly isStep?: boolean
 }
 
-export const useFastForward = sessionStore<{ readonly active?: FastForward }>(() => ({}))
+export const fastForwardStore = sessionStore<{ readonly active?: FastForward }>(() => ({}))
+export const useFastForward = fastForwardStore.use
 
 /** The speed at which the clock ran before it was paused. */
-export const useResumeSpeed = sessionStore<{ readonly speed: Speed }>(() => ({ speed: 1 }))
+export const resumeSpeedStore = sessionStore<{ readonly speed: Speed }>(() => ({ speed: 1 }))
 
 /**
  * Sends a lab command that advances time, and publishes it as the active fast-forward. Returns its
@@ -32,9 +33,10 @@ export async function fastForward(
   target: Omit<FastForward, 'from'>,
 ): Promise<CommandResult | undefined> {
   const started = { ...target, from: session.lab.get()?.time ?? 0, isStep: command.type === 'step' }
-  useFastForward.setState({ active: started })
+  fastForwardStore(session).setState({ active: started })
   const results = await session.engine.lab.command([command]).catch(() => [])
-  if (useFastForward.getState().active === started) useFastForward.setState({ active: undefined })
+  if (fastForwardStore(session).getState().active === started)
+    fastForwardStore(session).setState({ active: undefined })
   return results[0]
 }
 
@@ -44,10 +46,11 @@ export function stoppedText(time: number): string {
 }
 
 /** Pauses the clock, and records its speed for resuming. */
-export async function stopClock({ engine, lab }: Session): Promise<void> {
+export async function stopClock(session: Session): Promise<void> {
+  const { engine, lab } = session
   const speed = lab.get()?.speed ?? 0
   if (speed === 0) return
-  useResumeSpeed.setState({ speed })
+  resumeSpeedStore(session).setState({ speed })
   await engine.lab.command([{ type: 'speed', speed: 0 }]).catch(() => [])
 }
 

@@ -2,21 +2,22 @@
 
 import { ScanSearch } from 'lucide-react'
 import type { CloseUp } from '../../lab/stage-direction'
-import { sessionStore } from '../base/stores'
 import { findObject } from '../kinds/cluster/related'
 import { parseComponentKey } from '../kinds/machine/component-catalog'
 import { concernsScript } from '../kinds/scripts'
 import { supported } from '../session/capabilities'
 import {
+  directionStore,
   OPENED_COMPONENTS,
   openCloseUp,
   stageView,
   toggleTables,
-  useDirection,
 } from '../session/direction-state'
 import { partsOfPath, pathOfSubject } from '../session/object-path'
+import { sessionStore } from '../session/owners/stores'
 import type { Session } from '../session/session'
-import { type Subject, useUi } from '../session/ui-state'
+import type { Subject } from '../session/subject'
+import { select } from '../session/ui-state'
 import type { ObjectAction } from './action'
 import { workloadAt } from './workloads/workload'
 
@@ -24,7 +25,8 @@ import { workloadAt } from './workloads/workload'
 const API_ONLY_KINDS: readonly CloseUp['kind'][] = ['pod', 'service']
 
 /** The latest close-up that the user opened, and its card. Only that one takes the keyboard focus. */
-export const useCloseUpOpener = sessionStore<{ closeUp?: CloseUp; card?: Subject }>(() => ({}))
+const closeUpOpenerStore = sessionStore<{ closeUp?: CloseUp; card?: Subject }>(() => ({}))
+export const useCloseUpOpener = closeUpOpenerStore.use
 
 /** Undefined if the subject has no close-up. */
 function closeUpOf(session: Session, subject: Subject): CloseUp | undefined {
@@ -50,6 +52,7 @@ function closeUpOf(session: Session, subject: Subject): CloseUp | undefined {
 
 /** Returns Open close-up, or no action if the subject has no close-up in this session. */
 export function closeUpActions(session: Session, card: Subject): readonly ObjectAction[] {
+  const { page } = session
   const closeUp = closeUpOf(session, card)
   if (!closeUp) return []
   const action: ObjectAction = {
@@ -59,10 +62,13 @@ export function closeUpActions(session: Session, card: Subject): readonly Object
     section: 'look',
     needs: API_ONLY_KINDS.includes(closeUp.kind) ? undefined : 'xray',
     run() {
-      useUi.getState().select(undefined)
-      if (stageView() === 'tables') toggleTables()
-      openCloseUp(closeUp)
-      useCloseUpOpener.setState({ closeUp: useDirection.getState().shown.open, card })
+      select(page, undefined)
+      if (stageView(page) === 'tables') toggleTables(page)
+      openCloseUp(page, closeUp)
+      closeUpOpenerStore(session).setState({
+        closeUp: directionStore(session.page).getState().shown.open,
+        card,
+      })
     },
   }
   return supported(session, [action])

@@ -4,7 +4,7 @@ import type { Session } from '../session/session'
 import { actAsActions } from './access/access-actions'
 import { inGroup, type PageAction } from './action'
 import { openConnectionTest } from './connection-test'
-import { useActionDialog } from './dialog-state'
+import { setDialog } from './dialog-state'
 import { healNetwork, openSplitDialog } from './machines/network-split'
 import { latestUndoable, undoLatest } from './undo-history'
 import { toggleVisitorsAction } from './visitors'
@@ -12,8 +12,8 @@ import { emptyForm } from './workloads/describe-image'
 
 /** The page actions that apply to the whole cluster. */
 export function clusterActions(session: Session): readonly PageAction[] {
-  const { setDialog } = useActionDialog.getState()
-  const latest = latestUndoable()
+  const { page } = session
+  const latest = latestUndoable(session)
   const hasCuts = session.lab.get()?.machines.some((machine) => cutLinks(machine).length > 0)
   return inGroup('Cluster', [
     {
@@ -24,7 +24,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
       keys: 'Ctrl/Cmd + Z',
       binding: '$mod+KeyZ',
       disabled: latest ? undefined : 'Nothing to undo',
-      run: undoLatest,
+      run: () => undoLatest(session),
     },
     {
       id: 'reset',
@@ -32,7 +32,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
       label: 'Reset cluster…',
       keys: 'r',
       binding: 'r',
-      run: () => setDialog({ kind: 'reset' }),
+      run: () => setDialog(page, { kind: 'reset' }),
     },
     {
       id: 'test-connection',
@@ -40,7 +40,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
       label: 'Test a connection…',
       keys: 'c',
       binding: 'c',
-      run: () => openConnectionTest(),
+      run: () => openConnectionTest(session),
     },
     toggleVisitorsAction(session),
     {
@@ -48,7 +48,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
       needs: 'faults',
       label: 'Split the network…',
       keywords: 'partition split brain',
-      run: openSplitDialog,
+      run: () => openSplitDialog(page),
     },
     {
       id: 'heal-network',
@@ -58,18 +58,18 @@ export function clusterActions(session: Session): readonly PageAction[] {
       disabled: hasCuts ? undefined : 'No link is cut',
       run: () => void healNetwork(session),
     },
-    ...needing('impersonation', actAsActions()),
+    ...needing('impersonation', actAsActions(session)),
     {
       id: 'add-worker',
       needs: 'setup',
       label: 'Add worker…',
-      run: () => setDialog({ kind: 'add-worker' }),
+      run: () => setDialog(page, { kind: 'add-worker' }),
     },
     {
       id: 'describe-image',
       needs: 'setup',
       label: 'Describe an image…',
-      run: () => setDialog({ kind: 'describe-image', form: emptyForm }),
+      run: () => setDialog(page, { kind: 'describe-image', form: emptyForm }),
     },
   ])
 }

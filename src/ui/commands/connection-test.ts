@@ -5,33 +5,38 @@ import type { TrafficState } from '../../lab/state'
 import { defaultSource } from '../kinds/request-source'
 import { stopsOf } from '../kinds/stops'
 import { isSystemNamespace } from '../kinds/system-namespaces'
-import { useConnectionTest } from '../session/connection-test'
+import { connectionTestStore } from '../session/connection-test'
 import { raisePanel } from '../session/panel-order'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { select } from '../session/ui-state'
 import { leaveFocusFor } from './go-to'
 import { runLab } from './lab'
 
 /** Opens the connection test panel, with the given source and target filled in. */
-export function openConnectionTest(prefill: { readonly from?: string; readonly to?: string } = {}) {
-  useUi.getState().select(undefined)
-  useConnectionTest.getState().change({ ...prefill, isOpen: true, isFolded: false })
-  raisePanel('inspector')
+export function openConnectionTest(
+  session: Session,
+  prefill: { readonly from?: string; readonly to?: string } = {},
+) {
+  select(session.page, undefined)
+  connectionTestStore(session)
+    .getState()
+    .change({ ...prefill, isOpen: true, isFolded: false })
+  raisePanel(session.page, 'inspector')
 }
 
 /**
  * Opens the connection test panel with the hops of a request that was already sent from a shell on
  * a worker.
  */
-export function showRequestTrace(url: string, response: TrafficResponse): void {
+export function showRequestTrace(session: Session, url: string, response: TrafficResponse): void {
   const from = 'outside'
   const to = url.replace(/^http:\/\/|\/$/g, '')
-  openConnectionTest({ from, to })
-  showResult(from, url, response)
+  openConnectionTest(session, { from, to })
+  showResult(session, from, url, response)
 }
 
-export function closeConnectionTest(): void {
-  useConnectionTest.getState().change({ isOpen: false })
+export function closeConnectionTest(session: Session): void {
+  connectionTestStore(session).getState().change({ isOpen: false })
 }
 
 const urlOf = (to: string): string => {
@@ -42,7 +47,7 @@ const urlOf = (to: string): string => {
 /** Starts continuous traffic with the source, target and rate of the connection test panel. */
 export async function startTraffic(session: Session): Promise<void> {
   // Traffic from a pod would end with that pod, such as in the rollout that it is meant to observe.
-  const { from = 'outside', to, perSecond, change } = useConnectionTest.getState()
+  const { from = 'outside', to, perSecond, change } = connectionTestStore(session).getState()
   const [result] = await runLab(session, [
     { type: 'startTraffic', from, url: urlOf(to), perSecond },
   ])
@@ -54,7 +59,7 @@ export async function setTrafficRate(
   { name, from, url, otherUrls }: TrafficState,
   perSecond: number,
 ): Promise<void> {
-  useConnectionTest.getState().change({ perSecond })
+  connectionTestStore(session).getState().change({ perSecond })
   await runLab(session, [{ type: 'startTraffic', name, from, url, otherUrls, perSecond }])
 }
 
@@ -64,7 +69,7 @@ export async function stopTraffic(session: Session, name: string): Promise<void>
 
 /** Sends the connection test's request, and highlights its path on the stage. */
 export async function testConnection(session: Session): Promise<void> {
-  const { to, isRunning, change, ...state } = useConnectionTest.getState()
+  const { to, isRunning, change, ...state } = connectionTestStore(session).getState()
   const from = state.from ?? defaultSource(session.cluster.pods.all())
   if (isRunning || to.trim() === '') return
   const url = urlOf(to)
@@ -72,15 +77,17 @@ export async function testConnection(session: Session): Promise<void> {
   const [result] = await runLab(session, [{ type: 'request', from, url }])
   const response = result?.ok ? result.response : undefined
   change({ isRunning: false })
-  if (response) showResult(from, url, response)
+  if (response) showResult(session, from, url, response)
 }
 
-function showResult(from: string, url: string, response: TrafficResponse): void {
+function showResult(session: Session, from: string, url: string, response: TrafficResponse): void {
   const stops = stopsOf(from, numberedHops(response.hops ?? []))
   for (const { subject } of stops) {
     // The whole stage may not show machines or system pods either.
     if (subject.kind !== 'machine' && !isSystemNamespace(splitKey(subject.key).namespace))
-      leaveFocusFor(subject)
+      leaveFocusFor(session.page, subject)
   }
-  useConnectionTest.getState().change({ result: { from, url, response }, stops, isFolded: true })
+  connectionTestStore(session)
+    .getState()
+    .change({ result: { from, url, response }, stops, isFolded: true })
 }

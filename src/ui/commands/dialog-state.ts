@@ -1,5 +1,6 @@
 import type { PersistentVolumeClaim } from '../../api/generated/core-v1'
-import { sessionStore } from '../base/stores'
+import type { Page } from '../session/owners/page'
+import { sessionStore } from '../session/owners/stores'
 import type { ImageForm } from './workloads/describe-image'
 import type { Workload } from './workloads/workload'
 
@@ -39,11 +40,9 @@ export type ActionDialog =
       run(): void
     }
 
-interface ActionDialogState {
-  readonly dialog?: ActionDialog
-  setDialog(dialog: ActionDialog | undefined): void
-}
+export const actionDialogStore = sessionStore<{ readonly dialog?: ActionDialog }>(() => ({}))
+export const useActionDialog = actionDialogStore.use
 
-export const useActionDialog = sessionStore<ActionDialogState>((set) => ({
-  setDialog: (dialog) => set({ dialog }),
-}))
+export function setDialog(page: Page, dialog: ActionDialog | undefined): void {
+  actionDialogStore(page.shown).setState({ dialog })
+}

@@ -4,7 +4,7 @@ import type { Node } from '../../api/generated/core-v1'
 import type { MachineState } from '../../lab/state'
 import { lab, machine } from '../kinds/machine/lab-fixture'
 import { sessionFixture } from '../session/session-fixture'
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 import { actionsFor, type ObjectAction } from './actions'
 import { foldMenu } from './fold-menu'
 

@@ -1,5 +1,5 @@
 import type { Input } from '../../lab/run'
-import { useVisit } from '../session/runs/visit'
+import { goBack } from '../session/runs/visit'
 import { type Session, timeOf } from '../session/session'
 
 /** How far `goBackStep` rewinds the cluster, in virtual microseconds. */
@@ -10,17 +10,17 @@ const STEP_BACK_MICROS = 30_000_000
  * back in time.
  */
 export function goBackStep(session: Session): void {
-  useVisit.getState().goBack?.(Math.max(0, timeOf(session) - STEP_BACK_MICROS))
+  void goBack(session.page.run, Math.max(0, timeOf(session) - STEP_BACK_MICROS))
 }
 
 /**
  * Rewinds the cluster to just before the first user input after `since`. `since` comes from the
  * page's approximate clock, so the exact time is read from the recorded inputs.
  */
-export async function goBackBefore({ engine }: Session, since: number): Promise<void> {
+export async function goBackBefore({ page, engine }: Session, since: number): Promise<void> {
   const run = await engine.lab.run().catch(() => undefined)
   const first = run?.inputs.find((input) => input.at > since && !isSpeed(input))
-  useVisit.getState().goBack?.(first ? first.at - 1 : since)
+  void goBack(page.run, first ? first.at - 1 : since)
 }
 
 function isSpeed(input: Input): boolean {

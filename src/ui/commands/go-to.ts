@@ -1,7 +1,8 @@
 import type { Arrangement } from '../session/arrangement-state'
 import { chooseView, showEverything, stageView } from '../session/direction-state'
-import { stageCommands } from '../session/stage-commands'
-import { type Subject, useUi } from '../session/ui-state'
+import type { Page } from '../session/owners/page'
+import type { Subject } from '../session/subject'
+import { select } from '../session/ui-state'
 
 /**
  * Returns the stage layout that can show a selected item: `machines` for a machine or a component,
@@ -13,27 +14,27 @@ function arrangementFor(subject: Subject): Arrangement | undefined {
 }
 
 /** Selects a subject and pans the stage to it. */
-export function goTo(subject: Subject): void {
-  useUi.getState().select(subject)
-  showOnStage(subject)
+export function goTo(page: Page, subject: Subject): void {
+  select(page, subject)
+  showOnStage(page, subject)
 }
 
 /**
  * Pans the stage to a machine or API object, first switching to a layout that shows it if
  * necessary.
  */
-export function showOnStage(subject: Subject): void {
+export function showOnStage(page: Page, subject: Subject): void {
   const required = arrangementFor(subject)
-  const view = stageView()
+  const view = stageView(page)
   if (view === 'tables') return
-  leaveFocusFor(subject)
-  if (required && required !== view) chooseView(required)
-  revealLater(subject, REVEAL_FRAMES_MAX)
+  leaveFocusFor(page, subject)
+  if (required && required !== view) chooseView(page, required)
+  revealLater(page, subject, REVEAL_FRAMES_MAX)
 }
 
 /** Shows the whole stage if a focus or a close-up hides the subject. */
-export function leaveFocusFor(subject: Subject): void {
-  if (!isRendered(subject)) showEverything()
+export function leaveFocusFor(page: Page, subject: Subject): void {
+  if (!isRendered(subject)) showEverything(page)
 }
 
 const REVEAL_FRAMES_MAX = 40
@@ -42,10 +43,10 @@ const REVEAL_FRAMES_MAX = 40
  * Retries on each frame until the subject is rendered, because the new arrangement may still be
  * loading.
  */
-function revealLater(subject: Subject, tries: number): void {
+function revealLater(page: Page, subject: Subject, tries: number): void {
   requestAnimationFrame(() => {
-    stageCommands.reveal(subject)
-    if (!isRendered(subject) && tries > 0) revealLater(subject, tries - 1)
+    page.stage?.reveal(subject)
+    if (!isRendered(subject) && tries > 0) revealLater(page, subject, tries - 1)
   })
 }
 

@@ -5,7 +5,7 @@ import { formatCommandLine } from '../../std/command-line'
 import { anySignal } from '../base/any-signal'
 import { impersonationFlags } from '../session/acting-user'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { notify } from '../session/ui-state'
 import {
   connectProgram,
   type ProgramCallbacks,
@@ -13,7 +13,7 @@ import {
   stripErrorPrefix,
 } from './program'
 import type { Write } from './review/write'
-import { useShellHistory } from './shell/shell-history'
+import { shellHistoryStore } from './shell/shell-history'
 
 /**
  * Runs kubectl, and adds the command to the shell history. Returns false if the user declines it,
@@ -23,7 +23,7 @@ export async function kubectl(session: Session, args: readonly string[]): Promis
   const { code, stderr, isDeclined } = await startKubectl(session, args).ended
   if (code === 0) return true
   if (!isDeclined && !session.ended.aborted) {
-    useUi.getState().notify(stripErrorPrefix(stderr), 'bad')
+    notify(session.page, stripErrorPrefix(stderr), 'bad')
   }
   return false
 }
@@ -37,8 +37,8 @@ export function startKubectl(
   args: readonly string[],
   callbacks: ProgramCallbacks = {},
 ): RunningProgram {
-  const command = ['kubectl', ...withoutDefaultNamespace(args), ...impersonationFlags()]
-  useShellHistory.getState().add(formatCommandLine(command))
+  const command = ['kubectl', ...withoutDefaultNamespace(args), ...impersonationFlags(session)]
+  shellHistoryStore(session.page).getState().add(formatCommandLine(command))
   return startProgram(session, { command, write: { args } }, callbacks)
 }
 

@@ -1,6 +1,6 @@
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { notify } from '../session/ui-state'
 
 /**
  * Runs lab commands, and shows a notice if one is rejected. Returns no results if the engine has
@@ -12,7 +12,7 @@ export async function runLab(
 ): Promise<readonly CommandResult[]> {
   const results = await session.engine.lab.command(commands).catch(() => [])
   for (const result of results) {
-    if (!result.ok) useUi.getState().notify(result.error, 'bad')
+    if (!result.ok) notify(session.page, result.error, 'bad')
   }
   return results
 }

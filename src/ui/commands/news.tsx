@@ -5,13 +5,15 @@ import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Session } from '../session/session'
 import { hidesExplanations, useSpoilers } from '../session/spoilers'
-import { useStory } from '../session/story-state'
-import { type Notice, sameSubject } from '../session/ui-state'
+import { storyStore } from '../session/story-state'
+import { sameSubject } from '../session/subject'
+import type { Notice } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { UndoButton, useShownNotice } from './notice-line'
-import { useUndoHistory } from './undo-history'
+import { undoHistoryStore } from './undo-history'
 
 /** A notice that reports no action keeps its place for this long, even if a caption arrives. */
 const READING_TIME_MS = 3000
@@ -45,15 +47,20 @@ export function useNews(): News {
   )
   const now = useValue(session.lab)?.time ?? 0
   const { shown } = useShownNotice()
-  const showsNotice = shown !== undefined && !isSuperseded(shown, latest, log.newsAtMs)
+  const showsNotice = shown !== undefined && !isSuperseded(session, shown, latest, log.newsAtMs)
   return { latest, previous, showsNotice, now }
 }
 
 /** Whether a caption reports the same action as a notice, or later news. An error always stays. */
-function isSuperseded(notice: Notice, latest: ActivityItem | undefined, newsAtMs: number): boolean {
+function isSuperseded(
+  session: Session,
+  notice: Notice,
+  latest: ActivityItem | undefined,
+  newsAtMs: number,
+): boolean {
   if (!latest || notice.tone === 'bad') return false
   const isLater = newsAtMs > notice.atMs
-  const { done } = useUndoHistory.getState()
+  const { done } = undoHistoryStore(session).getState()
   if (done?.notice !== notice.id)
     return isLater && performance.now() - notice.atMs > READING_TIME_MS
   const isAboutAction =
@@ -86,6 +93,7 @@ interface StoryButtonsProps {
 
 /** The buttons that ask what led to a caption, and what it caused. An Event has none. */
 export function StoryButtons({ item: { step, text }, only }: StoryButtonsProps) {
+  const page = usePage()
   const isHidden = useSpoilers(hidesExplanations)
   if (step === undefined || isHidden) return null
   const anchor = { type: 'step', id: step } as const
@@ -99,7 +107,7 @@ export function StoryButtons({ item: { step, text }, only }: StoryButtonsProps) 
           title="Show what led to this"
           aria-label={`Why? ${text}`}
           data-testid="caption-why"
-          onClick={() => useStory.getState().askWhy(anchor)}
+          onClick={() => storyStore(page).getState().askWhy(anchor)}
         >
           Why?
         </button>
@@ -111,7 +119,7 @@ export function StoryButtons({ item: { step, text }, only }: StoryButtonsProps) 
           title="Show what this caused"
           aria-label={`Follow: ${text}`}
           data-testid="caption-follow"
-          onClick={() => useStory.getState().follow(anchor)}
+          onClick={() => storyStore(page).getState().follow(anchor)}
         >
           Follow
         </button>

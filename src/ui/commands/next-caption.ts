@@ -1,5 +1,5 @@
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { notify, uiStore } from '../session/ui-state'
 import { fastForward, stopClock, stoppedText } from './clock'
 
 /** Pauses the clock, then runs it to the next caption. Shows a notice if none comes. */
@@ -8,9 +8,12 @@ export async function runToNextCaption(session: Session): Promise<void> {
   const command = { type: 'step', to: 'caption' } as const
   const result = await fastForward(session, command, { label: 'Next caption' })
   if (!result) return
-  const { notify } = useUi.getState()
   // The new caption takes the place of an earlier notice.
-  if (result.ok) useUi.setState({ notice: undefined })
-  else if (result.error === 'cancelled') notify(stoppedText(result.time))
-  else notify(`The clock ran on, but ${result.error}. Apply a manifest or power off a machine.`)
+  if (result.ok) uiStore(session.page.run).setState({ notice: undefined })
+  else if (result.error === 'cancelled') notify(session.page, stoppedText(result.time))
+  else
+    notify(
+      session.page,
+      `The clock ran on, but ${result.error}. Apply a manifest or power off a machine.`,
+    )
 }

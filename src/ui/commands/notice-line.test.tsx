@@ -3,11 +3,11 @@ import { act } from 'react'
 import { createRoot } from 'react-dom/client'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { lab } from '../kinds/machine/lab-fixture'
-import { SessionProvider } from '../session/session'
+import { PageProvider } from '../session/owners/page-provider'
 import { sessionFixture } from '../session/session-fixture'
-import { useUi } from '../session/ui-state'
+import { notify, uiStore } from '../session/ui-state'
 import { NoticeLine } from './notice-line'
-import { useUndoHistory } from './undo-history'
+import { undoHistoryStore } from './undo-history'
 
 beforeEach(() => {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
@@ -15,26 +15,28 @@ beforeEach(() => {
 })
 afterEach(() => vi.useRealTimers())
 
-const { session } = sessionFixture(lab([]))
+const { page, session } = sessionFixture(lab([]))
 
 it('hides a notice after a fixed time, even if another component takes over showing it', async () => {
   const show = async () => {
     const container = document.createElement('div')
     const line = createRoot(container)
     const shown = (
-      <SessionProvider value={session}>
+      <PageProvider page={page}>
         <NoticeLine />
-      </SessionProvider>
+      </PageProvider>
     )
     await act(async () => line.render(shown))
     return { text: () => container.textContent, hide: () => act(async () => line.unmount()) }
   }
-  useUi.getState().notify('Powered on worker-3.')
-  const notice = useUi.getState().notice!.id
-  useUndoHistory.setState({ actions: [{ notice, undoes: 'power it off', undo: async () => {} }] })
-  const page = await show()
-  expect(page.text()).toBe('Powered on worker-3.Undo')
-  await page.hide()
+  notify(page, 'Powered on worker-3.')
+  const notice = uiStore(page.run).getState().notice!.id
+  undoHistoryStore(session).setState({
+    actions: [{ notice, undoes: 'power it off', undo: async () => {} }],
+  })
+  const first = await show()
+  expect(first.text()).toBe('Powered on worker-3.Undo')
+  await first.hide()
   await act(async () => vi.advanceTimersByTime(19_000))
   const presenter = await show()
   expect(presenter.text()).toBe('Powered on worker-3.Undo')

@@ -1,10 +1,10 @@
 import { CircleCheck, CircleX, History, Info, ShieldX, Undo2 } from 'lucide-react'
 import { useEffect } from 'react'
-import { useVisit } from '../session/runs/visit'
-import { useSession } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { supports } from '../session/capabilities'
+import { usePage, useSession } from '../session/owners/contexts'
+import { uiStore, useUi } from '../session/ui-state'
 import { isAccessDenied } from './access/forbidden-help'
-import { useActionDialog } from './dialog-state'
+import { setDialog } from './dialog-state'
 import { goBackBefore } from './go-back'
 import { undoAction, undoableOf, useUndoHistory } from './undo-history'
 
@@ -19,6 +19,7 @@ const TONES = { plain: 'text-muted', good: 'text-green', bad: 'text-red' }
  * was posted, so a component that mounts later does not show it again.
  */
 export function useShownNotice() {
+  const page = usePage()
   const notice = useUi((state) => state.notice)
   const undoable = useUndoHistory(undoableOf(notice?.id))
   const past = useUndoHistory(({ past }) => (past?.notice === notice?.id ? past : undefined))
@@ -28,7 +29,8 @@ export function useShownNotice() {
   useEffect(() => {
     if (!notice) return
     const hide = () => {
-      if (useUi.getState().notice === notice) useUi.setState({ notice: undefined })
+      if (uiStore(page.run).getState().notice === notice)
+        uiStore(page.run).setState({ notice: undefined })
     }
     const timer = setTimeout(hide, notice.atMs + durationMs - performance.now())
     return () => clearTimeout(timer)
@@ -71,6 +73,7 @@ export function NoticeText({ isHidden }: { readonly isHidden: boolean }) {
 
 /** The button that undoes the latest notice's action, goes back to before it, or explains a 403. */
 export function UndoButton() {
+  const page = usePage()
   const session = useSession()
   const { shown, undoable, past } = useShownNotice()
   const className = 'btn h-[1.85em] shrink-0 px-2 text-[length:inherit]'
@@ -82,7 +85,7 @@ export function UndoButton() {
         title={`Undo: ${undoable.undoes} (Ctrl/Cmd + Z)`}
         aria-label={`Undo: ${undoable.undoes}`}
         data-testid="undo"
-        onClick={() => undoAction(undoable)}
+        onClick={() => undoAction(session, undoable)}
       >
         <Undo2 size="1em" aria-hidden />
         Undo
@@ -90,20 +93,19 @@ export function UndoButton() {
     )
   }
   if (shown && isAccessDenied(shown.text)) {
-    const { setDialog } = useActionDialog.getState()
     return (
       <button
         type="button"
         className={className}
         data-testid="why-forbidden"
-        onClick={() => setDialog({ kind: 'forbidden', message: shown.text })}
+        onClick={() => setDialog(page, { kind: 'forbidden', message: shown.text })}
       >
         <ShieldX size="1em" aria-hidden />
         Show missing rule
       </button>
     )
   }
-  if (!shown || !past || !useVisit.getState().goBack) return null
+  if (!shown || !past || session.page.isPlayer || !supports(session, 'runs')) return null
   return (
     <button
       type="button"

@@ -2,9 +2,9 @@ import type { Status } from '../../api/generated/meta-v1'
 import type { KubeObject } from '../../api/object'
 import type { ObjectOutcome } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
-import { useActingUser } from '../session/acting-user'
+import { actingUserStore } from '../session/acting-user'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { notify } from '../session/ui-state'
 import { startReviewed } from './kubectl'
 import { stripErrorPrefix } from './program'
 
@@ -37,7 +37,7 @@ export function sendAsUser<T = unknown>(
   if (session.attachment && request.method !== 'GET') {
     return sendReviewed(session, request, base) as Promise<ApiResponse<T>>
   }
-  const { actingAs: impersonate } = useActingUser.getState()
+  const { actingAs: impersonate } = actingUserStore(session).getState()
   return session.engine.transport.send<T>(impersonate ? { ...request, impersonate } : request)
 }
 
@@ -71,12 +71,12 @@ export async function sendApiRequest<T = unknown>(
 ): Promise<{ readonly body: T } | undefined> {
   if (session.lab.get()?.activity === 'paused') {
     const text = 'Sent. The clock is paused, so the API server answers when you run it.'
-    useUi.getState().notify(text)
+    notify(session.page, text)
   }
   const response = await sendAsUser<T>(session, request)
   if (isSuccess(response)) return { body: response.body as T }
   if (session.ended.aborted || response === declinedResponse) return undefined
-  useUi.getState().notify(describeApiError(response), 'bad')
+  notify(session.page, describeApiError(response), 'bad')
   return undefined
 }
 

@@ -2,7 +2,7 @@ import { splitKey } from '../../api/object'
 import type { TrafficResponse } from '../../lab/commands'
 import { respondingPod } from '../../lab/hop-text'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { notify } from '../session/ui-state'
 import { runLab } from './lab'
 import { recordServiceResponse } from './service-responses'
 
@@ -21,8 +21,8 @@ export async function sendServiceRequest(
   const [result] = await runLab(session, [{ type: 'request', from: 'outside', url }])
   const response = result?.ok ? result.response : undefined
   if (response) {
-    recordServiceResponse(key, url, response)
-    useUi.getState().notify(requestText(url, response), requestTone(response))
+    recordServiceResponse(session, key, url, response)
+    notify(session.page, requestText(url, response), requestTone(response))
   }
   return response
 }

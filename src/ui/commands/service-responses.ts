@@ -1,5 +1,6 @@
 import type { TrafficResponse } from '../../lab/commands'
-import { sessionStore } from '../base/stores'
+import { sessionStore } from '../session/owners/stores'
+import type { Session } from '../session/session'
 
 export interface ServiceResponse {
   /** How many requests the user has sent to this Service, including failed ones. */
@@ -9,23 +10,25 @@ export interface ServiceResponse {
 }
 
 /** The latest response of each Service, by `namespace/name`. */
-const useServiceResponses = sessionStore<{
+const serviceResponsesStore = sessionStore<{
   readonly answers: ReadonlyMap<string, ServiceResponse>
 }>(() => ({
   answers: new Map(),
 }))
+const useServiceResponses = serviceResponsesStore.use
 
 /**
  * Records the response to a request that the user sent to a Service, so that the stage can show it.
  */
 export function recordServiceResponse(
+  session: Session,
   service: string,
   url: string,
   response: TrafficResponse,
 ): void {
-  const { answers: responses } = useServiceResponses.getState()
+  const { answers: responses } = serviceResponsesStore(session).getState()
   const count = (responses.get(service)?.count ?? 0) + 1
-  useServiceResponses.setState({
+  serviceResponsesStore(session).setState({
     answers: new Map(responses).set(service, { count, url, response }),
   })
 }

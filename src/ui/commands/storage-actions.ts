@@ -7,9 +7,9 @@ import { readyStatusOf } from '../kinds/machine/state'
 import { needing } from '../session/capabilities'
 import { partsOfPath, subjectOfPath } from '../session/object-path'
 import type { Session } from '../session/session'
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 import type { ObjectAction } from './action'
-import { useActionDialog } from './dialog-state'
+import { setDialog } from './dialog-state'
 import { kubectl } from './kubectl'
 import { runLabAction, subjectOfMachine, undoWith } from './machines/machine-commands'
 import { notifyDone } from './undo-history'
@@ -33,7 +33,7 @@ export function storageActions(session: Session, path: string): readonly ObjectA
     section: 'scale',
     primary: true,
     disabled: isExpandable ? undefined : "Its class doesn't allow it",
-    run: () => useActionDialog.getState().setDialog({ kind: 'expand', claim }),
+    run: () => setDialog(session.page, { kind: 'expand', claim }),
   }
   const { volumeName } = claim.spec
   const holder = volumeAttachments
@@ -71,7 +71,7 @@ export function outOfServiceActions(
   }
   if (!node || readyStatusOf(node) === 'True') return []
   const confirm = () =>
-    useActionDialog.getState().setDialog({
+    setDialog(session.page, {
       kind: 'confirm',
       title: `Mark ${name} out of service?`,
       text: `The taint ${OUT_OF_SERVICE} force deletes the pods on ${name}, and detaches its disks immediately. Use it only if the machine is off, because a running pod can lose writes. Remove the taint when ${name} is back.`,

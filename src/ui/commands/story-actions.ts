@@ -3,28 +3,31 @@
 import { CircleHelp, Footprints } from 'lucide-react'
 import { useEffect } from 'react'
 import type { UserChange, UserChangesInspection } from '../../lab/inspection'
-import { runStore } from '../base/stores'
 import { supports } from '../session/capabilities'
 import { kindOfPlural, partsOfPath, pathOfSubject } from '../session/object-path'
+import { usePage } from '../session/owners/contexts'
+import { runStore } from '../session/owners/stores'
 import type { Session } from '../session/session'
-import { hidesExplanations } from '../session/spoilers'
-import { useStory } from '../session/story-state'
-import type { Subject } from '../session/ui-state'
+import { hidesExplanations, spoilersOf } from '../session/spoilers'
+import { storyStore } from '../session/story-state'
+import type { Subject } from '../session/subject'
 import { useInspection } from '../session/use-inspection'
 import type { ObjectAction } from './action'
 
-const useKnownChanges = runStore<{ readonly changes: readonly UserChange[] }>(() => ({
+const knownChangesStore = runStore<{ readonly changes: readonly UserChange[] }>(() => ({
   changes: [],
 }))
+const useKnownChanges = knownChangesStore.use
 
 /**
  * Polls the engine for the user's changes while the caller is mounted, and renders it again when
  * they differ. `storyActions` offers Follow only for these changes.
  */
 export function useUserChanges(): void {
+  const page = usePage()
   const changes = useInspection<UserChangesInspection>({ kind: 'userChanges' })?.changes
   useEffect(() => {
-    if (changes) useKnownChanges.setState({ changes })
+    if (changes) knownChangesStore(page.run).setState({ changes })
   }, [changes])
   useKnownChanges()
 }
@@ -34,16 +37,18 @@ export function useUserChanges(): void {
  * Node. Events have neither, because the cause record skips them.
  */
 export function storyActions(session: Session, subject: Subject): readonly ObjectAction[] {
+  const { page } = session
   const path = pathOfSubject(subject) ?? ''
   const parts = partsOfPath(path)
   const kind = parts && kindOfPlural(parts.resource, parts.group)
-  if (!parts || kind === undefined || kind === 'Event' || hidesExplanations()) return []
+  if (!parts || kind === undefined || kind === 'Event' || hidesExplanations(spoilersOf(page)))
+    return []
   const { namespace, name } = parts
   const actions: ObjectAction[] = []
   const isApiObject = subject.kind !== 'machine' || session.cluster.nodes.get(name) !== undefined
   if (isApiObject) {
     const run = () =>
-      useStory.getState().askWhy({ type: 'objectState', object: { kind, namespace, name } })
+      storyStore(page).getState().askWhy({ type: 'objectState', object: { kind, namespace, name } })
     actions.push({
       id: 'why',
       opensPanel: true,
@@ -53,7 +58,7 @@ export function storyActions(session: Session, subject: Subject): readonly Objec
       run,
     })
   }
-  const change = useKnownChanges
+  const change = knownChangesStore(page.run)
     .getState()
     .changes.find(
       ({ object }) =>
@@ -63,7 +68,7 @@ export function storyActions(session: Session, subject: Subject): readonly Objec
   const inferred = { type: 'object', object: { kind, namespace, name } } as const
   const anchor = supports(session, 'runs') || !isApiObject ? change?.anchor : inferred
   if (anchor) {
-    const run = () => useStory.getState().follow(anchor)
+    const run = () => storyStore(page).getState().follow(anchor)
     actions.push({
       id: 'follow',
       opensPanel: true,

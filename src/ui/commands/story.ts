@@ -1,8 +1,9 @@
 // Opens and steps the story of the Follow panel, for the editor, the clock and the shortcuts.
-import { pageStore } from '../base/stores'
 import type { Speed } from '../session/clock-mode'
+import type { Page } from '../session/owners/page'
+import { pageStore } from '../session/owners/stores'
 import type { Session } from '../session/session'
-import { useStory } from '../session/story-state'
+import { storyStore } from '../session/story-state'
 import { stopClock } from './clock'
 
 /** A move by one row, or to the row with an index. */
@@ -15,19 +16,19 @@ interface StoryControlState {
   readonly resumeSpeed?: Speed | undefined
 }
 
-export const useStoryControl = pageStore<StoryControlState>(() => ({ moves: [] }))
+export const storyControlStore = pageStore<StoryControlState>(() => ({ moves: [] }))
 
 /** Moves to another row of the open story. Returns false if no story is open. */
-export function stepStory(move: StoryMove): boolean {
-  if (!useStory.getState().request) return false
-  useStoryControl.setState(({ moves }) => ({ moves: [...moves, move] }))
+export function stepStory(page: Page, move: StoryMove): boolean {
+  if (!storyStore(page).getState().request) return false
+  storyControlStore(page).setState(({ moves }) => ({ moves: [...moves, move] }))
   return true
 }
 
 /** Pauses the clock until the story closes. Returns the exact virtual time of the pause. */
 export async function pauseForStory(session: Session): Promise<number> {
   const speed = session.lab.get()?.speed ?? 0
-  if (speed !== 0) useStoryControl.setState({ resumeSpeed: speed })
+  if (speed !== 0) storyControlStore(session.page).setState({ resumeSpeed: speed })
   await stopClock(session)
   return (await session.engine.lab.state()).time
 }
@@ -36,5 +37,5 @@ export async function pauseForStory(session: Session): Promise<number> {
 export async function followNextInput(session: Session): Promise<void> {
   // The engine performs an input in the next microsecond.
   const since = (await pauseForStory(session)) + 1
-  useStory.getState().follow({ type: 'input', since })
+  storyStore(session.page).getState().follow({ type: 'input', since })
 }

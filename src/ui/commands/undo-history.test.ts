@@ -1,23 +1,30 @@
-import { beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 import type { KubeObject } from '../../api/object'
 import type { ApiRequest } from '../../client/request'
-import { endSession } from '../base/stores'
 import { lab } from '../kinds/machine/lab-fixture'
-import { useVisit } from '../session/runs/visit'
-import { sessionFixture } from '../session/session-fixture'
-import { useUi } from '../session/ui-state'
+import type { Page } from '../session/owners/page'
+import { goBack } from '../session/runs/visit'
+import { pageFixture, sessionFixture } from '../session/session-fixture'
+import { uiStore } from '../session/ui-state'
 import { notifyApiWrite } from './api-changes'
 import { goBackBefore } from './go-back'
-import { notifyDone, undoLatest, useUndoHistory } from './undo-history'
+import { notifyDone, undoHistoryStore, undoLatest } from './undo-history'
+
+vi.mock('../session/runs/visit', () => ({ goBack: vi.fn() }))
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 /** A session whose API returns `object` for every request, and the list of requests sent. */
-function sessionWith(object: KubeObject) {
+function sessionReturning(object: KubeObject) {
   const sent: ApiRequest[] = []
   const send = async (request: ApiRequest) => {
     sent.push(request)
     return { status: 200, body: object }
   }
-  const { session } = sessionFixture(lab([]), { engine: { transport: { send } } })
+  const { session } = sessionFixture(lab([]), { page, engine: { transport: { send } } })
   return { session, sent }
 }
 
@@ -29,10 +36,8 @@ const web = (replicas: number, resourceVersion: string) =>
     spec: { replicas },
   }) as unknown as KubeObject
 
-beforeEach(endSession)
-
 it('undoes an Apply before an older power-on, and restores the object', async () => {
-  const { session, sent } = sessionWith(web(5, '9'))
+  const { session, sent } = sessionReturning(web(5, '9'))
   let isOff = false
   const undo = async () => {
     isOff = true
@@ -40,27 +45,27 @@ it('undoes an Apply before an older power-on, and restores the object', async ()
   notifyDone(session, { text: 'Powered on worker-3.', undo: { undoes: 'power it off', undo } })
   const changes = [{ name: 'deployment.apps/web', before: web(3, '4'), after: web(5, '9') }]
   notifyApiWrite(session, { text: 'deployment.apps/web configured', undoes: 'undo it', changes })
-  undoLatest()
+  undoLatest(session)
   await expect.poll(() => sent.at(-1)?.method).toBe('PUT')
   expect(sent.at(-1)).toMatchObject({ path: expect.stringContaining('/web'), body: web(3, '9') })
   expect(isOff).toBe(false)
-  await expect.poll(() => useUi.getState().notice?.text).toContain('web restored')
+  await expect.poll(() => uiStore(page.run).getState().notice?.text).toContain('web restored')
 })
 
 it('reports that the latest action is irreversible, and undoes an older one only on a second Undo', () => {
-  const { session } = sessionWith(web(1, '1'))
+  const { session } = sessionReturning(web(1, '1'))
   let undone = 0
   const undo = async () => {
     undone += 1
   }
   notifyDone(session, { text: 'Cordoned.', undo: { undoes: 'uncordon worker-1', undo } })
   notifyDone(session, { text: 'Killed etcd.', final: { why: 'It restarts.', before: 5 } })
-  undoLatest()
+  undoLatest(session)
   expect(undone).toBe(0)
-  expect(useUi.getState().notice?.text).toContain('Undo again to uncordon worker-1')
-  const notice = useUi.getState().notice?.id
-  expect(useUndoHistory.getState().past).toEqual({ notice, before: 5 })
-  undoLatest()
+  expect(uiStore(page.run).getState().notice?.text).toContain('Undo again to uncordon worker-1')
+  const notice = uiStore(page.run).getState().notice?.id
+  expect(undoHistoryStore(session).getState().past).toEqual({ notice, before: 5 })
+  undoLatest(session)
   expect(undone).toBe(1)
 })
 
@@ -73,17 +78,15 @@ it('goes back to just before the first input after a given time', async () => {
     { at: 12, command },
   ]
   const run = async () => ({ inputs })
-  const { session } = sessionFixture(lab([]), { engine: { lab: { run } } })
-  const times: number[] = []
-  useVisit.setState({ goBack: (time) => times.push(time) })
+  const { session } = sessionFixture(lab([]), { page, engine: { lab: { run } } })
   await goBackBefore(session, 5)
   await goBackBefore(session, 20)
-  expect(times).toEqual([8, 20])
+  expect(vi.mocked(goBack).mock.calls.map(([, time]) => time)).toEqual([8, 20])
 })
 
 it('has nothing to undo in a new session', () => {
-  const { session } = sessionWith(web(1, '1'))
+  const { session } = sessionReturning(web(1, '1'))
   notifyDone(session, { text: 'Cordoned.', undo: { undoes: 'uncordon', undo: async () => {} } })
-  endSession()
-  expect(useUndoHistory.getState().actions).toEqual([])
+  sessionReturning(web(1, '1'))
+  expect(undoHistoryStore(page.shown).getState().actions).toEqual([])
 })

@@ -1,7 +1,8 @@
-import { sessionStore } from '../base/stores'
 import { supports } from '../session/capabilities'
+import { sessionStore } from '../session/owners/stores'
 import type { Session } from '../session/session'
-import { type Notice, type Subject, useUi } from '../session/ui-state'
+import type { Subject } from '../session/subject'
+import { type Notice, notify, uiStore } from '../session/ui-state'
 
 /** A completed user action that can be undone. */
 export interface UndoableAction {
@@ -44,7 +45,8 @@ interface UndoState {
 
 const ACTIONS_MAX = 50
 
-export const useUndoHistory = sessionStore<UndoState>(() => ({ actions: [] }))
+export const undoHistoryStore = sessionStore<UndoState>(() => ({ actions: [] }))
+export const useUndoHistory = undoHistoryStore.use
 
 interface DoneNotice {
   /** The sentence that reports the completed action. */
@@ -63,29 +65,31 @@ interface DoneNotice {
 export function notifyDone(session: Session, done: DoneNotice): void {
   if (session.ended.aborted) return
   const { text, subject, tone = 'plain', undo, final } = done
-  useUi.getState().notify(final ? `${text} ${final.why}` : text, tone)
-  const notice = useUi.getState().notice?.id
+  notify(session.page, final ? `${text} ${final.why}` : text, tone)
+  const notice = uiStore(session.page.run).getState().notice?.id
   if (notice === undefined) return
-  useUndoHistory.setState({ past: undefined, done: { notice, subject } })
+  undoHistoryStore(session).setState({ past: undefined, done: { notice, subject } })
   if (!supports(session, 'directWrites')) return
   if (final) {
-    pushAction({ notice, final })
-    offerGoBack(final)
-  } else if (undo) pushAction({ notice, ...undo })
+    pushAction(session, { notice, final })
+    offerGoBack(session, final)
+  } else if (undo) pushAction(session, { notice, ...undo })
 }
 
 /** Makes the current notice offer to go back to before an irreversible action. */
-function offerGoBack({ before }: Irreversibility): void {
-  const notice = useUi.getState().notice?.id
-  if (notice !== undefined) useUndoHistory.setState({ past: { notice, before } })
+function offerGoBack(session: Session, { before }: Irreversibility): void {
+  const notice = uiStore(session.page.run).getState().notice?.id
+  if (notice !== undefined) undoHistoryStore(session).setState({ past: { notice, before } })
 }
 
-function pushAction(action: DoneAction): void {
-  useUndoHistory.setState(({ actions }) => ({ actions: [...actions, action].slice(-ACTIONS_MAX) }))
+function pushAction(session: Session, action: DoneAction): void {
+  undoHistoryStore(session).setState(({ actions }) => ({
+    actions: [...actions, action].slice(-ACTIONS_MAX),
+  }))
 }
 
-function removeAction(action: DoneAction): void {
-  useUndoHistory.setState(({ actions }) => ({
+function removeAction(session: Session, action: DoneAction): void {
+  undoHistoryStore(session).setState(({ actions }) => ({
     actions: actions.filter((doneAction) => doneAction !== action),
   }))
 }
@@ -94,9 +98,9 @@ const isUndoable = (action: DoneAction | undefined): action is UndoableAction =>
   action !== undefined && 'undo' in action
 
 /** Undoes an action and removes it from the history, so that it can't be undone twice. */
-export function undoAction(action: UndoableAction): void {
-  if (!useUndoHistory.getState().actions.includes(action)) return
-  removeAction(action)
+export function undoAction(session: Session, action: UndoableAction): void {
+  if (!undoHistoryStore(session).getState().actions.includes(action)) return
+  removeAction(session, action)
   void action.undo()
 }
 
@@ -104,21 +108,21 @@ export function undoAction(action: UndoableAction): void {
  * Undoes the latest action. If that is irreversible, this only shows the reason and offers to go
  * back to before it; a second call then undoes the action before it.
  */
-export function undoLatest(): void {
-  const latest = useUndoHistory.getState().actions.at(-1)
+export function undoLatest(session: Session): void {
+  const latest = undoHistoryStore(session).getState().actions.at(-1)
   if (isUndoable(latest)) {
-    undoAction(latest)
+    undoAction(session, latest)
     return
   }
   if (!latest) {
-    useUi.getState().notify('Nothing to undo')
+    notify(session.page, 'Nothing to undo')
     return
   }
-  removeAction(latest)
-  const older = useUndoHistory.getState().actions.at(-1)
+  removeAction(session, latest)
+  const older = undoHistoryStore(session).getState().actions.at(-1)
   const next = isUndoable(older) ? ` Undo again to ${older.undoes}.` : ''
-  useUi.getState().notify(`${latest.final.why}${next}`)
-  offerGoBack(latest.final)
+  notify(session.page, `${latest.final.why}${next}`)
+  offerGoBack(session, latest.final)
 }
 
 /** A store selector for the undoable action that the given notice reported, if any. */
@@ -132,7 +136,7 @@ export function undoableOf(
  * The action that Undo would revert. Undefined if the latest action is irreversible, or there is
  * none.
  */
-export function latestUndoable(): UndoableAction | undefined {
-  const latest = useUndoHistory.getState().actions.at(-1)
+export function latestUndoable(session: Session): UndoableAction | undefined {
+  const latest = undoHistoryStore(session).getState().actions.at(-1)
   return isUndoable(latest) ? latest : undefined
 }

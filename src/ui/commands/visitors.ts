@@ -5,7 +5,6 @@ import { anyWorker } from '../../lab/commands'
 import type { TrafficState } from '../../lab/state'
 import { isEmbedded } from '../base/embedded'
 import type { MenuGroups } from '../base/menu-button'
-import { sessionStore } from '../base/stores'
 import { formatCount } from '../base/words'
 import {
   addressText,
@@ -18,6 +17,7 @@ import {
   visitorsOf,
 } from '../kinds/visitors'
 import { isLessonRun } from '../session/lesson-run'
+import { sessionStore } from '../session/owners/stores'
 import type { Session } from '../session/session'
 import type { ObjectAction, PageAction } from './action'
 import { openConnectionTest, stopTraffic } from './connection-test'
@@ -42,7 +42,8 @@ interface VisitorChoice {
   readonly stopped: readonly (Visit & { readonly entrances: string })[]
 }
 
-export const useVisitorChoice = sessionStore<VisitorChoice>(() => ({ stopped: [] }))
+export const visitorChoiceStore = sessionStore<VisitorChoice>(() => ({ stopped: [] }))
+export const useVisitorChoice = visitorChoiceStore.use
 
 const openEntrances = (session: Session) =>
   visitorsOf(session)
@@ -63,22 +64,29 @@ function targetOf(session: Session, entrance: Entrance): Target {
 }
 
 /** Returns the stream that the card shows. Undefined if none runs. */
-export function shownStream({ lab }: Session): TrafficState | undefined {
+export function shownStream(session: Session): TrafficState | undefined {
+  const { lab } = session
   const streams = lab.get()?.traffic
-  return streams?.find(({ name }) => name === useVisitorChoice.getState().shown) ?? streams?.[0]
+  return (
+    streams?.find(({ name }) => name === visitorChoiceStore(session).getState().shown) ??
+    streams?.[0]
+  )
 }
 
 /** Returns the stopped streams that a lesson or command began. A lesson's goals may need them. */
-function resumableStreams({ lab }: Session): readonly Visit[] {
+function resumableStreams(session: Session): readonly Visit[] {
+  const { lab } = session
   const taken = [DEFAULT_VISIT, ...(lab.get()?.traffic ?? [])].map(({ name }) => name)
-  return useVisitorChoice.getState().stopped.filter(({ name }) => !taken.includes(name))
+  return visitorChoiceStore(session)
+    .getState()
+    .stopped.filter(({ name }) => !taken.includes(name))
 }
 
 /** Returns the stream that Start begins. Undefined if there is no entrance. */
 export function nextVisit(session: Session): Visit | undefined {
   const [frontDoor] = openEntrances(session)
   if (!frontDoor) return undefined
-  const [last] = useVisitorChoice.getState().stopped
+  const [last] = visitorChoiceStore(session).getState().stopped
   const isCurrent = last?.from === 'internet' && last.entrances === entranceIds(session)
   return (
     resumableStreams(session)[0] ??
@@ -95,15 +103,19 @@ export async function startVisitors(session: Session, change: Partial<Visit> = {
   const name = change.name ?? (current?.url === url ? current : DEFAULT_VISIT).name
   const otherUrls = change.otherUrls ?? (current?.url === url ? current.otherUrls : undefined)
   const others = otherUrls?.length ? { otherUrls } : {}
-  useVisitorChoice.setState({ shown: name })
+  visitorChoiceStore(session).setState({ shown: name })
   await runLab(session, [{ type: 'startTraffic', name, from, url, ...others, perSecond }])
 }
 
 export async function stopVisitors(session: Session): Promise<void> {
   const visit = shownStream(session)
   if (!visit) return
-  const others = useVisitorChoice.getState().stopped.filter(({ name }) => name !== visit.name)
-  useVisitorChoice.setState({ stopped: [{ ...visit, entrances: entranceIds(session) }, ...others] })
+  const others = visitorChoiceStore(session)
+    .getState()
+    .stopped.filter(({ name }) => name !== visit.name)
+  visitorChoiceStore(session).setState({
+    stopped: [{ ...visit, entrances: entranceIds(session) }, ...others],
+  })
   await stopTraffic(session, visit.name)
 }
 
@@ -200,7 +212,7 @@ export function visitorsMenu(session: Session): MenuGroups {
     others.map(({ name, url }) => ({
       id: `stream ${name}`,
       label: `Show ${name} (${addressText(url)})`,
-      run: () => useVisitorChoice.setState({ shown: name }),
+      run: () => visitorChoiceStore(session).setState({ shown: name }),
     })),
     resumableStreams(session).map((one) => ({
       id: `resume ${one.name}`,
@@ -213,7 +225,8 @@ export function visitorsMenu(session: Session): MenuGroups {
           {
             id: 'details',
             label: 'Details and other addresses…',
-            run: () => openConnectionTest({ from: visit.from, to: addressText(visit.url) }),
+            run: () =>
+              openConnectionTest(session, { from: visit.from, to: addressText(visit.url) }),
           },
         ],
   ]

@@ -1,17 +1,18 @@
-import { tinykeys } from 'tinykeys'
 import { isInOverlay } from '../base/shortcut-handler'
+import { bindKeys } from '../commands/keys'
+import type { Page } from '../session/owners/page'
 import { requestEditorAction } from './editor-commands'
 
 /** Binds Ctrl/Cmd+Enter to Apply, also while the editor is closed. Returns the function that unbinds it. */
-export function bindApplyShortcut(): () => void {
+export function bindApplyShortcut(page: Page): () => void {
   const onKey = (event: KeyboardEvent) => {
     if (isInOverlay(event.target) || isOtherTextArea(event.target)) return
     event.preventDefault()
     event.stopPropagation()
-    requestEditorAction('apply')
+    requestEditorAction(page, 'apply')
   }
   // Listen in the capture phase, or a focused button would treat Enter as a click.
-  return tinykeys(window, { '$mod+Enter': onKey }, { capture: true })
+  return bindKeys(page, { '$mod+Enter': onKey }, { capture: true })
 }
 
 /**

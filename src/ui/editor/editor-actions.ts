@@ -1,7 +1,8 @@
 import { inGroup, type PageAction } from '../commands/action'
+import type { Page } from '../session/owners/page'
 import type { Session } from '../session/session'
 import { unlessHidden } from '../session/spoilers'
-import { useView } from '../session/view-settings'
+import { viewStore } from '../session/view-settings'
 import { awaitedIn, discardAwaited, saveAwaited } from './awaited/awaited'
 import {
   openExampleTab,
@@ -13,70 +14,72 @@ import {
   requestEditorAction,
 } from './editor-commands'
 import { withWorkersOf } from './examples/example'
-import { activeTab, useTabs } from './tabs/tabs'
+import { activeTab, tabsStore } from './tabs/tabs'
 import { textKind } from './text/text-kind'
 
 /**
  * Returns the editor's page actions. Their `keys` are only for display, because the editor binds
  * its own shortcuts.
  */
-export function editorActions(): readonly PageAction[] {
-  const { active, closed, tabs } = useTabs.getState()
-  const notAwaited = awaitedIn(active) ? undefined : 'No command in the terminal waits for this tab'
-  const { vimKeys, set } = useView.getState()
+export function editorActions(page: Page): readonly PageAction[] {
+  const { active, closed, tabs } = tabsStore(page).getState()
+  const notAwaited = awaitedIn(page, active)
+    ? undefined
+    : 'No command in the terminal waits for this tab'
+  const { vimKeys, set } = viewStore(page).getState()
   const last = closed.at(-1)
-  const { chart, app } = activeTab(useTabs.getState())
-  const kind = textKind(activeTab(useTabs.getState()))
+  const { chart, app } = activeTab(tabsStore(page).getState())
+  const kind = textKind(activeTab(tabsStore(page).getState()))
   return inGroup('Manifest', [
     {
       id: 'apply',
       label: chart ? 'Install or upgrade the chart' : `Apply the ${app ? 'app' : 'manifest'}`,
       keys: 'Ctrl/Cmd + Enter',
-      run: () => requestEditorAction('apply'),
+      run: () => requestEditorAction(page, 'apply'),
     },
     {
       id: 'apply-and-follow',
       needs: 'clock',
       label: 'Apply and follow: step through what the manifest causes',
-      run: () => unlessHidden(() => requestEditorAction('apply-and-follow')),
+      run: () => unlessHidden(page, () => requestEditorAction(page, 'apply-and-follow')),
     },
     {
       id: 'build-image',
       needs: 'setup',
       label: 'Build an image from the Dockerfile…',
       disabled: kind === 'dockerfile' ? undefined : 'Show a tab with a Dockerfile first',
-      run: () => requestEditorAction('apply'),
+      run: () => requestEditorAction(page, 'apply'),
     },
     {
       id: 'run-controller',
       needs: 'xray',
       label: 'Run as controller',
       disabled: kind === 'script' ? undefined : 'Show a .js tab first',
-      run: () => requestEditorAction('apply'),
+      run: () => requestEditorAction(page, 'apply'),
     },
     {
       id: 'test-lesson',
       needs: 'lessons',
       label: 'Test lesson',
       disabled: kind === 'lesson' ? undefined : 'Show a tab with a lesson first',
-      run: () => requestEditorAction('apply'),
+      run: () => requestEditorAction(page, 'apply'),
     },
     {
       id: 'dry-run',
       needs: 'directWrites',
       label: 'Dry run: preview what Apply would change',
-      run: () => requestEditorAction('dry-run'),
+      run: () => requestEditorAction(page, 'dry-run'),
     },
     {
       id: 'delete-manifest',
       label: `Delete the objects in the ${app ? 'app' : 'manifest'}`,
-      run: () => requestEditorAction('delete'),
+      run: () => requestEditorAction(page, 'delete'),
     },
     {
       id: 'format',
       label: 'Format the manifest',
       keys: 'Shift + Alt + F',
-      run: () => requestEditorAction('format'),
+      run: () => requestEditorAction(page, 'format'),
     },
     {
       id: 'save-awaited',
@@ -85,36 +88,41 @@ export function editorActions(): readonly PageAction[] {
       help: 'Save the file that vi or kubectl edit waits for',
       keys: 'Ctrl/Cmd + S',
       disabled: notAwaited,
-      run: () => saveAwaited(active),
+      run: () => saveAwaited(page, active),
     },
     {
       id: 'discard-awaited',
       needs: 'terminal',
       label: 'Discard the file that a terminal command waits for',
       disabled: notAwaited,
-      run: () => discardAwaited(active),
+      run: () => discardAwaited(page, active),
     },
     {
       id: 'vim-keys',
       label: `Turn Vim keys ${vimKeys ? 'off' : 'on'}`,
       run: () => set({ vimKeys: !vimKeys }),
     },
-    { id: 'gallery', needs: 'lessons', label: 'Examples…', run: openGallery },
-    { id: 'new-tab', label: 'New manifest', run: openNewTab },
-    { id: 'new-controller', needs: 'xray', label: 'New controller', run: openNewController },
-    { id: 'open-url', label: 'Open from URL…', run: openUrlDialog },
+    { id: 'gallery', needs: 'lessons', label: 'Examples…', run: () => openGallery(page) },
+    { id: 'new-tab', label: 'New manifest', run: () => openNewTab(page) },
+    {
+      id: 'new-controller',
+      needs: 'xray',
+      label: 'New controller',
+      run: () => openNewController(page),
+    },
+    { id: 'open-url', label: 'Open from URL…', run: () => openUrlDialog(page) },
     {
       id: 'reopen-tab',
       label: last ? `Reopen ${last.name}` : 'Reopen closed tab',
       disabled: last ? undefined : 'No closed tabs',
-      run: reopenTab,
+      run: () => reopenTab(page),
     },
     ...tabs.map(({ id, name }) => ({
       id: `tab ${id}`,
       label: `Manifest: ${name}`,
       run: () => {
-        useTabs.getState().show(id)
-        requestEditorAction('focus')
+        tabsStore(page).getState().show(id)
+        requestEditorAction(page, 'focus')
       },
     })),
   ])
@@ -123,13 +131,13 @@ export function editorActions(): readonly PageAction[] {
 /**
  * Returns one "Open example" action per example. The examples are loaded lazily on the first call.
  */
-export async function exampleActions({ lab }: Session): Promise<readonly PageAction[]> {
+export async function exampleActions({ page, lab }: Session): Promise<readonly PageAction[]> {
   const { examples } = await import('./examples')
   return examples.map((example) => ({
     id: `example ${example.id}`,
     label: `Open example: ${example.title}`,
     needs: 'lessons',
     group: `Examples · ${example.topic}`,
-    run: () => void openExampleTab(withWorkersOf(lab.get(), example)),
+    run: () => void openExampleTab(page, withWorkersOf(lab.get(), example)),
   }))
 }

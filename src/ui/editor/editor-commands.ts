@@ -1,37 +1,38 @@
+import type { Page } from '../session/owners/page'
 import { showManifest } from '../session/panel-order'
-import { useUi } from '../session/ui-state'
+import { notify, openDialog } from '../session/ui-state'
 import type { Example } from './examples/example'
-import { type EditorAction, useEditorRequests } from './requests'
-import { findTab, TABS_MAX, useTabs } from './tabs/tabs'
+import { type EditorAction, editorRequestsStore } from './requests'
+import { findTab, TABS_MAX, tabsStore } from './tabs/tabs'
 
 /** Opens the editor panel and queues an action, which runs as soon as the editor has loaded. */
-export function requestEditorAction(action: EditorAction): void {
-  showManifest()
-  useEditorRequests.getState().enqueue(action)
+export function requestEditorAction(page: Page, action: EditorAction): void {
+  showManifest(page)
+  editorRequestsStore(page).getState().enqueue(action)
 }
 
 /** Shows the editor and focuses its text, unless that would replace a queued action such as Apply. */
-export function focusEditor(): void {
-  requestEditorAction(useEditorRequests.getState().request ?? 'focus')
+export function focusEditor(page: Page): void {
+  requestEditorAction(page, editorRequestsStore(page).getState().request ?? 'focus')
 }
 
 /** Opens a manifest in a new tab and focuses it. Returns false if the tab limit is reached. */
-export function openInEditor(name: string, yaml: string, hint?: string): boolean {
-  showManifest()
-  const opened = useTabs.getState().open(name, yaml, hint)
-  if (opened) focusEditor()
-  else notifyTabLimit(name)
+export function openInEditor(page: Page, name: string, yaml: string, hint?: string): boolean {
+  showManifest(page)
+  const opened = tabsStore(page).getState().open(name, yaml, hint)
+  if (opened) focusEditor(page)
+  else notifyTabLimit(page, name)
   return opened
 }
 
-export function notifyTabLimit(name: string): void {
-  useUi.getState().notify(`${TABS_MAX} tabs are open. Close one of them, then open ${name}.`, 'bad')
+export function notifyTabLimit(page: Page, name: string): void {
+  notify(page, `${TABS_MAX} tabs are open. Close one of them, then open ${name}.`, 'bad')
 }
 
 /** Opens an empty tab and focuses it. */
-export function openNewTab(): void {
-  if (useTabs.getState().open('untitled.yaml', '')) requestEditorAction('focus')
-  else notifyTabLimit('a new one')
+export function openNewTab(page: Page): void {
+  if (tabsStore(page).getState().open('untitled.yaml', '')) requestEditorAction(page, 'focus')
+  else notifyTabLimit(page, 'a new one')
 }
 
 const NEW_CONTROLLER = `export const watches = { for: 'deployments' }
@@ -43,35 +44,35 @@ export async function reconcile({ namespace, name }, k8s) {
 }
 `
 
-export function openNewController(): void {
-  openInEditor('untitled.js', NEW_CONTROLLER)
+export function openNewController(page: Page): void {
+  openInEditor(page, 'untitled.js', NEW_CONTROLLER)
 }
 
 /** Opens the tab that the user closed last. */
-export function reopenTab(): void {
-  const { tabs, closed, reopen } = useTabs.getState()
-  focusEditor()
+export function reopenTab(page: Page): void {
+  const { tabs, closed, reopen } = tabsStore(page).getState()
+  focusEditor(page)
   if (tabs.length < TABS_MAX) reopen()
-  else notifyTabLimit(closed.at(-1)?.name ?? 'another')
+  else notifyTabLimit(page, closed.at(-1)?.name ?? 'another')
 }
 
-export function openExampleTab({ id, yaml, script, watch }: Example): boolean {
-  const isOpen = openInEditor(`${id}.yaml`, yaml, watch)
+export function openExampleTab(page: Page, { id, yaml, script, watch }: Example): boolean {
+  const isOpen = openInEditor(page, `${id}.yaml`, yaml, watch)
   if (!isOpen || !script) return isOpen
   // Under a new name, the script would start a second controller for the same objects.
-  const existing = findTab(`${id}.js`)
+  const existing = findTab(page, `${id}.js`)
   if (existing && existing.text !== script) {
-    useTabs.getState().rename(existing.id, `my-${id}.js`)
-    useUi.getState().notify(`The example needs the name ${id}.js, so your tab was renamed.`)
+    tabsStore(page).getState().rename(existing.id, `my-${id}.js`)
+    notify(page, `The example needs the name ${id}.js, so your tab was renamed.`)
   }
-  return openInEditor(`${id}.js`, script, watch)
+  return openInEditor(page, `${id}.js`, script, watch)
 }
 
-export function openUrlDialog(): void {
-  useUi.getState().openDialog('open-url')
+export function openUrlDialog(page: Page): void {
+  openDialog(page, 'open-url')
 }
 
-export function openGallery(): void {
-  showManifest()
-  useEditorRequests.getState().setGallery(true)
+export function openGallery(page: Page): void {
+  showManifest(page)
+  editorRequestsStore(page).getState().setGallery(true)
 }

@@ -7,12 +7,12 @@ import { editorLinkOf } from '../session/editor-link'
 import { useIsEngineLoaded } from '../session/engine-loaded'
 import { useHasRemedies } from '../session/has-remedies'
 import { useValue } from '../session/hooks'
-import { useScriptTab } from '../session/panel-order'
-import { useSession } from '../session/session'
+import { usePage, useSession } from '../session/owners/contexts'
+import { scriptTabStore } from '../session/panel-order'
 import { hidesExplanations, useSpoilers } from '../session/spoilers'
 import { awaitedIn, saveAwaited, useAwaited } from './awaited/awaited'
 import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
-import { appOf, useCharts } from './chart/charts'
+import { appOf, chartsStore, useCharts } from './chart/charts'
 import { EditorFooter } from './editor-footer'
 import { EditorView } from './editor-view'
 import { firstExample } from './examples/first'
@@ -20,7 +20,7 @@ import { HintText } from './examples/hint-text'
 import { useYamlWorkerStatus } from './monaco/checks'
 import { DriftNote } from './notes/drift-note'
 import { useNotes } from './notes/use-notes'
-import { type EditorAction, useEditorRequests } from './requests'
+import { type EditorAction, editorRequestsStore, useEditorRequests } from './requests'
 import type { FileRange } from './run/message'
 import { MessageList } from './run/message-list'
 import type { Preview } from './run/submit'
@@ -48,6 +48,7 @@ const SELECTION_DEBOUNCE_MS = 150
  * are listed below the text and link to their lines.
  */
 export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
+  const page = usePage()
   const editor = useRef<TextEditor>(undefined)
   const [previews, setPreviews] = useState<readonly Preview[]>()
   const [checked, setChecked] = useState(true)
@@ -56,7 +57,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const awaited = useAwaited((state) => state.awaited.find(({ tab }) => tab === active))
   const kind = useTabs((state) => textKind(activeTab(state)))
   const isController = useCapability('xray') && kind === 'script' && !awaited
-  useEffect(() => useScriptTab.setState({ isShown: isController }), [isController])
+  useEffect(() => scriptTabStore(page).setState({ isShown: isController }), [isController])
   const chart = useTabs((state) => activeTab(state).chart)
   const appDirectory = useTabs((state) => activeTab(state).app)
   const app = useCharts((state) => appOf(state, appDirectory))
@@ -79,12 +80,12 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
     if (!editor.current) return
     const action = take()
     if (action === 'format') runs.format()
-    else if (action === 'focus') focusText(awaitedIn(active)?.line)
-    else if (action === 'apply' && awaited) saveAwaited(awaited.tab)
+    else if (action === 'focus') focusText(awaitedIn(page, active)?.line)
+    else if (action === 'apply' && awaited) saveAwaited(page, awaited.tab)
     else if (action === 'apply-and-follow') runs.start('apply', { follow: true })
     else if (action) runs.start(action)
   }
-  useEffect(() => useEditorRequests.subscribe(handleRequest))
+  useEffect(() => editorRequestsStore(page).subscribe(handleRequest))
   // The first example has no errors to mark, so its Apply doesn't wait for Monaco's download.
   const isFirstExample = useTabs((state) => activeTab(state).text === firstExample.yaml)
   const appliesEarly = useIsEngineLoaded() && isFirstExample && !isReady && !awaited
@@ -95,7 +96,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const goTo = async (range: FileRange) => {
     if (!range.file) return editor.current?.goTo(range)
     const { openChartFile } = await import('./chart/chart-tabs')
-    const { charts = [] } = useCharts.getState()
+    const { charts = [] } = chartsStore(page.run).getState()
     if (await openChartFile(session, charts, range.file))
       requestAnimationFrame(() => editor.current?.goTo(range))
   }

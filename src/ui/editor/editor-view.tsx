@@ -1,11 +1,13 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
-import { useTypeScale } from '../base/presenter-mode'
-import { type Theme, useTheme } from '../base/theme/theme'
 import { useIsEngineLoaded } from '../session/engine-loaded'
+import { usePage } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import { useTypeScale } from '../session/view/presenter-mode'
+import { type Theme, useTheme } from '../session/view/theme'
 import { useEditorRequests } from './requests'
-import { useShownEditor } from './shown-editor'
+import { shownEditorStore } from './shown-editor'
 import { directoryOf } from './tabs/tab-storage'
-import { activeTab, useTabs } from './tabs/tabs'
+import { activeTab, tabsStore, useTabs } from './tabs/tabs'
 import { InterimText } from './text/interim-text'
 import { createPlainEditor } from './text/plain-editor'
 import { repairPastes } from './text/repair-pastes'
@@ -43,6 +45,7 @@ const plainModule: EditorModule = {
  * fails to start. Edits reach the tab store immediately and browser storage shortly after.
  */
 export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
+  const page = usePage()
   const container = useRef<HTMLDivElement>(null)
   const statusBar = useRef<HTMLDivElement>(null)
   const handlers = useRef(callbacks)
@@ -62,7 +65,7 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
   useEffect(() => {
     if (loaded || !isNeeded || !isEngineLoaded) return
     let isCurrent = true
-    loadEditor().then(
+    loadEditor(page).then(
       (module) => isCurrent && setLoaded(module),
       (error: unknown) => {
         if (!isCurrent) return
@@ -77,8 +80,8 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
   useEffect(() => {
     const element = container.current
     if (!loaded || !element || !statusBar.current) return
-    const { persistNow, persistSoon, cancel } = createPersister(editor)
-    const tab = activeTab(useTabs.getState())
+    const { persistNow, persistSoon, cancel } = createPersister(page, editor)
+    const tab = activeTab(tabsStore(page).getState())
     shownTabId.current = tab.id
     const created = loaded.create({
       container: element,
@@ -88,14 +91,14 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
       onFormat: () => handlers.current.onFormat(),
       onSelect: () => handlers.current.onSelect(),
       onChange: (id, text) => {
-        useTabs.getState().edit(id, { text })
+        tabsStore(page).getState().edit(id, { text })
         persistSoon(id)
         if (editor.current) handlers.current.onChecked(editor.current.isChecked())
       },
     })
     editor.current = created
-    useShownEditor.setState({ shown: { editor: created, tab: tab.id } })
-    const stopRepairing = repairPastes(element, created)
+    shownEditorStore(page).setState({ shown: { editor: created, tab: tab.id } })
+    const stopRepairing = repairPastes(page, element, created)
     handlers.current.onChecked(created.isChecked())
     handlers.current.onReady()
     addEventListener('pagehide', persistNow)
@@ -105,25 +108,25 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
       stopRepairing()
       removeEventListener('pagehide', persistNow)
       editor.current = undefined
-      useShownEditor.setState({ shown: undefined })
+      shownEditorStore(page).setState({ shown: undefined })
       created.dispose()
     }
   }, [loaded, editor])
   useEffect(() => {
     const current = editor.current
     if (!current || shownTabId.current === active) return
-    const { edit, persist } = useTabs.getState()
+    const { edit, persist } = tabsStore(page).getState()
     edit(shownTabId.current, { cursor: current.cursor() })
     persist(shownTabId.current)
     shownTabId.current = active
-    current.show(activeTab(useTabs.getState()))
-    useShownEditor.setState({ shown: { editor: current, tab: active } })
+    current.show(activeTab(tabsStore(page).getState()))
+    shownEditorStore(page).setState({ shown: { editor: current, tab: active } })
     handlers.current.onChecked(current.isChecked())
     handlers.current.onSelect()
   }, [active, editor])
   // A tab's language changes when it is renamed, or turns out to be a chart's file.
   useEffect(() => {
-    return useTabs.subscribe((state, before) => {
+    return tabsStore(page).subscribe((state, before) => {
       const [tab, old] = [activeTab(state), activeTab(before)]
       const isShown = tab.id === old.id && tab.id === shownTabId.current
       if (isShown && (tab.name !== old.name || directoryOf(tab) !== directoryOf(old)))
@@ -179,7 +182,7 @@ function TextPreview() {
  * Returns functions that persist the active tab to browser storage, either immediately (with its
  * cursor) or shortly after an edit.
  */
-function createPersister(editor: RefObject<TextEditor | undefined>) {
+function createPersister(page: Page, editor: RefObject<TextEditor | undefined>) {
   let timer: ReturnType<typeof setTimeout> | undefined
   let changedTabId = ''
   return {
@@ -191,11 +194,11 @@ function createPersister(editor: RefObject<TextEditor | undefined>) {
       changedTabId = tab
       timer ??= setTimeout(() => {
         timer = undefined
-        useTabs.getState().persist(changedTabId)
+        tabsStore(page).getState().persist(changedTabId)
       }, PERSIST_DELAY_MS)
     },
     persistNow() {
-      const { active, edit, persist } = useTabs.getState()
+      const { active, edit, persist } = tabsStore(page).getState()
       const cursor = editor.current?.cursor()
       if (cursor) edit(active, { cursor })
       persist(active)
@@ -203,13 +206,17 @@ function createPersister(editor: RefObject<TextEditor | undefined>) {
   }
 }
 
-async function loadEditor(): Promise<EditorModule> {
+async function loadEditor(page: Page): Promise<EditorModule> {
   const [{ createManifestEditor, setEditorTheme }, { disposeModelsExcept }, { prepareMonaco }] =
     await Promise.all([
       import('./monaco/manifest-editor'),
       import('./monaco/models'),
       import('./monaco/monaco'),
     ])
-  await prepareMonaco()
-  return { create: createManifestEditor, setTheme: setEditorTheme, disposeModelsExcept }
+  await prepareMonaco(page)
+  return {
+    create: (options) => createManifestEditor(page, options),
+    setTheme: setEditorTheme,
+    disposeModelsExcept,
+  }
 }

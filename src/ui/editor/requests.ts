@@ -1,4 +1,4 @@
-import { pageStore } from '../base/stores'
+import { pageStore } from '../session/owners/stores'
 
 /** An action that any part of the page can request from the editor. */
 export type EditorAction = 'apply' | 'apply-and-follow' | 'dry-run' | 'delete' | 'format' | 'focus'
@@ -14,7 +14,7 @@ interface EditorRequests {
   setGallery(open: boolean): void
 }
 
-export const useEditorRequests = pageStore<EditorRequests>((set, get) => ({
+export const editorRequestsStore = pageStore<EditorRequests>((set, get) => ({
   galleryOpen: false,
   enqueue: (request) => set({ request }),
   take() {
@@ -24,3 +24,4 @@ export const useEditorRequests = pageStore<EditorRequests>((set, get) => ({
   },
   setGallery: (galleryOpen) => set({ galleryOpen }),
 }))
+export const useEditorRequests = editorRequestsStore.use

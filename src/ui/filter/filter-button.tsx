@@ -2,14 +2,16 @@ import { SlidersHorizontal } from 'lucide-react'
 import { Suspense, useRef } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { isFiltering, useFilter } from '../session/filter-state'
-import { useSearchTools } from './search-tools'
+import { useSession } from '../session/owners/contexts'
+import { searchToolsStore, useSearchTools } from './search-tools'
 
 const FilterPanel = lazyComponent(() => import('./filter-panel'))
 
 /** The button that opens the filter panel for namespaces, labels, kinds and pod states. */
 export function FilterButton() {
+  const session = useSession()
   const open = useSearchTools((state) => state.isFilterOpen)
-  const setOpen = (isFilterOpen: boolean) => useSearchTools.setState({ isFilterOpen })
+  const setOpen = (isFilterOpen: boolean) => searchToolsStore(session).setState({ isFilterOpen })
   const button = useRef<HTMLButtonElement>(null)
   const active = useFilter(isFiltering)
   return (

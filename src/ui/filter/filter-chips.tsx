@@ -10,7 +10,7 @@ import { stateWords } from '../marks/state-words'
 import { derive } from '../session/derive'
 import { type FilterValues, useFilter } from '../session/filter-state'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { useView } from '../session/view-settings'
 
 interface Chip {

@@ -10,7 +10,7 @@ import { stateWords } from '../marks/state-words'
 import { type FilterValues, isFiltering, useFilter } from '../session/filter-state'
 import { useValue } from '../session/hooks'
 import { namespaceNames } from '../session/namespace-names'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { useView } from '../session/view-settings'
 
 interface Props {

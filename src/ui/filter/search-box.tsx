@@ -2,16 +2,17 @@ import { ListFilter, Search } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { goTo } from '../commands/go-to'
 import { useFilter } from '../session/filter-state'
-import { useSession } from '../session/session'
+import { usePage, useSession } from '../session/owners/contexts'
 import { useView } from '../session/view-settings'
 import { type SearchResult, searchByName } from './search'
-import { openSearch, useSearchTools } from './search-tools'
+import { openSearch, searchToolsStore, useSearchTools } from './search-tools'
 
 /**
  * The search box above the stage, which finds machines and objects by name. Arrow keys and Enter go
  * to a result; the last option filters the stage by the search text.
  */
 export function SearchBox() {
+  const page = usePage()
   const session = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
   const setFilter = useFilter((state) => state.set)
@@ -38,7 +39,7 @@ export function SearchBox() {
   }
   const choose = (index: number) => {
     const result = found[index]
-    if (result) goTo(result.subject)
+    if (result) goTo(page, result.subject)
     else setFilter({ text: text.trim() })
     setText('')
     close()
@@ -83,11 +84,11 @@ export function SearchBox() {
         }}
         onFocus={() => {
           setOpen(true)
-          openSearch()
+          openSearch(session)
         }}
         onBlur={() => {
           close()
-          useSearchTools.setState({ isSearching: false })
+          searchToolsStore(session).setState({ isSearching: false })
         }}
         onKeyDown={onKeyDown}
       />

@@ -1,4 +1,5 @@
-import { sessionStore } from '../base/stores'
+import { sessionStore } from '../session/owners/stores'
+import type { Session } from '../session/session'
 
 interface SearchTools {
   /** Whether the user has opened Search or Filter. A small cluster shows their controls only then. */
@@ -8,16 +9,17 @@ interface SearchTools {
   readonly isFilterOpen: boolean
 }
 
-export const useSearchTools = sessionStore<SearchTools>(() => ({
+export const searchToolsStore = sessionStore<SearchTools>(() => ({
   isRequested: false,
   isSearching: false,
   isFilterOpen: false,
 }))
+export const useSearchTools = searchToolsStore.use
 
-export function openSearch(): void {
-  useSearchTools.setState({ isRequested: true, isSearching: true })
+export function openSearch(session: Session): void {
+  searchToolsStore(session).setState({ isRequested: true, isSearching: true })
 }
 
-export function openFilter(): void {
-  useSearchTools.setState({ isRequested: true, isFilterOpen: true })
+export function openFilter(session: Session): void {
+  searchToolsStore(session).setState({ isRequested: true, isFilterOpen: true })
 }

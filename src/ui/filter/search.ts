@@ -3,7 +3,7 @@ import type { MachineState } from '../../lab/state'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { pathOf, subjectOfPath } from '../session/object-path'
 import type { Session } from '../session/session'
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 
 /** A machine or object whose name matches the search. */
 export interface SearchResult {

@@ -2,14 +2,16 @@
 import { useEffect } from 'react'
 import type { CloseUp } from '../../lab/stage-direction'
 import type { StoryRow } from '../../lab/story'
-import { pageStore } from '../base/stores'
 import { Toggle } from '../base/toggle'
-import { direct, useDirection } from '../session/direction-state'
+import { direct, directionStore, useDirection } from '../session/direction-state'
 import { targetOfObject } from '../session/object-path'
+import { usePage } from '../session/owners/contexts'
+import { pageStore } from '../session/owners/stores'
 import { useStory } from '../session/story-state'
-import { usePlayback } from './playback-state'
+import { playbackStore } from './playback-state'
 
-const useActorCloseUp = pageStore(() => ({ isOn: false }))
+const actorCloseUpStore = pageStore(() => ({ isOn: false }))
+const useActorCloseUp = actorCloseUpStore.use
 
 /**
  * Returns the close-up that shows a row. A kubelet's work is shown by its pod, kube-proxy's by its
@@ -43,32 +45,34 @@ function closeUpOfRow({ from, to, object, reconciled, isRefused }: StoryRow): Cl
 }
 
 export function useFollowDirection(): void {
+  const page = usePage()
   const { isOn } = useActorCloseUp()
   const ownsMoment = useStory((state) => state.ownsMoment)
   const number = useStory((state) => state.arrow?.number)
   useEffect(() => {
     // Only Machines shows components.
-    const open = isOn ? useDirection.getState().follow?.open : undefined
-    const isDirecting = ownsMoment || useDirection.getState().follow?.open
-    if (isDirecting) direct('follow', { view: 'machines', focus: [], open })
+    const open = isOn ? directionStore(page).getState().follow?.open : undefined
+    const isDirecting = ownsMoment || directionStore(page).getState().follow?.open
+    if (isDirecting) direct(page, 'follow', { view: 'machines', focus: [], open })
   }, [ownsMoment, isOn])
   useEffect(() => {
     // Between two rows there is no arrow, and the last close-up stays.
-    const row = isOn && number && usePlayback.getState().story?.rows[number - 1]
-    if (row) direct('follow', { view: 'machines', focus: [], open: closeUpOfRow(row) })
+    const row = isOn && number && playbackStore(page).getState().story?.rows[number - 1]
+    if (row) direct(page, 'follow', { view: 'machines', focus: [], open: closeUpOfRow(row) })
   }, [isOn, number])
   const isClosedByUser = useDirection(({ follow, shown }) => !!follow?.open && !shown.open)
   useEffect(() => {
-    if (isClosedByUser) useActorCloseUp.setState({ isOn: false })
+    if (isClosedByUser) actorCloseUpStore(page).setState({ isOn: false })
   }, [isClosedByUser])
-  useEffect(() => () => direct('follow', undefined), [])
+  useEffect(() => () => direct(page, 'follow', undefined), [])
 }
 
 export function CloseUpToggle() {
+  const page = usePage()
   const { isOn } = useActorCloseUp()
   return (
     <div className="px-3 py-1.5">
-      <Toggle isOn={isOn} onChange={(next) => useActorCloseUp.setState({ isOn: next })}>
+      <Toggle isOn={isOn} onChange={(next) => actorCloseUpStore(page).setState({ isOn: next })}>
         Show close-ups
       </Toggle>
     </div>

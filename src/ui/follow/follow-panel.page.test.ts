@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { withoutAddOns } from '../../lab/spec'
 import { web } from '../../testing/page/manifests'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 
 const spec = { ...withoutAddOns, masters: 1 }
 
-let page: Page
+let page: TestPage
 
 /** Waits until the panel is at a row, counted from 0, and the stage shows that row's moment. */
 const showsRow = (position: number) =>

@@ -5,15 +5,17 @@ import type { StoryRequest } from '../../lab/story'
 import { IconButton } from '../base/icon-button'
 import { stepStory } from '../commands/story'
 import { useCapability } from '../session/capabilities'
-import { useStory } from '../session/story-state'
+import { usePage } from '../session/owners/contexts'
+import { storyStore, useStory } from '../session/story-state'
 import { CloseUpToggle } from './actor-close-up'
 import { InferenceNote } from './inference-note'
-import { hasLastRow, usePlayback } from './playback-state'
+import { hasLastRow, playbackStore, usePlayback } from './playback-state'
 import { StoryList } from './story-list'
 import { missingText, originText, questionText } from './story-text'
 
 /** The panel that shows what an action caused (Follow), or what led to an object (Why). */
 export default function FollowPanel() {
+  const page = usePage()
   const request = useStory((state) => state.request)
   const { story, isMoving, position } = usePlayback()
   const isLoaded = usePlayback((state) => state.isLoaded && state.request === request)
@@ -39,7 +41,7 @@ export default function FollowPanel() {
             {story?.title}
           </span>
         </h2>
-        <IconButton icon={X} label={`Close ${name}`} onClick={useStory.getState().close} />
+        <IconButton icon={X} label={`Close ${name}`} onClick={storyStore(page).getState().close} />
       </header>
       {origin && <p className="follow-note">{origin}</p>}
       {story?.origin === 'inferred' && <InferenceNote story={story} />}
@@ -58,23 +60,24 @@ export default function FollowPanel() {
   )
 }
 
-/** The request for which the panel has taken the focus, so that a remount doesn't take it again. */
-let focusedRequest: StoryRequest | undefined
+/** The requests for which the panel has taken the focus, so that a remount doesn't take it again. */
+const focusedRequests = new WeakSet<StoryRequest>()
 
 /** The buttons use `aria-disabled`, because a disabled button would lose the keyboard focus. */
 function Controls({ request }: { readonly request: StoryRequest }) {
+  const page = usePage()
   const { story, position, end, isPlaying, stop } = usePlayback()
   const isLast = hasLastRow(request.question, end)
   const isAtEnd = isLast && position >= (story?.rows.length ?? 0)
   useEffect(() => {
-    if (focusedRequest === request) return
-    focusedRequest = request
+    if (focusedRequests.has(request)) return
+    focusedRequests.add(request)
     const control = request.question === 'why' ? 'follow-row' : 'follow-next'
     document.querySelector<HTMLElement>(`[data-testid="${control}"]`)?.focus()
   }, [request])
   const play = () => {
-    usePlayback.setState({ isPlaying: true })
-    stepStory(isAtEnd ? 0 : 'next')
+    playbackStore(page).setState({ isPlaying: true })
+    stepStory(page, isAtEnd ? 0 : 'next')
   }
   const playLabel = isAtEnd ? 'Play all' : 'Play the rest'
   const PlayIcon = isPlaying ? Square : Play
@@ -85,7 +88,7 @@ function Controls({ request }: { readonly request: StoryRequest }) {
         className="btn"
         data-testid="follow-back"
         aria-disabled={position === 0}
-        onClick={() => position > 0 && stepStory('back')}
+        onClick={() => position > 0 && stepStory(page, 'back')}
       >
         <ArrowLeft size={14} aria-hidden /> Back
       </button>
@@ -94,7 +97,7 @@ function Controls({ request }: { readonly request: StoryRequest }) {
         className="btn btn-primary"
         data-testid="follow-next"
         aria-disabled={isAtEnd}
-        onClick={() => !isAtEnd && stepStory('next')}
+        onClick={() => !isAtEnd && stepStory(page, 'next')}
       >
         Next <ArrowRight size={14} aria-hidden />
       </button>

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import type { Story, StoryRow } from '../../lab/story'
 import { stepStory } from '../commands/story'
-import type { Session } from '../session/session'
-import { useStory } from '../session/story-state'
+import { sessionWith } from '../session/session-fixture'
+import { storyStore } from '../session/story-state'
 import { LiveStoryPlayer } from './live-story-player'
-import { usePlayback } from './playback-state'
+import { playbackStore } from './playback-state'
 
 function rowOf(key: string): StoryRow {
   const place = { type: 'machine', machine: key } as const
@@ -29,23 +29,27 @@ it('marks rows without a clock, and stays on the current row while the story gro
     rows: keys.map(rowOf),
   })
   // The lab has no commands, so a call to its clock would throw.
-  const session = { engine: { lab: { story } } } as unknown as Session
+  const session = sessionWith({ engine: { lab: { story } } })
+  const { page } = session
   const anchor = { type: 'step', id: 1 } as const
-  useStory.getState().follow(anchor)
+  storyStore(page).getState().follow(anchor)
   const player = new LiveStoryPlayer({ question: 'follow', anchor }, session)
   await player.open()
-  expect(usePlayback.getState()).toMatchObject({ position: 2, listedCount: 2, end: 'live' })
-  stepStory('back')
-  expect(useStory.getState().arrow).toMatchObject({ number: 2, from: { machine: 'c' } })
+  expect(playbackStore(page).getState()).toMatchObject({ position: 2, listedCount: 2, end: 'live' })
+  stepStory(page, 'back')
+  expect(storyStore(page).getState().arrow).toMatchObject({ number: 2, from: { machine: 'c' } })
   keys = ['a', 'b', 'c']
   await expect
     .poll(() => {
       player.sync()
-      return useStory.getState().arrow
+      return storyStore(page).getState().arrow
     })
     .toMatchObject({ number: 3, from: { machine: 'c' } })
-  stepStory('next')
-  stepStory('next')
-  expect([usePlayback.getState().position, useStory.getState().arrow]).toEqual([3, undefined])
+  stepStory(page, 'next')
+  stepStory(page, 'next')
+  expect([playbackStore(page).getState().position, storyStore(page).getState().arrow]).toEqual([
+    3,
+    undefined,
+  ])
   player.close()
 })

@@ -1,9 +1,9 @@
 import type { StoryRequest } from '../../lab/story'
-import { announce } from '../base/announce'
-import { useStoryControl } from '../commands/story'
+import { storyControlStore } from '../commands/story'
 import type { Session } from '../session/session'
-import { useStory } from '../session/story-state'
-import { type Playback, type Player, targetOf, usePlayback } from './playback-state'
+import { storyStore } from '../session/story-state'
+import { announce } from '../session/view/announce'
+import { type Playback, type Player, playbackStore, targetOf } from './playback-state'
 import { endText } from './story-text'
 
 /** After a load, the player waits this many times its duration, so that a large story can't block the page. */
@@ -28,11 +28,14 @@ export class LiveStoryPlayer implements Player {
 
   /** Loads the story, and starts in the present, after the last row. */
   open(): Promise<void> {
-    const stop = () => usePlayback.setState({ isPlaying: false })
-    const initial = { ...usePlayback.getInitialState(), request: this.#request }
-    usePlayback.setState({ ...initial, source: this.#session, stop }, true)
-    useStoryControl.setState({ moves: [] })
-    this.#unsubscribe = useStoryControl.subscribe(() => this.#takeMoves())
+    const stop = () => playbackStore(this.#session.page).setState({ isPlaying: false })
+    const initial = {
+      ...playbackStore(this.#session.page).getInitialState(),
+      request: this.#request,
+    }
+    playbackStore(this.#session.page).setState({ ...initial, source: this.#session, stop }, true)
+    storyControlStore(this.#session.page).setState({ moves: [] })
+    this.#unsubscribe = storyControlStore(this.#session.page).subscribe(() => this.#takeMoves())
     return this.#load()
   }
 
@@ -42,7 +45,7 @@ export class LiveStoryPlayer implements Player {
   }
 
   sync(): void {
-    const { isLoaded, story } = usePlayback.getState()
+    const { isLoaded, story } = playbackStore(this.#session.page).getState()
     const isDue = isLoaded && performance.now() >= this.#nextLoadMs
     if (isDue && (this.#request.question === 'follow' || !story)) void this.#load()
   }
@@ -53,37 +56,48 @@ export class LiveStoryPlayer implements Player {
     const loaded = await this.#session.engine.lab.story(this.#request)
     this.#nextLoadMs = startedMs + COOLDOWN_FACTOR * (performance.now() - startedMs)
     if (!this.#unsubscribe) return
-    const before = usePlayback.getState()
+    const before = playbackStore(this.#session.page).getState()
     const story = loaded ?? before.story
     const rows = story?.rows ?? []
     const currentKey = before.story?.rows[before.position]?.key
     const index = rows.findIndex(({ key }) => key === currentKey)
     const position = index < 0 ? rows.length : index
     const end: Playback['end'] = story?.isFull ? 'full' : 'live'
-    usePlayback.setState({ story, isLoaded: true, listedCount: rows.length, position, end })
+    playbackStore(this.#session.page).setState({
+      story,
+      isLoaded: true,
+      listedCount: rows.length,
+      position,
+      end,
+    })
     if (position !== before.position) this.#markRow()
   }
 
   #takeMoves(): void {
-    const { moves } = useStoryControl.getState()
+    const { moves } = storyControlStore(this.#session.page).getState()
     if (moves.length === 0) return
-    useStoryControl.setState({ moves: [] })
-    const { story, isPlaying, end, ...playback } = usePlayback.getState()
+    storyControlStore(this.#session.page).setState({ moves: [] })
+    const { story, isPlaying, end, ...playback } = playbackStore(this.#session.page).getState()
     const rows = story?.rows ?? []
     let { position } = playback
     for (const move of moves)
       position = Math.max(0, Math.min(rows.length, targetOf(move, position)))
     const row = rows[position]
-    usePlayback.setState({ position, isPlaying: isPlaying && row !== undefined })
-    useStory.setState({ ownsMoment: true })
+    playbackStore(this.#session.page).setState({
+      position,
+      isPlaying: isPlaying && row !== undefined,
+    })
+    storyStore(this.#session.page).setState({ ownsMoment: true })
     this.#markRow()
-    if (row) announce(`Step ${position + 1}. ${row.actor} ${row.text}`)
-    else announce(endText(this.#request.question, end))
+    if (row) announce(this.#session.page, `Step ${position + 1}. ${row.actor} ${row.text}`)
+    else announce(this.#session.page, endText(this.#request.question, end))
   }
 
   #markRow(): void {
-    const { story, position } = usePlayback.getState()
+    const { story, position } = playbackStore(this.#session.page).getState()
     const row = story?.rows[position]
-    useStory.setState({ arrow: row && { from: row.from, to: row.to, number: position + 1 } })
+    storyStore(this.#session.page).setState({
+      arrow: row && { from: row.from, to: row.to, number: position + 1 },
+    })
   }
 }

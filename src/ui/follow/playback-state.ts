@@ -1,6 +1,6 @@
 import type { NextRowResult, Story, StoryRequest, StoryRow } from '../../lab/story'
-import { pageStore } from '../base/stores'
 import type { StoryMove } from '../commands/story'
+import { pageStore } from '../session/owners/stores'
 import type { Session } from '../session/session'
 
 /** Loads one story, performs the user's moves in it, and publishes its `Playback`. */
@@ -44,13 +44,14 @@ export interface Playback {
   stop?(): void
 }
 
-export const usePlayback = pageStore<Playback>(() => ({
+export const playbackStore = pageStore<Playback>(() => ({
   isLoaded: false,
   position: 0,
   listedCount: 0,
   isMoving: false,
   isPlaying: false,
 }))
+export const usePlayback = playbackStore.use
 
 /** Whether Next can't lead beyond the known rows. */
 export function hasLastRow(question: StoryRequest['question'], end: Playback['end']): boolean {

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { Evidence, FieldChange, StepDetails, StoryRow } from '../../lab/story'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { usePlayback } from './playback-state'
 import { RequestStages } from './request-stages'
 

@@ -1,8 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
-import { stepStory, useStoryControl } from '../commands/story'
+import { stepStory, storyControlStore } from '../commands/story'
 import { supports } from '../session/capabilities'
-import { useVisit } from '../session/runs/visit'
-import { type Session, useSession } from '../session/session'
+import { usePage, useSession } from '../session/owners/contexts'
+import { endVisit } from '../session/runs/visit'
+import type { Session } from '../session/session'
 import { useStory } from '../session/story-state'
 import { useFollowDirection } from './actor-close-up'
 import { LiveStoryPlayer } from './live-story-player'
@@ -42,22 +43,23 @@ export default function StoryDriver(): null {
 
 /** Returns to the session in which the panel was opened, and to its speed at that time. */
 async function resume(session: Session): Promise<void> {
-  const { resumeSpeed: speed } = useStoryControl.getState()
-  useStoryControl.setState({ resumeSpeed: undefined })
+  const { resumeSpeed: speed } = storyControlStore(session.page).getState()
+  storyControlStore(session.page).setState({ resumeSpeed: undefined })
   if (session.ended.aborted) return
-  const { present, returnToPresent } = useVisit.getState()
-  if (present === session) await returnToPresent?.()
+  const { run } = session.page
+  if (run.present === session) endVisit(run)
   if (speed === undefined || session.lab.get()?.speed !== 0) return
   await session.engine.lab.command([{ type: 'speed', speed }]).catch(() => [])
 }
 
 function useAutoplay(): void {
+  const page = usePage()
   const isDue = usePlayback(({ isPlaying, isMoving }) => isPlaying && !isMoving)
   const position = usePlayback((state) => state.position)
   // biome-ignore lint/correctness/useExhaustiveDependencies: each row restarts the timer
   useEffect(() => {
     if (!isDue) return
-    const timer = setTimeout(() => stepStory('next'), ROW_DURATION_MS)
+    const timer = setTimeout(() => stepStory(page, 'next'), ROW_DURATION_MS)
     return () => clearTimeout(timer)
   }, [isDue, position])
 }

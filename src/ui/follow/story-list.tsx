@@ -5,8 +5,8 @@ import { clockText, durationText } from '../base/time'
 import { Unbroken } from '../base/unbroken'
 import { stepStory } from '../commands/story'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
-import { useStory } from '../session/story-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import { storyStore } from '../session/story-state'
 import { hasLastRow, usePlayback } from './playback-state'
 import { RowDetails } from './row-details'
 import { coarseGapText, endText, gapText } from './story-text'
@@ -18,6 +18,7 @@ type Question = StoryRequest['question']
 
 /** The story's numbered rows, and after them an entry for the present. */
 export function StoryList({ question }: { readonly question: Question }) {
+  const page = usePage()
   const { story, earlierRows, position, listedCount, isMoving } = usePlayback()
   const all = story?.rows ?? []
   const rows = all.slice(0, listedCount).map((row, index) => earlierRows?.[index] ?? row)
@@ -25,7 +26,7 @@ export function StoryList({ question }: { readonly question: Question }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: these change which entry must be visible
   useLayoutEffect(() => {
     // Why opens in the present, but is read from its first cause.
-    if (question === 'why' && !useStory.getState().ownsMoment) return
+    if (question === 'why' && !storyStore(page).getState().ownsMoment) return
     const current = list.current?.querySelector('[data-current="true"]')
     current?.nextElementSibling?.scrollIntoView({ block: 'nearest' })
     current?.scrollIntoView({ block: 'nearest' })
@@ -49,6 +50,7 @@ interface RowProps {
 }
 
 function Row({ row, index, previous, position }: RowProps) {
+  const page = usePage()
   const isCurrent = index === position
   const isInferred = usePlayback(({ story }) => story?.origin === 'inferred')
   const formatGap = isInferred ? coarseGapText : gapText
@@ -64,7 +66,7 @@ function Row({ row, index, previous, position }: RowProps) {
         className="follow-sentence"
         data-testid="follow-row"
         aria-current={isCurrent ? 'step' : undefined}
-        onClick={() => stepStory(index)}
+        onClick={() => stepStory(page, index)}
       >
         <span className="follow-number">{index + 1}</span>
         <span className="min-w-0">
@@ -88,6 +90,7 @@ interface EndProps {
 }
 
 function End({ question, index, isPresent }: EndProps) {
+  const page = usePage()
   const { position, end, waitingSince } = usePlayback()
   const isCurrent = position >= index
   const isOver = isPresent && hasLastRow(question, end)
@@ -99,7 +102,7 @@ function End({ question, index, isPresent }: EndProps) {
         className="follow-sentence"
         data-testid="follow-end"
         aria-current={isCurrent ? 'step' : undefined}
-        onClick={() => stepStory(index)}
+        onClick={() => stepStory(page, index)}
       >
         <span className="follow-number">
           {isOver ? <Check size={12} aria-hidden /> : index + 1}

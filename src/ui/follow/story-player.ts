@@ -2,13 +2,15 @@
 import type { Moment } from '../../lab/moment'
 import type { RunHistory } from '../../lab/run'
 import type { StoryRequest, StoryRow } from '../../lab/story'
-import { announce } from '../base/announce'
-import { pauseForStory, useStoryControl } from '../commands/story'
+import { pauseForStory, storyControlStore } from '../commands/story'
 import { openMoment } from '../session/moments/recorded-session'
-import { historyUntil, useVisit } from '../session/runs/visit'
+import type { Page } from '../session/owners/page'
+import type { Run } from '../session/owners/run'
+import { cancelReplay, endVisit, historyUntil, replayHistory, visit } from '../session/runs/visit'
 import type { Session } from '../session/session'
-import { type StoryArrow, useStory } from '../session/story-state'
-import { hasLastRow, type Playback, type Player, targetOf, usePlayback } from './playback-state'
+import { type StoryArrow, storyStore } from '../session/story-state'
+import { announce } from '../session/view/announce'
+import { hasLastRow, type Playback, type Player, playbackStore, targetOf } from './playback-state'
 import { endText } from './story-text'
 
 /** The shortest interval between two reads of a story while the clock runs. */
@@ -19,6 +21,8 @@ const REFRESH_INTERVAL_MS = 300
  * The session that was shown when the story opened is its source: only there does the story grow.
  */
 export class StoryPlayer implements Player {
+  readonly #page: Page
+  readonly #run: Run
   readonly #request: StoryRequest
   readonly #closed = new AbortController()
   #source: Session
@@ -41,6 +45,8 @@ export class StoryPlayer implements Player {
   #refreshTimer: ReturnType<typeof setTimeout> | undefined
 
   constructor(request: StoryRequest, session: Session) {
+    this.#page = session.page
+    this.#run = session.page.run
     this.#request = request
     this.#source = session
     this.#shown = session
@@ -48,13 +54,13 @@ export class StoryPlayer implements Player {
 
   /** Loads the story. Follow then goes to its first row, while Why stays in the present. */
   open(): Promise<void> {
-    const initial = { ...usePlayback.getInitialState(), request: this.#request }
-    usePlayback.setState({ ...initial, stop: () => this.stop() }, true)
+    const initial = { ...playbackStore(this.#page).getInitialState(), request: this.#request }
+    playbackStore(this.#page).setState({ ...initial, stop: () => this.stop() }, true)
     this.#setSource(this.#source)
-    useStoryControl.setState({ moves: [] })
-    const unsubscribe = useStoryControl.subscribe(() => void this.#run())
+    storyControlStore(this.#page).setState({ moves: [] })
+    const unsubscribe = storyControlStore(this.#page).subscribe(() => void this.#drainMoves())
     this.#closed.signal.addEventListener('abort', unsubscribe)
-    return this.#run(async () => {
+    return this.#drainMoves(async () => {
       const { question, anchor } = this.#request
       if (question === 'follow') this.#time = await pauseForStory(this.#shown)
       const story = await this.#source.engine.lab.story(this.#request)
@@ -75,11 +81,11 @@ export class StoryPlayer implements Player {
   /** Cancels the current move and the queued ones. */
   stop(): void {
     this.#publish({ isPlaying: false })
-    useStoryControl.setState({ moves: [] })
+    storyControlStore(this.#page).setState({ moves: [] })
     if (!this.#isBusy) return
     this.#isCancelled = true
     this.#shown.engine.lab.cancel()
-    useVisit.getState().cancelReplay?.()
+    cancelReplay(this.#run)
   }
 
   /** Handles a change of the shown session or of its clock that the player didn't make. */
@@ -101,21 +107,24 @@ export class StoryPlayer implements Player {
     if (this.#request.question === 'why') return
     this.#refreshTimer ??= setTimeout(() => {
       this.#refreshTimer = undefined
-      void this.#run(() => this.#refresh())
+      void this.#drainMoves(() => this.#refresh())
     }, REFRESH_INTERVAL_MS)
   }
 
   get #rows(): readonly StoryRow[] {
-    return usePlayback.getState().story?.rows ?? []
+    return playbackStore(this.#page).getState().story?.rows ?? []
   }
 
   /** Runs `job` and then the queued moves. Does nothing while an earlier call is still running. */
-  async #run(job?: () => Promise<void>): Promise<void> {
+  async #drainMoves(job?: () => Promise<void>): Promise<void> {
     if (this.#isBusy) return
     this.#isBusy = true
     try {
       await job?.()
-      while (useStoryControl.getState().moves.length > 0 && !this.#closed.signal.aborted) {
+      while (
+        storyControlStore(this.#page).getState().moves.length > 0 &&
+        !this.#closed.signal.aborted
+      ) {
         await this.#goTo(this.#takeMoves())
       }
     } catch (error) {
@@ -129,26 +138,30 @@ export class StoryPlayer implements Player {
 
   /** Takes the queued moves within the known rows, so that only the last is shown. Returns the target. */
   #takeMoves(): number {
-    const moves = [...useStoryControl.getState().moves]
+    const moves = [...storyControlStore(this.#page).getState().moves]
     const count = this.#rows.length
-    let target = usePlayback.getState().position
+    let target = playbackStore(this.#page).getState().position
     do target = Math.max(0, Math.min(count, targetOf(moves.shift()!, target)))
     while (moves.length > 0 && target < count)
-    useStoryControl.setState({ moves })
+    storyControlStore(this.#page).setState({ moves })
     return target
   }
 
   async #refresh(): Promise<void> {
-    if (this.#shown !== this.#source || usePlayback.getState().position < this.#rows.length) return
+    if (
+      this.#shown !== this.#source ||
+      playbackStore(this.#page).getState().position < this.#rows.length
+    )
+      return
     const story = await this.#source.engine.lab.story(this.#request)
     if (!story) return
     const count = story.rows.length
-    const end = count > this.#rows.length ? undefined : usePlayback.getState().end
+    const end = count > this.#rows.length ? undefined : playbackStore(this.#page).getState().end
     this.#publish({ story, position: count, listedCount: count, end })
   }
 
   async #goTo(index: number): Promise<void> {
-    const before = usePlayback.getState()
+    const before = playbackStore(this.#page).getState()
     this.#isCancelled = false
     this.#publish({ position: index, isMoving: true })
     this.#publishToStage({ ownsMoment: true })
@@ -164,9 +177,9 @@ export class StoryPlayer implements Player {
     const listedCount = Math.max(before.listedCount, Math.min(index + 1, this.#rows.length))
     this.#publish({ earlierRows, listedCount, isMoving: false })
     this.#publishToStage({ arrow: row && { from: row.from, to: row.to, number: index + 1 } })
-    const { end } = usePlayback.getState()
-    if (row) announce(`Step ${index + 1}. ${row.actor} ${row.text}`)
-    else announce(endText(this.#request.question, end))
+    const { end } = playbackStore(this.#page).getState()
+    if (row) announce(this.#page, `Step ${index + 1}. ${row.actor} ${row.text}`)
+    else announce(this.#page, endText(this.#request.question, end))
   }
 
   /** Moves the cluster to a known row's moment. Returns false if the user cancelled the replay. */
@@ -180,10 +193,9 @@ export class StoryPlayer implements Player {
       return moment === this.#time || this.#advance(index)
     }
     const recorded = await this.#findMoment(index, history)
-    const { startEngine } = useVisit.getState()
-    if (!recorded || !startEngine) return false
+    if (!recorded) return false
     this.#recordedRows = recorded.story?.rows
-    return this.#show(await openMoment(recorded, startEngine), recorded.past.time)
+    return this.#show(await openMoment(this.#page, recorded), recorded.past.time)
   }
 
   /** If a row wasn't recorded, one replay records all rows. Undefined if that is cancelled or fails. */
@@ -199,18 +211,20 @@ export class StoryPlayer implements Player {
     const { question, anchor } = this.#request
     const plan = { times, anchor: question === 'follow' ? anchor : undefined }
     this.#archive?.close()
-    this.#archive = await useVisit
-      .getState()
-      .replay?.(historyUntil(history.inputs, times.at(-1)!), plan)
+    this.#archive = await replayHistory(
+      this.#run,
+      historyUntil(history.inputs, times.at(-1)!),
+      plan,
+    )
     return read(this.#archive)
   }
 
   /** Moves the cluster to the present, where Follow waits for another row. */
   async #showEnd(): Promise<boolean> {
     if (!(await this.#showSource())) return false
-    const { end } = usePlayback.getState()
+    const { end } = playbackStore(this.#page).getState()
     if (!hasLastRow(this.#request.question, end)) await this.#advance(this.#rows.length)
-    if (usePlayback.getState().position >= this.#rows.length) this.stop()
+    if (playbackStore(this.#page).getState().position >= this.#rows.length) this.stop()
     return true
   }
 
@@ -219,11 +233,11 @@ export class StoryPlayer implements Player {
     if (this.#shown === this.#source) return true
     const history = await this.#readHistory()
     if (this.#source.ended.aborted) {
-      const replayed = !this.#isCancelled && (await useVisit.getState().replay?.(history))
+      const replayed = !this.#isCancelled && (await replayHistory(this.#run, history))
       if (!replayed || !(await this.#show(replayed, history.time))) return false
       this.#setSource(this.#shown)
     } else {
-      await useVisit.getState().returnToPresent?.()
+      endVisit(this.#run)
       this.#shown = this.#source
       this.#time = await pauseForStory(this.#source)
     }
@@ -255,7 +269,7 @@ export class StoryPlayer implements Player {
 
   async #show(session: Session, time: number): Promise<boolean> {
     if (this.#isCancelled) session.close()
-    else await useVisit.getState().show?.(session)
+    else visit(this.#run, session)
     if (session.ended.aborted) return false
     this.#shown = session
     this.#time = time
@@ -293,10 +307,10 @@ export class StoryPlayer implements Player {
   }
 
   #publish(changes: Partial<Playback>): void {
-    if (!this.#closed.signal.aborted) usePlayback.setState(changes)
+    if (!this.#closed.signal.aborted) playbackStore(this.#page).setState(changes)
   }
 
   #publishToStage(changes: { arrow?: StoryArrow | undefined; ownsMoment?: boolean }): void {
-    if (!this.#closed.signal.aborted) useStory.setState(changes)
+    if (!this.#closed.signal.aborted) storyStore(this.#page).setState(changes)
   }
 }

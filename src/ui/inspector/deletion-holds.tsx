@@ -6,7 +6,7 @@ import { viewsOf } from '../kinds/cluster/views'
 import { deletionHolds } from '../kinds/deletion-holds'
 import { deriveAsIs } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { Breakable, Section } from './parts'
 import { ObjectList } from './relations'
 

@@ -8,7 +8,7 @@ import { ToneIcon } from '../marks/tone-icon'
 import { derive } from '../session/derive'
 import { useAll, useValue } from '../session/hooks'
 import { subjectOf, subjectOfPath } from '../session/object-path'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { ApiMismatch } from './api-mismatch'
 import { ExpandableList, type Fact, Facts, Section, SubjectLink } from './parts'
 

@@ -1,11 +1,13 @@
 import { ChevronRight } from 'lucide-react'
 import { createContext, type ReactNode, useContext } from 'react'
-import { pageStore } from '../base/stores'
+import { usePage } from '../session/owners/contexts'
+import { pageStore } from '../session/owners/stores'
 
 const IsFoldedContext = createContext(false)
 
 /** Which folded sections the user has expanded, by title. They stay expanded for the next subject. */
-const useExpandedSections = pageStore<{ readonly [title: string]: boolean }>(() => ({}))
+const expandedSectionsStore = pageStore<{ readonly [title: string]: boolean }>(() => ({}))
+const useExpandedSections = expandedSectionsStore.use
 
 /** Shows each section inside it as a heading that the user can expand. */
 export function Folded({ children }: { readonly children: ReactNode }) {
@@ -27,6 +29,7 @@ export function FoldedSection({
   readonly title: string
   readonly children: ReactNode
 }) {
+  const page = usePage()
   const titleWithoutCount = title.replace(/ \(.*\)$/, '')
   const isExpanded = useExpandedSections((expanded) => expanded[titleWithoutCount] === true)
   return (
@@ -36,7 +39,7 @@ export function FoldedSection({
           type="button"
           className="flex w-full items-center gap-1 rounded py-1.5 text-left hover:text-ink"
           aria-expanded={isExpanded}
-          onClick={() => useExpandedSections.setState({ [titleWithoutCount]: !isExpanded })}
+          onClick={() => expandedSectionsStore(page).setState({ [titleWithoutCount]: !isExpanded })}
         >
           <ChevronRight size={14} aria-hidden className={isExpanded ? 'rotate-90' : ''} />
           {title}

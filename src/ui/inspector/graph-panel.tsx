@@ -7,8 +7,9 @@ import { graphOf } from '../kinds/graph/source'
 import { ToneIcon } from '../marks/tone-icon'
 import { editorLinkOf } from '../session/editor-link'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
-import { type Subject, useUi } from '../session/ui-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Subject } from '../session/subject'
+import { select } from '../session/ui-state'
 import { WorkloadCalls } from './calls/workload-calls'
 import { PanelFrame } from './panel-frame'
 import { Breakable, type Fact, Facts, StatusSummary, SubjectLink } from './parts'
@@ -23,10 +24,10 @@ const HOST_SENTENCE = 'No Service leads from this host to a pod of the cluster.'
 
 /** The inspector panel for a draft, or for the target of loose ends. */
 export default function GraphPanel({ subject: { key } }: { readonly subject: Subject }) {
+  const page = usePage()
   const session = useSession()
   const { nodes, edges } = useValue(graphOf(session).graph)
   const draft = useValue(editorLinkOf(session).drafts).find(({ object }) => idOf(object) === key)
-  const select = useUi((state) => state.select)
   const node = nodes.find(({ id }) => id === key)
   const isDraft = node?.presence === 'draft'
   const looseEnds = edges.filter(
@@ -35,8 +36,8 @@ export default function GraphPanel({ subject: { key } }: { readonly subject: Sub
   // Once the draft is applied or the mistake is fixed, show the live object, or close.
   const isResolved = !node || (node.presence === 'live' && looseEnds.length === 0)
   useEffect(() => {
-    if (isResolved) select(node?.subject)
-  }, [isResolved, node, select])
+    if (isResolved) select(page, node?.subject)
+  }, [isResolved, node])
   if (isResolved) return null
   const sentence = node.kind === 'Host' ? HOST_SENTENCE : SENTENCES[node.presence]
   const content = () => (

@@ -1,5 +1,7 @@
-import { sessionStore } from '../base/stores'
-import { type Subject, sameSubject, useUi } from '../session/ui-state'
+import { sessionStore } from '../session/owners/stores'
+import type { Subject } from '../session/subject'
+import { sameSubject } from '../session/subject'
+import { select } from '../session/ui-state'
 
 const HISTORY_MAX = 30
 
@@ -17,7 +19,7 @@ interface History {
 }
 
 /** The inspector's back and forward history, which works like a browser's. */
-export const useHistory = sessionStore<History>((set, get) => ({
+const historyStore = sessionStore<History>((set, get, { page }) => ({
   session: 0,
   past: [],
   future: [],
@@ -33,13 +35,14 @@ export const useHistory = sessionStore<History>((set, get) => ({
     const target = past.at(-1)
     if (!target || !current) return
     set({ current: target, past: past.slice(0, -1), future: [...future, current] })
-    useUi.getState().select(target)
+    select(page, target)
   },
   forward() {
     const { past, future, current } = get()
     const target = future.at(-1)
     if (!target || !current) return
     set({ current: target, future: future.slice(0, -1), past: [...past, current] })
-    useUi.getState().select(target)
+    select(page, target)
   },
 }))
+export const useHistory = historyStore.use

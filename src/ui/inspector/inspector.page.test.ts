@@ -1,9 +1,9 @@
 // The inspector, by keyboard alone.
 import { beforeAll, describe, expect, it } from 'vitest'
 import { crashingPod, web } from '../../testing/page/manifests'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 import { type Queries, textOf } from '../../testing/page/queries'
-import { useSpoilers } from '../session/spoilers'
+import { spoilersStore } from '../session/spoilers'
 
 const largePod = `apiVersion: v1
 kind: Pod
@@ -34,7 +34,7 @@ data:
   password: c2VjcmV0
 `
 
-let page: Page
+let page: TestPage
 let inspector: Queries
 
 async function start(): Promise<void> {
@@ -150,14 +150,14 @@ describe('objects', () => {
   })
 
   it("gives a known crash's reason and fix, except in a challenge", async () => {
-    useSpoilers.setState({ isDiagnosing: true })
+    spoilersStore(page.owner).setState({ isDiagnosing: true })
     await page.apply(postgresWithoutPassword)
     await inspect(await page.until(() => page.get('pod', { name: 'db', word: 'CrashLoopBackOff' })))
     await showTab('overview')
     const reason = 'because PostgreSQL has no password. Set POSTGRES_PASSWORD'
     await page.shows(() => expect(inspector.text('container')).toContain('Next restart'))
     expect(textOf(document.body)).not.toContain(reason)
-    useSpoilers.setState({ isDiagnosing: false })
+    spoilersStore(page.owner).setState({ isDiagnosing: false })
     await page.shows(() => expect(inspector.text('verdict')).toContain(reason))
     await page.shows(() => expect(page.text('latest-caption')).toContain(reason))
     const [restartAt] = /at \d\d:\d\d:\d\d/.exec(inspector.text('next')) ?? []

@@ -4,8 +4,9 @@ import { lazyComponent } from '../base/lazy-component'
 import { callEdgeId } from '../kinds/graph/relation-subject'
 import { useConnectionTest } from '../session/connection-test'
 import { kindTitle } from '../session/object-path'
-import { useSession } from '../session/session'
-import { type Subject, useUi } from '../session/ui-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Subject } from '../session/subject'
+import { select, useUi } from '../session/ui-state'
 import { ComponentPanel } from './component/component-panel'
 import { ConnectionPanel } from './connection/connection-panel'
 import { useHistory } from './history'
@@ -75,7 +76,7 @@ const NAV_BUTTON_CLASS =
 
 /** The inspector's Back, Forward and Close buttons. */
 function Navigation() {
-  const select = useUi((state) => state.select)
+  const page = usePage()
   const { past, future, back, forward } = useHistory()
   const before = past.at(-1)
   const after = future.at(-1)
@@ -111,7 +112,7 @@ function Navigation() {
         className={NAV_BUTTON_CLASS}
         aria-label="Close inspector"
         title="Close (Esc)"
-        onClick={() => select(undefined)}
+        onClick={() => select(page, undefined)}
       >
         <X size={15} aria-hidden />
       </button>

@@ -5,6 +5,7 @@ import { supports } from '../session/capabilities'
 import type { Source } from '../session/derive'
 import { accessTo, isComplete } from '../session/kind-access'
 import { kindOfPlural, type PathParts, partsOfPath, resourceOfPath } from '../session/object-path'
+import { perSession } from '../session/owners/stores'
 import { schedule } from '../session/reflector'
 import type { Session } from '../session/session'
 import type { ObjectTable } from '../session/table'
@@ -32,16 +33,7 @@ const RETRY_MS = 1000
  * The last known state of the objects that the user inspected recently, per session. The inspector
  * can show a deleted object again from this state.
  */
-const recentObjectsBySession = new WeakMap<Session, Map<string, LiveObjectState>>()
-
-function memoryOf(session: Session): Map<string, LiveObjectState> {
-  let memory = recentObjectsBySession.get(session)
-  if (!memory) {
-    memory = new Map()
-    recentObjectsBySession.set(session, memory)
-  }
-  return memory
-}
+const memoryOf = perSession(() => new Map<string, LiveObjectState>())
 
 /**
  * Tracks one object by API path while it has subscribers. Reads the page's shared tables if they

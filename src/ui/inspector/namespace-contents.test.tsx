@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client'
 import { beforeEach, expect, it, vi } from 'vitest'
 import type { ApiRequest } from '../../client/request'
 import { lab } from '../kinds/machine/lab-fixture'
-import { SessionProvider } from '../session/session'
+import { PageProvider } from '../session/owners/page-provider'
 import { sessionFixture } from '../session/session-fixture'
 import { NamespaceContents } from './namespace-contents'
 
@@ -15,9 +15,9 @@ async function textWith(respond: (path: string) => object): Promise<string> {
   const engine = { transport: { send: async ({ path }: ApiRequest) => respond(path) } }
   const container = document.createElement('div')
   const shown = (
-    <SessionProvider value={sessionFixture(lab([]), { engine }).session}>
+    <PageProvider page={sessionFixture(lab([]), { engine }).session.page}>
       <NamespaceContents namespace="shop" />
-    </SessionProvider>
+    </PageProvider>
   )
   await act(async () => createRoot(container).render(shown))
   return container.textContent

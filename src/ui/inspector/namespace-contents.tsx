@@ -7,7 +7,7 @@ import { describeApiError, isSuccess } from '../commands/requests'
 import { accessTo } from '../session/kind-access'
 import { customKindOf } from '../session/lazy-reflectors'
 import { pluralOf } from '../session/object-path'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { Hint, Section } from './parts'
 import { ObjectList, plural } from './relations'
 

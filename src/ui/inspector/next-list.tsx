@@ -6,9 +6,9 @@ import { relatedSources } from '../kinds/cluster/related'
 import { timersOf } from '../kinds/cluster/timers'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { hidesExplanations, useSpoilers } from '../session/spoilers'
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 import { Section } from './parts'
 
 /**

@@ -4,7 +4,7 @@ import { EVENTS } from '../../api/resources'
 import { useGap } from '../kinds/cluster/visibility'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { ExpandableList, Hint, timeText } from './parts'
 import { useEpoch } from './use-now'
 

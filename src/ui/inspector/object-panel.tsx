@@ -10,8 +10,8 @@ import {
   pathOfSubject,
   subjectOfPath,
 } from '../session/object-path'
-import { useSession } from '../session/session'
-import type { Subject } from '../session/ui-state'
+import { useSession } from '../session/owners/contexts'
+import type { Subject } from '../session/subject'
 import { usePodInspection } from '../session/use-inspection'
 import type { LiveObjectState } from './live-object'
 import { ObjectOverview } from './object-overview'

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
 import { type Gated, supported } from '../session/capabilities'
 import { type InspectorTab, useInspectorTab } from '../session/inspector-tab'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { Breakable } from './parts'
 
 export interface PanelTab extends Gated {

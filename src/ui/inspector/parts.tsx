@@ -6,9 +6,10 @@ import { clockText, microsOf } from '../base/time'
 import { actionsFor, type ObjectAction } from '../commands/actions'
 import { closeUpActions } from '../commands/close-up-actions'
 import { storyActions, useUserChanges } from '../commands/story-actions'
-import { useSession } from '../session/session'
+import { usePage, useSession } from '../session/owners/contexts'
 import { hiddenReason, useSpoilers } from '../session/spoilers'
-import { type Subject, useUi } from '../session/ui-state'
+import type { Subject } from '../session/subject'
+import { openMenu, select } from '../session/ui-state'
 import { FoldedSection, useIsFolded } from './folded'
 
 /** A box that summarizes a subject's status in one sentence, colored by `tone`. */
@@ -106,12 +107,12 @@ export function Hint({ children }: { readonly children: ReactNode }) {
 
 /** A link that opens another subject in the inspector. */
 export function SubjectLink({ subject, children }: { subject: Subject; children: ReactNode }) {
-  const select = useUi((state) => state.select)
+  const page = usePage()
   return (
     <button
       type="button"
       className="min-w-0 rounded text-left font-medium wrap-anywhere text-accent underline-offset-2 hover:underline"
-      onClick={() => select(subject)}
+      onClick={() => select(page, subject)}
     >
       {children}
     </button>
@@ -163,8 +164,8 @@ export function Actions({
    */
   readonly except?: string
 }) {
+  const page = usePage()
   const session = useSession()
-  const openMenu = useUi((state) => state.openMenu)
   const actions = actionsFor(session, subject).filter(
     ({ section, owner }) => section !== 'look' && !owner,
   )
@@ -176,7 +177,7 @@ export function Actions({
   const openActionMenu = (event: MouseEvent<HTMLButtonElement>) => {
     const opener = event.currentTarget
     const { left, bottom } = opener.getBoundingClientRect()
-    openMenu({ subject, x: left, y: bottom, opener })
+    openMenu(page, { subject, x: left, y: bottom, opener })
   }
   return (
     <div className="flex flex-wrap gap-1.5" data-testid="actions">

@@ -19,7 +19,7 @@ import { actAs } from '../session/acting-user'
 import { useCapability } from '../session/capabilities'
 import { useAll } from '../session/hooks'
 import { subjectOf, typedKeyOf } from '../session/object-path'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
 interface Props<T> {
@@ -150,6 +150,7 @@ function SubjectLine({
   readonly binding: Binding
   readonly subject: Subject
 }) {
+  const session = useSession()
   const { kind, name } = subject
   const namespace = subjectNamespace({ binding, subject })
   const canImpersonate = useCapability('impersonation')
@@ -166,7 +167,7 @@ function SubjectLine({
           type="button"
           className="btn h-6 shrink-0 px-2 text-xs"
           aria-label={`Act as ${name}`}
-          onClick={() => actAs({ user, groups: [] })}
+          onClick={() => actAs(session, { user, groups: [] })}
         >
           Act as
         </button>

@@ -11,7 +11,7 @@ import { supports } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { customKinds, subjectOf, subjectOfPath, typedKeyOf } from '../session/object-path'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
 /** Shows an object's chain of owners up to the root, and its direct dependents. */

@@ -5,7 +5,7 @@ import { replicaSet } from '../kinds/replica-set'
 import { replicaSetsOf, revisionOf } from '../kinds/revisions'
 import { useAll } from '../session/hooks'
 import { subjectOf } from '../session/object-path'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
 /** Lists a Deployment's ReplicaSets, newest revision first. */

@@ -12,7 +12,7 @@ import { Explanation } from '../marks/explanation'
 import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 import { readableText } from './readable-text'
 
@@ -76,7 +76,7 @@ function TryIt({ service }: { readonly service: Service }) {
               <button
                 type="button"
                 className="rounded font-medium text-accent underline-offset-2 hover:underline"
-                onClick={() => showRequestTrace(result.url, result.response)}
+                onClick={() => showRequestTrace(session, result.url, result.response)}
                 data-testid="show-steps"
               >
                 Show steps

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { SECOND } from '../base/time'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 
 /**
  * Returns virtual time in microseconds, rounded down to `step` so that the component re-renders

@@ -2,7 +2,7 @@ import type { Pod, PodTemplateSpec } from '../../api/generated/core-v1'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import type { StorageObjects } from '../../explain/storage/storage-objects'
 import type { LabState } from '../../lab/state'
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 import type { ServiceEndpoint } from './service/endpoints'
 
 /**

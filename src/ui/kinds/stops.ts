@@ -1,7 +1,7 @@
 import { failedHopsOf, type Hop } from '../../lab/hops'
 import type { TraceStop } from '../session/connection-test'
 import { pathOfReference, subjectOfPath } from '../session/object-path'
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 import { providerSubject } from './provider'
 
 interface StopLocation {

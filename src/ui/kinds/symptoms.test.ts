@@ -1,10 +1,12 @@
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { textAt } from '../../lab/caption'
-import { useSpoilers } from '../session/spoilers'
-import { useStory } from '../session/story-state'
-import { useUi } from '../session/ui-state'
-import { useXray } from '../session/xray-state'
+import type { Page } from '../session/owners/page'
+import { pageFixture } from '../session/session-fixture'
+import { spoilersOf, spoilersStore } from '../session/spoilers'
+import { storyStore } from '../session/story-state'
+import { uiStore } from '../session/ui-state'
+import { xrayStore } from '../session/xray-state'
 import { ActivityLog } from './activity/activity-log'
 import { caption } from './activity/caption-fixture'
 import { clusterSymptoms } from './cluster/status'
@@ -12,12 +14,17 @@ import { quorumText } from './machine/etcd'
 import { cut, lab, machine } from './machine/lab-fixture'
 import { shownMachineView, shownPodView } from './symptoms'
 
-afterEach(() => useSpoilers.setState(useSpoilers.getInitialState()))
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
+
+afterEach(() => spoilersStore(page).setState(spoilersStore(page).getInitialState()))
 
 const REASONS = ['isQuestionOpen', 'isDiagnosing', 'isExercise'] as const
 
 describe.each(REASONS)('while %s', (reason) => {
-  const hide = () => useSpoilers.setState({ [reason]: true })
+  const hide = () => spoilersStore(page).setState({ [reason]: true })
 
   it("a pod keeps kubectl's columns, and loses its explanation and countdown", () => {
     const status = {
@@ -31,9 +38,9 @@ describe.each(REASONS)('while %s', (reason) => {
       spec: { nodeName: 'worker-1', containers: [{ name: 'main' }] },
       status: { containerStatuses: [status] },
     } as unknown as Pod
-    expect(shownPodView(pod, { nodeReady: 'True' }).countdown).toBeDefined()
+    expect(shownPodView(spoilersOf(page), pod, { nodeReady: 'True' }).countdown).toBeDefined()
     hide()
-    expect(shownPodView(pod, { nodeReady: 'True' })).toEqual({
+    expect(shownPodView(spoilersOf(page), pod, { nodeReady: 'True' })).toEqual({
       state: 'backing-off',
       word: 'CrashLoopBackOff',
       restarts: 3,
@@ -43,18 +50,21 @@ describe.each(REASONS)('while %s', (reason) => {
 
   it('Why, Follow and X-ray close, and report why they stay closed', () => {
     const anchor = { type: 'step', id: 1 } as const
-    useStory.getState().askWhy(anchor)
-    useXray.getState().toggle()
+    storyStore(page).getState().askWhy(anchor)
+    xrayStore(page.shown).getState().toggle()
     hide()
-    useStory.getState().follow(anchor)
-    useXray.getState().toggle()
-    expect([useStory.getState().request, useXray.getState().on]).toEqual([undefined, false])
-    expect(useUi.getState().notice?.text).toContain('hidden')
+    storyStore(page).getState().follow(anchor)
+    xrayStore(page.shown).getState().toggle()
+    expect([storyStore(page).getState().request, xrayStore(page.shown).getState().on]).toEqual([
+      undefined,
+      false,
+    ])
+    expect(uiStore(page.run).getState().notice?.text).toContain('hidden')
   })
 
   it('the number of masters comes without the failures that they tolerate', () => {
     hide()
-    expect(quorumText(4)).toBe('4 masters')
+    expect(quorumText(spoilersOf(page), 4)).toBe('4 masters')
   })
 })
 
@@ -66,15 +76,15 @@ describe('a cut link', () => {
     metadata: {},
     status: { conditions: [{ type: 'Ready', status: 'True' }] },
   } as unknown as Node
-  const view = () => shownMachineView(machines[1]!, node, machines)
+  const view = () => shownMachineView(spoilersOf(page), machines[1]!, node, machines)
 
   it('stays on the stage during a question', () => {
-    useSpoilers.setState({ isQuestionOpen: true })
+    spoilersStore(page).setState({ isQuestionOpen: true })
     expect(view().reach.kind).toBe('some')
   })
 
   it('is hidden in a challenge', () => {
-    useSpoilers.setState({ isDiagnosing: true })
+    spoilersStore(page).setState({ isDiagnosing: true })
     expect(view().reach.kind).toBe('all')
     expect(view().sentence).toBe('worker-1 is on. Its Node is Ready.')
   })
@@ -99,7 +109,7 @@ describe('captions', () => {
     caption(5, "nginx:9 doesn't exist.", { time: 13, tone: 'bad' }),
   ]
   const show = () => {
-    const log = new ActivityLog()
+    const log = new ActivityLog(spoilersOf(page))
     const announced: string[] = []
     log.subscribeNewItems((items) => announced.push(...items.map((item) => textAt(item, 0))))
     log.setCaptions(captions)
@@ -108,21 +118,21 @@ describe('captions', () => {
   }
 
   it('are neither listed nor announced during a question, and return after it', () => {
-    useSpoilers.setState({ isQuestionOpen: true })
+    spoilersStore(page).setState({ isQuestionOpen: true })
     const { log, announced } = show()
     expect(announced).toEqual([])
-    useSpoilers.setState({ isQuestionOpen: false })
-    log.refreshCaptions()
+    spoilersStore(page).setState({ isQuestionOpen: false })
+    log.setSpoilers(spoilersOf(page))
     expect(log.captions()).toHaveLength(5)
   })
 
   it("report symptoms and the user's actions in a challenge, without forecasts", () => {
-    useSpoilers.setState({ isDiagnosing: true, startEndedAt: 10 })
+    spoilersStore(page).setState({ isDiagnosing: true, startEndedAt: 10 })
     expect(show().announced).toEqual(['Requests started to fail.', 'worker-1 was powered off.'])
   })
 
   it("explain after the first hint, but still omit the Start's actions", () => {
-    useSpoilers.setState({ startEndedAt: 10 })
+    spoilersStore(page).setState({ startEndedAt: 10 })
     expect(
       show()
         .log.captions()

@@ -1,19 +1,20 @@
 import { plainText } from '../../lessons/format/plain-text'
-import { announce } from '../base/announce'
+import { announce } from '../session/view/announce'
 import { type OpenLesson, phaseOf, stepOf } from './open-lesson'
 
 /** Announces the goals, mistakes and completion that changed within a step to screen readers. */
 export function announceChanges(open: OpenLesson, before: OpenLesson): void {
+  const { page } = open.session
   const { goals, mistakes } = stepOf(open)
   if (phaseOf(open) === 'question' || open.lesson.exam) return
   goals.forEach(({ sentence }, index) => {
     const holds = open.status.goals[index]?.holds
     if (holds === before.status.goals[index]?.holds) return
-    announce(`${holds ? 'Goal met' : 'Goal no longer met'}: ${plainText(sentence)}`)
+    announce(page, `${holds ? 'Goal met' : 'Goal no longer met'}: ${plainText(sentence)}`)
   })
   mistakes.forEach(({ message }, index) => {
     const isNew = open.status.mistakes[index]?.holds && !before.status.mistakes[index]?.holds
-    if (isNew) announce(plainText(message.sentence))
+    if (isNew) announce(page, plainText(message.sentence))
   })
-  if (phaseOf(open) === 'done' && phaseOf(before) !== 'done') announce('The step is done.')
+  if (phaseOf(open) === 'done' && phaseOf(before) !== 'done') announce(page, 'The step is done.')
 }

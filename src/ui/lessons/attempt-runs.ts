@@ -3,6 +3,7 @@
 import type { Lesson } from '../../lessons/format/lesson'
 import { revisionOf } from '../../lessons/format/revision'
 import { originOf } from '../../lessons/play/start'
+import type { Page } from '../session/owners/page'
 import { flushRun } from '../session/runs/persist-run'
 import { deleteProofs } from '../session/runs/proofs'
 import { findRun, runNameOf, setRunName } from '../session/runs/storage'
@@ -24,15 +25,15 @@ function attemptName({ title }: Lesson, first: number): string {
  * renamed it.
  */
 export async function recordRun(
-  { source, lesson, status }: OpenLesson,
+  { session, source, lesson, status }: OpenLesson,
   id: string | undefined,
 ): Promise<string | undefined> {
   const first = originOf(lesson, status.step).firstStep
-  const replaced = progressIn(source.id).runs[first]?.id
+  const replaced = progressIn(session.page, source.id).runs[first]?.id
   const revision = revisionOf(lesson)
   const variant = lesson.variant?.number
-  const own = lesson.variant && ownVariant(source.id)
-  updateLessonProgress(source.id, (progress) => ({
+  const own = lesson.variant && ownVariant(session.page, source.id)
+  updateLessonProgress(session.page, source.id, (progress) => ({
     variant: own,
     revision: hasFinishedRevision(source.id, progress) ? progress.revision : revision,
     runs:
@@ -53,17 +54,17 @@ async function replaceName(id: string, from: string, to: string): Promise<boolea
 }
 
 /** Deletes a run that a retry has replaced, so that retries don't push the user's own runs out. */
-export async function deleteReplacedRun(id: string): Promise<void> {
-  await flushRun()
+export async function deleteReplacedRun(page: Page, id: string): Promise<void> {
+  await flushRun(page)
   const run = await findRun(id).catch(() => undefined)
   if (run) await deleteRunIfUnlocked(run)
 }
 
 /** Removes the earned steps, and the attempts at later `Start`s. Predictions and hints stay recorded. */
-export async function clearEarnedSteps({ source, lesson }: OpenLesson): Promise<void> {
-  await deleteProofs(await loadProofs(source.id))
-  const { 0: first, ...later } = progressIn(source.id).runs
-  updateLessonProgress(source.id, ({ steps }): Partial<LessonProgress> => {
+export async function clearEarnedSteps({ session, source, lesson }: OpenLesson): Promise<void> {
+  await deleteProofs(await loadProofs(session.page, source.id))
+  const { 0: first, ...later } = progressIn(session.page, source.id).runs
+  updateLessonProgress(session.page, source.id, ({ steps }): Partial<LessonProgress> => {
     const undone = Object.entries(steps).map(([key, step]) => [key, { ...step, isDone: false }])
     return { steps: Object.fromEntries(undone), runs: first ? { 0: first } : {} }
   })

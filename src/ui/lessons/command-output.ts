@@ -1,11 +1,14 @@
 // Records what each line of a lesson's script printed, for presenter mode and small windows.
-import { pageStore } from '../base/stores'
+
+import type { Page } from '../session/owners/page'
+import { pageStore } from '../session/owners/stores'
 
 /** Only the end of a longer output is kept. The terminal has all of it. */
 const OUTPUT_CHARACTERS_MAX = 4000
 
 /** The latest output of each command in the open step, keyed by its line in the lesson's file. */
-export const useCommandOutputs = pageStore<{ readonly [line: number]: string }>(() => ({}))
+export const commandOutputsStore = pageStore<{ readonly [line: number]: string }>(() => ({}))
+export const useCommandOutputs = commandOutputsStore.use
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: matches a terminal's escape sequences
 const ESCAPE_SEQUENCE = /\x1b(\[[0-?]*[ -/]*[@-~]|\][^\x07]*\x07)/g
@@ -29,10 +32,14 @@ export function plainOutput(raw: string, command: string): string {
 }
 
 /** Returns a listener that records the output of the command at a line of the lesson's file. */
-export function outputRecorder(command: string, line: number): (bytes: Uint8Array) => void {
+export function outputRecorder(
+  page: Page,
+  command: string,
+  line: number,
+): (bytes: Uint8Array) => void {
   const decoder = new TextDecoder()
   let raw = ''
-  const publish = () => useCommandOutputs.setState({ [line]: plainOutput(raw, command) })
+  const publish = () => commandOutputsStore(page).setState({ [line]: plainOutput(raw, command) })
   publish()
   return (bytes) => {
     raw += decoder.decode(bytes, { stream: true })

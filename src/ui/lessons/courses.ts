@@ -4,9 +4,10 @@ import {
   type CatalogLesson,
   courses as catalog,
 } from '../../lessons/catalog'
-import { useLesson } from './open-lesson'
+import type { Page } from '../session/owners/page'
+import { lessonStore } from './open-lesson'
 import { openLesson } from './opening'
-import { useProgress } from './progress'
+import { progressStore } from './progress'
 import { challengesToDraw, isFinished } from './suggestions'
 import { OpeningTask } from './switch-run'
 
@@ -43,25 +44,29 @@ export function coursePositionOf(id: string): CoursePosition | undefined {
 }
 
 /** Downloads a lesson, and opens it like `openLesson`. */
-export async function openBuiltInLesson(lesson: CatalogLesson, step?: number): Promise<void> {
-  const text = await new OpeningTask(lesson.title).waitForDownload(lesson.loadText())
-  if (text !== undefined) await openLesson({ id: lesson.id, text }, step)
+export async function openBuiltInLesson(
+  page: Page,
+  lesson: CatalogLesson,
+  step?: number,
+): Promise<void> {
+  const text = await new OpeningTask(page, lesson.title).waitForDownload(lesson.loadText())
+  if (text !== undefined) await openLesson(page, { id: lesson.id, text }, step)
 }
 
-export function openFirstLesson(): void {
-  if (sequence[0]) void openBuiltInLesson(sequence[0])
+export function openFirstLesson(page: Page): void {
+  if (sequence[0]) void openBuiltInLesson(page, sequence[0])
 }
 
-export function openNextLesson(id: string): void {
+export function openNextLesson(page: Page, id: string): void {
   const next = coursePositionOf(id)?.next
-  if (next) void openBuiltInLesson(next)
+  if (next) void openBuiltInLesson(page, next)
 }
 
-export function openRandomChallenge(): void {
-  const progress = useProgress.getState()
+export function openRandomChallenge(page: Page): void {
+  const progress = progressStore(page).getState()
   const all = lessonsOf('challenge')
-  const challenges = challengesToDraw(all, progress, useLesson.getState().open?.source.id)
+  const challenges = challengesToDraw(all, progress, lessonStore(page).getState().open?.source.id)
   const drawn = challenges[Math.floor(Math.random() * challenges.length)]
   // A solved challenge starts again, because its stored run is already repaired.
-  if (drawn) void openBuiltInLesson(drawn, isFinished(drawn, progress) ? 0 : undefined)
+  if (drawn) void openBuiltInLesson(page, drawn, isFinished(drawn, progress) ? 0 : undefined)
 }

@@ -1,13 +1,17 @@
 // Applies the open step's `Show` to the stage.
 import { directionOf } from '../../lessons/play/direction'
-import { usePresenter } from '../base/presenter-mode'
-import { direct, useDirection } from '../session/direction-state'
-import { isDiagnosing, type OpenLesson, phaseOf, stepOf, useLesson } from './open-lesson'
-import { useSlideRequests } from './presenter/slide-requests'
-import { hidesWhy, useComparisons, verdictOf } from './verdict'
+import { direct, directionStore } from '../session/direction-state'
+import type { Page } from '../session/owners/page'
+import { presenterStore } from '../session/view/presenter-mode'
+import { isDiagnosing, lessonStore, type OpenLesson, phaseOf, stepOf } from './open-lesson'
+import { slideRequestsStore } from './presenter/slide-requests'
+import { hidesWhy, verdictOf } from './verdict'
 
 function directionIn(open: OpenLesson) {
-  const slides = usePresenter.getState().on ? useSlideRequests.getState() : undefined
+  const { page } = open.session
+  const slides = presenterStore(page).getState().on
+    ? slideRequestsStore(page).getState()
+    : undefined
   const isDone = phaseOf(open) === 'done'
   const recapped = slides?.isRecap && !isDone && open.lesson.steps[open.status.step - 1]
   const hasWhy = isDone && !hidesWhy(verdictOf(open))
@@ -16,13 +20,10 @@ function directionIn(open: OpenLesson) {
 }
 
 /** Directs the stage. The user's changes stay until the direction changes, or the step restarts. */
-export function directStage(isNewStep = false): void {
-  const { open } = useLesson.getState()
+export function directStage(page: Page, isNewStep = false): void {
+  const { open } = lessonStore(page).getState()
   const direction = open && !open.lesson.exam ? directionIn(open) : undefined
-  const isSame = JSON.stringify(direction) === JSON.stringify(useDirection.getState().lesson)
-  if (isNewStep || !isSame) direct('lesson', direction && { ...direction })
+  const isSame =
+    JSON.stringify(direction) === JSON.stringify(directionStore(page).getState().lesson)
+  if (isNewStep || !isSame) direct(page, 'lesson', direction && { ...direction })
 }
-
-useComparisons.subscribe(() => directStage())
-usePresenter.subscribe(() => directStage())
-useSlideRequests.subscribe(() => directStage())

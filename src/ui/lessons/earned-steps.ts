@@ -6,9 +6,16 @@ import { stepsBegunIn, stepsPlayedIn } from '../../lessons/results/run-steps'
 import { findRevision } from '../../lessons/revisions'
 import { jsonEqual } from '../../std/json-equal'
 import { SECOND } from '../base/time'
+import type { Page } from '../session/owners/page'
 import { findProof, type Proof, proofsOf, putProof, readProofs } from '../session/runs/proofs'
 import type { OpenLesson } from './open-lesson'
-import { progressIn, recordStep, requestPersistence, updateProgress, useProgress } from './progress'
+import {
+  progressIn,
+  progressStore,
+  recordStep,
+  requestPersistence,
+  updateProgress,
+} from './progress'
 import type { LessonProgress } from './progress-format'
 import { loadRunFile, runFileOf } from './stored-run-file'
 
@@ -50,9 +57,9 @@ export async function recordEarnedSteps(
   for (const step of run.state?.stepsDone?.filter((step) => !played.has(step)) ?? []) {
     const old = findProof(source.id, step)
     if (!old || !isKept(old)) await putProof({ lessonId: source.id, step, revision, variant, run })
-    recordStep(source.id, step, { isDone: true })
+    recordStep(session.page, source.id, step, { isDone: true })
     // A step without goals is done as soon as it opens.
-    if (lesson.steps[step]?.goals.length) void requestPersistence()
+    if (lesson.steps[step]?.goals.length) void requestPersistence(session.page)
   }
   return run
 }
@@ -83,14 +90,14 @@ export async function migratedProofs(
 }
 
 /** Returns a lesson's proofs, with those from other tabs and earlier versions. */
-export async function loadProofs(lessonId: string): Promise<readonly Proof[]> {
+export async function loadProofs(page: Page, lessonId: string): Promise<readonly Proof[]> {
   await readProofs(lessonId)
-  await addProofs(await migratedProofs(lessonId, progressIn(lessonId), loadRunFile))
+  await addProofs(await migratedProofs(lessonId, progressIn(page, lessonId), loadRunFile))
   return proofsOf(lessonId)
 }
 
 /** Stores the proofs of all lessons, and then the progress in this version's format. */
-export async function migrateProgress(): Promise<void> {
-  for (const id of Object.keys(useProgress.getState().lessons)) await loadProofs(id)
-  updateProgress((progress) => progress)
+export async function migrateProgress(page: Page): Promise<void> {
+  for (const id of Object.keys(progressStore(page).getState().lessons)) await loadProofs(page, id)
+  updateProgress(page, (progress) => progress)
 }

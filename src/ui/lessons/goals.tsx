@@ -1,7 +1,7 @@
 import { FastForward } from 'lucide-react'
 import { useSyncExternalStore } from 'react'
+import { usePage, useRun } from '../session/owners/contexts'
 import { raisePanel } from '../session/panel-order'
-import { useVisit } from '../session/runs/visit'
 import { GoalList } from './goal-list'
 import { resumeClock, setSpeed } from './lesson-actions'
 import { type OpenLesson, phaseOf } from './open-lesson'
@@ -16,6 +16,7 @@ interface Props {
 
 /** The step's goals with their state, the mistakes that hold, and what the step is waiting for. */
 export function Goals({ open, isAboveEditor }: Props) {
+  const page = usePage()
   const isDone = phaseOf(open) === 'done'
   return (
     <div className="lesson-goals">
@@ -24,7 +25,11 @@ export function Goals({ open, isAboveEditor }: Props) {
       {isDone && isAboveEditor && (
         <p className="lesson-wait">
           The step is done.
-          <button type="button" className="btn btn-primary" onClick={() => raisePanel('lesson')}>
+          <button
+            type="button"
+            className="btn btn-primary"
+            onClick={() => raisePanel(page, 'lesson')}
+          >
             Show result
           </button>
         </p>
@@ -34,10 +39,11 @@ export function Goals({ open, isAboveEditor }: Props) {
 }
 
 function WaitLine({ open }: Pick<Props, 'open'>) {
+  const page = usePage()
   const { session, status } = open
   const firstActionAt = useStepActions(open, ([first]) => first?.time)
   const firstRunAt = useScriptQueue((state) => state.firstRunAt)
-  const isVisit = useVisit((state) => state.moment !== undefined)
+  const isVisit = useRun((run) => run.isVisit)
   const wait = useSyncExternalStore(session.lab.subscribe, () => {
     const lab = session.lab.get()
     return lab && waitOf(lab, status, firstRunAt ?? firstActionAt)
@@ -47,7 +53,7 @@ function WaitLine({ open }: Pick<Props, 'open'>) {
     return (
       <p className="lesson-wait">
         {isVisit ? 'Goals count only in the present.' : 'The clock is paused.'}
-        <button type="button" className="btn" onClick={resumeClock}>
+        <button type="button" className="btn" onClick={() => resumeClock(page)}>
           Resume
         </button>
       </p>

@@ -1,26 +1,27 @@
 // The command palette's actions for lessons. This file loads with the page, so it imports no lesson.
 import { inGroup, type PageAction } from '../commands/action'
-import { useUi } from '../session/ui-state'
+import type { Page } from '../session/owners/page'
+import { openDialog } from '../session/ui-state'
 
-export function learnActions(): readonly PageAction[] {
+export function learnActions(page: Page): readonly PageAction[] {
   return inGroup('View', [
     {
       id: 'learn',
       label: 'Learn…',
       keywords: 'lessons courses challenges tutorial',
-      run: () => useUi.getState().openDialog('learn'),
+      run: () => openDialog(page, 'learn'),
     },
     {
       id: 'break-something',
       label: 'Break something',
       keywords: 'random challenge fix it',
-      run: () => void withCourses((courses) => courses.openRandomChallenge()),
+      run: () => void withCourses((courses) => courses.openRandomChallenge(page)),
     },
   ])
 }
 
-export function startFirstLesson(): Promise<void> {
-  return withCourses((courses) => courses.openFirstLesson())
+export function startFirstLesson(page: Page): Promise<void> {
+  return withCourses((courses) => courses.openFirstLesson(page))
 }
 
 async function withCourses(action: (courses: typeof import('./courses')) => void): Promise<void> {

@@ -2,19 +2,20 @@
 import type { Move, Script, Text } from '../../lessons/format/lesson'
 import { filesOf, solutionMoves } from '../../lessons/format/moves'
 import { revisionOf } from '../../lessons/format/revision'
-import { useStoryControl } from '../commands/story'
+import { storyControlStore } from '../commands/story'
 import { isFastForwarding } from '../session/clock-mode'
-import { useVisit } from '../session/runs/visit'
+import type { Page } from '../session/owners/page'
+import { cancelReplay, endVisit } from '../session/runs/visit'
 import { type Session, timeOf } from '../session/session'
-import { useStory } from '../session/story-state'
+import { storyStore } from '../session/story-state'
 import { openStepFiles } from './lesson-files'
 import {
   type Answer,
   hasSolution,
+  lessonStore,
   phaseOf,
   stepOf,
   updateOpenLesson,
-  useLesson,
 } from './open-lesson'
 import { recordStep } from './progress'
 import { enqueueMoves } from './script-queue'
@@ -28,69 +29,69 @@ export async function setSpeed({ engine, lab }: Session, speed: number): Promise
 }
 
 /** Closes Follow and any view of an earlier moment, because only the present can finish a step. */
-export async function returnToPresent(): Promise<void> {
+export async function returnToPresent(page: Page): Promise<void> {
   // The caller sets the speed, so Follow must not restore its own when it closes.
-  useStoryControl.setState({ resumeSpeed: undefined })
-  useVisit.getState().cancelReplay?.()
-  await useVisit.getState().returnToPresent?.()
-  useStory.getState().close()
+  storyControlStore(page).setState({ resumeSpeed: undefined })
+  cancelReplay(page.run)
+  endVisit(page.run)
+  storyStore(page).getState().close()
 }
 
 /** Shows the present, and runs its clock if it is paused. */
-export async function resumeClock(): Promise<void> {
-  await returnToPresent()
-  const session = useLesson.getState().open?.session
+export async function resumeClock(page: Page): Promise<void> {
+  await returnToPresent(page)
+  const session = lessonStore(page).getState().open?.session
   const state = await session?.engine.lab.state().catch(() => undefined)
   if (session && state?.speed === 0) await setSpeed(session, 1)
 }
 
 /** Records the prediction, which reveals the rest of the step and runs the clock. */
-export function answerQuestion(answer: Answer): void {
-  const { open } = useLesson.getState()
+export function answerQuestion(page: Page, answer: Answer): void {
+  const { open } = lessonStore(page).getState()
   if (!open || phaseOf(open) !== 'question') return
   if (answer !== 'skipped') {
     const predictedIn = revisionOf(open.lesson)
-    recordStep(open.source.id, open.status.step, { prediction: answer, predictedIn })
+    recordStep(page, open.source.id, open.status.step, { prediction: answer, predictedIn })
   }
-  updateOpenLesson({ answer })
+  updateOpenLesson(page, { answer })
   openStepFiles({ ...open, answer })
   prepareVerdict(open)
-  void resumeClock()
+  void resumeClock(page)
 }
 
 /** Opens the files and types the scripts into the terminal, after any that are still running. */
-async function runMoves(moves: readonly Move[]): Promise<void> {
-  await resumeClock()
-  const { open } = useLesson.getState()
-  if (open) enqueueMoves(moves, timeOf(open.session))
+async function runMoves(page: Page, moves: readonly Move[]): Promise<void> {
+  await resumeClock(page)
+  const { open } = lessonStore(page).getState()
+  if (open) enqueueMoves(page, moves, timeOf(open.session))
 }
 
 /** Runs one script of a section, with the latest version of each file that precedes it there. */
-export function runScript(script: Script, section: Text): Promise<void> {
+export function runScript(page: Page, script: Script, section: Text): Promise<void> {
   const files = filesOf(section).filter(({ line }) => line < script.line)
   const latest = new Map(files.map((file) => [file.name, file]))
-  return runMoves([...latest.values(), script])
+  return runMoves(page, [...latest.values(), script])
 }
 
-export function runSolution(): Promise<void> {
-  const { open } = useLesson.getState()
+export function runSolution(page: Page): Promise<void> {
+  const { open } = lessonStore(page).getState()
   if (!open) return Promise.resolve()
-  showSolution()
-  return runMoves(solutionMoves(stepOf(open)))
+  showSolution(page)
+  return runMoves(page, solutionMoves(stepOf(open)))
 }
 
-export function showSolution(): void {
-  const { open } = useLesson.getState()
+export function showSolution(page: Page): void {
+  const { open } = lessonStore(page).getState()
   if (!open || !hasSolution(open)) return
-  updateOpenLesson({ isSolutionShown: true })
+  updateOpenLesson(page, { isSolutionShown: true })
   if (phaseOf(open) === 'done') return
-  recordStep(open.source.id, open.status.step, { isSolutionShown: true })
+  recordStep(page, open.source.id, open.status.step, { isSolutionShown: true })
 }
 
-export function showHint(): void {
-  const { open } = useLesson.getState()
+export function showHint(page: Page): void {
+  const { open } = lessonStore(page).getState()
   if (!open || open.hintsShown >= stepOf(open).hints.length) return
   const hintsShown = open.hintsShown + 1
-  recordStep(open.source.id, open.status.step, { hintsUsed: hintsShown })
-  updateOpenLesson({ hintsShown })
+  recordStep(page, open.source.id, open.status.step, { hintsUsed: hintsShown })
+  updateOpenLesson(page, { hintsShown })
 }

@@ -1,8 +1,13 @@
 import { useEffect } from 'react'
-import { continueAfterReload } from './opening'
+import { usePage } from '../session/owners/contexts'
+import { continueAfterReload, watchPresenterMode } from './opening'
 
 /** Continues the tab's lesson after a reload. It renders nothing, and outlives the app shell. */
 export default function LessonDriver(): null {
-  useEffect(() => void continueAfterReload(), [])
+  const page = usePage()
+  useEffect(() => {
+    watchPresenterMode(page)
+    void continueAfterReload(page)
+  }, [])
   return null
 }

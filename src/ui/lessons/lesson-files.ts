@@ -1,31 +1,29 @@
 // Opens a lesson's file blocks as editor tabs. The terminal writes tabs to disk before each command.
 import type { Lesson, LessonFile } from '../../lessons/format/lesson'
 import { filesOf, stepFiles } from '../../lessons/format/moves'
-import { editorTexts, lessonTabs } from '../commands/editor-registry'
 import { readTabFiles } from '../commands/shell/tab-files'
+import type { Page } from '../session/owners/page'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
-import { type OpenLesson, phaseOf, stepOf, updateOpenLesson, useLesson } from './open-lesson'
+import { notify } from '../session/ui-state'
+import { lessonStore, type OpenLesson, phaseOf, stepOf, updateOpenLesson } from './open-lesson'
 
 /**
  * Opens a file block as a tab, once in each step, so that the user's edits stay. Returns false if the
  * editor has no room.
  */
-export function openFile({ name, text, line }: LessonFile): boolean {
-  const { open } = useLesson.getState()
+export function openFile(page: Page, { name, text, line }: LessonFile): boolean {
+  const { open } = lessonStore(page).getState()
   if (!open) return false
   const { openedFiles, lesson } = open
-  const hasTab = editorTexts()
-    ?.all()
-    .some((tab) => tab.name === name)
+  const hasTab = page.features.editor?.files().some((tab) => tab.name === name)
   if (hasTab && openedFiles.includes(line)) return true
-  if (!lessonTabs()?.provideFile(name, text)) {
-    useUi.getState().notify(`Too many tabs are open. Close one of them to open ${name}.`, 'bad')
+  if (!page.features.editor?.provideFile(name, text)) {
+    notify(page, `Too many tabs are open. Close one of them to open ${name}.`, 'bad')
     return false
   }
   const versions = allFiles(lesson).flatMap((file) => (file.name === name ? file.line : []))
   const others = openedFiles.filter((other) => !versions.includes(other))
-  updateOpenLesson({ openedFiles: [...others, line] })
+  updateOpenLesson(page, { openedFiles: [...others, line] })
   return true
 }
 
@@ -35,7 +33,7 @@ export function openStepFiles(open: OpenLesson): void {
   const step = stepOf(open)
   const files = stepFiles(phaseOf(open) === 'question' ? { ...step, instructions: [] } : step)
   for (const file of files) {
-    if (files.find(({ name }) => name === file.name) === file) openFile(file)
+    if (files.find(({ name }) => name === file.name) === file) openFile(open.session.page, file)
   }
 }
 
@@ -45,19 +43,15 @@ export function openStepFiles(open: OpenLesson): void {
  */
 export async function replaceShadowingTabs(session: Session): Promise<void> {
   const files = await readTabFiles(session)
-  const names = new Set(
-    editorTexts()
-      ?.all()
-      .map(({ name }) => name),
-  )
+  const names = new Set(session.page.features.editor?.files().map(({ name }) => name))
   for (const { name, text } of files) {
-    if (text !== undefined && names.has(name)) lessonTabs()?.provideFile(name, text)
+    if (text !== undefined && names.has(name)) session.page.features.editor?.provideFile(name, text)
   }
 }
 
 /** Closes the tabs of a lesson's files that the user hasn't edited. */
-export function closeFiles(lesson: Lesson): void {
-  for (const { name, text } of allFiles(lesson)) lessonTabs()?.withdrawFile(name, text)
+export function closeFiles(page: Page, lesson: Lesson): void {
+  for (const { name, text } of allFiles(lesson)) page.features.editor?.withdrawFile(name, text)
 }
 
 function allFiles({ steps }: Lesson): readonly LessonFile[] {

@@ -1,28 +1,32 @@
 import { Circle, CircleCheck, GraduationCap, RotateCcw, X } from 'lucide-react'
 import type { MenuEntry, MenuGroups } from '../base/menu-button'
-import { useActionDialog } from '../commands/dialog-state'
+import { setDialog } from '../commands/dialog-state'
+import type { Page } from '../session/owners/page'
 import { findProof, proofsOf } from '../session/runs/proofs'
-import { useUi } from '../session/ui-state'
+import { openDialog } from '../session/ui-state'
 import { classEntries } from './class/class-controls'
 import { setSpeed } from './lesson-actions'
-import { type OpenLesson, phaseOf, useLesson } from './open-lesson'
+import { lessonStore, type OpenLesson, phaseOf } from './open-lesson'
 import { openLesson, openStep, restartLesson } from './opening'
 import { progressIn } from './progress'
 import { leaveLesson } from './track-lesson'
 
-export function showAllLessons(): void {
-  useUi.getState().openDialog('learn')
+export function showAllLessons(page: Page): void {
+  openDialog(page, 'learn')
 }
 
 /** The groups of the lesson's menu. */
 export function lessonMenu(open: OpenLesson): MenuGroups {
-  if (open.lesson.exam) return [classEntries, leaveEntries]
-  return [stepEntries(open), classEntries, exitEntries(open)].filter((group) => group.length > 0)
+  const { page } = open.session
+  if (open.lesson.exam) return [classEntries(page), leaveEntries(page)]
+  return [stepEntries(open), classEntries(page), exitEntries(open)].filter(
+    (group) => group.length > 0,
+  )
 }
 
-function stepEntries({ source, lesson, status }: OpenLesson): readonly MenuEntry[] {
+function stepEntries({ session, source, lesson, status }: OpenLesson): readonly MenuEntry[] {
   if (lesson.steps.length === 1) return []
-  const { steps } = progressIn(source.id)
+  const { steps } = progressIn(session.page, source.id)
   const markOf = (step: number) => {
     if (findProof(source.id, step)) return ' (done)'
     return steps[step]?.isDone ? ' (not saved, solve again)' : ''
@@ -32,12 +36,12 @@ function stepEntries({ source, lesson, status }: OpenLesson): readonly MenuEntry
     label: `${step + 1}. ${title}${markOf(step)}`,
     icon: findProof(source.id, step) ? CircleCheck : Circle,
     isDisabled: step === status.step,
-    run: () => void openStep(step),
+    run: () => void openStep(session.page, step),
   }))
 }
 
 function confirmRestart(open: OpenLesson): void {
-  useActionDialog.getState().setDialog({
+  setDialog(open.session.page, {
     kind: 'confirm',
     title: 'Restart lesson?',
     text: "The steps that you finished are removed from your result. Your predictions and the hints you used stay recorded. This can't be undone.",
@@ -46,23 +50,28 @@ function confirmRestart(open: OpenLesson): void {
   })
 }
 
-const leaveEntries: readonly MenuEntry[] = [
-  { id: 'all-lessons', label: 'All lessons…', icon: GraduationCap, run: showAllLessons },
-  { id: 'exit', label: 'Exit lesson', icon: X, run: exitLesson },
+const leaveEntries = (page: Page): readonly MenuEntry[] => [
+  {
+    id: 'all-lessons',
+    label: 'All lessons…',
+    icon: GraduationCap,
+    run: () => showAllLessons(page),
+  },
+  { id: 'exit', label: 'Exit lesson', icon: X, run: () => exitLesson(page) },
 ]
 
 function exitEntries(open: OpenLesson): readonly MenuEntry[] {
   const restart =
     proofsOf(open.source.id).length > 0
       ? { label: 'Restart lesson…', run: () => confirmRestart(open) }
-      : { label: 'Restart lesson', run: () => void openLesson(open.source, 0) }
-  return [{ id: 'restart', icon: RotateCcw, ...restart }, ...leaveEntries]
+      : { label: 'Restart lesson', run: () => void openLesson(open.session.page, open.source, 0) }
+  return [{ id: 'restart', icon: RotateCcw, ...restart }, ...leaveEntries(open.session.page)]
 }
 
 /** Closes the lesson, and moves the keyboard focus out of its panel. */
-export function exitLesson(): void {
-  const { open } = useLesson.getState()
+export function exitLesson(page: Page): void {
+  const { open } = lessonStore(page).getState()
   if (open && phaseOf(open) === 'question') void setSpeed(open.session, 1)
-  leaveLesson()
+  leaveLesson(page)
   document.querySelector<HTMLElement>('[data-testid="learn"]')?.focus()
 }

@@ -1,7 +1,7 @@
 import { Check, FileCode, Hourglass, Play, Square } from 'lucide-react'
 import type { LessonFile, Move, Script, Text } from '../../lessons/format/lesson'
 import { small } from '../base/window-width'
-import { lessonTabs } from '../commands/editor-registry'
+import { usePage } from '../session/owners/contexts'
 import { runScript } from './lesson-actions'
 import { openFile } from './lesson-files'
 import { Listing } from './lesson-text'
@@ -39,6 +39,7 @@ const runButtons = {
 }
 
 function RunButton({ script, section }: { readonly script: Script; readonly section: Text }) {
+  const page = usePage()
   const state = useScriptQueue(({ moves, finished }) => {
     if (moves.includes(script)) return moves[0] === script ? 'running' : 'queued'
     return finished.includes(script) ? 'finished' : 'new'
@@ -54,8 +55,8 @@ function RunButton({ script, section }: { readonly script: Script; readonly sect
       onClick={({ detail: clickCount }) => {
         // The second click of a double click would stop what the first one started.
         if (clickCount > 1 || state === 'queued') return
-        if (state === 'running') stopScripts()
-        else void runScript(script, section)
+        if (state === 'running') stopScripts(page)
+        else void runScript(page, script, section)
       }}
     >
       <Icon size={13} aria-hidden /> {label}
@@ -64,6 +65,7 @@ function RunButton({ script, section }: { readonly script: Script; readonly sect
 }
 
 export function FileBlock({ file }: { readonly file: LessonFile }) {
+  const page = usePage()
   const lineCount = file.text.trimEnd().split('\n').length
   const isListed = lineCount <= LISTED_LINES_MAX
   return (
@@ -79,7 +81,7 @@ export function FileBlock({ file }: { readonly file: LessonFile }) {
           className="btn"
           aria-label={`Open ${file.name}`}
           data-testid="lesson-file"
-          onClick={() => openFile(file) && lessonTabs()?.showFile(file.name)}
+          onClick={() => openFile(page, file) && page.features.editor?.showFile(file.name)}
         >
           Open
         </button>

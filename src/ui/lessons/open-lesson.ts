@@ -1,7 +1,8 @@
 // The lesson that this browser tab shows. `opening.ts`, `lesson-actions.ts` and `track-lesson.ts` change it.
 import type { StepStatus } from '../../lab/lesson-step'
 import type { Lesson, Problem, Step } from '../../lessons/format/lesson'
-import { pageStore } from '../base/stores'
+import type { Page } from '../session/owners/page'
+import { pageStore } from '../session/owners/stores'
 import type { Session } from '../session/session'
 
 export interface LessonSource {
@@ -62,10 +63,11 @@ export interface LessonState {
   readonly failure?: OpeningFailure | undefined
 }
 
-export const useLesson = pageStore<LessonState>(() => ({}))
+export const lessonStore = pageStore<LessonState>(() => ({}))
+export const useLesson = lessonStore.use
 
-export function updateOpenLesson(changes: Partial<OpenLesson>): void {
-  useLesson.setState(({ open }) => ({ open: open && { ...open, ...changes } }))
+export function updateOpenLesson(page: Page, changes: Partial<OpenLesson>): void {
+  lessonStore(page).setState(({ open }) => ({ open: open && { ...open, ...changes } }))
 }
 
 export function stepOf({ lesson, status }: OpenLesson): Step {

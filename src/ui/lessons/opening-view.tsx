@@ -1,4 +1,5 @@
-import { type Opening, type OpeningFailure, useLesson } from './open-lesson'
+import { usePage } from '../session/owners/contexts'
+import { lessonStore, type Opening, type OpeningFailure } from './open-lesson'
 import { Revealed } from './revealed'
 
 /** The progress of a cluster that is being set up for a step. */
@@ -25,7 +26,8 @@ export function OpeningView({ opening }: { readonly opening: Opening }) {
 
 /** Why a lesson didn't open: the problems, with their lines in the lesson's file. */
 export function OpeningFailureView({ failure }: { readonly failure: OpeningFailure }) {
-  const dismiss = () => useLesson.setState({ failure: undefined })
+  const page = usePage()
+  const dismiss = () => lessonStore(page).setState({ failure: undefined })
   return (
     <Revealed label="Error" className="overflow-y-auto p-4" testId="lesson-failure">
       <h2 className="lesson-title">{failure.title}</h2>

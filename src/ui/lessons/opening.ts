@@ -12,26 +12,29 @@ import { checksOf } from '../../lessons/play/step'
 import { predictedChoices } from '../../lessons/predictions/stored-choice'
 import { findRevision } from '../../lessons/revisions'
 import { jsonEqual } from '../../std/json-equal'
-import { usePresenter } from '../base/presenter-mode'
-import { useCurrentRun } from '../session/runs/current-run'
+import type { Page } from '../session/owners/page'
+import { perPage } from '../session/owners/stores'
+import { postponedRunStore } from '../session/runs/postponed-run'
 import { deleteProofs, findProof, proofsOf } from '../session/runs/proofs'
-import { useUi } from '../session/ui-state'
+import type { Session } from '../session/session'
+import { notify } from '../session/ui-state'
+import { presenterStore } from '../session/view/presenter-mode'
 import { clearEarnedSteps } from './attempt-runs'
 import { showError } from './class/class-dialog'
 import { loadProofs } from './earned-steps'
 import { returnToPresent } from './lesson-actions'
 import {
   type LessonSource,
+  lessonStore,
   newStepView,
   type OpenLesson,
   phaseOf,
   type StepView,
-  useLesson,
 } from './open-lesson'
 import { progressIn } from './progress'
 import { isRunOf, newCluster, resumedRun, rewoundRun, runAfterProof, waitUntilUp } from './setups'
 import { loadRunFile } from './stored-run-file'
-import { OpeningTask, type Subject, switchRun, type Target, waitForCurrentRun } from './switch-run'
+import { OpeningTask, type Subject, switchToLessonRun, type Target } from './switch-run'
 import { readTabLesson } from './tab-lesson'
 import { leaveLesson, showLessonTab, statusIn } from './track-lesson'
 import {
@@ -46,61 +49,69 @@ import { verdictOf } from './verdict'
  * Opens a lesson at a step, in a new cluster. Without `step`, it continues where the user left off, in
  * the same run if that is still stored.
  */
-export async function openLesson(source: LessonSource, step?: number): Promise<void> {
-  const lesson = parseOrReport(source)
+export async function openLesson(page: Page, source: LessonSource, step?: number): Promise<void> {
+  const lesson = parseOrReport(page, source)
   if (!lesson) return
-  const { open, opening } = useLesson.getState()
+  const { open, opening } = lessonStore(page).getState()
   if (step === undefined && open?.source.id === source.id && open.source.text === source.text) {
-    useLesson.setState({ failure: undefined })
+    lessonStore(page).setState({ failure: undefined })
     opening?.cancel()
-    showLessonTab()
+    showLessonTab(page)
     return
   }
-  const task = new OpeningTask(lesson.title)
+  const task = new OpeningTask(page, lesson.title)
   const subject = { source, lesson }
   const wanted = Math.max(
     0,
-    Math.min(step ?? progressIn(source.id).latestStep, lesson.steps.length - 1),
+    Math.min(step ?? progressIn(page, source.id).latestStep, lesson.steps.length - 1),
   )
-  await loadProofs(source.id)
+  await loadProofs(page, source.id)
   // An exam that hasn't started gets a new cluster, because the user may have changed the old one.
-  if (lesson.exam) await (progressIn(source.id).sitting ? resume : beginAt)(task, subject, 0)
-  else await (step === undefined ? resume : beginAt)(task, subject, wanted)
+  const resumes = lesson.exam ? progressIn(page, source.id).sitting : step === undefined
+  const first = lesson.exam ? 0 : wanted
+  await (resumes ? resume(page, task, subject, first) : beginAt(page, task, subject, first))
 }
 
 /** Continues the attempt in a step's cluster. If its run is gone, the step's proof takes its place. */
-async function resume(task: OpeningTask, subject: Subject, step: number): Promise<void> {
+async function resume(
+  page: Page,
+  task: OpeningTask,
+  subject: Subject,
+  step: number,
+): Promise<void> {
   const { source, lesson } = subject
   const first = originOf(lesson, step).firstStep
-  const { id, revision, variant } = progressIn(source.id).runs[first] ?? {}
-  if (conflictsWithPresenter(variant) && !lesson.exam) return beginAt(task, subject, step)
-  const viewOf = await loadStoredViews(task, subject)
+  const { id, revision, variant } = progressIn(page, source.id).runs[first] ?? {}
+  if (conflictsWithPresenter(page, variant) && !lesson.exam)
+    return beginAt(page, task, subject, step)
+  const viewOf = await loadStoredViews(page, task, subject)
   if (!viewOf) return
-  const isCurrent = id !== undefined && id === (await waitForCurrentRun()).id
+  const isCurrent = id !== undefined && id === page.run.start.id
   const canAdopt = isCurrent && revision === revisionOf(lesson)
-  if (canAdopt && (await adoptCurrentRun(task, withVariant(subject, variant), viewOf))) return
+  if (canAdopt && (await adoptCurrentRun(page, task, withVariant(subject, variant), viewOf))) return
   const run = await loadRunFile(id)
   const recording = run ? { run, revision, variant } : findProof(source.id, step)
-  if (!recording) return beginAt(task, subject, step)
+  if (!recording) return beginAt(page, task, subject, step)
   const recorded = withVariant(subject, recording.variant)
   const setup = await resumedRun(recorded.lesson, recording, run && !isCurrent ? id : undefined)
-  const isRepeated = await switchToRecording(task, { ...recorded, setup, viewOf }, step)
-  if (isRepeated) await dropRefutedProof(subject, recording.run)
+  const isRepeated = await switchToRecording(page, task, { ...recorded, setup, viewOf }, step)
+  if (isRepeated) await dropRefutedProof(page, subject, recording.run)
 }
 
 /**
  * Shows the user's earlier work, and returns whether all of it was repeated. If its replay fails, `step`
  * begins in a new cluster, so that the lesson still opens.
  */
-async function switchToRecording(task: OpeningTask, target: Target, step: number) {
-  const played = await switchRun(task, target)
+async function switchToRecording(page: Page, task: OpeningTask, target: Target, step: number) {
+  const played = await switchToLessonRun(page, task, target)
   const cause = played?.problem?.message ?? played?.divergence
   if (!played || cause === undefined) return played !== undefined
   if (
     !played.problem ||
-    (await beginInNewCluster(new OpeningTask(target.lesson.title), target, step))
+    (await beginInNewCluster(page, new OpeningTask(page, target.lesson.title), target, step))
   ) {
     showError(
+      page,
       "Your cluster isn't as you left it",
       `This version of Kubarium couldn't repeat all of your earlier work. ${cause} The steps that you finished stay in your result.`,
     )
@@ -112,8 +123,12 @@ async function switchToRecording(task: OpeningTask, target: Target, step: number
  * Format 1 kept a step marked as done after a retry had replaced its run. Drops the proof that was
  * migrated from such a run, now that its replay has left the step open.
  */
-async function dropRefutedProof({ source, lesson }: Subject, replayed: RunFile): Promise<void> {
-  const { open } = useLesson.getState()
+async function dropRefutedProof(
+  page: Page,
+  { source, lesson }: Subject,
+  replayed: RunFile,
+): Promise<void> {
+  const { open } = lessonStore(page).getState()
   if (open?.source !== source || phaseOf(open) === 'done') return
   const findRefuted = () => {
     const proof = findProof(source.id, open.status.step)
@@ -136,25 +151,30 @@ async function dropRefutedProof({ source, lesson }: Subject, replayed: RunFile):
 }
 
 /** Begins a step in another cluster. A proof leads past the earlier steps that have no solution. */
-async function beginAt(task: OpeningTask, subject: Subject, wanted: number): Promise<void> {
+async function beginAt(
+  page: Page,
+  task: OpeningTask,
+  subject: Subject,
+  wanted: number,
+): Promise<void> {
   const { lesson } = subject
   const proof = proofOnTheWay(subject, originOf(lesson, wanted).firstStep, wanted)
-  if (!proof) return void (await beginInNewCluster(task, subject, wanted))
+  if (!proof) return void (await beginInNewCluster(page, task, subject, wanted))
   const recorded = withVariant(subject, proof.variant)
   const setup = await runAfterProof(
     recorded.lesson,
     proof,
-    lastReachableStep(lesson, proof.step + 1, wanted),
+    lastReachableStep(page, lesson, proof.step + 1, wanted),
   )
-  await switchToRecording(task, { ...recorded, setup, viewOf: () => newStepView }, wanted)
+  await switchToRecording(page, task, { ...recorded, setup, viewOf: () => newStepView }, wanted)
 }
 
 /** False if the setup failed or was cancelled. */
-async function beginInNewCluster(task: OpeningTask, subject: Subject, wanted: number) {
+async function beginInNewCluster(page: Page, task: OpeningTask, subject: Subject, wanted: number) {
   const { lesson } = subject
-  const step = lastReachableStep(lesson, originOf(lesson, wanted).firstStep, wanted)
+  const step = lastReachableStep(page, lesson, originOf(lesson, wanted).firstStep, wanted)
   const setup = await newCluster(lesson, step)
-  const played = await switchRun(task, {
+  const played = await switchToLessonRun(page, task, {
     ...subject,
     setup,
     viewOf: () => newStepView,
@@ -172,70 +192,87 @@ function proofOnTheWay({ source, lesson }: Subject, first: number, wanted: numbe
 
 /** Opens the first step in a new cluster, and then removes the earned steps. The caller confirms. */
 export async function restartLesson(open: OpenLesson): Promise<void> {
-  const { source, lesson } = withVariant(open, variantForNewAttempt(open.source.id))
-  const isOpen = await beginInNewCluster(new OpeningTask(lesson.title), { source, lesson }, 0)
+  const { page } = open.session
+  const { source, lesson } = withVariant(open, variantForNewAttempt(page, open.source.id))
+  const isOpen = await beginInNewCluster(
+    page,
+    new OpeningTask(open.session.page, lesson.title),
+    { source, lesson },
+    0,
+  )
   if (isOpen) await clearEarnedSteps(open)
 }
 
-usePresenter.subscribe(({ on }, before) => {
-  if (on && !before.on) void presentFirstValues()
-})
+/** Lets presenter mode change the open lesson's variant. */
+export const watchPresenterMode = perPage((page) =>
+  presenterStore(page).subscribe(({ on }, before) => {
+    if (on && !before.on) void presentFirstValues(page)
+  }),
+)
 
 /** Opens the step again with the first values, unless that would discard the user's work. */
-async function presentFirstValues(): Promise<void> {
-  const { open, opening } = useLesson.getState()
+async function presentFirstValues(page: Page): Promise<void> {
+  const { open, opening } = lessonStore(page).getState()
   if (!open || opening || open.lesson.exam) return
-  if (!conflictsWithPresenter(open.lesson.variant?.number)) return
+  if (!conflictsWithPresenter(page, open.lesson.variant?.number)) return
   const { inputs } = await open.session.engine.lab.run().catch(() => ({ inputs: [] }))
   if (inputs.slice(inputs.findIndex(stepBegunBy) + 1).every(isSpeed)) {
     const subject = withVariant(open, firstVariant)
-    await beginInNewCluster(new OpeningTask(subject.lesson.title), subject, open.status.step)
-  } else useUi.getState().notify('This attempt has your own values. Restart it for the first ones.')
+    await beginInNewCluster(
+      page,
+      new OpeningTask(page, subject.lesson.title),
+      subject,
+      open.status.step,
+    )
+  } else notify(page, 'This attempt has your own values. Restart it for the first ones.')
 }
 
 /**
  * Opens a step of the open lesson. Within one cluster, the user's work in the steps before it is kept,
  * and the solutions of those that aren't done are played.
  */
-export async function openStep(wanted: number): Promise<void> {
-  const { open, opening } = useLesson.getState()
+export async function openStep(page: Page, wanted: number): Promise<void> {
+  const { open, opening } = lessonStore(page).getState()
   if (!open || opening || open.lesson.exam) return
   const { source, lesson, status } = open
   if (originOf(lesson, wanted).firstStep !== originOf(lesson, status.step).firstStep) {
-    return openLesson(source, wanted)
+    return openLesson(page, source, wanted)
   }
   const firstUndone = status.step + (phaseOf(open) === 'done' ? 1 : 0)
-  if (proofOnTheWay(open, firstUndone, wanted)) return openLesson(source, wanted)
-  const to = lastReachableStep(lesson, firstUndone, wanted)
+  if (proofOnTheWay(open, firstUndone, wanted)) return openLesson(page, source, wanted)
+  const to = lastReachableStep(page, lesson, firstUndone, wanted)
   if (to === status.step && to !== wanted) return
   if (to === firstUndone && to > status.step) return beginNextStep(open)
-  const task = new OpeningTask(lesson.title)
+  const task = new OpeningTask(page, lesson.title)
   const setup = await rewoundRun(open, { from: Math.min(to, firstUndone), to })
-  await switchRun(task, { source, lesson, setup, viewOf: () => newStepView })
+  await switchToLessonRun(page, task, { source, lesson, setup, viewOf: () => newStepView })
 }
 
 /** An experiment that differed is retried in a new cluster, because an earlier step may be the cause. */
-export async function retryStep(): Promise<void> {
-  const { open, opening } = useLesson.getState()
+export async function retryStep(page: Page): Promise<void> {
+  const { open, opening } = lessonStore(page).getState()
   if (!open || opening) return
   const { step } = open.status
-  await (verdictOf(open)?.type === 'differed' ? openLesson(open.source, step) : openStep(step))
+  await (verdictOf(open)?.type === 'differed'
+    ? openLesson(page, open.source, step)
+    : openStep(page, step))
 }
 
 /** Opens the next step. Does nothing in the last one. */
-export async function nextStep(): Promise<void> {
-  const { open } = useLesson.getState()
-  if (open && open.status.step < open.lesson.steps.length - 1) await openStep(open.status.step + 1)
+export async function nextStep(page: Page): Promise<void> {
+  const { open } = lessonStore(page).getState()
+  if (open && open.status.step < open.lesson.steps.length - 1)
+    await openStep(page, open.status.step + 1)
 }
 
-/** Whether a `beginStep` is on its way to the engine, so that a double click sends only one. */
-let isBeginningStep = false
+/** The sessions to which a `beginStep` is on its way, so that a double click sends only one. */
+const beginningStep = new WeakSet<Session>()
 
 async function beginNextStep({ lesson, session, status }: OpenLesson): Promise<void> {
-  if (isBeginningStep) return
-  isBeginningStep = true
+  if (beginningStep.has(session)) return
+  beginningStep.add(session)
   const step = status.step + 1
-  await returnToPresent()
+  await returnToPresent(session.page)
   session.engine.lab.cancel()
   await session.engine.lab
     .command([
@@ -243,66 +280,68 @@ async function beginNextStep({ lesson, session, status }: OpenLesson): Promise<v
       { type: 'beginStep', ...checksOf(lesson.steps[step]!, step) },
     ])
     .catch(() => [])
-  isBeginningStep = false
+  beginningStep.delete(session)
 }
 
 /** Continues the lesson that the tab showed before a reload. Does nothing if one is already open. */
-export async function continueAfterReload(): Promise<void> {
-  const { open, opening, failure } = useLesson.getState()
+export async function continueAfterReload(page: Page): Promise<void> {
+  const { open, opening, failure } = lessonStore(page).getState()
   if (open || opening || failure) return
   const stored = readTabLesson()
   const parsed = stored && parseLesson(stored.source.text, stored.variant)
-  if (!stored || !parsed?.ok) return leaveLesson()
+  if (!stored || !parsed?.ok) return leaveLesson(page)
   const { source, step, view } = stored
-  const task = new OpeningTask(parsed.lesson.title)
+  const task = new OpeningTask(page, parsed.lesson.title)
   const subject = { source, lesson: parsed.lesson }
-  const storedViewOf = await loadStoredViews(task, subject)
+  const storedViewOf = await loadStoredViews(page, task, subject)
   if (!storedViewOf) return
   const viewOf = (at: number) => (at === step ? view : storedViewOf(at))
-  await loadProofs(source.id)
-  if (await adoptCurrentRun(task, subject, viewOf)) return
-  if (!task.signal.aborted) await resume(task, subject, step)
+  await loadProofs(page, source.id)
+  if (await adoptCurrentRun(page, task, subject, viewOf)) return
+  if (!task.signal.aborted) await resume(page, task, subject, step)
 }
 
 /** Opens the lesson on the run that the tab already holds. False if that is no run of the lesson. */
 async function adoptCurrentRun(
+  page: Page,
   task: OpeningTask,
   subject: Subject,
   viewOf: (step: number) => StepView,
 ): Promise<boolean> {
-  useCurrentRun.getState().startOwnRun?.()
-  const { session } = await waitForCurrentRun()
+  postponedRunStore(page).getState().startOwnRun?.()
+  const session = page.run.present
   await waitUntilUp(session, () => {})
   const run = await session.engine.lab.run().catch(() => undefined)
   const status = statusIn(session)
   if (task.signal.aborted || !run || !status || !isRunOf(subject.lesson, run)) return false
   const open = { ...subject, session, status, ...viewOf(status.step) }
-  useLesson.setState({ open })
+  lessonStore(session.page).setState({ open })
   task.finish()
   return true
 }
 
 /** Undefined if the task ends first: a prediction from an earlier revision needs a download. */
 async function loadStoredViews(
+  page: Page,
   task: OpeningTask,
   { source, lesson }: Subject,
 ): Promise<Target['viewOf'] | undefined> {
-  const choices = predictedChoices(lesson, progressIn(source.id).steps)
+  const choices = predictedChoices(lesson, progressIn(page, source.id).steps)
   const answers = await task.waitForDownload(choices)
   if (!answers) return undefined
   return (step) => {
-    const { hintsUsed = 0, isSolutionShown = false } = progressIn(source.id).steps[step] ?? {}
+    const { hintsUsed = 0, isSolutionShown = false } = progressIn(page, source.id).steps[step] ?? {}
     return { ...newStepView, answer: answers[step], hintsShown: hintsUsed, isSolutionShown }
   }
 }
 
 /** Undefined if the text has problems, which the Lesson tab then lists. */
-function parseOrReport({ id, text }: LessonSource): Lesson | undefined {
+function parseOrReport(page: Page, { id, text }: LessonSource): Lesson | undefined {
   const first = parseLesson(text)
   const parsed =
-    first.ok && first.lesson.variant ? parseVariant(first.lesson, variantToOpen(id)) : first
+    first.ok && first.lesson.variant ? parseVariant(first.lesson, variantToOpen(page, id)) : first
   if (parsed.ok) return parsed.lesson
-  new OpeningTask('This lesson has errors').fail(parsed.problems)
+  new OpeningTask(page, 'This lesson has errors').fail(parsed.problems)
   return undefined
 }
 
@@ -313,11 +352,11 @@ function isPlayable(step: Step): boolean {
 }
 
 /** Returns `wanted`, or the first step from `first` on that has no solution to play, with a notice. */
-function lastReachableStep(lesson: Lesson, first: number, wanted: number): number {
+function lastReachableStep(page: Page, lesson: Lesson, first: number, wanted: number): number {
   const blocked = lesson.steps.findIndex(
     (step, index) => index >= first && index < wanted && !isPlayable(step),
   )
   if (blocked === -1) return wanted
-  useUi.getState().notify(`Finish step ${blocked + 1} first. It comes without a solution.`)
+  notify(page, `Finish step ${blocked + 1} first. It comes without a solution.`)
   return blocked
 }

@@ -1,13 +1,19 @@
 import { beforeEach, expect, it, vi } from 'vitest'
+import { pageFixture } from '../session/session-fixture'
+import * as progress from './progress'
 import { noStepProgress, parseProgress } from './progress-format'
 
 const KEY = 'kubarium.lessons'
 const stored = new Map<string, string>()
 
-/** Loads the store as a new browser tab would. */
+/** The progress as a new browser tab has it. */
 function openTab() {
-  vi.resetModules()
-  return import('./progress')
+  const page = pageFixture()
+  return {
+    page,
+    recordStep: progress.recordStep.bind(null, page),
+    progressIn: progress.progressIn.bind(null, page),
+  }
 }
 
 beforeEach(() => {
@@ -19,17 +25,17 @@ beforeEach(() => {
 })
 
 it("keeps another tab's progress", async () => {
-  const [one, two] = [await openTab(), await openTab()]
+  const [one, two] = [openTab(), openTab()]
   one.recordStep('pods', 0, { isDone: true })
   two.recordStep('pods', 1, { hintsUsed: 2 })
-  expect((await openTab()).progressIn('pods').steps).toEqual({
+  expect(openTab().progressIn('pods').steps).toEqual({
     0: { ...noStepProgress, isDone: true },
     1: { ...noStepProgress, hintsUsed: 2 },
   })
 })
 
 it('keeps the first prediction and the most hints through a retry', async () => {
-  const { recordStep, progressIn } = await openTab()
+  const { recordStep, progressIn } = openTab()
   recordStep('pods', 0, { prediction: 0, hintsUsed: 2, isDone: true })
   recordStep('pods', 0, { prediction: 1, hintsUsed: 1 })
   expect(progressIn('pods').steps[0]).toMatchObject({ prediction: 0, hintsUsed: 2, isDone: true })
@@ -37,7 +43,7 @@ it('keeps the first prediction and the most hints through a retry', async () => 
 
 it('leaves a newer format alone, and keeps the progress in memory', async () => {
   stored.set(KEY, '{"format":99}')
-  const { recordStep, progressIn } = await openTab()
+  const { recordStep, progressIn } = openTab()
   recordStep('pods', 0, { isDone: true })
   recordStep('pods', 1, { isDone: true })
   expect(stored.get(KEY)).toBe('{"format":99}')
@@ -46,18 +52,18 @@ it('leaves a newer format alone, and keeps the progress in memory', async () => 
 
 it('replaces text that is no JSON', async () => {
   stored.set(KEY, '{"form')
-  ;(await openTab()).recordStep('pods', 0, { isDone: true })
-  expect((await openTab()).progressIn('pods').steps[0]?.isDone).toBe(true)
+  openTab().recordStep('pods', 0, { isDone: true })
+  expect(openTab().progressIn('pods').steps[0]?.isDone).toBe(true)
 })
 
 it.each([true, false])('requests persistent storage once (granted: %s)', async (isGranted) => {
   const persist = vi.fn(async () => isGranted)
   vi.stubGlobal('navigator', { storage: { persist } })
-  const { recordStep, requestPersistence, usePersistentStorage } = await openTab()
+  const { recordStep, page } = openTab()
   recordStep('pods', 0, { prediction: 1 })
   expect(persist, 'for a mere write').not.toHaveBeenCalled()
-  await Promise.all([requestPersistence(), requestPersistence()])
-  expect(usePersistentStorage.getState()).toEqual({ isRefused: !isGranted })
+  await Promise.all([progress.requestPersistence(page), progress.requestPersistence(page)])
+  expect(progress.persistentStorageStore(page).getState().isRefused).toBe(!isGranted)
   expect(persist).toHaveBeenCalledOnce()
 })
 

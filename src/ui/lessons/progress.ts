@@ -1,6 +1,7 @@
 // The user's progress in all lessons, which every browser tab reads and writes.
-import { readSetting, writeSetting } from '../base/settings'
-import { pageStore } from '../base/stores'
+import { readSetting, writeSetting } from '../base/saved-data'
+import type { Page } from '../session/owners/page'
+import { pageStore, perPage } from '../session/owners/stores'
 import {
   countOf,
   fieldsOf,
@@ -15,61 +16,67 @@ import {
   type StepProgress,
 } from './progress-format'
 
-const SETTING = 'lessons'
+const readProgress = (): Progress => parseProgress(readSetting('progress')) ?? noProgress
 
-const readStored = (): unknown => readSetting<unknown>(SETTING, undefined)
+/** `isStored` is false while the latest change is only in memory, because `localStorage` didn't take it. */
+const lastWriteOf = perPage(() => ({ isStored: true }))
 
-export const useProgress = pageStore<Progress>(() => parseProgress(readStored()) ?? noProgress)
-
-/** False while the latest change is only in memory, because `localStorage` didn't take it. */
-let isStored = true
-
-globalThis.addEventListener?.('storage', () => {
-  if (isStored) useProgress.setState(parseProgress(readStored()) ?? noProgress, true)
+export const progressStore = pageStore<Progress>(readProgress, (store, page) => {
+  const reload = () => lastWriteOf(page).isStored && store.setState(readProgress(), true)
+  globalThis.addEventListener?.('storage', reload, { signal: page.ended })
 })
+export const useProgress = progressStore.use
 
 /**
  * Applies a change to the stored progress, which another tab may have just written. Progress that a
  * newer version stored is never overwritten.
  */
-export function updateProgress(change: (progress: Progress) => Progress): void {
-  const stored = readStored()
-  const next = change((isStored && parseProgress(stored)) || useProgress.getState())
+export function updateProgress(page: Page, change: (progress: Progress) => Progress): void {
+  const stored = readSetting('progress')
+  const lastWrite = lastWriteOf(page)
+  const next = change(
+    (lastWrite.isStored && parseProgress(stored)) || progressStore(page).getState(),
+  )
   const isNewer = (countOf(fieldsOf(stored).format) ?? 0) > PROGRESS_FORMAT
-  isStored = !isNewer && writeSetting(SETTING, next)
-  useProgress.setState(next, true)
+  lastWrite.isStored = !isNewer && writeSetting('progress', next)
+  progressStore(page).setState(next, true)
 }
 
 /** `isRefused` is true if the browser may evict the progress, as Safari does after a week. */
-export const usePersistentStorage = pageStore(() => ({ isRefused: false }))
-
-let isPersistenceRequested = false
+export const persistentStorageStore = pageStore(() => ({ isRequested: false, isRefused: false }))
+export const usePersistentStorage = persistentStorageStore.use
 
 /** Firefox prompts the user, so call this only once there is finished work to keep. */
-export async function requestPersistence(): Promise<void> {
-  if (isPersistenceRequested) return
-  isPersistenceRequested = true
+export async function requestPersistence(page: Page): Promise<void> {
+  if (persistentStorageStore(page).getState().isRequested) return
+  persistentStorageStore(page).setState({ isRequested: true })
   // Over plain HTTP, `navigator.storage` is undefined.
   const isGranted = await globalThis.navigator?.storage?.persist?.().catch(() => false)
-  usePersistentStorage.setState({ isRefused: !isGranted })
+  persistentStorageStore(page).setState({ isRefused: !isGranted })
 }
 
-export function progressIn(id: string): LessonProgress {
-  return lessonProgressOf(useProgress.getState(), id)
+export function progressIn(page: Page, id: string): LessonProgress {
+  return lessonProgressOf(progressStore(page).getState(), id)
 }
 
 export function updateLessonProgress(
+  page: Page,
   id: string,
   change: (lesson: LessonProgress) => Partial<LessonProgress>,
 ): void {
-  updateProgress((progress) => {
+  updateProgress(page, (progress) => {
     const lesson = lessonProgressOf(progress, id)
     return { ...progress, lessons: { ...progress.lessons, [id]: { ...lesson, ...change(lesson) } } }
   })
 }
 
-export function recordStep(id: string, step: number, changes: Partial<StepProgress>): void {
-  updateLessonProgress(id, ({ steps }) => ({
+export function recordStep(
+  page: Page,
+  id: string,
+  step: number,
+  changes: Partial<StepProgress>,
+): void {
+  updateLessonProgress(page, id, ({ steps }) => ({
     steps: { ...steps, [step]: mergeStep(steps[step] ?? noStepProgress, changes) },
   }))
 }

@@ -1,12 +1,13 @@
 // Types a lesson's scripts into the terminal, one after another and one line at each prompt.
 
 import type { Move, Script } from '../../lessons/format/lesson'
-import { usePresenter } from '../base/presenter-mode'
-import { pageStore } from '../base/stores'
 import { small } from '../base/window-width'
 import { findIdleShell, waitForKeyboard } from '../commands/shell/shell-keyboard'
-import { useShell } from '../commands/shell/shell-state'
-import { outputRecorder, useCommandOutputs } from './command-output'
+import { shellStore } from '../commands/shell/shell-state'
+import type { Page } from '../session/owners/page'
+import { pageStore } from '../session/owners/stores'
+import { presenterStore } from '../session/view/presenter-mode'
+import { commandOutputsStore, outputRecorder } from './command-output'
 import { openFile } from './lesson-files'
 
 interface ScriptQueue {
@@ -16,66 +17,67 @@ interface ScriptQueue {
   readonly finished: readonly Script[]
   /** The virtual time of the first Run in this step. Undefined if there was none. */
   readonly firstRunAt?: number | undefined
+  /** Aborts the moves in the queue. Undefined while the queue is empty. */
+  readonly running?: AbortController | undefined
 }
 
-export const useScriptQueue = pageStore<ScriptQueue>(() => ({ moves: [], finished: [] }))
+export const scriptQueueStore = pageStore<ScriptQueue>(() => ({ moves: [], finished: [] }))
+export const useScriptQueue = scriptQueueStore.use
 
-/** Aborts the moves in the queue. Undefined while the queue is empty. */
-let running: AbortController | undefined
-
-export function enqueueMoves(moves: readonly Move[], now: number): void {
+export function enqueueMoves(page: Page, moves: readonly Move[], now: number): void {
   // An earlier step's script may finish, but it never delays this step's.
-  if (useScriptQueue.getState().firstRunAt === undefined) cancelScripts()
-  useScriptQueue.setState((queue) => ({
+  if (scriptQueueStore(page).getState().firstRunAt === undefined) cancelScripts(page)
+  scriptQueueStore(page).setState((queue) => ({
     moves: [...queue.moves, ...moves],
     firstRunAt: queue.firstRunAt ?? now,
   }))
-  if (running) return
-  running = new AbortController()
-  void drainQueue(running.signal)
+  if (scriptQueueStore(page).getState().running) return
+  const running = new AbortController()
+  scriptQueueStore(page).setState({ running })
+  void drainQueue(page, running.signal)
 }
 
 /** Interrupts the running script with Ctrl+C, and drops the queued moves. */
-export function stopScripts(): void {
-  running?.abort('interrupt')
-  dropMoves()
+export function stopScripts(page: Page): void {
+  scriptQueueStore(page).getState().running?.abort('interrupt')
+  dropMoves(page)
 }
 
 /** Drops the queued moves. A line that is already running goes on. */
-export function cancelScripts(): void {
-  running?.abort()
-  dropMoves()
+export function cancelScripts(page: Page): void {
+  scriptQueueStore(page).getState().running?.abort()
+  dropMoves(page)
 }
 
 /** Resets the Run buttons for a new step. */
-export function forgetScriptRuns(): void {
-  useScriptQueue.setState({ finished: [], firstRunAt: undefined })
-  useCommandOutputs.setState({}, true)
+export function forgetScriptRuns(page: Page): void {
+  scriptQueueStore(page).setState({ finished: [], firstRunAt: undefined })
+  commandOutputsStore(page).setState({}, true)
 }
 
-function dropMoves(): void {
-  running = undefined
-  useScriptQueue.setState({ moves: [] })
+function dropMoves(page: Page): void {
+  scriptQueueStore(page).setState({ moves: [], running: undefined })
 }
 
-async function drainQueue(signal: AbortSignal): Promise<void> {
-  for (let move = useScriptQueue.getState().moves[0]; move; ) {
-    const isComplete = move.type === 'file' ? openFile(move) : await typeScript(move, signal)
+async function drainQueue(page: Page, signal: AbortSignal): Promise<void> {
+  for (let move = scriptQueueStore(page).getState().moves[0]; move; ) {
+    const isComplete =
+      move.type === 'file' ? openFile(page, move) : await typeScript(page, move, signal)
     if (signal.aborted) return
     if (!isComplete) break
-    const { moves, finished } = useScriptQueue.getState()
-    useScriptQueue.setState({
+    const { moves, finished } = scriptQueueStore(page).getState()
+    scriptQueueStore(page).setState({
       moves: moves.slice(1),
       finished: move.type === 'script' ? [...finished, move] : finished,
     })
     move = moves[1]
   }
-  dropMoves()
+  dropMoves(page)
 }
 
 /** Resolves at the prompt after the last line. False if the script was interrupted. */
-async function typeScript(script: Script, signal: AbortSignal): Promise<boolean> {
-  const keyboard = await waitForKeyboard(openIdleShell())
+async function typeScript(page: Page, script: Script, signal: AbortSignal): Promise<boolean> {
+  const keyboard = await waitForKeyboard(page.shown, openIdleShell(page))
   const interrupt = () => signal.reason === 'interrupt' && keyboard.interrupt()
   signal.addEventListener('abort', interrupt)
   let stopRecording = () => {}
@@ -83,7 +85,7 @@ async function typeScript(script: Script, signal: AbortSignal): Promise<boolean>
     for (const [index, line] of script.text.trimEnd().split('\n').entries()) {
       if (!(await keyboard.waitForPrompt()) || signal.aborted) return false
       stopRecording()
-      stopRecording = keyboard.subscribeOutput(outputRecorder(line, script.line + index))
+      stopRecording = keyboard.subscribeOutput(outputRecorder(page, line, script.line + index))
       keyboard.typeLine(line)
     }
     return await keyboard.waitForPrompt()
@@ -97,10 +99,10 @@ async function typeScript(script: Script, signal: AbortSignal): Promise<boolean>
  * Shows a shell on the user's computer that runs no command, or else a new one. Returns the id of its
  * tab. The keyboard focus stays in the lesson.
  */
-function openIdleShell(): number {
-  const { showWithoutFocus, selectWithoutShowing } = useShell.getState()
+function openIdleShell(page: Page): number {
+  const { showWithoutFocus, selectWithoutShowing } = shellStore(page.shown).getState()
   // A slide and the bottom sheet show the output themselves, and leave the room to the stage.
-  const hasTranscript = usePresenter.getState().on || small.matches()
+  const hasTranscript = presenterStore(page).getState().on || small.matches()
   const select = hasTranscript ? selectWithoutShowing : showWithoutFocus
-  return select(findIdleShell())
+  return select(findIdleShell(page.shown))
 }

@@ -1,5 +1,6 @@
 import type { Move, Text } from '../../lessons/format/lesson'
 import { choiceLetter } from '../../lessons/predictions/solution'
+import { usePage } from '../session/owners/contexts'
 import { answerQuestion } from './lesson-actions'
 import { InlineText, LessonText } from './lesson-text'
 import { FileBlock, MoveBlock } from './move-block'
@@ -77,6 +78,7 @@ function Introduction({ open }: Props) {
 }
 
 function Question({ open }: Props) {
+  const page = usePage()
   const { prediction } = stepOf(open)
   if (!prediction) return null
   return (
@@ -91,7 +93,7 @@ function Question({ open }: Props) {
           type="button"
           className="lesson-choice"
           data-testid="lesson-choice"
-          onClick={() => answerQuestion(index)}
+          onClick={() => answerQuestion(page, index)}
         >
           <b>{choiceLetter(index)}</b>{' '}
           <span>

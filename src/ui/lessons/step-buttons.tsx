@@ -1,5 +1,6 @@
 import { ArrowRight } from 'lucide-react'
 import type { MouseEventHandler } from 'react'
+import { usePage } from '../session/owners/contexts'
 import { coursePositionOf, openNextLesson } from './courses'
 import { answerQuestion, showHint, showSolution } from './lesson-actions'
 import { showAllLessons } from './menu-entries'
@@ -13,18 +14,19 @@ interface Props {
 
 /** The buttons at the bottom of the lesson. Hint and Solution appear only in a step that has them. */
 export function StepButtons({ open }: Props) {
+  const page = usePage()
   const { hints } = stepOf(open)
   const phase = phaseOf(open)
   if (phase === 'question') {
     return (
       <div className="lesson-buttons justify-between">
-        <button type="button" className="btn btn-quiet" onClick={showAllLessons}>
+        <button type="button" className="btn btn-quiet" onClick={() => showAllLessons(page)}>
           All lessons
         </button>
         <button
           type="button"
           className="btn btn-quiet"
-          onClick={onFirstClick(() => answerQuestion('skipped'))}
+          onClick={onFirstClick(() => answerQuestion(page, 'skipped'))}
         >
           Skip the question
         </button>
@@ -38,7 +40,7 @@ export function StepButtons({ open }: Props) {
           type="button"
           className="btn btn-quiet"
           disabled={open.hintsShown >= hints.length}
-          onClick={showHint}
+          onClick={() => showHint(page)}
         >
           Hint
         </button>
@@ -48,7 +50,7 @@ export function StepButtons({ open }: Props) {
           type="button"
           className="btn btn-quiet"
           disabled={open.isSolutionShown}
-          onClick={showSolution}
+          onClick={() => showSolution(page)}
         >
           Solution
         </button>
@@ -57,7 +59,7 @@ export function StepButtons({ open }: Props) {
         type="button"
         className="btn btn-quiet"
         title="Go back to the start of this step"
-        onClick={retryStep}
+        onClick={() => retryStep(page)}
       >
         Retry
       </button>
@@ -88,9 +90,11 @@ function onFirstClick(action: () => unknown): MouseEventHandler {
   return ({ detail: clickCount }) => clickCount <= 1 && action()
 }
 
-function nextActionOf({ source, lesson, status }: OpenLesson) {
-  if (status.step < lesson.steps.length - 1) return { label: 'Next step', run: nextStep }
-  if (!coursePositionOf(source.id)?.next) return { label: 'All lessons', run: showAllLessons }
+function nextActionOf({ session, source, lesson, status }: OpenLesson) {
+  if (status.step < lesson.steps.length - 1)
+    return { label: 'Next step', run: () => nextStep(session.page) }
+  if (!coursePositionOf(source.id)?.next)
+    return { label: 'All lessons', run: () => showAllLessons(session.page) }
   const label = lesson.isChallenge ? 'Next challenge' : 'Next lesson'
-  return { label, run: () => openNextLesson(source.id) }
+  return { label, run: () => openNextLesson(session.page, source.id) }
 }

@@ -2,7 +2,8 @@ import { Check, Footprints, Lightbulb } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { StoryAnchor } from '../../lab/story'
 import { trueChoices } from '../../lessons/predictions/solution'
-import { useStory } from '../session/story-state'
+import { usePage } from '../session/owners/contexts'
+import { storyStore } from '../session/story-state'
 import { EvictionNote, SaveResultButton } from './class/class-controls'
 import { coursePositionOf } from './courses'
 import { InlineText, LessonText } from './lesson-text'
@@ -77,6 +78,7 @@ function Outcome({ open }: Props) {
 
 /** The button that opens Follow. It is absent if the user's actions in the step caused nothing. */
 export function FollowButton({ open }: Props) {
+  const page = usePage()
   const [anchor, setAnchor] = useState<StoryAnchor>()
   // The ids are joined, so that later captions don't start another search.
   const actions = useStepActions(open, (items) => items.flatMap(({ step }) => step ?? []).join())
@@ -92,7 +94,7 @@ export function FollowButton({ open }: Props) {
       type="button"
       className="btn justify-self-start"
       data-testid="lesson-follow"
-      onClick={() => useStory.getState().follow(anchor)}
+      onClick={() => storyStore(page).getState().follow(anchor)}
     >
       <Footprints size={14} aria-hidden /> Follow what happened
     </button>

@@ -1,9 +1,10 @@
 // Sets a step's cluster up in the background, and then puts it on the stage.
 
 import type { Problem } from '../../lessons/format/lesson'
-import { lessonTabs } from '../commands/editor-registry'
-import { type CurrentRun, useCurrentRun } from '../session/runs/current-run'
+import type { Page } from '../session/owners/page'
+import { postponedRunStore } from '../session/runs/postponed-run'
 import { findRun } from '../session/runs/storage'
+import { openRunSession, switchRun } from '../session/runs/switch-run'
 import { setTabRunId } from '../session/runs/tab-run'
 import { waitForReplay } from '../session/runs/wait-for-replay'
 import type { Session } from '../session/session'
@@ -11,10 +12,10 @@ import { deleteReplacedRun, recordRun } from './attempt-runs'
 import { clearSitting } from './exam/sitting'
 import { setSpeed } from './lesson-actions'
 import { openStepFiles, replaceShadowingTabs } from './lesson-files'
-import { isExamRunning, type OpenLesson, phaseOf, type StepView, useLesson } from './open-lesson'
+import { isExamRunning, lessonStore, type OpenLesson, phaseOf, type StepView } from './open-lesson'
 import { type Played, type Setup, waitUntilUp } from './setups'
 import { runFileOf, storeRunFile } from './stored-run-file'
-import { showLessonTab } from './track-lesson'
+import { showLessonTab, trackLesson } from './track-lesson'
 
 export type Subject = Pick<OpenLesson, 'source' | 'lesson'>
 
@@ -23,15 +24,18 @@ const BOOT_FRACTION = 0.15
 
 /** The state of the one lesson or step that is opening. Creating it cancels the previous one. */
 export class OpeningTask {
+  readonly #page: Page
   readonly #title: string
   readonly #cancelled = new AbortController()
 
-  constructor(title: string) {
+  constructor(page: Page, title: string) {
+    this.#page = page
+    trackLesson(page)
     this.#title = title
-    const previous = useLesson.getState().opening
+    const previous = lessonStore(page).getState().opening
     this.setProgress(0)
     previous?.cancel()
-    showLessonTab()
+    showLessonTab(page)
   }
 
   get signal(): AbortSignal {
@@ -46,7 +50,7 @@ export class OpeningTask {
   setProgress(fraction: number): void {
     if (this.signal.aborted) return
     const opening = { title: this.#title, fraction, cancel: this.cancel }
-    useLesson.setState({ opening, failure: undefined })
+    lessonStore(this.#page).setState({ opening, failure: undefined })
   }
 
   /** Undefined if the task is cancelled meanwhile. */
@@ -57,29 +61,18 @@ export class OpeningTask {
 
   fail(problems: readonly Problem[]): void {
     if (this.signal.aborted) return
-    useLesson.setState({ opening: undefined, failure: { title: this.#title, problems } })
+    lessonStore(this.#page).setState({
+      opening: undefined,
+      failure: { title: this.#title, problems },
+    })
     this.#cancelled.abort()
   }
 
   finish(): void {
-    if (useLesson.getState().opening?.cancel === this.cancel) {
-      useLesson.setState({ opening: undefined })
+    if (lessonStore(this.#page).getState().opening?.cancel === this.cancel) {
+      lessonStore(this.#page).setState({ opening: undefined })
     }
   }
-}
-
-/** Resolves with the tab's run, once the app shell has mounted. */
-export function waitForCurrentRun(): Promise<CurrentRun> {
-  return new Promise((resolve) => {
-    const check = () => {
-      const { run } = useCurrentRun.getState()
-      if (!run) return
-      unsubscribe()
-      resolve(run)
-    }
-    const unsubscribe = useCurrentRun.subscribe(check)
-    check()
-  })
 }
 
 export interface Target extends Subject {
@@ -94,18 +87,24 @@ export interface Target extends Subject {
  * Runs a setup, and shows its cluster. Undefined if it is cancelled. Then, and if it fails, the stage stays
  * as it is.
  */
-export async function switchRun(task: OpeningTask, target: Target): Promise<Played | undefined> {
+export async function switchToLessonRun(
+  page: Page,
+  task: OpeningTask,
+  target: Target,
+): Promise<Played | undefined> {
   const { source, lesson, setup, viewOf } = target
-  const openRun = useCurrentRun.getState().openFirstRun ?? (await waitForCurrentRun()).open
   if (task.signal.aborted) return undefined
-  const session = openRun({ ...setup.run, speed: 0 })
+  const start = { ...setup.run, speed: 0 }
+  const session =
+    postponedRunStore(page).getState().openFirstRun?.(start) ?? openRunSession(page, start)
+  const close = () => session.close()
   const failure = (message: string): Played => ({ problem: { line: lesson.start.line, message } })
-  task.signal.addEventListener('abort', session.close)
+  task.signal.addEventListener('abort', close)
   const played = await new Promise<Played>((resolve) => {
     session.engine.onFailure((message) => resolve(failure(message)))
     runSetup(task, session, setup).then(resolve, (error) => resolve(failure(String(error))))
   })
-  const previous = await waitForCurrentRun()
+  const previousId = page.run.start.id
   const state = played.problem ? undefined : await session.engine.lab.state().catch(() => undefined)
   const status = state?.steps?.at(-1)
   if (task.signal.aborted) return undefined
@@ -115,22 +114,23 @@ export async function switchRun(task: OpeningTask, target: Target): Promise<Play
     task.fail([problem])
     return { problem }
   }
-  task.signal.removeEventListener('abort', session.close)
+  task.signal.removeEventListener('abort', close)
 
   const open = { source, lesson, session, status, ...viewOf(status.step) }
   const { spec, id } = setup.run
-  if (lesson.exam && target.isNewAttempt) await clearSitting(source.id)
+  if (lesson.exam && target.isNewAttempt) await clearSitting(page, source.id)
   const replacedId = await recordRun(open, id)
-  useLesson.setState({ open })
-  await (await waitForCurrentRun()).switchRun({ spec, id }, session)
+  lessonStore(page).setState({ open })
+  await switchRun(page.run, { spec, id }, session)
   if (id !== undefined) setTabRunId(id)
   task.finish()
-  lessonTabs()?.closeStarter()
+  page.features.editor?.closeStarter()
   if (setup.play) await replaceShadowingTabs(session)
-  openStepFiles(useLesson.getState().open ?? open)
+  openStepFiles(lessonStore(page).getState().open ?? open)
   // An exam's screen starts the clock itself.
   if (phaseOf(open) !== 'question' && !isExamRunning(open)) await setSpeed(session, 1)
-  if (replacedId !== undefined && replacedId === previous.id) await deleteReplacedRun(replacedId)
+  if (replacedId !== undefined && replacedId === previousId)
+    await deleteReplacedRun(page, replacedId)
   return played
 }
 

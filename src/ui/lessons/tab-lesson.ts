@@ -1,6 +1,6 @@
 // The open lesson in `sessionStorage`, from which a reloaded page continues it.
 import { variantOf } from '../../lessons/format/variant-number'
-import { OPEN_LESSON_KEY } from '../session/lesson-tab'
+import { storageKey } from '../base/saved-data'
 import { isExamRunning, type LessonSource, type OpenLesson, type StepView } from './open-lesson'
 import { countOf, fieldsOf } from './progress-format'
 
@@ -16,8 +16,8 @@ export interface TabLesson {
 export function writeTabLesson(open: OpenLesson | undefined): void {
   try {
     const record = open && { ...tabLessonOf(open), isExamRunning: isExamRunning(open) }
-    if (record) sessionStorage.setItem(OPEN_LESSON_KEY, JSON.stringify(record))
-    else sessionStorage.removeItem(OPEN_LESSON_KEY)
+    if (record) sessionStorage.setItem(storageKey('lesson'), JSON.stringify(record))
+    else sessionStorage.removeItem(storageKey('lesson'))
   } catch {
     // Storage is full or blocked, so the lesson won't continue after a reload.
   }
@@ -32,7 +32,7 @@ function tabLessonOf(open: OpenLesson): TabLesson {
 /** Undefined if the tab has no lesson, or its record is damaged. */
 export function readTabLesson(): TabLesson | undefined {
   try {
-    return parseTabLesson(JSON.parse(sessionStorage.getItem(OPEN_LESSON_KEY) ?? 'null'))
+    return parseTabLesson(JSON.parse(sessionStorage.getItem(storageKey('lesson')) ?? 'null'))
   } catch {
     return undefined
   }

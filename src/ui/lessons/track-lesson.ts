@@ -1,14 +1,15 @@
 // Keeps the open lesson in step with its run, and the rest of the page in step with the lesson.
 
 import type { StepStatus } from '../../lab/lesson-step'
-import { lessonTabs } from '../commands/editor-registry'
-import { useLessonTab } from '../session/lesson-tab'
+import { lessonTabStore } from '../session/lesson-tab'
+import type { Page } from '../session/owners/page'
+import { perPage } from '../session/owners/stores'
 import { raisePanel } from '../session/panel-order'
-import { type CurrentRun, useCurrentRun } from '../session/runs/current-run'
 import { readProofs } from '../session/runs/proofs'
 import type { Session } from '../session/session'
-import { useSpoilers } from '../session/spoilers'
-import { useUi } from '../session/ui-state'
+import { spoilersOf, spoilersStore } from '../session/spoilers'
+import { notify } from '../session/ui-state'
+import { presenterStore } from '../session/view/presenter-mode'
 import { announceChanges } from './announcements'
 import { recordRun } from './attempt-runs'
 import { directStage } from './direct-stage'
@@ -20,74 +21,92 @@ import {
   isDiagnosing,
   isExamRunning,
   type LessonState,
+  lessonStore,
   newStepView,
   type OpenLesson,
   phaseOf,
   updateOpenLesson,
-  useLesson,
 } from './open-lesson'
+import { slideRequestsStore } from './presenter/slide-requests'
 import { cancelScripts, forgetScriptRuns } from './script-queue'
 import { writeTabLesson } from './tab-lesson'
+import { comparisonsStore } from './verdict'
 
-export function showLessonTab(): void {
-  useLessonTab.setState({ isOpen: true })
-  raisePanel('lesson')
+export function showLessonTab(page: Page): void {
+  lessonTabStore(page).setState({ isOpen: true })
+  raisePanel(page, 'lesson')
 }
 
 /** Closes the lesson. Its cluster stays on the stage. */
-export function leaveLesson(): void {
-  useLesson.getState().opening?.cancel()
-  useLesson.setState({ open: undefined, failure: undefined })
+export function leaveLesson(page: Page): void {
+  trackLesson(page)
+  lessonStore(page).getState().opening?.cancel()
+  lessonStore(page).setState({ open: undefined, failure: undefined })
 }
 
-/** Ends the subscription to the open lesson's session. Undefined if no lesson is open. */
-let unsubscribeFromLab: (() => void) | undefined
+/** Starts the effects of a page's lessons, when the first one opens. */
+export const trackLesson = perPage((page) => {
+  /** Ends the subscription to the open lesson's session. Undefined if no lesson is open. */
+  let unsubscribeFromLab: (() => void) | undefined
+  lessonStore(page).subscribe((state, before) => {
+    const session = state.open?.session
+    if (session !== before.open?.session) {
+      unsubscribeFromLab?.()
+      unsubscribeFromLab = session?.lab.subscribe(() => readStatus(session))
+    }
+    updateLessonTab(page, state)
+    if (state.open !== before.open) handleChange(page, state, before.open)
+  })
+  for (const source of [comparisonsStore, presenterStore, slideRequestsStore]) {
+    source(page).subscribe(() => directStage(page))
+  }
+  let { present, shown } = page.run
+  page.subscribe(() => {
+    const before = { present, shown }
+    ;({ present, shown } = page.run)
+    if (present !== before.present) handleRunSwitch(present, before.shown)
+  })
+  // Another tab may have earned a step, or restarted the lesson.
+  const reloadProofs = () => {
+    const { open } = lessonStore(page).getState()
+    if (open) void readProofs(open.source.id)
+  }
+  for (const type of ['storage', 'focus'])
+    addEventListener(type, reloadProofs, { signal: page.ended })
+})
 
-useLesson.subscribe((state, before) => {
+function updateLessonTab(page: Page, state: LessonState): void {
   const { open, opening, failure } = state
   if (!open && !opening && !failure) {
     writeTabLesson(undefined)
-    useLessonTab.setState({ isOpen: false })
+    lessonTabStore(page).setState({ isOpen: false })
   }
   // After a reload, the exam's screen stays while its run is replayed.
   const examView = open?.lesson.exam && (isExamRunning(open) ? 'screen' : 'review')
-  if (open || !opening) useLessonTab.setState({ examView })
-  if (open !== before.open) handleChange(state, before.open)
-})
+  if (open || !opening) lessonTabStore(page).setState({ examView })
+}
 
-function handleChange({ open }: LessonState, before: OpenLesson | undefined): void {
+function handleChange(page: Page, { open }: LessonState, before: OpenLesson | undefined): void {
   writeTabLesson(open)
-  useSpoilers.setState(spoilersOf(open))
-  if (open?.session !== before?.session) {
-    cancelScripts()
-    unsubscribeFromLab?.()
-    unsubscribeFromLab = open?.session.lab.subscribe(() => readStatus(open.session))
-  }
-  if (before && before.source.id !== open?.source.id) closeFiles(before.lesson)
-  if (!open) lessonTabs()?.restoreStarter()
+  spoilersStore(page).setState(lessonSpoilers(page, open))
+  if (open?.session !== before?.session) cancelScripts(page)
+  if (before && before.source.id !== open?.source.id) closeFiles(page, before.lesson)
+  if (!open) page.features.editor?.restoreStarter()
   const isSameStep = open?.session === before?.session && open?.status.step === before?.status.step
-  if (!isSameStep) forgetScriptRuns()
-  directStage(!isSameStep)
+  if (!isSameStep) forgetScriptRuns(page)
+  directStage(page, !isSameStep)
   if (!open) return
   if (isSameStep && before) announceChanges(open, before)
   // A step in another run gets its files after the switch, which would clear a notice about them.
-  else if (!useLesson.getState().opening) openStepFiles(open)
+  else if (!lessonStore(page).getState().opening) openStepFiles(open)
   if (open.status === before?.status) return
   // If two tabs have a lesson open, the tab that the user works in holds the attempt.
-  const { run } = useCurrentRun.getState()
-  if (run?.session === open.session) void recordRun(open, run.id)
+  const { present, start } = page.run
+  if (present === open.session) void recordRun(open, start.id)
   if (open.lesson.exam) void recordExam(open)
   else if (!isSameStep) void recordEarnedSteps(open)
   else if (phaseOf(open) === 'done') void recordEarnedSteps(open, open.status.step)
   if (phaseOf(open) === 'done') slowDown(open)
-}
-
-// Another tab may have earned a step, or restarted the lesson.
-for (const type of ['storage', 'focus']) {
-  globalThis.addEventListener?.(type, () => {
-    const { open } = useLesson.getState()
-    if (open) void readProofs(open.source.id)
-  })
 }
 
 /** Slows a fast clock down, so that the stage stays as Why describes it. */
@@ -96,9 +115,9 @@ function slowDown({ session }: OpenLesson): void {
   if (speed === 'max' || speed > 1) void setSpeed(session, 1)
 }
 
-function spoilersOf(open: OpenLesson | undefined) {
+function lessonSpoilers(page: Page, open: OpenLesson | undefined) {
   if (!open) {
-    const { isExercise, startEndedAt } = useSpoilers.getState()
+    const { isExercise, startEndedAt } = spoilersOf(page)
     return {
       isQuestionOpen: false,
       isDiagnosing: false,
@@ -118,29 +137,30 @@ export function statusIn({ lab }: Session): StepStatus | undefined {
 }
 
 function readStatus(session: Session): void {
-  const { open } = useLesson.getState()
+  const { open } = lessonStore(session.page).getState()
   const status = statusIn(session)
   if (!open || !status || (status === open.status && session === open.session)) return
-  updateOpenLesson({ ...(status.step === open.status.step ? {} : newStepView), session, status })
+  updateOpenLesson(session.page, {
+    ...(status.step === open.status.step ? {} : newStepView),
+    session,
+    status,
+  })
 }
 
-useCurrentRun.subscribe(({ run }, { run: before }) => {
-  if (run && before && run.session !== before.session) handleRunSwitch(run, before)
-})
-
 /** The lesson moves along to a run that continues from an earlier moment, and ends with any other. */
-function handleRunSwitch({ session }: CurrentRun, before: CurrentRun): void {
-  const { open } = useLesson.getState()
+function handleRunSwitch(session: Session, shownBefore: Session): void {
+  const { page } = session
+  const { open } = lessonStore(session.page).getState()
   if (session === open?.session) {
     // The switch has ended any exercise, which shares these settings.
-    useSpoilers.setState(spoilersOf(open))
+    spoilersStore(session.page).setState(lessonSpoilers(page, open))
     return
   }
   // An exam can't be continued from a moment before its end.
-  if (open && !open.lesson.exam && session === before.shown && statusIn(session)) {
+  if (open && !open.lesson.exam && session === shownBefore && statusIn(session)) {
     readStatus(session)
     return
   }
-  leaveLesson()
-  if (open) useUi.getState().notify('The lesson closed with its cluster. Continue it from Learn.')
+  leaveLesson(page)
+  if (open) notify(page, 'The lesson closed with its cluster. Continue it from Learn.')
 }

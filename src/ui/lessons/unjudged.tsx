@@ -1,9 +1,11 @@
 import { FlaskConical } from 'lucide-react'
+import { usePage } from '../session/owners/contexts'
 import { retryStep } from './opening'
 import type { Verdict } from './verdict'
 
 /** Stands in for the result and Why while a prediction isn't judged. */
 export function Unjudged({ verdict }: { readonly verdict: Verdict }) {
+  const page = usePage()
   return (
     <div className="lesson-outcome" role="status" data-testid="lesson-unjudged">
       <FlaskConical size="1.1em" aria-hidden />
@@ -11,7 +13,7 @@ export function Unjudged({ verdict }: { readonly verdict: Verdict }) {
         <div className="grid justify-items-start gap-1.5">
           <b>Your experiment differed, so it doesn't answer the question.</b>
           <p>{verdict.text}</p>
-          <button type="button" className="btn btn-primary" onClick={retryStep}>
+          <button type="button" className="btn btn-primary" onClick={() => retryStep(page)}>
             Retry step
           </button>
         </div>

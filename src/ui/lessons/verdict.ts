@@ -10,8 +10,7 @@ import {
   recordedAnswer,
   trueChoices,
 } from '../../lessons/predictions/solution'
-import { pageStore } from '../base/stores'
-import { perSession } from '../session/per-session'
+import { pageStore, perSession } from '../session/owners/stores'
 import type { OpenLesson } from './open-lesson'
 
 export type Verdict =
@@ -27,7 +26,8 @@ type Attempt = Pick<OpenLesson, 'lesson' | 'session' | 'status'>
 const verdictsOf = perSession(() => new Map<number, Verdict>())
 
 /** Changes whenever a comparison with a solution ends. */
-export const useComparisons = pageStore(() => ({ count: 0 }))
+export const comparisonsStore = pageStore(() => ({ count: 0 }))
+export const useComparisons = comparisonsStore.use
 
 function solutionOf({ lesson, session, status }: Attempt) {
   const host: Host = { lesson, startEngine: (spec, past) => startEngine(spec, { past, speed: 0 }) }
@@ -69,7 +69,7 @@ export function verdictOf(attempt: Attempt): Verdict | undefined {
     verdicts.set(status.step, { type: 'pending' })
     void compare(attempt).then((verdict) => {
       verdicts.set(status.step, verdict)
-      useComparisons.setState(({ count }) => ({ count: count + 1 }))
+      comparisonsStore(session.page).setState(({ count }) => ({ count: count + 1 }))
     })
   }
   return verdicts.get(status.step)

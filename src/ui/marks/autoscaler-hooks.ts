@@ -11,8 +11,9 @@ import {
 import { supports } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { timeOf, useSession } from '../session/session'
-import { hidesExplanations, spoilers } from '../session/spoilers'
+import { usePage, useSession } from '../session/owners/contexts'
+import { timeOf } from '../session/session'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../session/spoilers'
 import { useInspection } from '../session/use-inspection'
 
 interface AutoscalerFacts {
@@ -24,16 +25,17 @@ interface AutoscalerFacts {
 
 /** Polls the controller's decisions about an autoscaler. */
 export function useAutoscaler(autoscaler: HorizontalPodAutoscaler): AutoscalerFacts {
+  const page = usePage()
   const session = useSession()
   const { namespace = '', name } = autoscaler.metadata
   const report = useInspection<AutoscalerReport>({ kind: 'autoscaler', namespace, name })
   const chart = useMemo(() => report && chartOf(report.decisions), [report])
   const outlook = useMemo(
     () =>
-      derive([session.lab, spoilers], () =>
+      derive([session.lab, spoilersStore(page)], () =>
         !supports(session, 'xray')
           ? reportedOutlook(autoscaler)
-          : hidesExplanations()
+          : hidesExplanations(spoilersOf(page))
             ? currentOutlook(autoscaler)
             : outlookOf(autoscaler, report, timeOf(session)),
       ),

@@ -6,7 +6,7 @@ import { timerEventText } from '../kinds/object-timer'
 import type { Countdown, PodView } from '../kinds/pod/state'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { PodIcon } from './pod-icon'
 
 interface Props {

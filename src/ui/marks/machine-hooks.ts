@@ -14,8 +14,9 @@ import type { MachineView } from '../kinds/machine/state'
 import { shownMachineView, withoutHiddenLinks } from '../kinds/symptoms'
 import { type Derived, derive } from '../session/derive'
 import { useObject, useValue } from '../session/hooks'
-import { type Session, useSession } from '../session/session'
-import { spoilers, useSpoilers } from '../session/spoilers'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Session } from '../session/session'
+import { spoilersOf, spoilersStore, useSpoilers } from '../session/spoilers'
 import { useXray } from '../session/xray-state'
 
 export interface MachineFacts {
@@ -26,9 +27,13 @@ export interface MachineFacts {
 
 /** Returns a machine, its Node and their combined view. Undefined if the machine doesn't exist. */
 export function useMachine(id: string): MachineFacts | undefined {
+  const page = usePage()
   const { lab, cluster } = useSession()
   const machines = useMemo(
-    () => derive([lab, spoilers], () => withoutHiddenLinks(lab.get()?.machines ?? [])),
+    () =>
+      derive([lab, spoilersStore(page)], () =>
+        withoutHiddenLinks(spoilersOf(page), lab.get()?.machines ?? []),
+      ),
     [lab],
   )
   const all = useValue(machines)
@@ -36,14 +41,13 @@ export function useMachine(id: string): MachineFacts | undefined {
   const isInSplit = useValue(
     useMemo(() => derive([lab], () => lab.get()?.split?.flat().includes(id)), [lab, id]),
   )
-  const hidden = useSpoilers()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `shownMachineView` reads the spoilers
+  const spoilers = useSpoilers()
   return useMemo(() => {
     const machine = machinesByName(all).get(id)
     if (!machine) return undefined
-    const view = shownMachineView(machine, node, all)
+    const view = shownMachineView(spoilers, machine, node, all)
     return { machine, node, view: { ...view, isInSplit } }
-  }, [all, id, node, isInSplit, hidden])
+  }, [all, id, node, isInSplit, spoilers])
 }
 
 /**

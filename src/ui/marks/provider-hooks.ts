@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { ProviderState } from '../../lab/state'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 
 /** Returns the state of the cluster's cloud provider. Undefined on bare metal. */
 export function useProvider(): ProviderState | undefined {

@@ -3,7 +3,7 @@ import { timersOf } from '../kinds/cluster/timers'
 import type { LabTimer } from '../kinds/kind'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 
 /**
  * Returns the next timer of each subject, keyed by subject ID, such as `machine:worker-1` or

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
-import { defaultSpec } from '../../lab/spec'
-import { type Session, simulatorCapabilities } from '../session/session'
+import type { Session } from '../session/session'
 import { searchCommands } from './find'
 import { paletteTargets } from './targets'
 
@@ -21,8 +20,7 @@ function sessionWith(pods: readonly Pod[]): Session {
     { get: (_target, name) => table(name === 'pods' ? pods : []) },
   ) as Session['cluster']
   const lab = { get: () => undefined }
-  const capabilities = simulatorCapabilities
-  return { spec: defaultSpec, cluster, lab, capabilities } as unknown as Session
+  return sessionWith({ cluster, lab })
 }
 
 function commandIdsFor(query: string): readonly string[] {

@@ -1,6 +1,7 @@
 // Searches and ranks the commands of the command palette.
-import { readSetting, writeSetting } from '../base/settings'
+import { readSetting, writeSetting } from '../base/saved-data'
 import type { PageAction } from '../commands/action'
+import type { Page } from '../session/owners/page'
 import type { Session } from '../session/session'
 import { fuzzyScore, wordsOf } from './fuzzy'
 import { actionCommands, goCommand, type PaletteTarget, scaleCommands } from './targets'
@@ -34,14 +35,14 @@ const LEGACY_IDS: { readonly [id: string]: string } = {
 }
 
 export function recentIds(): readonly string[] {
-  const stored = readSetting<readonly string[]>('palette.recent', [])
+  const stored = readSetting('recentCommands')
   return [...new Set(stored.map((id) => LEGACY_IDS[id] ?? id))]
 }
 
 /** Moves a command to the front of the stored list of recently used commands. */
 export function recordRecentCommand(id: string): void {
   const others = recentIds().filter((other) => other !== id)
-  writeSetting('palette.recent', [id, ...others].slice(0, RECENT_MAX))
+  writeSetting('recentCommands', [id, ...others].slice(0, RECENT_MAX))
 }
 
 interface SearchOptions {
@@ -75,7 +76,7 @@ export function searchCommands(
   }
   for (const command of commands) add(command, 0)
   for (const command of actionCommands(session, targets, words)) add(command, 0)
-  for (const command of goCommands(targets, words))
+  for (const command of goCommands(session.page, targets, words))
     add(command, words.length === 1 ? GO_POINTS.singleWord : GO_POINTS.multipleWords)
   const best = scored.reduce((most, { matchScore }) => Math.max(most, matchScore), 0)
   const ranked = scored
@@ -87,7 +88,11 @@ export function searchCommands(
     .map((command) => ({ command, heading: 'Found' }))
 }
 
-function goCommands(targets: readonly PaletteTarget[], words: readonly string[]): PageAction[] {
+function goCommands(
+  page: Page,
+  targets: readonly PaletteTarget[],
+  words: readonly string[],
+): PageAction[] {
   const found: { target: PaletteTarget; points: number }[] = []
   for (const target of targets) {
     const points = fuzzyScore(`go to ${target.title} ${target.namespace}`, words)
@@ -96,7 +101,7 @@ function goCommands(targets: readonly PaletteTarget[], words: readonly string[])
   return found
     .sort((a, b) => b.points - a.points)
     .slice(0, GO_MAX)
-    .map(({ target }) => goCommand(target))
+    .map(({ target }) => goCommand(page, target))
 }
 
 function defaultResults(
@@ -129,6 +134,6 @@ function targetCommandById(
   const [verb, kind, key] = id.split(' ')
   const target = targets.find(({ subject }) => subject.kind === kind && subject.key === key)
   if (!target) return undefined
-  if (verb === 'go') return goCommand(target)
+  if (verb === 'go') return goCommand(session.page, target)
   return actionCommands(session, [target], [target.name]).find((command) => command.id === id)
 }

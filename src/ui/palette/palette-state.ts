@@ -1,47 +1,41 @@
-import { pageStore } from '../base/stores'
+import { pageStore } from '../session/owners/stores'
 
 interface PaletteState {
   readonly open: boolean
   toggle(): void
   close(): void
+  /** Returns the buffered keys and stops buffering, so that the palette's input receives further keys. */
+  takeTypeAhead(): string
 }
 
-/** Buffers the keys that the user types while the palette's code is loading on first use. */
-let typeAhead = ''
-
-function bufferKey(event: KeyboardEvent): void {
-  if (event.ctrlKey || event.metaKey || event.altKey) return
-  if (event.key === 'Escape') usePalette.getState().close()
-  else if (event.key === 'Backspace') typeAhead = typeAhead.slice(0, -1)
-  else if (event.key.length === 1) typeAhead += event.key
-  else return
-  event.preventDefault()
-  event.stopImmediatePropagation()
-}
-
-function setBuffering(on: boolean): void {
-  typeAhead = ''
-  if (on) addEventListener('keydown', bufferKey, true)
-  else removeEventListener('keydown', bufferKey, true)
-}
-
-export const usePalette = pageStore<PaletteState>((set, get) => ({
-  open: false,
-  toggle: () => {
-    setBuffering(!get().open)
-    set(({ open }) => ({ open: !open }))
-  },
-  close: () => {
-    setBuffering(false)
-    set({ open: false })
-  },
-}))
-
-/**
- * Returns the buffered keys and stops buffering, so that the palette's input receives further keys.
- */
-export function takeTypeAhead(): string {
-  const buffered = typeAhead
-  setBuffering(false)
-  return buffered
-}
+export const paletteStore = pageStore<PaletteState>((set, get) => {
+  /** Buffers the keys that the user types while the palette's code is loading on first use. */
+  let typeAhead = ''
+  const bufferKey = (event: KeyboardEvent) => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return
+    if (event.key === 'Escape') setOpen(false)
+    else if (event.key === 'Backspace') typeAhead = typeAhead.slice(0, -1)
+    else if (event.key.length === 1) typeAhead += event.key
+    else return
+    event.preventDefault()
+    event.stopImmediatePropagation()
+  }
+  const takeTypeAhead = () => {
+    const buffered = typeAhead
+    typeAhead = ''
+    removeEventListener('keydown', bufferKey, true)
+    return buffered
+  }
+  const setOpen = (open: boolean) => {
+    takeTypeAhead()
+    if (open) addEventListener('keydown', bufferKey, true)
+    set({ open })
+  }
+  return {
+    open: false,
+    toggle: () => setOpen(!get().open),
+    close: () => setOpen(false),
+    takeTypeAhead,
+  }
+})
+export const usePalette = paletteStore.use

@@ -5,9 +5,9 @@ import { isExam } from '../../lab/spec'
 import type { PageAction } from '../commands/action'
 import { useUserChanges } from '../commands/story-actions'
 import { useCapability } from '../session/capabilities'
-import { useSession } from '../session/session'
+import { usePage, useSession } from '../session/owners/contexts'
 import { type PaletteResult, recentIds, recordRecentCommand, searchCommands } from './find'
-import { takeTypeAhead, usePalette } from './palette-state'
+import { paletteStore, usePalette } from './palette-state'
 import { paletteTargets } from './targets'
 
 interface Props {
@@ -69,9 +69,10 @@ function useLazyActions({ moreActions }: Props): readonly PageAction[] {
  * palette loaded.
  */
 function usePaletteSearch(props: Props) {
+  const page = usePage()
   const session = useSession()
   const [query, setQuery] = useState('')
-  useEffect(() => setQuery((before) => before + takeTypeAhead()), [])
+  useEffect(() => setQuery((before) => before + paletteStore(page).getState().takeTypeAhead()), [])
   const more = useLazyActions(props)
   const { actions } = props
   const commands = useMemo(() => [...actions(), ...more], [actions, more])

@@ -15,10 +15,11 @@ import { isSystemNamespace } from '../kinds/system-namespaces'
 import { areMastersHidden } from '../session/curtain-state'
 import { OPENED_COMPONENTS } from '../session/direction-state'
 import { subjectOf } from '../session/object-path'
+import type { Page } from '../session/owners/page'
 import type { Session } from '../session/session'
-import { stageCommands } from '../session/stage-commands'
-import { type Subject, useUi } from '../session/ui-state'
-import { useView } from '../session/view-settings'
+import type { Subject } from '../session/subject'
+import { select } from '../session/ui-state'
+import { viewStore } from '../session/view-settings'
 import { fuzzyScore } from './fuzzy'
 
 /** A machine, object or cloud provider that the command palette can go to and offer actions for. */
@@ -50,8 +51,8 @@ const TARGETS_PER_KIND_MAX = 12
  */
 export function paletteTargets(session: Session): readonly PaletteTarget[] {
   const { cluster, lab } = session
-  const { showSystem } = useView.getState()
-  const hidesMasters = areMastersHidden(session)
+  const { showSystem } = viewStore(session.page).getState()
+  const hidesMasters = areMastersHidden(session, session)
   const machines = (lab.get()?.machines ?? [])
     .filter(({ role }) => role !== 'client')
     .map(({ id, role }): PaletteTarget => {
@@ -99,10 +100,10 @@ export function paletteTargets(session: Session): readonly PaletteTarget[] {
   ]
 }
 
-function go(subject: Subject): void {
-  useUi.getState().select(subject)
-  leaveFocusFor(subject)
-  stageCommands.reveal(subject)
+function go(page: Page, subject: Subject): void {
+  select(page, subject)
+  leaveFocusFor(page, subject)
+  page.stage?.reveal(subject)
 }
 
 /** Names the namespace unless it is `default`, since objects in two namespaces often share a name. */
@@ -110,13 +111,13 @@ function inNamespace(title: string, namespace: string): string {
   return namespace === '' || namespace === 'default' ? title : `${title} in ${namespace}`
 }
 
-export function goCommand({ subject, title, namespace }: PaletteTarget): PageAction {
+export function goCommand(page: Page, { subject, title, namespace }: PaletteTarget): PageAction {
   const id = `go ${subject.kind} ${subject.key}`
   return {
     id,
     label: `Go to ${inNamespace(title, namespace)}`,
     group: 'Go to',
-    run: () => go(subject),
+    run: () => go(page, subject),
   }
 }
 

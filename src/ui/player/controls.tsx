@@ -1,15 +1,13 @@
 import { ArrowUpRight, Maximize, Pause, Play, RotateCcw } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
-import { tinykeys } from 'tinykeys'
 import { IconButton } from '../base/icon-button'
-import { shortcutHandler } from '../base/shortcut-handler'
 import { clockText } from '../base/time'
 import { speedText } from '../clock/speed'
-import { guardWithHint } from '../commands/typing-hint'
+import { bindKeys, shortcutHandler } from '../commands/keys'
 import { isFastForwarding } from '../session/clock-mode'
-import { openCloseUp } from '../session/direction-state'
+import { directionStore, openCloseUp } from '../session/direction-state'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { usePage, useSession } from '../session/owners/contexts'
 import { focusToggle } from '../stage/focus/focus-button'
 
 interface Props {
@@ -24,23 +22,20 @@ interface Props {
 
 /** The player's buttons and keys. `aria-disabled` lets a button keep the focus at either end. */
 export function Controls({ hash, canGoBack, canGoOn, canRun = true, actions, children }: Props) {
-  useEffect(
-    () => guardWithHint(() => 'Shortcuts pause while you type. To use them, press Esc.'),
-    [],
-  )
+  const page = usePage()
   useEffect(() => {
-    const [back, next] = [shortcutHandler(actions.back), shortcutHandler(actions.next)]
+    const [back, next] = [shortcutHandler(page, actions.back), shortcutHandler(page, actions.next)]
     const arrow = (move: typeof back) => (event: KeyboardEvent) => {
       if (!(event.target as Element).closest('.player-stage, .player-output')) move(event)
     }
-    return tinykeys(window, {
+    return bindKeys(page, {
       PageUp: back,
       PageDown: next,
       ArrowLeft: arrow(back),
       ArrowRight: arrow(next),
-      Escape: shortcutHandler(() => openCloseUp(undefined)),
-      v: shortcutHandler(() => focusToggle()?.run()),
-      Space: shortcutHandler(actions.togglePause, { isDelayed: true }),
+      Escape: shortcutHandler(page, () => openCloseUp(page, undefined)),
+      v: shortcutHandler(page, () => focusToggle(directionStore(page).getState())?.run(page)),
+      Space: shortcutHandler(page, actions.togglePause, { isDelayed: true }),
     })
   }, [actions])
   return (

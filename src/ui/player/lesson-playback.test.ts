@@ -1,11 +1,18 @@
 // @vitest-environment jsdom
-import { expect, onTestFinished, test } from 'vitest'
+import { beforeEach, expect, onTestFinished, test } from 'vitest'
 import * as extras from '../../cluster/extras'
 import type { StartEngine } from '../../hosts/engine/client'
 import { Engine } from '../../hosts/engine/engine'
 import { parseLesson } from '../../lessons/format/parse-lesson'
-import { useCommandOutputs } from '../lessons/command-output'
-import { LessonPlayback } from './lesson-playback'
+import { commandOutputsStore } from '../lessons/command-output'
+import type { Page } from '../session/owners/page'
+import { pageFixture } from '../session/session-fixture'
+import { LessonPlayback, playbackStore } from './lesson-playback'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 const startEngine: StartEngine = (spec, { past, speed = 0 } = {}) => {
   const lab = new Engine({
@@ -21,15 +28,13 @@ const startEngine: StartEngine = (spec, { past, speed = 0 } = {}) => {
 async function play(text: string) {
   const parsed = parseLesson(text)
   if (!parsed.ok) throw new Error(parsed.problems[0]?.message)
-  const playback = new LessonPlayback(
-    { source: { id: 'own', text }, lesson: parsed.lesson },
-    startEngine,
-  )
-  const shown = () =>
-    playback.useState.getState().open ?? expect.fail(playback.useState.getState().error)
-  onTestFinished(() => shown().session.close())
+  const page = pageFixture({ startEngine, isPlayer: true })
+  const playback = new LessonPlayback(page, { source: { id: 'own', text }, lesson: parsed.lesson })
+  const store = playbackStore(page)
+  const shown = () => store.getState().open ?? expect.fail(store.getState().error)
+  onTestFinished(() => page.close())
   await playback.openStep(0)
-  return { playback, shown }
+  return { playback, shown, store }
 }
 
 test("Next discards a visitor's change that makes a story's step impossible", async () => {
@@ -55,11 +60,11 @@ sleep 3; echo awake
   await playback.next()
   expect(shown().status.step).toBe(1)
   expect(shown().isChanged).toBeUndefined()
-  expect(Object.values(useCommandOutputs.getState())).toEqual(['two\nlines', 'awake'])
+  expect(Object.values(commandOutputsStore(page).getState())).toEqual(['two\nlines', 'awake'])
 })
 
 test('Back cancels the skipped wait of a step that cannot end', async () => {
-  const { playback, shown } = await play(`# Lesson
+  const { playback, shown, store } = await play(`# Lesson
 ### Start: single
 ## Wait
 ### Predict
@@ -75,7 +80,7 @@ sleep 1
   playback.update({ answer: 'skipped' })
   await playback.next()
   let wasStuck: boolean | undefined
-  playback.useState.subscribe(({ open }) => (wasStuck ||= open?.isStuck))
+  store.subscribe(({ open }) => (wasStuck ||= open?.isStuck))
   await Promise.all([playback.next(), playback.back()])
   expect(wasStuck).toBeFalsy()
   expect(shown().requests).toEqual({})

@@ -1,4 +1,3 @@
-import type { StartEngine } from '../../hosts/engine/client'
 import type { Moment } from '../../lab/moment'
 import { defaultSpec } from '../../lab/spec'
 import { solutionMoves } from '../../lessons/format/moves'
@@ -13,18 +12,24 @@ import {
   waitForStep,
 } from '../../lessons/play/step'
 import { jsonEqual } from '../../std/json-equal'
-import { endSession, pageStore } from '../base/stores'
 import { runLab } from '../commands/lab'
-import { useCommandOutputs } from '../lessons/command-output'
+import { undoHistoryStore } from '../commands/undo-history'
+import { visitorChoiceStore } from '../commands/visitors'
+import { commandOutputsStore } from '../lessons/command-output'
 import { isDiagnosing, newStepView, type OpenLesson, phaseOf, stepOf } from '../lessons/open-lesson'
 import { backwardMove, factsOf, forwardMove, type SlideMove } from '../lessons/presenter/slides'
 import { prepareVerdict } from '../lessons/verdict'
 import { direct, restoreDirection } from '../session/direction-state'
-import { recordMoment } from '../session/moments/recorded-session'
+import { type RecordedSession, recordMoment } from '../session/moments/recorded-session'
 import { Rewinder } from '../session/moments/rewinder'
+import type { Page } from '../session/owners/page'
+import { Run } from '../session/owners/run'
+import type { Store } from '../session/owners/stores'
+import { pageStore } from '../session/owners/stores'
 import { waitForReplay } from '../session/runs/wait-for-replay'
 import { openSession, type Session, timeOf } from '../session/session'
-import { useSpoilers } from '../session/spoilers'
+import { spoilersStore } from '../session/spoilers'
+import { select } from '../session/ui-state'
 import { isStory, onlyWaits, type PlayedStep, shownOf, speedOf } from './playback-state'
 import { ScriptShell } from './script-shell'
 
@@ -39,11 +44,13 @@ interface PlaybackState {
   readonly error?: string | undefined
 }
 
+export const playbackStore = pageStore<PlaybackState>(() => ({}))
+
 /** Plays a lesson or story. Moves are queued, so that no quick press is lost. */
 export class LessonPlayback {
-  readonly useState = pageStore<PlaybackState>(() => ({}))
+  readonly #page: Page
+  readonly #store: Store<PlaybackState>
   readonly #subject: Pick<OpenLesson, 'source' | 'lesson'>
-  readonly #startEngine: StartEngine
   /** The moment just before each step began, and the moment at which Next left it. */
   readonly #beginnings: Moment[] = []
   readonly #ends: Moment[] = []
@@ -57,9 +64,10 @@ export class LessonPlayback {
   /** The speed that the shown session has received. */
   #speed = 0
 
-  constructor(subject: Pick<OpenLesson, 'source' | 'lesson'>, startEngine: StartEngine) {
+  constructor(page: Page, subject: Pick<OpenLesson, 'source' | 'lesson'>) {
+    this.#page = page
+    this.#store = playbackStore(page)
     this.#subject = subject
-    this.#startEngine = startEngine
   }
 
   /** Begins a step from its recorded beginning, or else in a new cluster. */
@@ -116,25 +124,26 @@ export class LessonPlayback {
   }
 
   update(changes: Partial<PlayedStep>): void {
-    const { open } = this.useState.getState()
+    const { open } = this.#store.getState()
     if (open) this.#publish({ ...open, ...changes })
   }
 
   get #open(): PlayedStep {
-    const { open, error } = this.useState.getState()
+    const { open, error } = this.#store.getState()
     if (!open) throw new Error(error)
     return open
   }
 
   #publish(open: PlayedStep): void {
-    const before = this.useState.getState().open
-    useSpoilers.setState({
+    const before = this.#store.getState().open
+    spoilersStore(this.#page).setState({
       isQuestionOpen: phaseOf(open) === 'question',
       isDiagnosing: isDiagnosing(open),
     })
     const { direction } = shownOf(open)
-    if (!before || !jsonEqual(direction, shownOf(before).direction)) direct('lesson', direction)
-    this.useState.setState({ open })
+    if (!before || !jsonEqual(direction, shownOf(before).direction))
+      direct(this.#page, 'lesson', direction)
+    this.#store.setState({ open })
     const speed = this.#isInView ? speedOf(open) : 0
     if (speed !== this.#speed) void runLab(open.session, [{ type: 'speed', speed }])
     this.#speed = speed
@@ -149,8 +158,8 @@ export class LessonPlayback {
   }
 
   #fail(error: string): void {
-    this.useState.setState((state) => ({ open: undefined, error: state.error ?? error }))
-    this.#rewinder?.close()
+    this.#store.setState((state) => ({ open: undefined, error: state.error ?? error }))
+    this.#rewinder?.run.close()
   }
 
   async #perform(move: SlideMove | undefined): Promise<unknown> {
@@ -190,13 +199,16 @@ export class LessonPlayback {
 
   async #setUp(step: number): Promise<void> {
     const { lesson } = this.#subject
-    this.useState.setState({ open: undefined })
-    this.#rewinder?.close()
+    this.#store.setState({ open: undefined })
+    this.#rewinder?.run.close()
     // With one seed, every visitor sees the leaders and pod names that the text was written for.
     const spec = specForStart(originOf(lesson, step).start, defaultSpec.seed)
-    const engine = this.#startEngine(spec, { speed: 0, past: { inputs: [], time: 0 } })
-    const session = this.#track(openSession(engine, spec, true))
-    this.#rewinder = new Rewinder(session, this.#startEngine)
+    const start = { spec, id: undefined, speed: 0, past: { inputs: [], time: 0 } }
+    const engine = this.#page.startEngine(spec, start)
+    const session = openSession(this.#page, engine, start)
+    this.#page.run = new Run(start, session)
+    this.#rewinder = new Rewinder(this.#page.run)
+    this.#track(session)
     const problem = await playToStep(engine.lab, lesson, { step })
     if (problem) throw new Error(`Line ${problem.line}: ${problem.message}`)
     await waitForReplay(session)
@@ -205,14 +217,20 @@ export class LessonPlayback {
 
   async #show(moment: Moment) {
     await this.#rewinder!.show(moment)
-    return this.#track(this.#rewinder!.get().session)
+    return this.#track<RecordedSession>(this.#page.shown)
   }
 
   /** Switches to a paused session. */
   #track<T extends Session>(session: T): T {
     this.#closeShell()
     this.#speed = 0
-    endSession()
+    select(this.#page, undefined)
+    undoHistoryStore(session).subscribe(
+      ({ done }, before) => done && done !== before.done && this.noteVisitorAction(),
+    )
+    visitorChoiceStore(session).subscribe(
+      ({ shown, stopped }) => (shown ?? stopped[0]) && this.noteVisitorAction(),
+    )
     session.engine.onFailure((message) => this.#fail(`The simulation crashed: ${message}`))
     session.lab.subscribe(() => this.#readStatus(session))
     return session
@@ -220,6 +238,7 @@ export class LessonPlayback {
 
   /** Shows a step at once. After Back, its commands wait until the engine has caught up. */
   #begin(session: Session, index: number, moment: Moment): void {
+    const { page } = session
     const step = this.#subject.lesson.steps[index]!
     const status = {
       step: index,
@@ -228,11 +247,13 @@ export class LessonPlayback {
       mistakes: [],
       mistakesMade: [],
     }
-    const earlier = Object.entries(useCommandOutputs.getState()).filter(
+    const earlier = Object.entries(commandOutputsStore(page).getState()).filter(
       ([line]) => Number(line) < step.line,
     )
-    useCommandOutputs.setState(Object.fromEntries(earlier), true)
-    useSpoilers.setState({ startEndedAt: (session.lab.get()?.steps?.[0] ?? status).beganAt })
+    commandOutputsStore(page).setState(Object.fromEntries(earlier), true)
+    spoilersStore(page).setState({
+      startEndedAt: (session.lab.get()?.steps?.[0] ?? status).beganAt,
+    })
     this.#beginnings[index] = moment
     this.#begun = runLab(session, [{ type: 'beginStep', ...checksOf(step, index) }])
     const runsAtOnce = isStory(this.#subject.lesson)
@@ -244,7 +265,7 @@ export class LessonPlayback {
       requests: {},
       activity: runsAtOnce ? 'waiting' : 'idle',
     })
-    restoreDirection()
+    restoreDirection(page)
     if (runsAtOnce) void this.#run()
   }
 
@@ -270,7 +291,7 @@ export class LessonPlayback {
   }
 
   #readStatus(session: Session): void {
-    const { open } = this.useState.getState()
+    const { open } = this.#store.getState()
     const status = session.lab.get()?.steps?.at(-1)
     if (open?.session !== session || status?.step !== open.status.step) return
     const isDone = status.doneAt !== undefined

@@ -1,23 +1,25 @@
 import { type ReactNode, useMemo } from 'react'
-import { startEngine } from '../../hosts/engine/client'
 import { parseLesson } from '../../lessons/format/parse-lesson'
-import { useUndoHistory } from '../commands/undo-history'
-import { useVisitorChoice } from '../commands/visitors'
 import type { TakeEngine } from '../lessons/class/early-engine'
 import { resolveLessonLink } from '../lessons/class/resolve-link'
 import { backwardMove, factsOf, forwardMove } from '../lessons/presenter/slides'
-import { SessionProvider } from '../session/session'
+import { SessionContext } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
 import { ArrangedStage } from '../stage/arranged-stage'
 import { FocusButton } from '../stage/focus/focus-button'
 import { Controls } from './controls'
 import { isInView, subscribeToView } from './in-view'
-import { LessonPlayback } from './lesson-playback'
+import { LessonPlayback, playbackStore } from './lesson-playback'
 import { isStory, shownOf } from './playback-state'
 import { PlayerStage } from './player-stage'
 import { StepText } from './step-text'
 import { TextBox } from './text-box'
 
-export async function startLessonPlayer(hash: string, takeEngine: TakeEngine): Promise<ReactNode> {
+export async function startLessonPlayer(
+  page: Page,
+  hash: string,
+  takeEngine: TakeEngine,
+): Promise<ReactNode> {
   const link = await resolveLessonLink(hash)
   if (typeof link === 'string') {
     takeEngine()
@@ -35,20 +37,11 @@ export async function startLessonPlayer(hash: string, takeEngine: TakeEngine): P
     const error = 'The player has no terminal. Link to the exam instead of embedding it.'
     return <Message title="An exam needs the whole page" error={error} />
   }
-  const playback = new LessonPlayback(
-    { source, lesson: parsed.lesson },
-    (spec, options) => takeEngine(spec) ?? startEngine(spec, options),
-  )
+  const playback = new LessonPlayback(page, { source, lesson: parsed.lesson })
   const restart = () => void playback.openStep(step)
   restart()
   playback.setInView(isInView())
   subscribeToView(() => playback.setInView(isInView()))
-  useUndoHistory.subscribe(
-    ({ done }, before) => done && done !== before.done && playback.noteVisitorAction(),
-  )
-  useVisitorChoice.subscribe(
-    ({ shown, stopped }) => (shown ?? stopped[0]) && playback.noteVisitorAction(),
-  )
   return (
     <LessonPlayer playback={playback} title={parsed.lesson.title} hash={hash} restart={restart} />
   )
@@ -62,7 +55,7 @@ interface Props {
 }
 
 function LessonPlayer({ playback, title, hash, restart }: Props) {
-  const { open, error } = playback.useState()
+  const { open, error } = playbackStore.use()
   const { back, next, togglePause } = playback
   const actions = useMemo(
     () => ({ back, next, togglePause, restart }),
@@ -77,7 +70,7 @@ function LessonPlayer({ playback, title, hash, restart }: Props) {
     : backwardMove(facts, requests) !== undefined
   const position = `Step ${index + 1} of ${lesson.steps.length}`
   return (
-    <SessionProvider value={open.session}>
+    <SessionContext value={open.session}>
       <h1 className="sr-only">{title}</h1>
       <PlayerStage>
         <ArrangedStage />
@@ -112,7 +105,7 @@ function LessonPlayer({ playback, title, hash, restart }: Props) {
           <FocusButton />
         </Controls>
       </footer>
-    </SessionProvider>
+    </SessionContext>
   )
 }
 

@@ -1,6 +1,7 @@
 // The player's entry. Everything else loads when the player first scrolls into view.
 import { startEngine } from '../../hosts/engine/client'
 import { defaultSpec } from '../../lab/spec'
+import { trackModality } from '../base/modality'
 import { waitForModuleDownloads } from '../base/module-downloads'
 import { showOutages } from '../base/outage-notice'
 import { supportTranslation } from '../base/translation/detect-translator'
@@ -8,6 +9,7 @@ import { correctZoomedRects } from '../base/zoomed-rects'
 import type { TakeEngine } from '../lessons/class/early-engine'
 import { parseAddress } from './address'
 import { isInView, subscribeToView } from './in-view'
+import type { Content } from './player'
 
 declare global {
   interface Window {
@@ -17,6 +19,7 @@ declare global {
 }
 
 supportTranslation()
+trackModality()
 correctZoomedRects()
 const root = document.getElementById('root')!
 const address = parseAddress(location)
@@ -34,7 +37,7 @@ const unsubscribe = subscribeToView(() => {
     : undefined
   // The frame is requested first, so that the stage's styles follow the theme's.
   Promise.all([import('./player'), early ? loadLesson(early) : loadRun()])
-    .then(([{ renderPlayer }, start]) => renderPlayer(root, address, start))
+    .then(([{ renderPlayer }, content]) => renderPlayer(root, address, content))
     .catch((error) => {
       reportError(error)
       root.setAttribute('role', 'alert')
@@ -42,16 +45,19 @@ const unsubscribe = subscribeToView(() => {
     })
 })
 
-async function loadLesson(early: Promise<TakeEngine>) {
+async function loadLesson(early: Promise<TakeEngine>): Promise<Content> {
   const [{ startLessonPlayer }, takeEngine] = await Promise.all([import('./lesson-player'), early])
-  return () => startLessonPlayer(address.hash, takeEngine)
+  return {
+    startEngine: (spec, options) => takeEngine(spec) ?? startEngine(spec, options),
+    start: (page) => startLessonPlayer(page, address.hash, takeEngine),
+  }
 }
 
-async function loadRun() {
+async function loadRun(): Promise<Content> {
   const code = import('./run-player')
   const engine = address.hash ? undefined : await startEngineAfter(code)
   const { startRunPlayer } = await code
-  return () => startRunPlayer(address.hash, engine)
+  return { startEngine, start: (page) => startRunPlayer(page, address.hash, engine) }
 }
 
 async function startEngineAfter(code: Promise<unknown>) {

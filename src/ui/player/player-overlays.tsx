@@ -6,8 +6,8 @@ import { closeUpActions } from '../commands/close-up-actions'
 import { ActionDialogs } from '../commands/dialogs/dialogs'
 import DownloadDialog from '../commands/dialogs/download-dialog'
 import { useDownloadPrompts } from '../session/downloads/prompts'
-import { useSession } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import { uiStore, useUi } from '../session/ui-state'
 
 interface Props {
   /** The position of the latest click on the stage. */
@@ -16,6 +16,7 @@ interface Props {
 
 /** The player's tooltips, menus and dialogs. Opens the selected card's close-up, or else its menu. */
 export default function PlayerOverlays({ click }: Props) {
+  const page = usePage()
   const session = useSession()
   const menu = useUi((state) => state.menu)
   const subject = useUi((state) => state.selection)
@@ -24,7 +25,7 @@ export default function PlayerOverlays({ click }: Props) {
     if (!subject || actionsFor(session, subject).length === 0) return
     const [closeUp] = closeUpActions(session, subject)
     const opener = document.activeElement as HTMLElement | null
-    useUi.setState({
+    uiStore(page.run).setState({
       selection: undefined,
       menu: closeUp ? undefined : { ...click.current, subject, opener },
     })

@@ -2,29 +2,43 @@ import '../base/theme/theme.css'
 import './player.css'
 import type { ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { Announcer } from '../base/announcer'
+import type { StartEngine } from '../../hosts/engine/client'
 import { ErrorBoundary } from '../base/error-boundary'
-import { usePresenter, usePresenterAttribute } from '../base/presenter-mode'
-import { useThemeAttribute } from '../base/theme/theme'
-import { useThemeChoice } from '../base/theme/theme-choice'
+import { PageContext } from '../session/owners/contexts'
+import { Page } from '../session/owners/page'
+import { Announcer } from '../session/view/announcer'
+import { presenterStore, usePresenterAttribute } from '../session/view/presenter-mode'
+import { useThemeAttribute } from '../session/view/theme'
+import { themeChoiceStore } from '../session/view/theme-choice'
 import type { Address } from './address'
 import { leaveScrollingToHost } from './host-scrolling'
 
 /** Presenter mode's type, 1.5 times as large, leaves such a window the room of 800 × 450. */
 const LARGE_WINDOW = '(min-width: 1200px) and (min-height: 675px)'
 
+/** What the player plays: a lesson or a run. */
+export interface Content {
+  readonly startEngine: StartEngine
+  start(page: Page): Promise<ReactNode>
+}
+
 export async function renderPlayer(
   root: HTMLElement,
   { theme }: Address,
-  start: () => Promise<ReactNode>,
+  { startEngine, start }: Content,
 ): Promise<void> {
-  if (theme) useThemeChoice.setState({ theme })
+  const page = new Page({ startEngine, isPlayer: true })
+  if (theme) themeChoiceStore(page).setState({ theme })
   const large = matchMedia(LARGE_WINDOW)
-  usePresenter.setState({ on: large.matches })
-  large.addEventListener('change', () => usePresenter.setState({ on: large.matches }))
+  presenterStore(page).setState({ on: large.matches })
+  large.addEventListener('change', () => presenterStore(page).setState({ on: large.matches }))
   leaveScrollingToHost()
-  const content = await start()
-  createRoot(root).render(<Player>{content}</Player>)
+  const content = await start(page)
+  createRoot(root).render(
+    <PageContext value={page}>
+      <Player>{content}</Player>
+    </PageContext>,
+  )
 }
 
 function Player({ children }: { readonly children: ReactNode }) {

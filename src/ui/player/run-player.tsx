@@ -1,13 +1,10 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
-import { tinykeys } from 'tinykeys'
-import { type EngineClient, startEngine } from '../../hosts/engine/client'
+import type { EngineClient } from '../../hosts/engine/client'
 import { defaultSpec } from '../../lab/spec'
 import { lazyComponent } from '../base/lazy-component'
-import { usePresenter } from '../base/presenter-mode'
-import { shortcutHandler } from '../base/shortcut-handler'
-import { endSession } from '../base/stores'
 import { speedActions } from '../clock/clock-actions'
 import { setSpeed, togglePause } from '../clock/speed'
+import { bindKeys, shortcutHandler } from '../commands/keys'
 import { UndoButton } from '../commands/notice-line'
 import { undoLatest } from '../commands/undo-history'
 import { EngineFailure, type Failure } from '../runs/engine-failure'
@@ -22,9 +19,15 @@ import { isUp } from '../session/lab-store'
 import { bootMomentFor } from '../session/moments/boot-moment'
 import { openBootSession } from '../session/moments/boot-session'
 import { Rewinder } from '../session/moments/rewinder'
+import { useRun, useSession } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import { PageProvider } from '../session/owners/page-provider'
+import { Run } from '../session/owners/run'
+import { perRun } from '../session/owners/stores'
 import { type RunStart, withHistorySkipped } from '../session/runs/tab-run'
-import { openSession, type Session, SessionProvider } from '../session/session'
+import { openSession, type Session } from '../session/session'
 import { setExercise } from '../session/spoilers'
+import { presenterStore } from '../session/view/presenter-mode'
 import { ArrangedStage, preloadMachinesStage } from '../stage/arranged-stage'
 import { StatusLine } from '../stage/status-line'
 import { Controls } from './controls'
@@ -35,15 +38,26 @@ import { LatestNews, TextBox } from './text-box'
 const TablesView = lazyComponent(() => import('../tables/tables-view'))
 
 /** Plays the run in a URL fragment, or else a new cluster, which `engine` may be booting already. */
-export async function startRunPlayer(hash: string, engine?: EngineClient): Promise<ReactNode> {
+export async function startRunPlayer(
+  page: Page,
+  hash: string,
+  engine?: EngineClient,
+): Promise<ReactNode> {
   const note = hash && "This link doesn't work. This is a new cluster."
   const shared = isRunLink(hash) ? await readRunLink(hash) : undefined
-  const first = openRun(
-    shared ?? { spec: defaultSpec, id: undefined, note, bootMoment: bootMomentFor(defaultSpec) },
-    engine,
-  )
+  const start = shared ?? {
+    spec: defaultSpec,
+    id: undefined,
+    note,
+    bootMoment: bootMomentFor(defaultSpec),
+  }
+  openRun(page, start, engine)
   await preloadMachinesStage()
-  return <RunPlayer first={first} hash={hash} />
+  return (
+    <PageProvider page={page}>
+      <RunPlayer first={start} hash={hash} />
+    </PageProvider>
+  )
 }
 
 /** Undefined if the link is damaged. */
@@ -56,35 +70,44 @@ async function readRunLink(hash: string): Promise<RunStart | undefined> {
   return parsed.ok ? runStartFrom(parsed.run) : undefined
 }
 
-function openRun(run: RunStart, engine = startEngine(run.spec, run)) {
-  endSession()
-  setExercise(run.exerciseFrom)
-  chooseView(parseArrangement(run.arrangement))
+const rewinderOf = perRun((run) => new Rewinder(run))
+
+function openRun(page: Page, start: RunStart, engine = page.startEngine(start.spec, start)): void {
+  const { bootMoment, past, isHistorySkipped } = start
+  const session = bootMoment
+    ? openBootSession(page, engine, bootMoment)
+    : openSession(page, engine, start)
+  page.run = new Run(start, session)
+  setExercise(page, start.exerciseFrom)
+  chooseView(page, parseArrangement(start.arrangement))
   engine.lab.record({ captions: true })
-  const skippedTo = run.isHistorySkipped ? run.past?.restore : undefined
+  const skippedTo = isHistorySkipped ? past?.restore : undefined
   // A crash of the engine is reported by its `onFailure`.
   engine.lab.restoreReport().then(
-    (report) => showRestoreReport({ report, skippedTo, unopenedTabs: [] }),
+    (report) => showRestoreReport(page, { report, skippedTo, unopenedTabs: [] }),
     () => {},
   )
-  const session = run.bootMoment
-    ? openBootSession(engine, run.bootMoment)
-    : openSession(engine, run.spec, run.past !== undefined)
-  return { run, rewinder: new Rewinder(session, startEngine) }
 }
 
-function RunPlayer({ first, hash }: { first: ReturnType<typeof openRun>; hash: string }) {
-  const [{ run, rewinder }, setOpen] = useState(first)
+function replaceRun(run: Run, start: RunStart): void {
+  run.close()
+  openRun(run.page, start)
+}
+
+function RunPlayer({ first, hash }: { readonly first: RunStart; readonly hash: string }) {
+  const run = useRun((run) => run)
+  const session = useSession()
+  const rewinder = rewinderOf(run)
   const [failure, setFailure] = useState<Failure>()
-  const { session, canStepBack, caption } = useValue(rewinder)
+  const { canStepBack, caption } = useValue(rewinder)
   const view = useStageView()
-  useEffect(() => () => rewinder.close(), [rewinder])
   useEffect(() => pauseOutOfView(session), [session])
   useEffect(() => {
     setFailure(undefined)
     session.engine.onFailure((message) => {
-      const canSkipHistory = run.past?.restore && run.outcome && !isUp(session.lab.get())
-      if (canSkipHistory) setOpen(openRun(withHistorySkipped(run)))
+      const { past, outcome } = run.start
+      const canSkipHistory = past?.restore && outcome && !isUp(session.lab.get())
+      if (canSkipHistory) replaceRun(run, withHistorySkipped(run.start))
       else setFailure({ message })
     })
   }, [session, run])
@@ -92,20 +115,20 @@ function RunPlayer({ first, hash }: { first: ReturnType<typeof openRun>; hash: s
     () => ({
       back: () => void rewinder.stepCaption(-1),
       next: () => void rewinder.stepCaption(1),
-      restart: () => setOpen(openRun(run)),
-      togglePause: () => togglePause(rewinder.get().session),
+      restart: () => replaceRun(run, first),
+      togglePause: () => togglePause(run.shown),
     }),
-    [rewinder, run],
+    [rewinder, run, first],
   )
-  useEffect(() => bindKeys(session, actions.back), [session, actions])
+  useEffect(() => bindPlayerKeys(session, actions.back), [session, actions])
   return (
-    <SessionProvider value={session}>
+    <>
       <ExerciseBar />
       <RestoreProblems />
       <PlayerStage>{view === 'tables' ? <TablesView /> : <ArrangedStage />}</PlayerStage>
       <footer className="player-footer enlarged" data-testid="embedded">
         <TextBox>
-          {run.note && <p className="player-note">{run.note}</p>}
+          {first.note && <p className="player-note">{first.note}</p>}
           <LatestNews caption={caption} />
           <StatusLine />
         </TextBox>
@@ -116,21 +139,23 @@ function RunPlayer({ first, hash }: { first: ReturnType<typeof openRun>; hash: s
         </Controls>
       </footer>
       {failure && <EngineFailure {...failure} onRestart={actions.restart} />}
-    </SessionProvider>
+    </>
   )
 }
 
 /** Binds the main page's keys for the clock's speed, the view, going back and Undo. */
-function bindKeys(session: Session, back: () => void): () => void {
+function bindPlayerKeys(session: Session, back: () => void): () => void {
+  const { page } = session
   const delayed = [...speedActions(session), { binding: 'b', run: back }].flatMap(
-    ({ binding, run }) => (binding ? [[binding, shortcutHandler(run, { isDelayed: true })]] : []),
+    ({ binding, run }) =>
+      binding ? [[binding, shortcutHandler(page, run, { isDelayed: true })]] : [],
   )
-  return tinykeys(window, {
+  return bindKeys(page, {
     ...Object.fromEntries(delayed),
-    a: shortcutHandler(nextArrangement),
-    t: shortcutHandler(toggleTables),
-    p: shortcutHandler(usePresenter.getState().toggle),
-    '$mod+KeyZ': shortcutHandler(undoLatest),
+    a: shortcutHandler(page, () => nextArrangement(page)),
+    t: shortcutHandler(page, () => toggleTables(page)),
+    p: shortcutHandler(page, presenterStore(session.page).getState().toggle),
+    '$mod+KeyZ': shortcutHandler(page, () => undoLatest(session)),
   })
 }
 

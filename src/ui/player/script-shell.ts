@@ -54,7 +54,7 @@ export class ScriptShell {
   async #type(command: string, line: number): Promise<void> {
     for (const text of command.split('\n')) {
       if (!this.#prompt.isIdle) return
-      this.#onOutput = outputRecorder(text, line)
+      this.#onOutput = outputRecorder(this.#session.page, text, line)
       this.#prompt.noteLineSent()
       this.#connection.sendInput(`${text}\r`)
       await this.#prompt.wait()

@@ -1,10 +1,11 @@
 import { useEffect } from 'react'
-import { announce } from '../base/announce'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
 import { isSystemNamespace } from '../kinds/system-namespaces'
-import { type Session, useSession } from '../session/session'
-import { useView } from '../session/view-settings'
+import { useSession } from '../session/owners/contexts'
+import type { Session } from '../session/session'
+import { announce } from '../session/view/announce'
+import { useView, viewStore } from '../session/view-settings'
 import { digest } from './digest'
 
 /**
@@ -30,11 +31,11 @@ function announceActivity(session: Session): () => void {
     const text = digest(pending, ITEMS_MAX)
     pending = []
     if (text === '') return
-    announce(text)
+    announce(session.page, text)
     timer = setTimeout(flush, PAUSE_MS)
   }
   const unsubscribe = activityOf(session).subscribeNewItems((items) => {
-    const { showSystem } = useView.getState()
+    const { showSystem } = viewStore(session.page).getState()
     pending.push(
       ...items.filter(
         ({ namespace, isMinor }) => !isMinor && (showSystem || !isSystemNamespace(namespace)),

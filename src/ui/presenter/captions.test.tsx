@@ -1,17 +1,22 @@
 // @vitest-environment jsdom
 import { act } from 'react'
 import { createRoot } from 'react-dom/client'
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Caption } from '../../lab/caption'
-import { endSession } from '../base/stores'
 import { notifyDone } from '../commands/undo-history'
 import { caption } from '../kinds/activity/caption-fixture'
 import { lab } from '../kinds/machine/lab-fixture'
-import { SessionProvider } from '../session/session'
-import { sessionFixture } from '../session/session-fixture'
-import { useStory } from '../session/story-state'
-import { useUi } from '../session/ui-state'
+import type { Page } from '../session/owners/page'
+import { PageProvider } from '../session/owners/page-provider'
+import { pageFixture, sessionFixture } from '../session/session-fixture'
+import { storyStore } from '../session/story-state'
+import { notify, uiStore } from '../session/ui-state'
 import Captions from './captions'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 const workers = ['worker-1', 'worker-2', 'worker-3']
 const ready = caption(1, 'The cluster is ready.')
@@ -23,7 +28,6 @@ const off = caption(2, 'worker-1 and worker-2 were powered off.', {
 let unmount = () => {}
 afterEach(() => {
   act(unmount)
-  endSession()
 })
 
 async function setup() {
@@ -33,16 +37,16 @@ async function setup() {
   const subscribeCaptions = (next: typeof listener) => {
     listener = next
   }
-  const { session } = sessionFixture(lab([]), { engine: { lab: { subscribeCaptions } } })
+  const { session } = sessionFixture(lab([]), { page, engine: { lab: { subscribeCaptions } } })
   const stage = workers.map((id) => `<i data-subject="machine:${id}"></i>`).join('')
   document.body.innerHTML = `<div class="stage-panel">${stage}</div><div id="page"></div>`
   const root = createRoot(document.getElementById('page')!)
   unmount = () => root.unmount()
   await act(async () =>
     root.render(
-      <SessionProvider value={session}>
+      <PageProvider page={session.page}>
         <Captions />
-      </SessionProvider>,
+      </PageProvider>,
     ),
   )
   return { session, publish: (...captions: Caption[]) => act(async () => listener(captions)) }
@@ -65,7 +69,10 @@ it('shows the latest two captions, and asks Why about the step of the last', asy
   expect(shownLines()).toEqual([off.text, 'They are NotReady.'])
   expect(textsOf('[data-latest="true"]')).toEqual(['They are NotReady.'])
   await click('[data-testid="caption-why"]')
-  expect(useStory.getState().request).toEqual({ question: 'why', anchor: { type: 'step', id: 3 } })
+  expect(storyStore(page).getState().request).toEqual({
+    question: 'why',
+    anchor: { type: 'step', id: 3 },
+  })
 })
 
 it('shows an action once, as its caption with Undo, and without a green check', async () => {
@@ -76,12 +83,12 @@ it('shows an action once, as its caption with Undo, and without a green check', 
   await act(async () => notifyDone(session, { text: 'Powered off worker-2.', subject, undo }))
   expect(shownLines()).toEqual([ready.text, off.text])
   expect(textsOf('button:not(.caption)')).toEqual(['Follow', 'Undo'])
-  expect(useUi.getState().notice?.tone).toBe('plain')
+  expect(uiStore(page.run).getState().notice?.tone).toBe('plain')
 })
 
 it('keeps an error in sight when a caption arrives', async () => {
   const { publish } = await setup()
-  await act(async () => useUi.getState().notify('There is no such machine.', 'bad'))
+  await act(async () => notify(page, 'There is no such machine.', 'bad'))
   await publish(ready, off)
   expect(shownLines()).toEqual([off.text, 'There is no such machine.'])
 })

@@ -7,6 +7,7 @@ import { showOnStage } from '../commands/go-to'
 import { NewsButtons, useNews } from '../commands/news'
 import { NoticeText } from '../commands/notice-line'
 import type { ActivityItem } from '../kinds/activity/item'
+import { usePage } from '../session/owners/contexts'
 import { Spotlight } from './spotlight'
 
 const ICONS: { readonly [tone in CaptionTone]: LucideIcon } = {
@@ -32,6 +33,7 @@ const LARGE_TYPE_CHARACTERS = 110
  * operations in progress.
  */
 export default function Captions({ children }: { readonly children?: ReactNode }) {
+  const page = usePage()
   const news = useNews()
   const { latest, previous, showsNotice, now } = news
   const captions = (showsNotice ? [latest] : [previous, latest]).flatMap((item) => item ?? [])
@@ -39,7 +41,7 @@ export default function Captions({ children }: { readonly children?: ReactNode }
   const highlighted = captions.find(({ id }) => id === highlightedId)
   const toggleHighlight = ({ id, subjects: [first] }: ActivityItem) => {
     setHighlightedId(id === highlightedId ? undefined : id)
-    if (first && id !== highlightedId) showOnStage(first)
+    if (first && id !== highlightedId) showOnStage(page, first)
   }
   return (
     <section className="captions" aria-label="What just happened" data-testid="captions">

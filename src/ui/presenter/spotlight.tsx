@@ -1,4 +1,4 @@
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 
 /**
  * Outlines subjects on the stage with a CSS rule for their `data-subject`. The rule works in every

@@ -8,7 +8,7 @@ import { accessKeyOf } from '../session/kind-access'
 import { lastApplyOf } from '../session/last-apply'
 import { MutableSource } from '../session/mutable-source'
 import { reflectOtherKinds } from '../session/other-kinds'
-import { perSession } from '../session/per-session'
+import { perSession } from '../session/owners/stores'
 import { ObjectTable } from '../session/table'
 
 const LOG_LINES = 40

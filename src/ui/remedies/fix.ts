@@ -2,13 +2,13 @@
 import { FixAll, pollMicros } from '../../transfer/remedies/fix-all'
 import type { Obstacle, Remedy } from '../../transfer/remedies/obstacle'
 import { anySignal } from '../base/any-signal'
-import { sessionStore } from '../base/stores'
 import { FAST_SPEED } from '../commands/clock'
 import { runLab } from '../commands/lab'
-import { useShellKeyboards, waitForKeyboard } from '../commands/shell/shell-keyboard'
-import { useShell } from '../commands/shell/shell-state'
+import { shellKeyboardsStore, waitForKeyboard } from '../commands/shell/shell-keyboard'
+import { shellStore } from '../commands/shell/shell-state'
 import { virtualWait } from '../commands/virtual-wait'
 import { lastApplyOf } from '../session/last-apply'
+import { sessionStore } from '../session/owners/stores'
 import { type Session, timeOf } from '../session/session'
 import { appStateOf } from './app-state'
 
@@ -21,22 +21,23 @@ interface FixState {
   readonly shell?: number
 }
 
-export const useFix = sessionStore<FixState>(() => ({ fixed: [] }))
+export const fixStore = sessionStore<FixState>(() => ({ fixed: [] }))
+export const useFix = fixStore.use
 
 /** Runs one obstacle's remedy. Without one, runs all remedies, also those that turn up meanwhile. */
 export async function fix(session: Session, only?: Obstacle): Promise<void> {
-  if (useFix.getState().stop) return
+  if (fixStore(session).getState().stop) return
   const controller = new AbortController()
   const signal = anySignal([controller.signal, session.ended])
   const speed = session.lab.get()?.speed || 1
   const fast = speed === 'max' ? speed : Math.max(speed, only ? 1 : FAST_SPEED)
-  useFix.setState({ stop: () => controller.abort() })
+  fixStore(session).setState({ stop: () => controller.abort() })
   try {
     await runLab(session, [{ type: 'speed', speed: fast }])
     await (only ? runRemedy(session, only, signal) : fixAll(session, signal))
     if (session.lab.get()?.speed === fast) await runLab(session, [{ type: 'speed', speed }])
   } finally {
-    useFix.setState({ stop: undefined })
+    fixStore(session).setState({ stop: undefined })
   }
 }
 
@@ -58,7 +59,7 @@ async function runRemedy(
   signal: AbortSignal,
 ): Promise<boolean> {
   const { lines, appliesAgain } = obstacle.remedy as Remedy
-  const keyboard = await waitForKeyboard(remedyShell())
+  const keyboard = await waitForKeyboard(session, remedyShell(session))
   const decoder = new TextDecoder()
   let output = ''
   const unsubscribe = keyboard.subscribeOutput((bytes) => {
@@ -79,17 +80,19 @@ async function runRemedy(
   const lastApply = lastApplyOf(session)
   const { line = '' } = lastApply.get() ?? {}
   if (appliesAgain) lastApply.set({ line, errors: output })
-  useFix.setState(({ fixed }) => ({
+  fixStore(session).setState(({ fixed }) => ({
     fixed: [...fixed.filter(({ id }) => id !== obstacle.id), obstacle],
   }))
   return true
 }
 
 /** Selects the remedies' own shell, because another one may be logged in to a machine. */
-function remedyShell(): number {
-  const { shell: before = 0 } = useFix.getState()
-  const isIdle = useShellKeyboards.getState()[before]?.isIdle
-  const shell = useShell.getState().selectWithoutShowing(isIdle ? before : undefined)
-  useFix.setState({ shell })
+function remedyShell(session: Session): number {
+  const { shell: before = 0 } = fixStore(session).getState()
+  const isIdle = shellKeyboardsStore(session).getState()[before]?.isIdle
+  const shell = shellStore(session)
+    .getState()
+    .selectWithoutShowing(isIdle ? before : undefined)
+  fixStore(session).setState({ shell })
   return shell
 }

@@ -6,7 +6,8 @@ import { useHasRemedies } from '../session/has-remedies'
 import { useValue } from '../session/hooks'
 import { lastApplyOf } from '../session/last-apply'
 import { isLessonRun } from '../session/lesson-run'
-import { type Session, useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
+import type { Session } from '../session/session'
 
 const RemedyList = lazyComponent(() => import('./remedy-list'))
 

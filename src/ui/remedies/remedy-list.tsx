@@ -2,16 +2,18 @@ import './remedies.css'
 import { ChevronDown, ChevronUp, CircleCheck, LoaderCircle, Wrench, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { Obstacle } from '../../transfer/remedies/obstacle'
-import { announce } from '../base/announce'
 import { Unbroken } from '../base/unbroken'
 import { formatCount } from '../base/words'
-import { useShell } from '../commands/shell/shell-state'
-import { useSession } from '../session/session'
-import { fix, useFix } from './fix'
+import { shellStore } from '../commands/shell/shell-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Session } from '../session/session'
+import { announce } from '../session/view/announce'
+import { fix, fixStore, useFix } from './fix'
 import { useObstacles } from './use-obstacles'
 
 /** Lists what keeps the user's app from running here, with a remedy for each. */
 export default function RemedyList() {
+  const page = usePage()
   const session = useSession()
   const { stop, fixed, shell } = useFix()
   const [closed, setClosed] = useState<readonly string[]>([])
@@ -23,7 +25,7 @@ export default function RemedyList() {
   const isPending = ({ id }: Obstacle) => obstacles.some((other) => other.id === id)
   const gone = fixed.filter((obstacle) => !isPending(obstacle))
   const heading = stop ? `Fixing… ${fixed.length} done` : headingOf(obstacles, gone.length)
-  useEffect(() => void (isShown && !stop && announce(heading)), [isShown, stop, heading])
+  useEffect(() => void (isShown && !stop && announce(page, heading)), [isShown, stop, heading])
   if (!isShown) return null
   // The open list covers a part of the stage, so it opens by itself only while the app is stuck.
   const isStuck = fixed.length === 0 && obstacles.some(({ isMinor }) => !isMinor)
@@ -38,7 +40,7 @@ export default function RemedyList() {
   const close = () => {
     setClosed(obstacles.map(({ id }) => id))
     setFolded(undefined)
-    useFix.setState({ fixed: [] })
+    fixStore(session).setState({ fixed: [] })
   }
   return (
     <section
@@ -95,7 +97,7 @@ export default function RemedyList() {
           <li className="text-muted">
             <p>Remedies change the cluster, not your files.</p>
             {fixed.length > 0 && (
-              <button type="button" className="btn" onClick={() => showShell(shell)}>
+              <button type="button" className="btn" onClick={() => showShell(session, shell)}>
                 Show terminal
               </button>
             )}
@@ -113,8 +115,8 @@ function headingOf(obstacles: readonly Obstacle[], fixedCount: number): string {
   return `${done}This app needs ${obstacles.length} things that the cluster lacks.`
 }
 
-function showShell(id: number | undefined): void {
-  const { tabs, showWithoutFocus } = useShell.getState()
+function showShell(session: Session, id: number | undefined): void {
+  const { tabs, showWithoutFocus } = shellStore(session).getState()
   showWithoutFocus(tabs.find((tab) => tab.id === id)?.id)
 }
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { findObstacles } from '../../transfer/remedies/find-obstacles'
 import type { Obstacle } from '../../transfer/remedies/obstacle'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { shareStructure } from '../session/structural-sharing'
 import { appStateOf } from './app-state'
 

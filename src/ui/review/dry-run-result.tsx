@@ -10,7 +10,7 @@ import { watchedObjects } from '../kinds/cluster/related'
 import { DiffView } from '../marks/diff/diff-view'
 import { lineDiff } from '../marks/diff/line-diff'
 import { alignKeys, withoutServerFields } from '../marks/diff/normalize'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { Remark } from './remark'
 
 /** With more objects than this, each diff starts collapsed. */

@@ -1,5 +1,6 @@
 import { RotateCcw, Save, TriangleAlert } from 'lucide-react'
 import type { Run } from '../../lab/run'
+import { usePage } from '../session/owners/contexts'
 import { saveFailedRun } from './save-run'
 
 export interface Failure {
@@ -14,6 +15,7 @@ interface Props extends Failure {
 
 /** The alert shown when the engine crashes. It offers to save the run and to restart. */
 export function EngineFailure({ message, run, onRestart }: Props) {
+  const page = usePage()
   return (
     <div
       role="alert"
@@ -29,7 +31,7 @@ export function EngineFailure({ message, run, onRestart }: Props) {
         </p>
       </div>
       {run && (
-        <button type="button" className="btn" onClick={() => saveFailedRun(run)}>
+        <button type="button" className="btn" onClick={() => saveFailedRun(page, run)}>
           <Save size={14} aria-hidden /> Save this run…
         </button>
       )}

@@ -1,9 +1,12 @@
 import { EyeOff } from 'lucide-react'
-import { announce } from '../base/announce'
-import { hiddenReason, hidesMachineFaults, useSpoilers } from '../session/spoilers'
+import { usePage } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import { hiddenReason, hidesMachineFaults, spoilersStore, useSpoilers } from '../session/spoilers'
+import { announce } from '../session/view/announce'
 
 /** Appears above the stage while a challenge or an exercise hides explanations. */
 export function ExerciseBar() {
+  const page = usePage()
   const spoilers = useSpoilers()
   if (!hidesMachineFaults(spoilers)) return null
   return (
@@ -14,7 +17,11 @@ export function ExerciseBar() {
       <EyeOff size={15} aria-hidden className="shrink-0" />
       <p className="min-w-0 flex-1">{hiddenReason(spoilers)}</p>
       {spoilers.isExercise && (
-        <button type="button" className="btn h-6 shrink-0 px-2 text-xs" onClick={endExercise}>
+        <button
+          type="button"
+          className="btn h-6 shrink-0 px-2 text-xs"
+          onClick={() => endExercise(page)}
+        >
           Show explanations
         </button>
       )}
@@ -22,7 +29,7 @@ export function ExerciseBar() {
   )
 }
 
-function endExercise(): void {
-  useSpoilers.setState({ isExercise: false, startEndedAt: 0 })
-  announce('Explanations are shown.')
+function endExercise(page: Page): void {
+  spoilersStore(page).setState({ isExercise: false, startEndedAt: 0 })
+  announce(page, 'Explanations are shown.')
 }

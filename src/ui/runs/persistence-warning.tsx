@@ -1,6 +1,6 @@
 import { Save, TriangleAlert } from 'lucide-react'
+import { useSession } from '../session/owners/contexts'
 import { usePersistenceStatus } from '../session/runs/persist-run'
-import { useSession } from '../session/session'
 import { saveRun } from './save-run'
 
 /** Warns that a kind of browser storage is blocked or full, and offers to save the run to a file. */

@@ -1,11 +1,14 @@
 import { TriangleAlert, X } from 'lucide-react'
 import type { Outcome, RestoreProblem, RestoreReport } from '../../lab/outcome'
 import { IconButton } from '../base/icon-button'
-import { sessionStore } from '../base/stores'
 import { formatCount } from '../base/words'
-import { useUi } from '../session/ui-state'
+import { useSession } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import { sessionStore } from '../session/owners/stores'
+import { notify } from '../session/ui-state'
 
-const useProblems = sessionStore<Pick<RestoreReport, 'problems'>>(() => ({ problems: [] }))
+const problemsStore = sessionStore<Pick<RestoreReport, 'problems'>>(() => ({ problems: [] }))
+const useProblems = problemsStore.use
 
 interface Restored {
   /** The engine's report on the restore. Undefined for a run that was replayed exactly. */
@@ -29,23 +32,24 @@ function skippedHistory({ state }: Outcome): RestoreProblem {
   return { what: 'History', why }
 }
 
-export function showRestoreReport({ report, skippedTo, unopenedTabs }: Restored): void {
+export function showRestoreReport(page: Page, { report, skippedTo, unopenedTabs }: Restored): void {
   const why = 'too many tabs are open. Close some, then open the run again'
   const problems = [
     ...(report && skippedTo ? [skippedHistory(skippedTo)] : []),
     ...unopenedTabs.map(({ name }) => ({ what: `Tab ${name}`, why })),
     ...(report?.problems ?? []),
   ]
-  if (problems.length > 0) useProblems.setState({ problems })
+  if (problems.length > 0) problemsStore(page.shown).setState({ problems })
   if (!report) return
   const text = skippedTo
     ? 'Restored this run without its history'
     : 'Replayed this run from another version of Kubarium'
-  useUi.getState().notify(text)
+  notify(page, text)
 }
 
 /** A banner that lists what could not be restored from a run. It stays until the user hides it. */
 export function RestoreProblems() {
+  const session = useSession()
   const problems = useProblems((state) => state.problems)
   if (problems.length === 0) return null
   const lost = problems.filter(({ mayBeOld }) => !mayBeOld)
@@ -71,7 +75,7 @@ export function RestoreProblems() {
       <IconButton
         icon={X}
         label="Hide problems"
-        onClick={() => useProblems.setState({ problems: [] })}
+        onClick={() => problemsStore(session).setState({ problems: [] })}
       />
     </section>
   )

@@ -1,16 +1,15 @@
 import { inGroup, type PageAction } from '../commands/action'
 import { goBackBefore, goBackStep } from '../commands/go-back'
-import { useUndoHistory } from '../commands/undo-history'
-import { useVisit } from '../session/runs/visit'
+import { undoHistoryStore } from '../commands/undo-history'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { notify, openDialog } from '../session/ui-state'
 import { saveRun } from './save-run'
 
 /** The page actions that apply to the whole run: go back, compare, save, share and open. */
 export function runActions(session: Session): readonly PageAction[] {
-  const { openDialog, notify } = useUi.getState()
-  const isVisit = useVisit.getState().moment !== undefined
-  const { past, actions } = useUndoHistory.getState()
+  const { page } = session
+  const isVisit = session.page.run.isVisit
+  const { past, actions } = undoHistoryStore(session).getState()
   const disabledReason =
     actions.length > 0 ? 'You can undo your last action' : 'Nothing to go back to'
   return inGroup('Cluster', [
@@ -28,16 +27,16 @@ export function runActions(session: Session): readonly PageAction[] {
       keys: 'Shift + B',
       binding: 'Shift+B',
       disabled: past ? undefined : disabledReason,
-      run: () => (past ? goBackBefore(session, past.before) : notify(disabledReason)),
+      run: () => (past ? goBackBefore(session, past.before) : notify(page, disabledReason)),
     },
     {
       id: 'compare',
       label: 'Compare with the present',
       disabled: isVisit ? undefined : 'Go back first',
-      run: () => openDialog('compare'),
+      run: () => openDialog(page, 'compare'),
     },
     { id: 'save-run', label: 'Save this run…', run: () => saveRun(session) },
-    { id: 'share', label: 'Copy link to this cluster…', run: () => openDialog('share') },
-    { id: 'runs', label: 'Open a run…', run: () => openDialog('runs') },
+    { id: 'share', label: 'Copy link to this cluster…', run: () => openDialog(page, 'share') },
+    { id: 'runs', label: 'Open a run…', run: () => openDialog(page, 'runs') },
   ])
 }

@@ -5,6 +5,7 @@ import { parseRun, type RunFile, serializeRun } from '../../lab/run-file'
 import { downloadText } from '../base/download'
 import { readTextFile } from '../base/text-file'
 import { clockText } from '../base/time'
+import type { Page } from '../session/owners/page'
 import {
   claimNewRunId,
   ENGINE_VERSION,
@@ -12,7 +13,7 @@ import {
   type RunStart,
   withRestoreTarget,
 } from '../session/runs/tab-run'
-import { useTask } from '../session/runs/task'
+import { taskStore } from '../session/runs/task'
 import { THIS_BUILD } from '../session/runs/this-build'
 import type { Session } from '../session/session'
 import { currentSharedPage, parseSharedPage, type SharedTask } from './shared-page'
@@ -26,13 +27,17 @@ const RUN_BYTES_MAX = 512 * 1024 * 1024
 /**
  * Builds the contents of a run file: the run, plus the task note, the editor's tabs and the view.
  */
-export function runFileOf(run: Run, task: SharedTask = useTask.getState()): RunFile {
-  return { ...run, ...THIS_BUILD, page: currentSharedPage(task) }
+export function runFileOf(
+  page: Page,
+  run: Run,
+  task: SharedTask = taskStore(page.run).getState(),
+): RunFile {
+  return { ...run, ...THIS_BUILD, page: currentSharedPage(page, task) }
 }
 
 /** Downloads the session's run as a file. */
-export async function saveRun({ engine: { lab } }: Session): Promise<void> {
-  downloadRun(runFileOf(await lab.run()))
+export async function saveRun({ page, engine: { lab } }: Session): Promise<void> {
+  downloadRun(runFileOf(page, await lab.run()))
 }
 
 export function downloadRun(run: RunFile): void {

@@ -7,10 +7,10 @@ import type { SharedTask } from './shared-page'
 
 /** Captures the current run and page state, both as a run file and as a URL fragment. */
 export async function runLink(
-  { engine: { lab } }: Pick<Session, 'engine'>,
+  { page, engine: { lab } }: Session,
   task: SharedTask,
 ): Promise<{ readonly file: RunFile; readonly hash: string }> {
-  const file = runFileOf(await lab.run(), task)
+  const file = runFileOf(page, await lab.run(), task)
   return { file, hash: await encodeRunHash(serializeRun(file)) }
 }
 

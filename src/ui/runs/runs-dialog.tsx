@@ -1,10 +1,10 @@
 import { FolderOpen, Save } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { DialogFrame } from '../base/dialog-frame'
+import { usePage, useSession } from '../session/owners/contexts'
 import { type ListedRun, setRunName } from '../session/runs/storage'
 import { claimStoredRun, deleteRunIfUnlocked, type RunStart } from '../session/runs/tab-run'
-import { useSession } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { openDialog } from '../session/ui-state'
 import { readRunFile, saveRun } from './run-files'
 import { RunRow } from './run-row'
 import { useStoredRuns } from './use-stored-runs'
@@ -22,13 +22,14 @@ const UNREADABLE = "This browser can't read the run. Reload the page, then try a
  * opens run files.
  */
 export function RunsDialog({ current, onSwitchRun }: Props) {
+  const page = usePage()
   const session = useSession()
   const picker = useRef<HTMLInputElement>(null)
   const { runs, lockedIds, refresh } = useStoredRuns()
   const [error, setError] = useState<string>()
   /** Whether the browser granted persistent storage. Undefined until the page has requested it. */
   const [isPersistent, setPersistent] = useState<boolean>()
-  const close = () => useUi.getState().openDialog(undefined)
+  const close = () => openDialog(page, undefined)
   const openRun = (next: RunStart | string | undefined) => {
     if (next === undefined) setError('Another tab is using this run, or has deleted it.')
     else if (typeof next === 'string') setError(next)

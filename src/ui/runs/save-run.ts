@@ -1,6 +1,7 @@
 import type { Run } from '../../lab/run'
-import { useActionDialog } from '../commands/dialog-state'
-import { SHARED_COPY_WARNING, useCopyRecord } from '../session/runs/copy-record'
+import { setDialog } from '../commands/dialog-state'
+import type { Page } from '../session/owners/page'
+import { SHARED_COPY_WARNING } from '../session/runs/copy-record'
 import type { Session } from '../session/session'
 
 /**
@@ -9,8 +10,8 @@ import type { Session } from '../session/session'
  */
 export async function saveRun(session: Session): Promise<void> {
   const save = async () => (await import('./run-files')).saveRun(session)
-  if (!useCopyRecord.getState().copy) return save()
-  useActionDialog.getState().setDialog({
+  if (!session.page.run.start.copy) return save()
+  setDialog(session.page, {
     kind: 'confirm',
     title: 'Save this run?',
     text: `${SHARED_COPY_WARNING} Share the file only with people who may read them.`,
@@ -20,7 +21,7 @@ export async function saveRun(session: Session): Promise<void> {
 }
 
 /** Downloads a run whose simulation has failed as a file. */
-export async function saveFailedRun(run: Run): Promise<void> {
+export async function saveFailedRun(page: Page, run: Run): Promise<void> {
   const files = await import('./run-files')
-  files.downloadRun(files.runFileOf(run))
+  files.downloadRun(files.runFileOf(page, run))
 }

@@ -1,10 +1,11 @@
 import type { RunFile } from '../../lab/run-file'
 import { isPlainObject } from '../../std/plain-object'
-import { editorTexts } from '../commands/editor-registry'
-import { type Arrangement, parseArrangement, useArrangement } from '../session/arrangement-state'
+import { type Arrangement, arrangementStore, parseArrangement } from '../session/arrangement-state'
 import { subjectOfPath } from '../session/object-path'
-import { type CopyRecord, useCopyRecord } from '../session/runs/copy-record'
-import { type Subject, useUi } from '../session/ui-state'
+import type { Page } from '../session/owners/page'
+import type { CopyRecord } from '../session/runs/copy-record'
+import type { Subject } from '../session/subject'
+import { uiStore } from '../session/ui-state'
 import { parseCopyRecord } from './parse-copy-record'
 
 /** What the author of a link or a run file asks of its readers. */
@@ -25,14 +26,14 @@ export interface SharedPage extends SharedTask {
   readonly copy?: CopyRecord | undefined
 }
 
-export function currentSharedPage({ note, isExercise }: SharedTask): SharedPage {
+export function currentSharedPage(page: Page, { note, isExercise }: SharedTask): SharedPage {
   return {
     note: note.trim(),
     isExercise: isExercise || undefined,
-    texts: (editorTexts()?.withUserContent() ?? []).map(({ name, text }) => ({ name, text })),
-    arrangement: useArrangement.getState().arrangement,
-    selection: useUi.getState().selection,
-    copy: useCopyRecord.getState().copy,
+    texts: (page.features.editor?.userFiles() ?? []).map(({ name, text }) => ({ name, text })),
+    arrangement: arrangementStore(page).getState().arrangement,
+    selection: uiStore(page.run).getState().selection,
+    copy: page.run.start.copy,
   }
 }
 

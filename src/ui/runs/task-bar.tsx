@@ -1,9 +1,11 @@
 import { Target, X } from 'lucide-react'
 import { IconButton } from '../base/icon-button'
-import { useTask } from '../session/runs/task'
+import { usePage } from '../session/owners/contexts'
+import { taskStore, useTask } from '../session/runs/task'
 
 /** Shows the task or note of the link or file that the run came from, until the user hides it. */
 export function TaskBar() {
+  const page = usePage()
   const { note, action } = useTask()
   if (note === '') return null
   return (
@@ -21,7 +23,11 @@ export function TaskBar() {
           {action.label}
         </button>
       )}
-      <IconButton icon={X} label="Hide task" onClick={() => useTask.setState({ note: '' })} />
+      <IconButton
+        icon={X}
+        label="Hide task"
+        onClick={() => taskStore(page.run).setState({ note: '' })}
+      />
     </section>
   )
 }

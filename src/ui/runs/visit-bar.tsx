@@ -1,14 +1,16 @@
 import { GitCompare, History, Undo2 } from 'lucide-react'
 import { clockText } from '../base/time'
-import { useVisit } from '../session/runs/visit'
-import { useUi } from '../session/ui-state'
+import { usePage } from '../session/owners/contexts'
+import { continueFromVisit, endVisit, useVisit } from '../session/runs/visit'
+import { openDialog } from '../session/ui-state'
 
 /**
  * The banner shown while the user visits an earlier moment. It offers to compare with the present,
  * return to it, or continue from that moment.
  */
 export function VisitBar() {
-  const { moment, returnToPresent, continueFromHere } = useVisit()
+  const page = usePage()
+  const moment = useVisit((state) => state.moment)
   if (moment === undefined) return null
   return (
     <div
@@ -20,13 +22,13 @@ export function VisitBar() {
       <span className="min-w-60 flex-1">
         You went back to {clockText(moment, 0)}. The present is waiting for you.
       </span>
-      <button type="button" className="btn" onClick={() => useUi.getState().openDialog('compare')}>
+      <button type="button" className="btn" onClick={() => openDialog(page, 'compare')}>
         <GitCompare size={14} aria-hidden /> Compare with the present
       </button>
-      <button type="button" className="btn" onClick={returnToPresent}>
+      <button type="button" className="btn" onClick={() => endVisit(page.run)}>
         <Undo2 size={14} aria-hidden /> Return to the present
       </button>
-      <button type="button" className="btn" onClick={continueFromHere}>
+      <button type="button" className="btn" onClick={() => continueFromVisit(page.run)}>
         Continue from here
       </button>
     </div>

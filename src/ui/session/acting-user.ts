@@ -1,4 +1,5 @@
-import { sessionStore } from '../base/stores'
+import { sessionStore } from './owners/stores'
+import type { Session } from './session'
 
 export interface ActingUser {
   readonly user: string
@@ -10,15 +11,16 @@ interface ActingUserState {
   readonly actingAs?: ActingUser | undefined
 }
 
-export const useActingUser = sessionStore<ActingUserState>(() => ({}))
+export const actingUserStore = sessionStore<ActingUserState>(() => ({}))
+export const useActingUser = actingUserStore.use
 
-export function actAs(actingAs: ActingUser | undefined): void {
-  useActingUser.setState({ actingAs })
+export function actAs(session: Session, actingAs: ActingUser | undefined): void {
+  actingUserStore(session).setState({ actingAs })
 }
 
 /** The flags with which kubectl impersonates the acting user. */
-export function impersonationFlags(): readonly string[] {
-  const { actingAs } = useActingUser.getState()
+export function impersonationFlags(session: Session): readonly string[] {
+  const { actingAs } = actingUserStore(session).getState()
   if (!actingAs) return []
   return [`--as=${actingAs.user}`, ...actingAs.groups.map((group) => `--as-group=${group}`)]
 }

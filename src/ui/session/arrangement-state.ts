@@ -1,5 +1,5 @@
-import { readSetting } from '../base/settings'
-import { savedStore } from '../base/stores'
+import { readSetting } from '../base/saved-data'
+import { savedStore } from './owners/stores'
 
 export type Arrangement = 'machines' | 'app'
 
@@ -19,10 +19,8 @@ export function parseArrangement(stored: unknown): Arrangement {
   return APP_NAMES.includes(stored) ? 'app' : 'machines'
 }
 
-export const useArrangement = savedStore<ArrangementState>(
-  ({ arrangement }) => ({ arrangement }),
-  (set) => ({
-    arrangement: parseArrangement(readSetting('arrangement', 'machines')),
-    set: (arrangement) => set({ arrangement }),
-  }),
-)
+export const arrangementStore = savedStore<ArrangementState>(['arrangement'], (set) => ({
+  arrangement: parseArrangement(readSetting('arrangement')),
+  set: (arrangement) => set({ arrangement }),
+}))
+export const useArrangement = arrangementStore.use

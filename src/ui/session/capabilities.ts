@@ -1,6 +1,7 @@
 // What a connection offers beyond the Kubernetes API. The page leaves out whatever needs more.
 import type { ReactNode } from 'react'
-import { type Session, useSession } from './session'
+import { useSession } from './owners/contexts'
+import type { Session } from './session'
 
 /**
  * A feature of the simulation, which a real cluster lacks:

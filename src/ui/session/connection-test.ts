@@ -1,6 +1,6 @@
 import type { TrafficResponse } from '../../lab/commands'
-import { sessionStore } from '../base/stores'
-import type { Subject } from './ui-state'
+import { sessionStore } from './owners/stores'
+import type { Subject } from './subject'
 
 /** An element on the stage that a traced request passed through. */
 export interface TraceStop {
@@ -46,7 +46,7 @@ interface ConnectionTestState {
 const DEFAULT_RATE = 5
 
 /** The state of the connection test panel. It is reset with the session. */
-export const useConnectionTest = sessionStore<ConnectionTestState>((set) => ({
+export const connectionTestStore = sessionStore<ConnectionTestState>((set) => ({
   isOpen: false,
   from: undefined,
   to: '',
@@ -56,3 +56,4 @@ export const useConnectionTest = sessionStore<ConnectionTestState>((set) => ({
   stops: [],
   change: (state) => set(state),
 }))
+export const useConnectionTest = connectionTestStore.use

@@ -1,4 +1,4 @@
-import { sessionStore } from '../base/stores'
+import { sessionStore } from './owners/stores'
 import type { Session } from './session'
 
 /**
@@ -10,16 +10,17 @@ interface CurtainState {
   toggle(): void
 }
 
-export const useCurtain = sessionStore<CurtainState>((set) => ({
+export const curtainStore = sessionStore<CurtainState>((set) => ({
   isOpen: false,
   toggle: () => set(({ isOpen }) => ({ isOpen: !isOpen })),
 }))
+export const useCurtain = curtainStore.use
 
 /**
  * Whether the page hides the masters: a provider hosts them, and the user has not revealed them.
  */
-export function areMastersHidden({ spec }: Pick<Session, 'spec'>): boolean {
-  return spec.hosted && !useCurtain.getState().isOpen
+export function areMastersHidden(session: Session, { spec }: Pick<Session, 'spec'>): boolean {
+  return spec.hosted && !curtainStore(session).getState().isOpen
 }
 
 export function useMastersHidden({ spec }: Pick<Session, 'spec'>): boolean {

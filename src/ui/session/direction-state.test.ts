@@ -1,38 +1,45 @@
-import { afterEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it } from 'vitest'
 import {
   chooseView,
   direct,
+  directionStore,
   restoreDirection,
   showEverything,
   stageView,
-  useDirection,
 } from './direction-state'
+import type { Page } from './owners/page'
+import { pageFixture } from './session-fixture'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 afterEach(() => {
-  direct('follow', undefined)
-  direct('lesson', undefined)
-  chooseView('machines')
+  direct(page, 'follow', undefined)
+  direct(page, 'lesson', undefined)
+  chooseView(page, 'machines')
 })
 
 it('returns to the saved view when the direction ends', () => {
-  chooseView('tables')
-  direct('lesson', { view: 'app', focus: [] })
-  expect(stageView()).toBe('app')
-  direct('lesson', undefined)
-  expect(stageView()).toBe('tables')
+  chooseView(page, 'tables')
+  direct(page, 'lesson', { view: 'app', focus: [] })
+  expect(stageView(page)).toBe('app')
+  direct(page, 'lesson', undefined)
+  expect(stageView(page)).toBe('tables')
 })
 
 it("keeps the user's view while Follow moves on, and then shows the lesson's picture", () => {
   const lesson = { view: 'machines', focus: [{ type: 'visitors' }] } as const
-  direct('lesson', lesson)
-  direct('follow', { view: 'machines', focus: [] })
-  chooseView('app')
-  direct('follow', { view: 'machines', focus: [], open: { kind: 'etcd' } })
-  expect(stageView()).toBe('app')
-  direct('follow', undefined)
-  expect(useDirection.getState().shown).toEqual(lesson)
-  showEverything()
-  expect(useDirection.getState().shown.focus).toEqual([])
-  restoreDirection()
-  expect(useDirection.getState().shown).toEqual(lesson)
+  direct(page, 'lesson', lesson)
+  direct(page, 'follow', { view: 'machines', focus: [] })
+  chooseView(page, 'app')
+  direct(page, 'follow', { view: 'machines', focus: [], open: { kind: 'etcd' } })
+  expect(stageView(page)).toBe('app')
+  direct(page, 'follow', undefined)
+  expect(directionStore(page).getState().shown).toEqual(lesson)
+  showEverything(page)
+  expect(directionStore(page).getState().shown.focus).toEqual([])
+  restoreDirection(page)
+  expect(directionStore(page).getState().shown).toEqual(lesson)
 })

@@ -1,13 +1,14 @@
 // What a lesson or Follow asks the stage to show, and what the user has changed about it. None of
 // it is saved. It outlives a session, because Back opens another one.
 import type { CloseUp, ComponentId, StageDirection, StageTarget } from '../../lab/stage-direction'
-import { pageStore } from '../base/stores'
-import { type Arrangement, useArrangement } from './arrangement-state'
-import { useFilter } from './filter-state'
+import { type Arrangement, arrangementStore, useArrangement } from './arrangement-state'
+import { filterStore } from './filter-state'
+import type { Page } from './owners/page'
+import { pageStore } from './owners/stores'
 import { shareStructure } from './structural-sharing'
-import { useView } from './view-settings'
+import { useView, viewStore } from './view-settings'
 
-interface DirectionState {
+export interface DirectionState {
   readonly lesson?: StageDirection | undefined
   /** Takes precedence over the lesson's direction. */
   readonly follow?: StageDirection | undefined
@@ -17,47 +18,54 @@ interface DirectionState {
 
 const UNDIRECTED: StageDirection = { focus: [] }
 
-export const useDirection = pageStore<DirectionState>(() => ({ shown: UNDIRECTED }))
+export const directionStore = pageStore<DirectionState>(() => ({ shown: UNDIRECTED }))
+export const useDirection = directionStore.use
 
-function show(changes: Partial<StageDirection>): void {
-  useDirection.setState(({ shown }) => ({ shown: shareStructure(shown, { ...shown, ...changes }) }))
+function show(page: Page, changes: Partial<StageDirection>): void {
+  directionStore(page).setState(({ shown }) => ({
+    shown: shareStructure(shown, { ...shown, ...changes }),
+  }))
 }
 
 /**
  * Sets or withdraws the direction of a source, and discards the user's changes. While Follow moves
  * from row to row, the user's choice of view stays.
  */
-export function direct(source: 'lesson' | 'follow', direction: StageDirection | undefined): void {
-  const before = useDirection.getState()
+export function direct(
+  page: Page,
+  source: 'lesson' | 'follow',
+  direction: StageDirection | undefined,
+): void {
+  const before = directionStore(page).getState()
   if (direction === before[source]) return
-  useDirection.setState({ [source]: direction })
+  directionStore(page).setState({ [source]: direction })
   if (source === 'lesson' && before.follow) return
-  if (before.follow && direction) show({ focus: direction.focus, open: direction.open })
-  else restoreDirection()
+  if (before.follow && direction) show(page, { focus: direction.focus, open: direction.open })
+  else restoreDirection(page)
 }
 
 /** Shows what Follow or the lesson asks for, in front of the tables and without a filter. */
-export function restoreDirection(): void {
-  const { lesson, follow } = useDirection.getState()
+export function restoreDirection(page: Page): void {
+  const { lesson, follow } = directionStore(page).getState()
   const { view, focus, open } = follow ?? lesson ?? UNDIRECTED
   const needsStage = focus.length > 0 || open !== undefined
-  if (needsStage) useFilter.getState().clear()
-  const saved = needsStage ? useArrangement.getState().arrangement : undefined
-  show({ view: view ?? saved, focus, open })
+  if (needsStage) filterStore(page.shown).getState().clear()
+  const saved = needsStage ? arrangementStore(page).getState().arrangement : undefined
+  show(page, { view: view ?? saved, focus, open })
 }
 
 /** Opens a close-up for the user, or closes the open one. */
-export function openCloseUp(open: CloseUp | undefined): void {
-  show({ open })
+export function openCloseUp(page: Page, open: CloseUp | undefined): void {
+  show(page, { open })
 }
 
-export function widenFocus(target: StageTarget): void {
-  show({ focus: [...useDirection.getState().shown.focus, target] })
+export function widenFocus(page: Page, target: StageTarget): void {
+  show(page, { focus: [...directionStore(page).getState().shown.focus, target] })
 }
 
 /** Drops the focus and the close-up until the next direction. */
-export function showEverything(): void {
-  show({ focus: [], open: undefined })
+export function showEverything(page: Page): void {
+  show(page, { focus: [], open: undefined })
 }
 
 export const OPENED_COMPONENTS: { readonly [kind in CloseUp['kind']]?: ComponentId } = {
@@ -77,9 +85,11 @@ export function openedTarget({ kind, objects }: CloseUp): StageTarget {
 export type StageView = Arrangement | 'tables'
 
 /** Returns the view in effect: the direction's, or else the saved one. */
-export function stageView(): StageView {
-  const saved = useView.getState().tablesOpen ? 'tables' : useArrangement.getState().arrangement
-  return useDirection.getState().shown.view ?? saved
+export function stageView(page: Page): StageView {
+  const saved = viewStore(page).getState().tablesOpen
+    ? 'tables'
+    : arrangementStore(page).getState().arrangement
+  return directionStore(page).getState().shown.view ?? saved
 }
 
 export function useStageView(): StageView {
@@ -90,18 +100,23 @@ export function useStageView(): StageView {
 }
 
 /** Switches to the view that the user chose, and saves it. */
-export function chooseView(view: StageView): void {
-  if (view !== 'tables') useArrangement.getState().set(view)
-  useView.getState().set({ tablesOpen: view === 'tables' })
-  show({ view: undefined })
+export function chooseView(page: Page, view: StageView): void {
+  if (view !== 'tables') arrangementStore(page).getState().set(view)
+  viewStore(page)
+    .getState()
+    .set({ tablesOpen: view === 'tables' })
+  show(page, { view: undefined })
 }
 
-export function toggleTables(): void {
-  chooseView(stageView() === 'tables' ? useArrangement.getState().arrangement : 'tables')
+export function toggleTables(page: Page): void {
+  chooseView(
+    page,
+    stageView(page) === 'tables' ? arrangementStore(page).getState().arrangement : 'tables',
+  )
 }
 
 /** Switches between Machines and App. If the tables are open, it only closes them. */
-export function nextArrangement(): void {
-  if (stageView() === 'tables') toggleTables()
-  else chooseView(stageView() === 'app' ? 'machines' : 'app')
+export function nextArrangement(page: Page): void {
+  if (stageView(page) === 'tables') toggleTables(page)
+  else chooseView(page, stageView(page) === 'app' ? 'machines' : 'app')
 }

@@ -1,7 +1,7 @@
 // The state that the manifest editor shares with the views of the app's graph.
 import type { KubeObject } from '../../api/object'
 import { MutableSource } from './mutable-source'
-import { perSession } from './per-session'
+import { perSession } from './owners/stores'
 
 /** An object in the editor's active tab or its app, whether it is applied or not. */
 export interface Draft {

@@ -1,4 +1,4 @@
-import { sessionStore } from '../base/stores'
+import { sessionStore } from './owners/stores'
 
 /** The user's filter criteria. An empty criterion matches everything. */
 export interface FilterValues {
@@ -31,11 +31,12 @@ export const emptyFilter: FilterValues = {
 }
 
 /** The filter that all arrangements share. Each session starts with an empty one. */
-export const useFilter = sessionStore<FilterState>((set) => ({
+export const filterStore = sessionStore<FilterState>((set) => ({
   ...emptyFilter,
   set: (changes) => set(changes),
   clear: () => set(emptyFilter),
 }))
+export const useFilter = filterStore.use
 
 /** Whether any filter criterion is set. */
 export function isFiltering(filter: FilterValues): boolean {

@@ -1,4 +1,4 @@
-import { sessionStore } from '../base/stores'
+import { sessionStore } from './owners/stores'
 
 export type InspectorTab = 'overview' | 'logs' | 'scheduling' | 'etcd' | 'yaml'
 
@@ -11,7 +11,8 @@ interface TabState {
   show(tab: InspectorTab): void
 }
 
-export const useInspectorTab = sessionStore<TabState>((set) => ({
+export const inspectorTabStore = sessionStore<TabState>((set) => ({
   tab: 'overview',
   show: (tab) => set({ tab }),
 }))
+export const useInspectorTab = inspectorTabStore.use

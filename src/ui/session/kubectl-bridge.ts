@@ -8,7 +8,7 @@ import {
   kubectlBridgePath,
 } from '../../lab/kubectl-bridge'
 import { isLoopback } from '../base/loopback'
-import { pageStore } from '../base/stores'
+import { pageStore } from './owners/stores'
 import type { Session } from './session'
 
 const RETRY_DELAY_MS = 5_000
@@ -19,16 +19,16 @@ interface KubectlBridgeState {
    * is unavailable.
    */
   readonly line?: string
+  /**
+   * Whether the bridge's WebSocket has ever connected. Only then does the page reconnect, as after a
+   * server restart. Behind a proxy that drops WebSockets, no retry would succeed.
+   */
+  readonly hasConnected?: boolean
 }
 
 /** The state of the bridge from the user's real kubectl to the cluster in this tab. */
-export const useKubectlBridge = pageStore<KubectlBridgeState>(() => ({}))
-
-/**
- * Whether the bridge's WebSocket has ever connected. Only then does the page reconnect, as after a
- * server restart. Behind a proxy that drops WebSockets, no retry would succeed.
- */
-let hasConnected = false
+const kubectlBridgeStore = pageStore<KubectlBridgeState>(() => ({}))
+export const useKubectlBridge = kubectlBridgeStore.use
 
 /**
  * The bridge's WebSocket URL. Undefined on a static host, and wherever the server would reject this
@@ -46,7 +46,7 @@ function bridgeUrl(): URL | undefined {
  * Connects the kubectl bridge to this session's cluster, if the page's server offers a bridge.
  * Returns the function that closes it.
  */
-export function openKubectlBridge({ engine }: Session): () => void {
+export function openKubectlBridge({ page, engine }: Session): () => void {
   const url = bridgeUrl()
   if (!url) return () => {}
   let socket: WebSocket | undefined
@@ -58,20 +58,19 @@ export function openKubectlBridge({ engine }: Session): () => void {
     const handler = new RequestHandler(engine, (message) => {
       if (connection.readyState === WebSocket.OPEN) connection.send(JSON.stringify(message))
     })
-    connection.onopen = () => {
-      hasConnected = true
-    }
+    connection.onopen = () => kubectlBridgeStore(page).setState({ hasConnected: true })
     connection.onmessage = ({ data }: MessageEvent<string>) => {
       const message = JSON.parse(data) as ClientRequest | KubectlBridgeGreeting
-      if (message.type === 'door') useKubectlBridge.setState({ line: message.line || undefined })
+      if (message.type === 'door')
+        kubectlBridgeStore(page).setState({ line: message.line || undefined })
       else handler.handle(message)?.catch(() => connection.close())
     }
     connection.onclose = () => {
       handler.closeWatches()
       handler.hangUpConnections()
       if (isClosed) return
-      useKubectlBridge.setState({ line: undefined })
-      if (hasConnected) timer = setTimeout(open, RETRY_DELAY_MS)
+      kubectlBridgeStore(page).setState({ line: undefined })
+      if (kubectlBridgeStore(page).getState().hasConnected) timer = setTimeout(open, RETRY_DELAY_MS)
     }
   }
   open()

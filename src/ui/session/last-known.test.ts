@@ -12,7 +12,7 @@ import { seconds } from '../../sim/time'
 import type { ClusterTables } from './cluster-store'
 import { waitForReplay } from './runs/wait-for-replay'
 import { openSession, type Session } from './session'
-import { emptyTables } from './session-fixture'
+import { emptyTables, pageFixture } from './session-fixture'
 
 const MANIFEST = '/etc/kubernetes/manifests/kube-apiserver.yaml'
 const CRD = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition,
@@ -33,8 +33,8 @@ function startEngine(spec: ClusterSpec, past?: RunHistory): Engine {
 
 async function openPage(lab: Engine): Promise<Session> {
   const client = { lab, transport: lab.transport, onFailure() {}, close: () => lab.close() }
-  const page = openSession(client, lab.cluster.spec)
-  onTestFinished(page.close)
+  const page = openSession(pageFixture(), client, { spec: lab.cluster.spec })
+  onTestFinished(() => page.close())
   await waitForReplay(page)
   return page
 }

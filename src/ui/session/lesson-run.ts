@@ -1,6 +1,6 @@
-import { useLessonTab } from './lesson-tab'
+import { lessonTabStore } from './lesson-tab'
 import type { Session } from './session'
 
 /** Whether the cluster belongs to a lesson, whose text expects the stage that its author saw. */
-export const isLessonRun = ({ lab }: Session): boolean =>
-  useLessonTab.getState().isOpen || lab.get()?.steps !== undefined
+export const isLessonRun = ({ page, lab }: Session): boolean =>
+  lessonTabStore(page).getState().isOpen || lab.get()?.steps !== undefined

@@ -1,13 +1,11 @@
 import { isEmbedded } from '../base/embedded'
-import { pageStore } from '../base/stores'
-
-/** The `sessionStorage` key for the lesson that this browser tab continues after a reload. */
-export const OPEN_LESSON_KEY = 'kubarium.lesson'
+import { storageKey } from '../base/saved-data'
+import { pageStore } from './owners/stores'
 
 /** Null if the tab has no lesson, or its record is damaged. */
 function readStoredLesson(): { readonly isExamRunning?: unknown } | null {
   try {
-    return isEmbedded ? null : JSON.parse(sessionStorage.getItem(OPEN_LESSON_KEY) ?? 'null')
+    return isEmbedded ? null : JSON.parse(sessionStorage.getItem(storageKey('lesson')) ?? 'null')
   } catch {
     return null
   }
@@ -22,7 +20,8 @@ interface LessonTab {
   readonly examView: 'screen' | 'review' | undefined
 }
 
-export const useLessonTab = pageStore<LessonTab>(() => ({
+export const lessonTabStore = pageStore<LessonTab>(() => ({
   isOpen: hasStoredLesson(),
   examView: readStoredLesson()?.isExamRunning ? 'screen' : undefined,
 }))
+export const useLessonTab = lessonTabStore.use

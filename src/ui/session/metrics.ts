@@ -16,8 +16,9 @@ import {
   type Sample,
   SIMULATOR_LIMITS,
 } from './metrics-query'
-import { perSession } from './per-session'
-import { type Session, useSession } from './session'
+import { useSession } from './owners/contexts'
+import { perSession } from './owners/stores'
+import type { Session } from './session'
 
 /** In a cluster with more nodes than this, each visible node is requested by name. */
 const LISTED_NODES_MAX = 100

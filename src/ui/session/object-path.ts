@@ -2,7 +2,7 @@
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
 import { type KubeObject, keyOf, type ResourceRef, resourcePath } from '../../api/object'
 import type { ObjectsTarget } from '../../lab/stage-direction'
-import type { Subject } from './ui-state'
+import type { Subject } from './subject'
 
 /** The built-in kinds that support `get`. */
 const KINDS = `ComponentStatus ConfigMap Endpoints Event LimitRange Namespace Node PersistentVolume

@@ -10,7 +10,7 @@ import {
   REFERENCEGRANTS,
 } from '../../api/resources'
 import { reflectInto } from './lazy-reflectors'
-import { perSession } from './per-session'
+import { perSession } from './owners/stores'
 
 /** The built-in kinds in their preferred versions, and those of the Gateway API, by kind. */
 export const BUILT_IN_RESOURCES: ReadonlyMap<string, ResourceRef> = new Map(

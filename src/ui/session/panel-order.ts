@@ -1,5 +1,7 @@
-import { pageStore } from '../base/stores'
-import { useView } from './view-settings'
+import type { Page } from './owners/page'
+import { pageStore } from './owners/stores'
+import { presenterStore } from './view/presenter-mode'
+import { viewStore } from './view-settings'
 
 /** A panel next to the stage. The connection test counts as the inspector, whose place it takes. */
 export type Panel = 'lesson' | 'manifest' | 'follow' | 'terminal' | 'inspector'
@@ -8,23 +10,35 @@ export type Panel = 'lesson' | 'manifest' | 'follow' | 'terminal' | 'inspector'
  * The panels in the order in which the user opened them, the latest last. Where several open panels
  * share one place, the latest is shown.
  */
-export const usePanelOrder = pageStore<{ readonly order: readonly Panel[] }>(() => ({ order: [] }))
+export const panelOrderStore = pageStore<{ readonly order: readonly Panel[] }>(
+  () => ({ order: [] }),
+  (_store, page) => {
+    viewStore(page).subscribe(({ editorOpen }, before) => {
+      if (editorOpen && !before.editorOpen) raisePanel(page, 'manifest')
+    })
+    presenterStore(page).subscribe(({ on }) => on && removePanel(page, 'manifest'))
+  },
+)
+export const usePanelOrder = panelOrderStore.use
 
 /** Whether the editor's tab is a script, whose lines are longer than a manifest's. */
-export const useScriptTab = pageStore(() => ({ isShown: false }))
+export const scriptTabStore = pageStore(() => ({ isShown: false }))
+export const useScriptTab = scriptTabStore.use
 
-export function raisePanel(panel: Panel): void {
-  const { order } = usePanelOrder.getState()
+export function raisePanel(page: Page, panel: Panel): void {
+  const { order } = panelOrderStore(page).getState()
   if (order.at(-1) === panel) return
-  usePanelOrder.setState({ order: [...order.filter((other) => other !== panel), panel] })
+  panelOrderStore(page).setState({ order: [...order.filter((other) => other !== panel), panel] })
 }
 
-export function removePanel(panel: Panel): void {
-  usePanelOrder.setState(({ order }) => ({ order: order.filter((other) => other !== panel) }))
+export function removePanel(page: Page, panel: Panel): void {
+  panelOrderStore(page).setState(({ order }) => ({
+    order: order.filter((other) => other !== panel),
+  }))
 }
 
 /** Opens the manifest editor, in front of the panels that share its place. */
-export function showManifest(): void {
-  useView.getState().set({ editorOpen: true })
-  raisePanel('manifest')
+export function showManifest(page: Page): void {
+  viewStore(page).getState().set({ editorOpen: true })
+  raisePanel(page, 'manifest')
 }

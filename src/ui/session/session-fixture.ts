@@ -3,7 +3,11 @@ import type { LabState } from '../../lab/state'
 import type { ClusterTables } from './cluster-store'
 import { MutableSource } from './mutable-source'
 import { typedKeyOf } from './object-path'
-import { type Session, simulatorCapabilities } from './session'
+import type { PageOptions } from './owners/page'
+import { Page } from './owners/page'
+import { Run } from './owners/run'
+import type { SessionParts } from './session'
+import { Session } from './session'
 import { ObjectTable } from './table'
 
 const KINDS: { readonly [kind in keyof ClusterTables]: true } = {
@@ -53,21 +57,40 @@ export function emptyTables(): ClusterTables {
   return Object.fromEntries(tables)
 }
 
+/** A page for tests, without a run. */
+function emptyPage(options?: Partial<PageOptions>): Page {
+  const startEngine = () => {
+    throw new Error('this page has no engine')
+  }
+  return new Page({ startEngine, ...options })
+}
+
 /**
  * A session for tests: an empty cluster store, and a lab state that `change` updates. `overrides`
- * supplies any other members.
+ * supplies any other parts. Its page, which is new unless `overrides` has one, shows it.
  */
 export function sessionFixture(initial: LabState, overrides: object = {}) {
-  const lab = new MutableSource(initial)
+  const lab = Object.assign(new MutableSource(initial), { close() {} })
   const change = (changes: Partial<LabState>) => lab.set({ ...lab.get(), ...changes })
-  const ended = new AbortController().signal
   const cluster = {
     ...emptyTables(),
     access: new MutableSource({}),
     listedKinds: new MutableSource([]),
+    close() {},
   }
-  const members = { cluster, spec: defaultSpec, engine: {}, lab, ended }
-  const capabilities = simulatorCapabilities
-  const session = { ...members, capabilities, ...overrides } as unknown as Session
-  return { session, change }
+  const parts = { page: emptyPage(), cluster, spec: defaultSpec, engine: {}, lab, ...overrides }
+  const session = new Session(parts as unknown as SessionParts)
+  const { page, spec } = session
+  page.run = new Run({ spec, id: undefined }, session)
+  return { page, session, change }
+}
+
+/** A session that has only these parts, for code that reads no others. */
+export function sessionWith(parts: object): Session {
+  return sessionFixture({ machines: [] } as unknown as LabState, parts).session
+}
+
+/** A page for tests, which shows a session without a cluster. */
+export function pageFixture(options?: Partial<PageOptions>): Page {
+  return sessionWith({ page: emptyPage(options), engine: { close() {} } }).page
 }

@@ -1,20 +1,44 @@
-import { createContext, useContext } from 'react'
 import type { EngineClient } from '../../hosts/engine/client'
 import type { Attachment } from '../../lab/attachment'
+import type { RunHistory } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { ApiHealth } from '../../lab/state'
 import type { Capability } from './capabilities'
 import { type ClusterStore, openClusterStore } from './cluster-store'
 import { type Derived, derive } from './derive'
 import { type LabStore, openLabStore } from './lab-store'
+import { Owner } from './owners/owner'
+import type { Page } from './owners/page'
 
-/** The page's connection to one running cluster: its engine and the stores that track it. */
-export interface Session {
-  readonly id: number
+export interface Capabilities {
+  has(capability: Capability): boolean
+}
+
+/** The simulator has every capability. */
+const simulatorCapabilities: Capabilities = { has: () => true }
+
+export interface SessionParts {
+  readonly page: Page
   readonly spec: ClusterSpec
-  /**
-   * Whether the cluster was replayed from a recorded run, so that its initial objects are not new.
-   */
+  readonly hasPast: boolean
+  readonly engine: EngineClient
+  readonly cluster: ClusterStore
+  readonly lab: LabStore
+  readonly loadingStatus?: Derived<string | undefined>
+  /** These three differ on a real cluster. */
+  readonly attachment?: Attachment
+  readonly capabilities?: Capabilities
+  readonly api?: Derived<ApiHealth>
+}
+
+let lastSessionId = 0
+
+/** The page's connection to one running cluster. It owns the state about that cluster. */
+export class Session extends Owner {
+  readonly id = ++lastSessionId
+  readonly page: Page
+  readonly spec: ClusterSpec
+  /** Whether the cluster was replayed from a recorded run, so that its initial objects are not new. */
   readonly hasPast: boolean
   /** The real cluster that the page is attached to. Undefined in the simulator. */
   readonly attachment: Attachment | undefined
@@ -24,69 +48,51 @@ export interface Session {
   readonly lab: LabStore
   readonly api: Derived<ApiHealth>
   /** The status while the page shows a cluster that its engine is still booting. Otherwise undefined. */
-  readonly loadingStatus?: Derived<string | undefined>
-  /** Aborted when the session closes. Pending operations should then end without a notice. */
-  readonly ended: AbortSignal
-  close(): void
-}
+  readonly loadingStatus: Derived<string | undefined> | undefined
 
-export interface Capabilities {
-  has(capability: Capability): boolean
-}
-
-/** The simulator has every capability. */
-export const simulatorCapabilities: Capabilities = { has: () => true }
-
-let lastSessionId = 0
-
-export function openSession(engine: EngineClient, spec: ClusterSpec, hasPast = false): Session {
-  const lab = openLabStore(engine.lab)
-  return createSession({ engine, spec, hasPast, lab, cluster: openClusterStore(engine, lab) })
-}
-
-type Parts = Pick<Session, 'engine' | 'spec' | 'hasPast' | 'lab' | 'cluster'>
-
-export function createSession({ engine, spec, hasPast, lab, cluster }: Parts): Session {
-  const api = derive([lab], (): ApiHealth => lab.get()?.api ?? { state: 'starting' })
-  const end = new AbortController()
-  lastSessionId += 1
-  const session: Session = {
-    id: lastSessionId,
-    spec,
-    hasPast,
-    attachment: undefined,
-    capabilities: simulatorCapabilities,
-    engine,
-    cluster,
-    lab,
-    api,
-    ended: end.signal,
-    close() {
-      end.abort()
-      cluster.close()
-      lab.close()
-      engine.close()
-    },
+  constructor(parts: SessionParts) {
+    super()
+    const { engine, lab } = parts
+    this.page = parts.page
+    this.spec = parts.spec
+    this.hasPast = parts.hasPast
+    this.attachment = parts.attachment
+    this.capabilities = parts.capabilities ?? simulatorCapabilities
+    this.engine = engine
+    this.cluster = parts.cluster
+    this.lab = lab
+    this.api = parts.api ?? derive([lab], (): ApiHealth => lab.get()?.api ?? { state: 'starting' })
+    this.loadingStatus = parts.loadingStatus
+    engine.serveDownloads?.((url, signal) =>
+      import('./downloads/page-download')
+        .then(({ downloadInPage }) => downloadInPage(this, { url, signal }))
+        .catch((error) => ({
+          reason: 'network',
+          message: `The page failed to download: ${error}`,
+        })),
+    )
   }
-  engine.serveDownloads?.((url, signal) =>
-    import('./downloads/page-download')
-      .then(({ downloadInPage }) => downloadInPage(session, { url, signal }))
-      .catch((error) => ({ reason: 'network', message: `The page failed to download: ${error}` })),
-  )
-  return session
+
+  override close(): void {
+    super.close()
+    this.cluster.close()
+    this.lab.close()
+    this.engine.close()
+  }
+}
+
+/** Connects a page to an engine that boots `start.spec`, and then replays `start.past`. */
+export function openSession(
+  page: Page,
+  engine: EngineClient,
+  { spec, past }: { readonly spec: ClusterSpec; readonly past?: RunHistory | undefined },
+): Session {
+  const lab = openLabStore(engine.lab)
+  const cluster = openClusterStore(engine, lab)
+  return new Session({ page, engine, spec, hasPast: past !== undefined, lab, cluster })
 }
 
 /** The latest virtual time that the page has received, in microseconds. */
 export function timeOf({ lab }: Session): number {
   return lab.get()?.time ?? 0
-}
-
-const SessionContext = createContext<Session | undefined>(undefined)
-
-export const SessionProvider = SessionContext.Provider
-
-export function useSession(): Session {
-  const session = useContext(SessionContext)
-  if (!session) throw new Error('useSession outside a SessionProvider')
-  return session
 }

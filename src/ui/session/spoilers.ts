@@ -1,8 +1,9 @@
 // What the page hides so that a learner can work it out. `kinds/symptoms.ts` reduces the stage's
 // views to what remains.
-import { pageStore } from '../base/stores'
-import type { Source } from './derive'
-import { useUi } from './ui-state'
+
+import type { Page } from './owners/page'
+import { pageStore } from './owners/stores'
+import { notify } from './ui-state'
 
 /** The reasons to hide something. They outlive a session, because Back opens another one. */
 export interface Spoilers {
@@ -19,21 +20,24 @@ export interface Spoilers {
   readonly startEndedAt: number
 }
 
-export const useSpoilers = pageStore<Spoilers>(() => ({
+export const spoilersStore = pageStore<Spoilers>(() => ({
   isQuestionOpen: false,
   isDiagnosing: false,
   isExercise: false,
   startEndedAt: 0,
 }))
+export const useSpoilers = spoilersStore.use
+
+export const spoilersOf = (page: Page): Spoilers => spoilersStore(page).getState()
 
 /** Begins an exercise whose setup ended at `from`. Ends the exercise, if any, if it is undefined. */
-export function setExercise(from: number | undefined): void {
-  if (from === undefined && !useSpoilers.getState().isExercise) return
-  useSpoilers.setState({ isExercise: from !== undefined, startEndedAt: from ?? 0 })
+export function setExercise(page: Page, from: number | undefined): void {
+  if (from === undefined && !spoilersOf(page).isExercise) return
+  spoilersStore(page).setState({ isExercise: from !== undefined, startEndedAt: from ?? 0 })
 }
 
 /** Whether the page hides causes, advice and forecasts. */
-export function hidesExplanations(state: Spoilers = useSpoilers.getState()): boolean {
+export function hidesExplanations(state: Spoilers): boolean {
   return state.isQuestionOpen || hidesMachineFaults(state)
 }
 
@@ -41,33 +45,20 @@ export function hidesExplanations(state: Spoilers = useSpoilers.getState()): boo
  * Whether the page also hides cut and slow links and a worker's processes, which no real dashboard
  * shows. A question keeps them, because it may be about them.
  */
-export function hidesMachineFaults(state: Spoilers = useSpoilers.getState()): boolean {
+export function hidesMachineFaults(state: Spoilers): boolean {
   return state.isDiagnosing || state.isExercise
 }
 
 /** Why an action that explains is unavailable. Undefined if the page hides no explanations. */
-export function hiddenReason(state: Spoilers = useSpoilers.getState()): string | undefined {
+export function hiddenReason(state: Spoilers): string | undefined {
   if (state.isQuestionOpen) return 'Explanations are hidden until you predict.'
   if (state.isDiagnosing) return 'Causes and advice are hidden until you take a hint.'
   return state.isExercise ? 'Explanations are hidden in this exercise.' : undefined
 }
 
 /** Runs an action that explains, or shows a notice with the reason why it is unavailable. */
-export function unlessHidden(explain: () => void): void {
-  const reason = hiddenReason()
-  if (reason) useUi.getState().notify(reason)
+export function unlessHidden(page: Page, explain: () => void): void {
+  const reason = hiddenReason(spoilersOf(page))
+  if (reason) notify(page, reason)
   else explain()
-}
-
-let version = 0
-useSpoilers.subscribe(() => {
-  version += 1
-})
-
-/** The store as a source for `derive`. */
-export const spoilers: Source = {
-  subscribe: (listener) => useSpoilers.subscribe(listener),
-  get version() {
-    return version
-  },
 }

@@ -1,6 +1,7 @@
 import type { Place, StoryAnchor, StoryRequest } from '../../lab/story'
-import { pageStore } from '../base/stores'
-import { hidesExplanations, unlessHidden, useSpoilers } from './spoilers'
+import { pageStore } from './owners/stores'
+import { raisePanel } from './panel-order'
+import { hidesExplanations, spoilersStore, unlessHidden } from './spoilers'
 
 /** A row's actor, which the stage lights up and labels with the row's number, and the end of its arrow. */
 export interface StoryArrow {
@@ -24,14 +25,22 @@ interface StoryState {
   close(): void
 }
 
-export const useStory = pageStore<StoryState>((set) => ({
-  follow: (anchor) =>
-    unlessHidden(() => set({ request: { question: 'follow', anchor }, arrow: undefined })),
-  askWhy: (anchor) =>
-    unlessHidden(() => set({ request: { question: 'why', anchor }, arrow: undefined })),
-  close: () => set({ request: undefined, arrow: undefined, ownsMoment: false }),
-}))
-
-useSpoilers.subscribe((spoilers) => {
-  if (hidesExplanations(spoilers)) useStory.getState().close()
-})
+export const storyStore = pageStore<StoryState>(
+  (set, _get, page) => {
+    const ask = (request: StoryRequest) =>
+      unlessHidden(page, () => {
+        set({ request, arrow: undefined })
+        raisePanel(page, 'follow')
+      })
+    return {
+      follow: (anchor) => ask({ question: 'follow', anchor }),
+      askWhy: (anchor) => ask({ question: 'why', anchor }),
+      close: () => set({ request: undefined, arrow: undefined, ownsMoment: false }),
+    }
+  },
+  (store, page) =>
+    spoilersStore(page).subscribe((spoilers) => {
+      if (hidesExplanations(spoilers)) store.getState().close()
+    }),
+)
+export const useStory = storyStore.use

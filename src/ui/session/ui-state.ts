@@ -1,34 +1,12 @@
-import { sessionStore } from '../base/stores'
+import type { Page } from './owners/page'
+import { runStore } from './owners/stores'
+import { raisePanel } from './panel-order'
+import type { Subject } from './subject'
 
 /** A menu item for a subject that did not fit on the stage. */
 export interface MenuChoice {
   readonly subject: Subject
   readonly label: string
-}
-
-/**
- * Something that the user can select. `key` depends on `kind`:
- * - `machine`: the machine's id
- * - `component`: `machine/component`, such as `worker-1/kubelet`
- * - `pod`, `service`, `deployment`: `namespace/name`
- * - `object`: any other object's API path, from `subjectOfPath`:
- *   `/apis/apps/v1/namespaces/default/replicasets/web-1`
- * - `wire`: `kind:from>to`, such as `entrance:lb-1>master-2` or
- *   `endpoint:default/web>default/web-1`; or `call:` and the ID of a call's edge
- * - `graph`: the ID of a draft, or of a loose end's target, such as `Secret default/token`
- */
-export interface Subject {
-  readonly kind:
-    | 'machine'
-    | 'component'
-    | 'pod'
-    | 'service'
-    | 'deployment'
-    | 'object'
-    | 'wire'
-    | 'provider'
-    | 'graph'
-  readonly key: string
 }
 
 export interface OpenMenu {
@@ -56,7 +34,7 @@ export interface Notice {
 export const CLASS_DIALOGS = ['lesson-link', 'save-result', 'results', 'lesson-error'] as const
 type ClassDialog = (typeof CLASS_DIALOGS)[number]
 
-/** The current selection, menu, dialog and notice. All are reset with the session. */
+/** The current selection, menu, dialog and notice.  */
 export interface UiState {
   readonly selection?: Subject
   readonly menu?: OpenMenu
@@ -75,26 +53,40 @@ export interface UiState {
     | ClassDialog
   /** The notice that reports the outcome of the latest action. */
   readonly notice?: Notice
-  select(subject: Subject | undefined): void
-  openMenu(menu: OpenMenu | undefined): void
-  openDialog(dialog: UiState['dialog']): void
-  notify(text: string, tone?: Notice['tone']): void
+}
+
+export const uiStore = runStore<UiState>(
+  () => ({}),
+  (store, run) => {
+    // Only the selection stays when the run shows another moment.
+    let { shown } = run
+    run.subscribe(() => {
+      if (run.shown !== shown) store.setState(({ selection }) => ({ selection }), true)
+      shown = run.shown
+    })
+  },
+)
+export const useUi = uiStore.use
+
+export function select(page: Page, selection: Subject | undefined): void {
+  const store = uiStore(page.run)
+  if (selection && selection !== store.getState().selection) raisePanel(page, 'inspector')
+  store.setState({ selection })
+}
+
+export function openMenu(page: Page, menu: OpenMenu | undefined): void {
+  // A draft or a loose end has no actions, so it opens in the inspector instead.
+  if (menu?.subject?.kind === 'graph') select(page, menu.subject)
+  else uiStore(page.run).setState({ menu })
+}
+
+export function openDialog(page: Page, dialog: UiState['dialog']): void {
+  uiStore(page.run).setState({ dialog })
 }
 
 let lastNoticeId = 0
 
-export const useUi = sessionStore<UiState>((set) => ({
-  select: (selection) => set({ selection }),
-  // A draft or a loose end has no actions, so it opens in the inspector instead.
-  openMenu: (menu) => set(menu?.subject?.kind === 'graph' ? { selection: menu.subject } : { menu }),
-  openDialog: (dialog) => set({ dialog }),
-  notify: (text, tone = 'plain') => {
-    lastNoticeId += 1
-    const notice = { id: lastNoticeId, tone, text, atMs: performance.now() }
-    set({ notice })
-  },
-}))
-
-export function sameSubject(a: Subject | undefined, b: Subject | undefined): boolean {
-  return a?.kind === b?.kind && a?.key === b?.key
+export function notify(page: Page, text: string, tone: Notice['tone'] = 'plain'): void {
+  lastNoticeId += 1
+  uiStore(page.run).setState({ notice: { id: lastNoticeId, tone, text, atMs: performance.now() } })
 }

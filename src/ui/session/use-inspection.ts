@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { InspectRequest, MachineInspection, PodInspection } from '../../lab/inspection'
-import { useSession } from './session'
+import { useSession } from './owners/contexts'
 import { shareStructure } from './structural-sharing'
 
 /**

@@ -1,5 +1,5 @@
-import { sessionStore } from '../base/stores'
-import { hidesExplanations, unlessHidden, useSpoilers } from './spoilers'
+import { sessionStore } from './owners/stores'
+import { hidesExplanations, spoilersStore, unlessHidden } from './spoilers'
 
 /** The X-ray view: the stage shows the physical state first, and marks where the API disagrees. */
 interface XrayState {
@@ -7,11 +7,16 @@ interface XrayState {
   toggle(): void
 }
 
-export const useXray = sessionStore<XrayState>((set) => ({
-  on: false,
-  toggle: () => unlessHidden(() => set(({ on }) => ({ on: !on }))),
-}))
-
-useSpoilers.subscribe((spoilers) => {
-  if (hidesExplanations(spoilers)) useXray.setState({ on: false })
-})
+export const xrayStore = sessionStore<XrayState>(
+  (set, _get, { page }) => ({
+    on: false,
+    toggle: () => unlessHidden(page, () => set(({ on }) => ({ on: !on }))),
+  }),
+  (store, session) =>
+    session.onClose(
+      spoilersStore(session.page).subscribe((spoilers) => {
+        if (hidesExplanations(spoilers)) store.setState({ on: false })
+      }),
+    ),
+)
+export const useXray = xrayStore.use

@@ -2,13 +2,14 @@ import { useEffect, useState } from 'react'
 import { formatNodeGroup, parseNodeGroups } from '../../lab/node-groups'
 import { presets, specOf } from '../../lab/presets'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
+import { usePage } from '../session/owners/contexts'
 import {
   type QuantityField,
   validateSpecQuantity,
   validateZoneNames,
 } from '../session/spec-validation'
 import { parseZones } from './explain'
-import { useSetup } from './setup-state'
+import { setupStore } from './setup-state'
 
 /**
  * The unparsed text of the New cluster form's `zones` and `groups` fields, which may be invalid.
@@ -48,12 +49,13 @@ const rawInputOf = ({ zones, nodeGroups }: ClusterSpec): RawInput => ({
  * current spec. The form can't edit listed nodes, so in their case it starts from the defaults.
  */
 export function useDraft(current: ClusterSpec): SetupForm {
+  const page = usePage()
   const [start] = useState(
-    () => presetSpec(useSetup.getState().preset, current.seed) ?? editable(current),
+    () => presetSpec(setupStore(page).getState().preset, current.seed) ?? editable(current),
   )
   const [spec, setSpec] = useState(start)
   const [rawInput, setRawInput] = useState(() => rawInputOf(start))
-  useEffect(() => () => useSetup.setState({ preset: undefined }), [])
+  useEffect(() => () => setupStore(page).setState({ preset: undefined }), [])
   const zones = parseZones(rawInput.zones)
   const groups = parseNodeGroups(rawInput.groups)
   const areGroupsInvalid = typeof groups === 'string'

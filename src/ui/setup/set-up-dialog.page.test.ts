@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 
-let page: Page
+let page: TestPage
 
 const form = () => page.within('set-up')
 const clickButton = (name: string | RegExp) => page.click(form().role('button', name))

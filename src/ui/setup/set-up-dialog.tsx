@@ -5,8 +5,9 @@ import { NumberInput } from '../base/fields'
 import { formatCount } from '../base/words'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { Explanation } from '../marks/explanation'
-import { type Session, useSession } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Session } from '../session/session'
+import { openDialog } from '../session/ui-state'
 import { ClusterDetails } from './details'
 import { type SetupForm, useDraft } from './draft'
 import { explainCluster, explainQuorum } from './explain'
@@ -14,23 +15,19 @@ import { PresetCards } from './preset-cards'
 
 /** The New cluster dialog. Starting the new cluster ends the current one. */
 export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec): void }) {
+  const page = usePage()
   const session = useSession()
-  const openDialog = useUi((state) => state.openDialog)
   const form = useDraft(session.spec)
   const { draft, isInvalid } = form
   const [isDetailed, setDetailed] = useState(false)
   const submit = (event: FormEvent) => {
     event.preventDefault()
     if (isInvalid) return
-    openDialog(undefined)
+    openDialog(page, undefined)
     onNewCluster(draft)
   }
   return (
-    <DialogFrame
-      title="New cluster"
-      wide="full"
-      onClose={() => useUi.getState().openDialog(undefined)}
-    >
+    <DialogFrame title="New cluster" wide="full" onClose={() => openDialog(page, undefined)}>
       <form onSubmit={submit} data-testid="set-up" className="flex flex-col gap-3">
         {isDetailed ? (
           <ClusterDetails form={form} />

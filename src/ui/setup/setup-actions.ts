@@ -1,21 +1,22 @@
 import { presets } from '../../lab/presets'
 import { inGroup, type PageAction } from '../commands/action'
+import type { Page } from '../session/owners/page'
 import { openPreset } from './setup-state'
 
 /** The page actions that open the New cluster dialog: one plain, and one for each preset. */
-export function setupActions(): readonly PageAction[] {
+export function setupActions(page: Page): readonly PageAction[] {
   return inGroup('Cluster', [
     {
       id: 'new-cluster',
       label: 'New cluster…',
       keys: 'n',
       binding: 'n',
-      run: () => openPreset(undefined),
+      run: () => openPreset(page, undefined),
     },
     ...presets.map(({ id, title }) => ({
       id: `new ${id}`,
       label: `New cluster: ${title}…`,
-      run: () => openPreset(id),
+      run: () => openPreset(page, id),
     })),
   ])
 }

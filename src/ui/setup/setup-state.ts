@@ -1,5 +1,6 @@
-import { pageStore } from '../base/stores'
-import { useUi } from '../session/ui-state'
+import type { Page } from '../session/owners/page'
+import { pageStore } from '../session/owners/stores'
+import { openDialog } from '../session/ui-state'
 
 interface SetupState {
   /**
@@ -9,10 +10,10 @@ interface SetupState {
   readonly preset?: string
 }
 
-export const useSetup = pageStore<SetupState>(() => ({}))
+export const setupStore = pageStore<SetupState>(() => ({}))
 
 /** Opens the New cluster dialog, filled in from a preset or, without one, from the current spec. */
-export function openPreset(preset: string | undefined): void {
-  useSetup.setState({ preset })
-  useUi.getState().openDialog('set-up')
+export function openPreset(page: Page, preset: string | undefined): void {
+  setupStore(page).setState({ preset })
+  openDialog(page, 'set-up')
 }

@@ -1,6 +1,7 @@
 import { ListTree, type LucideIcon, Server, Workflow } from 'lucide-react'
 import { type Arrangement, arrangements } from '../session/arrangement-state'
 import { chooseView, toggleTables, useStageView } from '../session/direction-state'
+import { usePage } from '../session/owners/contexts'
 
 const SEGMENTS: {
   readonly [name in Arrangement]: {
@@ -18,6 +19,7 @@ const SEGMENTS: {
  * tables instead, and is there only with `hasTables` or while they are shown.
  */
 export function ArrangementSwitch({ hasTables = false }: { readonly hasTables?: boolean }) {
+  const page = usePage()
   const view = useStageView()
   const isTablesOpen = view === 'tables'
   return (
@@ -34,7 +36,7 @@ export function ArrangementSwitch({ hasTables = false }: { readonly hasTables?: 
             aria-label={label}
             title={`${title} (A for next)`}
             data-arrangement={name}
-            onClick={() => chooseView(name)}
+            onClick={() => chooseView(page, name)}
           >
             <Icon size={14} aria-hidden />
             <span>{label}</span>
@@ -49,7 +51,7 @@ export function ArrangementSwitch({ hasTables = false }: { readonly hasTables?: 
         aria-pressed={isTablesOpen}
         title="Everything as a tree and tables (T)"
         data-testid="tables-toggle"
-        onClick={toggleTables}
+        onClick={() => toggleTables(page)}
       >
         <ListTree size={14} aria-hidden />
         <span>Tables</span>

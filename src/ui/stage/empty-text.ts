@@ -7,7 +7,7 @@ import { supports } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useLessonTab } from '../session/lesson-tab'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { useView } from '../session/view-settings'
 import { useCells, useStageContext } from './stage-context'
 

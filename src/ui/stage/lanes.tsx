@@ -4,7 +4,7 @@ import { machinesToPower, setZonePower } from '../commands/machines/zone-power'
 import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { useStageContext } from './stage-context'
 
 /** Draws one labeled lane per zone, behind that zone's workers. */

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { withoutAddOns } from '../../lab/spec'
 import { web } from '../../testing/page/manifests'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
 import { goTo } from '../commands/go-to'
 import { direct } from '../session/direction-state'
-import { useUi } from '../session/ui-state'
+import { select } from '../session/ui-state'
 
-let page: Page
+let page: TestPage
 const heartbeats = () => page.all('heartbeat').map(({ dataset }) => dataset.state)
 
 describe('with three pods', () => {
@@ -28,8 +28,8 @@ describe('with three pods', () => {
 
   it('shows only what is in focus and what fails, until the user leaves', async () => {
     const service = { type: 'objects', resource: 'svc', name: 'web' } as const
-    onTestFinished(() => direct('lesson', undefined))
-    direct('lesson', { focus: [service] })
+    onTestFinished(() => direct(page.owner, 'lesson', undefined))
+    direct(page.owner, 'lesson', { focus: [service] })
     await page.wait()
     expect(page.pods()).toHaveLength(3)
     expect(page.has('workload')).toBe(false)
@@ -40,7 +40,7 @@ describe('with three pods', () => {
     await page.apply(
       '{ apiVersion: v1, kind: Pod, metadata: { name: agent, namespace: kube-system }, spec: { containers: [{ name: main, image: nginx }] } }',
     )
-    direct('lesson', {
+    direct(page.owner, 'lesson', {
       focus: [{ type: 'objects', resource: 'pod', name: 'agent', namespace: 'kube-system' }],
     })
     await page.advance('1s')
@@ -48,15 +48,15 @@ describe('with three pods', () => {
     expect(textOf(page.machine('worker-1'))).toContain('1 other pod')
 
     await page.act(page.machine('worker-2'), 'Power off')
-    direct('lesson', { focus: [{ type: 'component', component: 'kube-scheduler' }] })
+    direct(page.owner, 'lesson', { focus: [{ type: 'component', component: 'kube-scheduler' }] })
     await page.advance('1s')
     expect(page.all('component').map(textOf)).toEqual(['scheduleractive'])
     expect(page.machine('worker-2').dataset.power).toBe('off')
 
-    goTo({ kind: 'machine', key: 'master-1' })
+    goTo(page.owner, { kind: 'machine', key: 'master-1' })
     await page.wait()
     expect(page.has('service', { name: 'web' })).toBe(false)
-    goTo({ kind: 'service', key: 'default/web' })
+    goTo(page.owner, { kind: 'service', key: 'default/web' })
     await page.wait()
     expect(page.has('service', { name: 'web' })).toBe(true)
   })
@@ -64,7 +64,7 @@ describe('with three pods', () => {
   it("explains a Service's wire, and cuts and heals a link from its inspector", async () => {
     await page.click(document.querySelector<HTMLElement>('[data-wire^="endpoint:default/web>"]')!)
     expect(page.text('verdict')).toContain('web sends one in 3 requests here')
-    useUi.getState().select({ kind: 'wire', key: 'link:worker-1>master-1' })
+    select(page.owner, { kind: 'wire', key: 'link:worker-1>master-1' })
     await page.wait()
     await page.click(page.select('[data-action="cut"]'))
     expect(page.text('verdict')).toMatch(/Cut since \d\d:\d\d:\d\d\. No traffic passes\./)

@@ -1,14 +1,13 @@
 import './machines-stage.css'
 import './overview/overview.css'
 import { type CSSProperties, Suspense, useEffect, useMemo, useRef } from 'react'
-import { tinykeys } from 'tinykeys'
 import { lazyComponent } from '../base/lazy-component'
-import { useTypeScale } from '../base/presenter-mode'
-import { shortcutHandler } from '../base/shortcut-handler'
+import { bindKeys, shortcutHandler } from '../commands/keys'
 import { useCapability } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine-loaded'
-import { useSession } from '../session/session'
-import { useXray } from '../session/xray-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import { useTypeScale } from '../session/view/presenter-mode'
+import { xrayStore } from '../session/xray-state'
 import { Cards } from './cards/cards'
 import { useMountedParts, useMountProgress } from './cards/mounted-parts'
 import { Lanes } from './lanes'
@@ -168,8 +167,11 @@ function spacingStyle({ density }: StageLayout): CSSProperties {
 }
 
 function useXrayKey(): void {
+  const page = usePage()
+  const session = useSession()
   const hasXray = useCapability('xray')
   useEffect(() => {
-    if (hasXray) return tinykeys(window, { x: shortcutHandler(useXray.getState().toggle) })
-  }, [hasXray])
+    if (hasXray)
+      return bindKeys(page, { x: shortcutHandler(page, xrayStore(session).getState().toggle) })
+  }, [session, hasXray])
 }

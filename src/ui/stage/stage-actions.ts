@@ -1,9 +1,8 @@
 import { inGroup, type PageAction } from '../commands/action'
-import { useCurtain } from '../session/curtain-state'
-import { stageView } from '../session/direction-state'
+import { curtainStore } from '../session/curtain-state'
+import { directionStore, stageView } from '../session/direction-state'
 import type { Session } from '../session/session'
-import { stageCommands } from '../session/stage-commands'
-import { useXray } from '../session/xray-state'
+import { xrayStore } from '../session/xray-state'
 import { focusToggle } from './focus/focus-button'
 import { pictureActions } from './picture/picture-actions'
 
@@ -12,36 +11,37 @@ import { pictureActions } from './picture/picture-actions'
  * keyboard shortcuts itself.
  */
 export function stageActions(session: Session): readonly PageAction[] {
-  const showsMachines = stageView() === 'machines'
-  const disabled = stageView() === 'tables' ? 'Not in the tables' : undefined
+  const { page } = session
+  const showsMachines = stageView(page) === 'machines'
+  const disabled = stageView(page) === 'tables' ? 'Not in the tables' : undefined
   const machinesOnly = showsMachines ? undefined : 'Only in the Machines view'
-  const { on, toggle } = useXray.getState()
-  const focus = focusToggle()
+  const { on, toggle } = xrayStore(session).getState()
+  const currentFocus = () => focusToggle(directionStore(page).getState())
   return inGroup('Stage', [
     {
       id: 'show-everything',
-      label: focus?.label ?? 'Show everything',
+      label: currentFocus()?.label ?? 'Show everything',
       help: 'Show everything, or focus on the step',
       keys: 'v',
       binding: 'v',
-      disabled: focus ? undefined : 'Nothing is in focus',
-      run: () => focusToggle()?.run(),
+      disabled: currentFocus() ? undefined : 'Nothing is in focus',
+      run: () => currentFocus()?.run(page),
     },
-    { id: 'fit', label: 'Show the whole stage', keys: '0', disabled, run: stageCommands.fit },
-    { id: 'zoom-in', label: 'Zoom in', keys: '+', disabled, run: stageCommands.zoomIn },
-    { id: 'zoom-out', label: 'Zoom out', keys: '-', disabled, run: stageCommands.zoomOut },
+    { id: 'fit', label: 'Show the whole stage', keys: '0', disabled, run: () => page.stage?.fit() },
+    { id: 'zoom-in', label: 'Zoom in', keys: '+', disabled, run: () => page.stage?.zoomIn() },
+    { id: 'zoom-out', label: 'Zoom out', keys: '-', disabled, run: () => page.stage?.zoomOut() },
     {
       id: 'minimap',
       label: 'Show or hide the minimap',
       disabled: machinesOnly,
-      run: stageCommands.toggleMinimap,
+      run: () => page.stage?.toggleMinimap(),
     },
     {
       id: 'follow',
       label: 'Follow the selection',
       keys: 'f',
       disabled,
-      run: stageCommands.toggleFollow,
+      run: () => page.stage?.toggleFollow(),
     },
     {
       id: 'xray',
@@ -53,13 +53,13 @@ export function stageActions(session: Session): readonly PageAction[] {
       run: toggle,
     },
     ...pictureActions(session),
-    ...(session.spec.hosted ? [curtainAction(machinesOnly)] : []),
+    ...(session.spec.hosted ? [curtainAction(session, machinesOnly)] : []),
   ])
 }
 
 /** The action that shows or hides provider-hosted masters, which are hidden by default. */
-function curtainAction(disabled: string | undefined): Omit<PageAction, 'group'> {
-  const { isOpen, toggle } = useCurtain.getState()
+function curtainAction(session: Session, disabled: string | undefined): Omit<PageAction, 'group'> {
+  const { isOpen, toggle } = curtainStore(session).getState()
   const label = isOpen ? 'Hide the masters' : 'Look behind the curtain: show the masters'
   return { id: 'curtain', label, disabled, run: toggle }
 }

@@ -1,6 +1,9 @@
 import type { ComponentProps, KeyboardEvent, MouseEvent } from 'react'
 import { isFocusedByPointer } from '../base/modality'
-import { type Subject, sameSubject, useUi } from '../session/ui-state'
+import { usePage } from '../session/owners/contexts'
+import type { Subject } from '../session/subject'
+import { sameSubject } from '../session/subject'
+import { openMenu, useUi } from '../session/ui-state'
 import { selectByClick } from './close-ups/double-click'
 import { useRovingProps } from './surface/roving-focus'
 import { subjectId } from './surface/surface-geometry'
@@ -50,10 +53,11 @@ export function opensMenu(event: KeyboardEvent<HTMLElement>): boolean {
 }
 
 function useItemProps(subject: Subject) {
+  const page = usePage()
   const roving = useRovingProps(subjectId(subject))
   const selected = useUi((state) => sameSubject(state.selection, subject))
   const menuAt = (element: HTMLElement, x: number, y: number) => {
-    useUi.getState().openMenu({ subject, x, y, opener: element })
+    openMenu(page, { subject, x, y, opener: element })
   }
   return {
     ...roving,
@@ -61,7 +65,7 @@ function useItemProps(subject: Subject) {
     'aria-pressed': selected,
     onClick: (event: MouseEvent<HTMLElement>) => {
       event.stopPropagation()
-      selectByClick(subject)
+      selectByClick(page, subject)
     },
     onContextMenu: (event: MouseEvent<HTMLElement>) => {
       event.preventDefault()

@@ -16,8 +16,9 @@ import { visitorsOf } from '../kinds/visitors'
 import { supports } from '../session/capabilities'
 import { type Derived, derive, deriveAsIs } from '../session/derive'
 import { subjectOfPath } from '../session/object-path'
+import { perSession } from '../session/owners/stores'
 import type { Session } from '../session/session'
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 import { byAge } from './by-age'
 import { workerOf } from './layout/disk-row'
 import { appCellsOf } from './layout/large-app'
@@ -113,15 +114,14 @@ const LONE_MASTER_ROWS_MAX = 6
  * Each session's stage views, with and without system pods. They hold the positions of the pods,
  * which must survive when the stage unmounts.
  */
-const stageViewsBySession = new WeakMap<Session, Map<boolean, StageViews>>()
+const stageViewsOf = perSession(() => new Map<boolean, StageViews>())
 
 /**
  * Returns the stage views of a session. They live as long as the session, so pods keep their cells
  * when the stage is mounted again.
  */
 export function stageViews(session: Session, showSystem: boolean): StageViews {
-  const ofSession = stageViewsBySession.get(session) ?? new Map<boolean, StageViews>()
-  stageViewsBySession.set(session, ofSession)
+  const ofSession = stageViewsOf(session)
   const views = ofSession.get(showSystem) ?? openViews(session, showSystem)
   ofSession.set(showSystem, views)
   return views

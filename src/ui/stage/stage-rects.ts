@@ -5,7 +5,7 @@ import {
   parseComponentKey,
 } from '../kinds/machine/component-catalog'
 import type { Disk } from '../kinds/storage/disks'
-import type { Subject } from '../session/ui-state'
+import type { Subject } from '../session/subject'
 import { placedDisksOf } from './disks/placed-disks'
 import { masterSlots, powerButtonId, powerRect, workerSlots } from './layout/component-slots'
 import { balancerKey, FOLDED_SERVICES } from './layout/service-row'

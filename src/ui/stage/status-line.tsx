@@ -9,7 +9,6 @@ import {
 } from 'lucide-react'
 import { useMemo } from 'react'
 import { NODES, PODS } from '../../api/resources'
-import { usePresenter } from '../base/presenter-mode'
 import { Unbroken } from '../base/unbroken'
 import { small } from '../base/window-width'
 import { reportedStatus } from '../kinds/cluster/reported-status'
@@ -27,8 +26,9 @@ import { supports } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useLessonTab } from '../session/lesson-tab'
-import { useSession } from '../session/session'
-import { hidesExplanations, spoilers, useSpoilers } from '../session/spoilers'
+import { usePage, useSession } from '../session/owners/contexts'
+import { hidesExplanations, spoilersOf, spoilersStore, useSpoilers } from '../session/spoilers'
+import { usePresenter } from '../session/view/presenter-mode'
 import { podTroubles } from './pods/pod-troubles'
 
 const TONE_ICONS: { readonly [tone in ClusterStatus['tone']]: LucideIcon } = {
@@ -55,6 +55,7 @@ const STATUS_DURING_QUESTION: ClusterStatus = {
  * the layout. It is not a live region, because the narrator announces changes to screen readers.
  */
 export function StatusLine() {
+  const page = usePage()
   const session = useSession()
   const { api, lab, cluster, loadingStatus } = session
   const views = viewsOf(session)
@@ -64,11 +65,19 @@ export function StatusLine() {
     const pressured = derive([cluster.nodes], () =>
       cluster.nodes.all().flatMap((node) => (pressureOf(node) ? [node.metadata.name] : [])),
     )
-    const sources = [api, lab, views.nodeReady, pressured, troubles, timersOf(session), spoilers]
+    const sources = [
+      api,
+      lab,
+      views.nodeReady,
+      pressured,
+      troubles,
+      timersOf(session),
+      spoilersStore(page),
+    ]
     return derive([...sources, cluster.access, loadingStatus ?? lab], (): ClusterStatus => {
       const loading = loadingStatus?.get()
       if (loading) return { tone: 'starting', sentence: loading }
-      const explains = !hidesExplanations()
+      const explains = !hidesExplanations(spoilersOf(page))
       const nodeReady = views.nodeReady.get()
       const eviction = nextEviction(session)
       const simulated = explains ? clusterStatus : clusterSymptoms

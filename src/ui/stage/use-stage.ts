@@ -1,15 +1,15 @@
 // Chooses between the usual layout of Machines and that of a focus.
 
 import { useMemo } from 'react'
-import { TYPE_SCALE_MIN } from '../base/presenter-mode'
 import { focusOf } from '../kinds/cluster/focus'
 import { useCurtain } from '../session/curtain-state'
 import { derive } from '../session/derive'
 import { useDirection } from '../session/direction-state'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { useStory } from '../session/story-state'
 import { useUi } from '../session/ui-state'
+import { TYPE_SCALE_MIN } from '../session/view/presenter-mode'
 import { useView } from '../session/view-settings'
 import { type FocusRequest, focusInput } from './focus/focus-input'
 import { layOutFocus } from './focus/focus-layout'

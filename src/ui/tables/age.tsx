@@ -2,7 +2,8 @@ import { useMemo } from 'react'
 import { humanDuration } from '../../api/machinery/time'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { timeOf, useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
+import { timeOf } from '../session/session'
 
 /** The time since `sinceMicros`, as in kubectl's AGE column. Only this cell renders as it grows. */
 export function Age({ sinceMicros }: { readonly sinceMicros: number }) {

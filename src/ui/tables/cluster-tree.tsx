@@ -5,7 +5,10 @@ import { Collection } from 'react-aria-components/Collection'
 import { Tree, TreeItem, TreeItemContent } from 'react-aria-components/Tree'
 import { ListLayout, Virtualizer } from 'react-aria-components/Virtualizer'
 import { MarkChip } from '../marks/mark'
-import { sameSubject, useUi } from '../session/ui-state'
+import { usePage } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import { sameSubject } from '../session/subject'
+import { select, useUi } from '../session/ui-state'
 import { openContextMenu, openMenuAt } from './open-menu'
 import { useTree } from './tables-state'
 import type { Branch } from './tree-model'
@@ -20,11 +23,11 @@ export const ClusterTree = memo(function ClusterTree({
 }: {
   readonly branches: readonly Branch[]
 }) {
+  const page = usePage()
   const expanded = useTree((state) => state.expanded)
   const expand = useTree((state) => state.expand)
   const byId = useMemo(() => indexById(branches), [branches])
   const selection = useUi((state) => state.selection)
-  const select = useUi((state) => state.select)
   const selected = useMemo(() => {
     if (!selection) return []
     const all = [...byId.values()]
@@ -34,7 +37,7 @@ export const ClusterTree = memo(function ClusterTree({
     // biome-ignore lint/a11y/noStaticElementInteractions: only delegates for its interactive rows
     <div
       className="flex min-h-0 flex-1 flex-col"
-      onContextMenu={(event) => openContextMenu(event, (id) => byId.get(id)?.subject)}
+      onContextMenu={(event) => openContextMenu(page, event, (id) => byId.get(id)?.subject)}
     >
       <Virtualizer layout={ListLayout} layoutOptions={{ rowHeight: ROW_HEIGHT }}>
         <Tree
@@ -46,13 +49,15 @@ export const ClusterTree = memo(function ClusterTree({
           selectionBehavior="replace"
           selectedKeys={selected}
           onSelectionChange={(keys) => {
-            if (keys !== 'all') select(byId.get(String([...keys][0] ?? ''))?.subject)
+            if (keys !== 'all') select(page, byId.get(String([...keys][0] ?? ''))?.subject)
           }}
-          onAction={(key) => openMenuAt(byId.get(String(key))?.subject, document.activeElement)}
+          onAction={(key) =>
+            openMenuAt(page, byId.get(String(key))?.subject, document.activeElement)
+          }
           className="tables-list"
           data-testid="tree"
         >
-          {renderBranch}
+          {(branch) => renderBranch(page, branch)}
         </Tree>
       </Virtualizer>
     </div>
@@ -67,7 +72,7 @@ function indexById(branches: readonly Branch[], into = new Map<string, Branch>()
   return into
 }
 
-function renderBranch(branch: Branch) {
+function renderBranch(page: Page, branch: Branch) {
   const { id, title, detail, marks = [], size, subject, children } = branch
   const textValue = [title, ...marks.map((mark) => mark.word), detail].filter(Boolean).join(', ')
   return (
@@ -97,7 +102,7 @@ function renderBranch(branch: Branch) {
               <Button
                 className="tables-more ml-auto"
                 aria-label={`Actions for ${title}`}
-                onPress={({ target }) => openMenuAt(subject, target)}
+                onPress={({ target }) => openMenuAt(page, subject, target)}
               >
                 <Ellipsis size={15} aria-hidden />
               </Button>
@@ -106,7 +111,7 @@ function renderBranch(branch: Branch) {
         )}
       </TreeItemContent>
       <Collection items={children.length > 0 || size === 0 ? children : placeholderChildren(id)}>
-        {renderBranch}
+        {(branch) => renderBranch(page, branch)}
       </Collection>
     </TreeItem>
   )

@@ -17,8 +17,10 @@ import type { ResourceRef } from '../../api/object'
 import { MarkChip } from '../marks/mark'
 import { useCapability } from '../session/capabilities'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
-import { sameSubject, useUi } from '../session/ui-state'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import { sameSubject } from '../session/subject'
+import { select, useUi } from '../session/ui-state'
 import { Age } from './age'
 import type { Column as ColumnData, TableName } from './columns'
 import { gapsText } from './gaps'
@@ -63,6 +65,7 @@ interface Props {
 
 /** A table of one kind of item. Column headers sort it; Enter opens a row's menu. */
 export const DataTable = memo(function DataTable({ table, label, columns, rows, kinds }: Props) {
+  const page = usePage()
   const access = useValue(useSession().cluster.access)
   const gaps = gapsText(access, kinds)
   const advice = useCapability('lessons') ? EMPTY_ADVICE[table] : undefined
@@ -76,7 +79,6 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
   const loadedRows = useMemo(() => ordered.slice(0, rowLimit), [ordered, rowLimit])
   const byId = useMemo(() => new Map(loadedRows.map((row) => [row.id, row])), [loadedRows])
   const selection = useUi((state) => state.selection)
-  const select = useUi((state) => state.select)
   // Several rows can have the same subject.
   const [chosenId, setChosenId] = useState('')
   const selected = useMemo(
@@ -89,7 +91,7 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
     // biome-ignore lint/a11y/noStaticElementInteractions: only delegates for its interactive rows
     <div
       className="flex min-h-0 flex-1 flex-col"
-      onContextMenu={(event) => openContextMenu(event, (id) => byId.get(id)?.subject)}
+      onContextMenu={(event) => openContextMenu(page, event, (id) => byId.get(id)?.subject)}
     >
       {gaps && (
         <p
@@ -109,11 +111,13 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
             if (keys === 'all') return
             const id = String([...keys][0] ?? '')
             setChosenId(id)
-            select(byId.get(id)?.subject)
+            select(page, byId.get(id)?.subject)
           }}
           sortDescriptor={sort}
           onSortChange={setSort}
-          onRowAction={(key) => openMenuAt(byId.get(String(key))?.subject, document.activeElement)}
+          onRowAction={(key) =>
+            openMenuAt(page, byId.get(String(key))?.subject, document.activeElement)
+          }
           className="tables-list tables-grid"
           data-testid="table"
           data-table={table}
@@ -146,7 +150,7 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
           <TableBody
             renderEmptyState={() => <p className="p-6 text-center text-muted">{emptyText}</p>}
           >
-            <Collection items={loadedRows}>{renderRow}</Collection>
+            <Collection items={loadedRows}>{(value) => renderRow(page, value)}</Collection>
             <TableLoadMoreItem
               isLoading={false}
               onLoadMore={() => {
@@ -160,7 +164,7 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
   )
 })
 
-function renderRow({ id, subject, cells }: RowData) {
+function renderRow(page: Page, { id, subject, cells }: RowData) {
   return (
     <Row id={id} className="tables-row">
       {cells.map(({ text, isVerbatim, mark, sinceMicros }, index) => (
@@ -182,7 +186,7 @@ function renderRow({ id, subject, cells }: RowData) {
           <Button
             className="tables-more"
             aria-label={`Actions for ${cells[0]?.text}`}
-            onPress={({ target }) => openMenuAt(subject, target)}
+            onPress={({ target }) => openMenuAt(page, subject, target)}
           >
             <Ellipsis size={15} aria-hidden />
           </Button>

@@ -6,8 +6,9 @@ import { relationSubject } from '../kinds/graph/relation-subject'
 import { graphOf } from '../kinds/graph/source'
 import { objectMatcher } from '../kinds/matcher'
 import type { Mark } from '../marks/mark'
+import type { Page } from '../session/owners/page'
 import type { Session } from '../session/session'
-import { hidesExplanations } from '../session/spoilers'
+import { hidesExplanations, spoilersOf } from '../session/spoilers'
 import type { Row, TableOptions } from './rows'
 
 const FOUND: Mark = { sign: 'check', tone: 'green', word: 'found' }
@@ -56,11 +57,13 @@ function edgeMark(
 }
 
 /** Returns a row for each caller, destination and outcome of the last minute. */
-export function requestRows({ lab }: Session): readonly Row[] {
-  const groups = groupBy(lab.get()?.requests ?? [], (count) => JSON.stringify(requestTexts(count)))
+export function requestRows({ page, lab }: Session): readonly Row[] {
+  const groups = groupBy(lab.get()?.requests ?? [], (count) =>
+    JSON.stringify(requestTexts(page, count)),
+  )
   return [...groups].map(([id, counts]) => {
     const { route, outcome } = counts[0]!
-    const [word, ...ends] = requestTexts(counts[0]!)
+    const [word, ...ends] = requestTexts(page, counts[0]!)
     const mark: Mark = outcome === 'ok' ? { ...FOUND, word } : { sign: 'cross', tone: 'red', word }
     const rate = counts.reduce((sum, { perSecond }) => sum + perSecond, 0)
     const total = counts.reduce((sum, count) => sum + count.total, 0)
@@ -84,10 +87,10 @@ function routeSubject({ service, pod }: RequestRoute): Row['subject'] {
     : { kind: 'service', key: service }
 }
 
-function requestTexts({ route, outcome, policies = [] }: RequestCount) {
+function requestTexts(page: Page, { route, outcome, policies = [] }: RequestCount) {
   const { caller, gate, service, pod = '–' } = route
   const cause = policies.length > 0 ? `${outcome} by ${policies.join(', ')}` : outcome
-  const word = outcome !== 'ok' && hidesExplanations() ? 'failed' : cause
+  const word = outcome !== 'ok' && hidesExplanations(spoilersOf(page)) ? 'failed' : cause
   const through = [gate, service && `Service ${service}`].filter(Boolean).join(', ')
   return [word, caller.replace(/^pod\//, ''), through || '–', pod] as const
 }

@@ -1,8 +1,11 @@
 import type { MouseEvent } from 'react'
-import { type Subject, useUi } from '../session/ui-state'
+import type { Page } from '../session/owners/page'
+import type { Subject } from '../session/subject'
+import { openMenu } from '../session/ui-state'
 
 /** Opens a subject's action menu at the given point, or else below the element. */
 export function openMenuAt(
+  page: Page,
   subject: Subject | undefined,
   element: Element | null,
   point?: { readonly x: number; readonly y: number },
@@ -10,7 +13,7 @@ export function openMenuAt(
   if (!subject || !(element instanceof HTMLElement)) return
   const box = element.getBoundingClientRect()
   const { x, y } = point ?? { x: box.left + 24, y: box.bottom }
-  useUi.getState().openMenu({ subject, x, y, opener: element })
+  openMenu(page, { subject, x, y, opener: element })
 }
 
 /**
@@ -18,6 +21,7 @@ export function openMenuAt(
  * focused row.
  */
 export function openContextMenu(
+  page: Page,
   event: MouseEvent,
   subjectOf: (id: string) => Subject | undefined,
 ): void {
@@ -26,5 +30,10 @@ export function openContextMenu(
   if (!row || !subject) return
   event.preventDefault()
   const isFromKeyboard = event.clientX === 0 && event.clientY === 0
-  openMenuAt(subject, row, isFromKeyboard ? undefined : { x: event.clientX, y: event.clientY })
+  openMenuAt(
+    page,
+    subject,
+    row,
+    isFromKeyboard ? undefined : { x: event.clientX, y: event.clientY },
+  )
 }

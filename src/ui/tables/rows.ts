@@ -27,7 +27,8 @@ import { accessTo } from '../session/kind-access'
 import type { Sample } from '../session/metrics-query'
 import { subjectOf } from '../session/object-path'
 import type { Session } from '../session/session'
-import type { Subject } from '../session/ui-state'
+import { spoilersOf } from '../session/spoilers'
+import type { Subject } from '../session/subject'
 import { columnsOf, type TableName } from './columns'
 import { diskRows } from './disk-rows'
 import { gapWord } from './gaps'
@@ -119,7 +120,7 @@ function machineRows(session: Session, options: TableOptions): readonly Row[] {
     })
     .map((machine, index) => {
       const node = session.cluster.nodes.get(machine.id)
-      const view = shownMachineView(machine, node, lab.machines)
+      const view = shownMachineView(spoilersOf(session.page), machine, node, lab.machines)
       const member = etcd.get(machine.id)
       const readyMark = nodeMark(view)
       const isRunning = machine.power === 'on' || machine.power === 'unknown'

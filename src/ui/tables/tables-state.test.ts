@@ -1,12 +1,18 @@
-import { expect, it } from 'vitest'
-import { endSession } from '../base/stores'
-import { useTables, useTree } from './tables-state'
+import { beforeEach, expect, it } from 'vitest'
+import type { Page } from '../session/owners/page'
+import { pageFixture, sessionWith } from '../session/session-fixture'
+import { tablesStore, treeStore } from './tables-state'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 it("a reset keeps the selected table and restores the tree's default expansion", () => {
-  const { expanded } = useTree.getState()
-  useTables.getState().show('pods')
-  useTree.getState().expand(['workers', 'machine:worker-1'])
-  endSession()
-  expect(useTables.getState().tab).toBe('pods')
-  expect(useTree.getState().expanded).toEqual(expanded)
+  const { expanded } = treeStore(page.shown).getState()
+  tablesStore(page).getState().show('pods')
+  treeStore(page.shown).getState().expand(['workers', 'machine:worker-1'])
+  sessionWith({ page })
+  expect(tablesStore(page).getState().tablesTab).toBe('pods')
+  expect(treeStore(page.shown).getState().expanded).toEqual(expanded)
 })

@@ -1,22 +1,18 @@
-import { readSetting } from '../base/settings'
-import { savedStore, sessionStore } from '../base/stores'
+import { savedStore, sessionStore } from '../session/owners/stores'
 import type { TableName } from './columns'
 
 export type TablesTab = 'tree' | 'custom' | TableName
 
 interface TablesState {
-  readonly tab: TablesTab
+  readonly tablesTab: TablesTab
   show(tab: TablesTab): void
 }
 
 /** The selected tab, the tree or one of the tables. Saved in the browser's settings. */
-export const useTables = savedStore<TablesState>(
-  ({ tab }) => ({ twinTab: tab }),
-  (set) => ({
-    tab: readSetting<TablesTab>('twinTab', 'tree'),
-    show: (tab) => set({ tab }),
-  }),
-)
+export const tablesStore = savedStore<TablesState>(['tablesTab'], (set) => ({
+  show: (tablesTab) => set({ tablesTab }),
+}))
+export const useTables = tablesStore.use
 
 interface TreeState {
   /** The IDs of the expanded rows in the cluster's tree view. */
@@ -30,7 +26,8 @@ const DEFAULT_EXPANDED = ['control-plane', 'workers', 'namespaces', 'services', 
  * The tree's expansion state. It is reset with the session, because branch IDs name a cluster's
  * objects.
  */
-export const useTree = sessionStore<TreeState>((set) => ({
+export const treeStore = sessionStore<TreeState>((set) => ({
   expanded: new Set(DEFAULT_EXPANDED),
   expand: (ids) => set({ expanded: new Set(ids) }),
 }))
+export const useTree = treeStore.use

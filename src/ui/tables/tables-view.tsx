@@ -2,7 +2,6 @@ import { activityOf } from '../kinds/activity/activity-of'
 import { viewsOf } from '../kinds/cluster/views'
 import { graphOf } from '../kinds/graph/source'
 import { disksOf } from '../kinds/storage/disks'
-import { spoilers } from '../session/spoilers'
 import { useView } from '../session/view-settings'
 import './tables.css'
 import { useCallback, useMemo } from 'react'
@@ -14,7 +13,9 @@ import { useAll, useValue } from '../session/hooks'
 import { customKindOf } from '../session/lazy-reflectors'
 import { nodeMetricsOf, usePodSamples } from '../session/metrics'
 import { NOT_LOADED, type Sample } from '../session/metrics-query'
-import { type Session, useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
+import type { Session } from '../session/session'
+import { spoilersStore } from '../session/spoilers'
 import { ClusterTree } from './cluster-tree'
 import { columnsOf, type TableName } from './columns'
 import { CustomTable } from './custom-table'
@@ -40,7 +41,7 @@ const TABS: readonly { readonly id: TablesTab; readonly title: string }[] = [
 
 /** The cluster as a tree and as tables: a text alternative to everything that the stage shows. */
 export default function TablesView() {
-  const tab = useTables((state) => state.tab)
+  const tab = useTables((state) => state.tablesTab)
   const show = useTables((state) => state.show)
   const options = useTableOptions()
   const session = useSession()
@@ -147,7 +148,7 @@ function tableSources(session: Session, table: TableName): readonly Source[] {
   const { deployments, statefulSets, daemonSets, replicaSets, jobs, cronJobs } = cluster
   switch (table) {
     case 'machines':
-      return [lab, cluster.nodes, cluster.pods, spoilers]
+      return [lab, cluster.nodes, cluster.pods, spoilersStore(session.page)]
     case 'pods':
       return [cluster.pods, views.nodeReady]
     case 'services':
@@ -157,7 +158,7 @@ function tableSources(session: Session, table: TableName): readonly Source[] {
     case 'relations':
       return [graphOf(session).graph]
     case 'requests':
-      return [lab, spoilers]
+      return [lab, spoilersStore(session.page)]
     case 'disks':
       return [disksOf(session)]
     case 'events':

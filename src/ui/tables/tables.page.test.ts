@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest'
 import { web } from '../../testing/page/manifests'
-import { type Page, renderPage } from '../../testing/page/page'
+import { renderPage, type TestPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
 
-let page: Page
+let page: TestPage
 
 beforeEach(async () => {
   page = await renderPage({ spec: { masters: 1 } })

@@ -9,6 +9,7 @@ import { emptyFilter } from '../session/filter-state'
 import { type AccessByKind, accessKeyOf, type KindAccess } from '../session/kind-access'
 import { MutableSource } from '../session/mutable-source'
 import type { Session } from '../session/session'
+import { sessionWith } from '../session/session-fixture'
 import { ObjectTable } from '../session/table'
 import { gapsText, TABLE_KINDS } from './gaps'
 import { type Row, rowsOf, sortRows, type TableOptions } from './rows'
@@ -104,11 +105,11 @@ function sessionOf(pods: readonly Pod[]): Session {
     machine('worker-1', 'worker', 'a'),
     machine('worker-2', 'worker', 'b'),
   ]
-  return {
+  return sessionWith({
     cluster,
     capabilities: new Set(['xray']),
     lab: { get: () => ({ machines, etcd: [], leases: [], epochMs: 0 }), version: 0 },
-  } as unknown as Session
+  })
 }
 
 const options: TableOptions = { filter: emptyFilter, showSystem: false, areMastersHidden: false }
@@ -182,7 +183,7 @@ describe('treeOf', () => {
 })
 
 it('hides masters that the provider runs', () => {
-  const session = { ...sessionOf([]), spec: { ...defaultSpec, hosted: true } } as Session
+  const session = sessionWith({ ...sessionOf([]), spec: { ...defaultSpec, hosted: true } })
   const mastersHidden = { ...options, areMastersHidden: true }
   const [plane] = treeOf(session, mastersHidden, new Set(['control-plane']))
   expect(plane).toMatchObject({ detail: 'run by the provider', children: [] })
@@ -229,7 +230,7 @@ describe('a real cluster with a limited user', () => {
     reason: 'NodeNotReady',
   }
   const [none, machines] = [table(), machinesOfPods(pods)]
-  const session = {
+  const session = sessionWith({
     capabilities: new Set(),
     lab: { get: () => ({ machines, etcd: [], leases: [], epochMs: 0 }), version: 0 },
     cluster: {
@@ -241,7 +242,7 @@ describe('a real cluster with a limited user', () => {
       events: table(event),
       access: new MutableSource(access),
     },
-  } as unknown as Session
+  })
   const texts = (row: Row | undefined) => row?.cells.map(({ text, mark }) => text ?? mark?.word)
 
   it('shows what is forbidden as forbidden, and counts of pods as lower bounds', () => {

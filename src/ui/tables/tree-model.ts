@@ -21,7 +21,8 @@ import { supports } from '../session/capabilities'
 import { namespaceNames } from '../session/namespace-names'
 import { customKindFor, subjectOf } from '../session/object-path'
 import type { Session } from '../session/session'
-import type { Subject } from '../session/ui-state'
+import { spoilersOf } from '../session/spoilers'
+import type { Subject } from '../session/subject'
 import { gapWord, TABLE_KINDS } from './gaps'
 import {
   componentMark,
@@ -129,7 +130,9 @@ function mastersText(session: Session, masters: number): string {
   // The API doesn't report etcd's members, so a real cluster's quorum is unknown.
   if (!supports(session, 'xray')) return masters > 0 ? count : 'no visible Nodes'
   const members = externalEtcdCount(session)
-  return members > 0 ? `${count}, ${quorumText(members, 'etcd member')}` : quorumText(masters)
+  return members > 0
+    ? `${count}, ${quorumText(spoilersOf(session.page), members, 'etcd member')}`
+    : quorumText(spoilersOf(session.page), masters)
 }
 
 function machineMarks(view: MachineView): Mark[] {
@@ -154,7 +157,12 @@ function externalEtcdCount({ lab }: Session): number {
 
 function master(session: Session, machine: MachineState, tree: TreeBuilder): Branch {
   const lab = session.lab.get()!
-  const view = shownMachineView(machine, session.cluster.nodes.get(machine.id), lab.machines)
+  const view = shownMachineView(
+    spoilersOf(session.page),
+    machine,
+    session.cluster.nodes.get(machine.id),
+    lab.machines,
+  )
   const member = lab.etcd.find((m) => m.machine === machine.id)
   const marks = machineMarks(view)
   const views = machine.role === 'master' ? componentsOn(session, machine) : []
@@ -237,7 +245,12 @@ interface WorkerContext {
 
 function worker(session: Session, options: TableOptions, { machine, tree }: WorkerContext): Branch {
   const machines = session.lab.get()?.machines ?? []
-  const view = shownMachineView(machine, session.cluster.nodes.get(machine.id), machines)
+  const view = shownMachineView(
+    spoilersOf(session.page),
+    machine,
+    session.cluster.nodes.get(machine.id),
+    machines,
+  )
   const pods = shownPods(session, options, viewsOf(session).podsByNode.get().get(machine.id) ?? [])
   return tree.branch(
     {
@@ -274,7 +287,7 @@ interface PodContext {
 function podBranch(session: Session, { pod, tree, parentId }: PodContext): Branch {
   const key = keyOf(pod)
   const nodeReady = viewsOf(session).nodeReady.get()[pod.spec?.nodeName ?? '']
-  const view = shownPodView(pod, { nodeReady })
+  const view = shownPodView(spoilersOf(session.page), pod, { nodeReady })
   const { containers = [], initContainers = [], ephemeralContainers = [] } = pod.spec ?? {}
   return tree.branch(
     {

@@ -24,7 +24,7 @@ export function podLinks(terminal: Terminal, session: Session): ILinkProvider {
             start: { x: match.index + 1, y: row },
             end: { x: match.index + text.length, y: row },
           },
-          activate: () => goTo({ kind: 'pod', key: keyOf(pod) }),
+          activate: () => goTo(session.page, { kind: 'pod', key: keyOf(pod) }),
         })
       }
       callback(links.length > 0 ? links : undefined)

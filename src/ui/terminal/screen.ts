@@ -1,6 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit'
 import { type ITheme, Terminal } from '@xterm/xterm'
-import { paletteOf } from '../base/theme/palette'
+import { paletteOf } from '../session/view/palette'
 import { SCROLLBACK_LINES } from './output-queue'
 import { filterKey, forwardInsertedText } from './text-input'
 import { blockUnsafeSequences } from './unsafe-sequences'

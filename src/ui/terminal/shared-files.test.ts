@@ -1,25 +1,26 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import { registerEditorTexts } from '../commands/editor-registry'
 import { syncedTabContents } from '../commands/shell/synced-tab-contents'
 import { lab } from '../kinds/machine/lab-fixture'
-import { sessionFixture } from '../session/session-fixture'
+import type { Editor } from '../session/owners/features'
+import { pageFixture, sessionFixture } from '../session/session-fixture'
 import { SharedFiles } from './shared-files'
 
 let files: { name: string; text: string }[]
 let written: string[]
 const session = () =>
   sessionFixture(lab([]), {
+    page: pageFixture({ createFeatures: () => ({ editor: editor as Editor }) }),
     engine: { lab: { inspect: async () => ({ kind: 'files', files: [...files] }) } },
   }).session
 
+const editor: Partial<Editor> = {
+  saveChartTabs: () => undefined,
+  files: () => [],
+  writeFile: (name, text) => written.push(`${name}: ${text}`),
+}
+
 beforeEach(() => {
   written = []
-  registerEditorTexts({
-    saveChartTabs: () => undefined,
-    all: () => [],
-    withUserContent: () => [],
-    write: (name, text) => written.push(`${name}: ${text}`),
-  })
 })
 
 /**

@@ -1,7 +1,6 @@
-import { editorTexts } from '../commands/editor-registry'
 import { syncedTabContents } from '../commands/shell/synced-tab-contents'
 import { readTabFiles } from '../commands/shell/tab-files'
-import { perSession } from '../session/per-session'
+import { perSession } from '../session/owners/stores'
 import type { Session } from '../session/session'
 
 /** How long after a command's last output the files are checked for changes. */
@@ -25,8 +24,8 @@ export class SharedFiles {
 
   /** Writes the changed tabs to their files. Undefined if there is nothing to write. */
   pushTabs(): Promise<unknown> | undefined {
-    const savedCharts = editorTexts()?.saveChartTabs(this.#session)
-    const changed = (editorTexts()?.all() ?? []).filter(
+    const savedCharts = this.#session.page.features.editor?.saveChartTabs()
+    const changed = (this.#session.page.features.editor?.files() ?? []).filter(
       ({ name, text, chart, app }) =>
         !chart && !app && text !== '' && this.#synced.get(name) !== text,
     )
@@ -65,7 +64,7 @@ export class SharedFiles {
       // A tab in a subdirectory is newer than its file until it is first written.
       if (name.includes('/') && !this.#synced.has(name)) continue
       this.#synced.set(name, text)
-      editorTexts()?.write(name, text)
+      this.#session.page.features.editor?.writeFile(name, text)
     }
   }
 }

@@ -1,11 +1,11 @@
 import type { Terminal } from '@xterm/xterm'
 import type { TextToEdit } from '../../client/connection'
-import { editText } from '../commands/editor-registry'
 import { PromptDetector } from '../commands/shell/prompt-detector'
 import { ShellConnection } from '../commands/shell/shell-connection'
-import { useShellHistory } from '../commands/shell/shell-history'
+import { shellHistoryStore } from '../commands/shell/shell-history'
 import type { ShellKeyboard } from '../commands/shell/shell-keyboard'
 import type { ShellContainer } from '../commands/shell/shell-state'
+import type { Page } from '../session/owners/page'
 import type { Session } from '../session/session'
 import { LineEditor } from './line-editor'
 import { OutputQueue } from './output-queue'
@@ -29,6 +29,7 @@ export class ShellView implements ShellKeyboard {
   readonly #output: OutputQueue
   readonly #connection: ShellConnection
   readonly #editor: LineEditor
+  readonly #page: Page
   readonly #container: HTMLElement
   readonly #observers: { disconnect(): void }[]
   /**
@@ -54,6 +55,7 @@ export class ShellView implements ShellKeyboard {
     container: HTMLElement,
     onEnd: (reason: string) => void,
   ) {
+    this.#page = session.page
     this.#container = container
     this.#files = target ? undefined : new SharedFiles(session)
     const fontSize = () => Number.parseFloat(getComputedStyle(container).fontSize)
@@ -86,7 +88,7 @@ export class ShellView implements ShellKeyboard {
       {
         isEchoed: target !== undefined,
         get history() {
-          return useShellHistory.getState().lines
+          return shellHistoryStore(session.page).getState().typedLines
         },
         submit: (line) => this.#submit(line),
         interrupt: () => this.#connection.sendInput(interrupt),
@@ -215,7 +217,7 @@ export class ShellView implements ShellKeyboard {
 
   #submit(line: string): void {
     this.#prompt.noteLineSent()
-    useShellHistory.getState().add(line)
+    shellHistoryStore(this.#page).getState().add(line)
     const run = () => this.#connection.sendInput(`${line}\r`)
     const sent = line.trim() === '' ? undefined : this.#files?.pushTabs()
     if (sent) sent.then(run, run)
@@ -231,9 +233,14 @@ export class ShellView implements ShellKeyboard {
       this.#connection.finishEdit(id, edited)
       this.focus()
     }
-    // `editText` calls `onEnd` synchronously if the editor has no room for another tab.
-    const cancel = editText({ ...text, name, isFile: shared !== undefined, onEnd })
-    this.#pendingEdits.set(id, cancel)
+    // The editor calls `onEnd` synchronously if it has no room for another tab.
+    const cancel = this.#page.features.editor?.openAwaited({
+      ...text,
+      name,
+      isFile: shared !== undefined,
+      onEnd,
+    })
+    if (cancel) this.#pendingEdits.set(id, cancel)
   }
 
   #cancelEdit(id: number): void {

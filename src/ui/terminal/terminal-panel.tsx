@@ -6,12 +6,12 @@ import { isExam } from '../../lab/spec'
 import { copyText } from '../base/clipboard'
 import { IconButton } from '../base/icon-button'
 import { execLine } from '../commands/shell/shell-connection'
-import { useShellKeyboards } from '../commands/shell/shell-keyboard'
-import { type ShellTab, useShell } from '../commands/shell/shell-state'
+import { shellKeyboardsStore } from '../commands/shell/shell-keyboard'
+import { type ShellTab, shellStore, useShell } from '../commands/shell/shell-state'
 import { useKubectlBridge } from '../session/kubectl-bridge'
-import { useSession } from '../session/session'
+import { usePage, useSession } from '../session/owners/contexts'
 import { useSpoilers } from '../session/spoilers'
-import { useUi } from '../session/ui-state'
+import { notify } from '../session/ui-state'
 import { HeightSeparator } from './height-separator'
 import { ShellView } from './shell-view'
 import './terminal.css'
@@ -105,13 +105,13 @@ function Tab({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent: b
  * only if the page is served locally.
  */
 function KubectlBridgeButton() {
+  const page = usePage()
   const line = useKubectlBridge((state) => state.line)
-  const notify = useUi((state) => state.notify)
   if (!line) return null
   const copy = async () => {
     if (await copyText(line)) {
-      notify('Copied. Paste it into your own terminal, then use kubectl there.', 'good')
-    } else notify(`Type this into your own terminal: ${line}`)
+      notify(page, 'Copied. Paste it into your own terminal, then use kubectl there.', 'good')
+    } else notify(page, `Type this into your own terminal: ${line}`)
   }
   return (
     <button type="button" className="btn h-7 max-[719px]:hidden" title={line} onClick={copy}>
@@ -147,16 +147,16 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
     if (!box.current) return undefined
     const opened = new ShellView(session, tab.target, box.current, setEndMessage)
     view.current = opened
-    opened.typeAtPrompt(() => useShell.getState().takeLine(tab.id))
-    useShellKeyboards.setState({ [tab.id]: opened })
+    opened.typeAtPrompt(() => shellStore(session).getState().takeLine(tab.id))
+    shellKeyboardsStore(session).setState({ [tab.id]: opened })
     return () => {
-      useShellKeyboards.setState({ [tab.id]: undefined })
+      shellKeyboardsStore(session).setState({ [tab.id]: undefined })
       opened.close()
     }
   }, [session, tab.id, tab.target])
   useEffect(() => {
-    if (isCurrent && useShell.getState().takesFocus) view.current?.focus()
-  }, [isCurrent])
+    if (isCurrent && shellStore(session).getState().takesFocus) view.current?.focus()
+  }, [session, isCurrent])
   const name = useTabName(tab)
   return (
     <div

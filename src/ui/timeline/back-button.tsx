@@ -2,7 +2,7 @@ import { History } from 'lucide-react'
 import { clockText } from '../base/time'
 import { Tip } from '../base/tip'
 import { goBackStep } from '../commands/go-back'
-import { useVisit } from '../session/runs/visit'
+import { goBack } from '../session/runs/visit'
 import type { Session } from '../session/session'
 import { useTimeline } from './timeline-state'
 
@@ -11,7 +11,6 @@ import { useTimeline } from './timeline-state'
  */
 export function BackButton({ session }: { readonly session: Session }) {
   const selectedTime = useTimeline((state) => state.selectedTime)
-  const goBack = useVisit((state) => state.goBack)
   const isPast = selectedTime !== undefined && selectedTime < (session.lab.get()?.time ?? 0)
   const tip = isPast
     ? 'See the cluster as it was then'
@@ -22,7 +21,7 @@ export function BackButton({ session }: { readonly session: Session }) {
         type="button"
         className={`btn shrink-0 px-2 ${isPast ? '' : 'btn-quiet'}`}
         data-testid="go-back"
-        onClick={() => (isPast ? goBack?.(selectedTime) : goBackStep(session))}
+        onClick={() => (isPast ? goBack(session.page.run, selectedTime) : goBackStep(session))}
       >
         <History size={14} aria-hidden />
         <span className={isPast ? '' : 'sr-only'}>

@@ -3,9 +3,9 @@ import { act } from 'react'
 import { createRoot } from 'react-dom/client'
 import { expect, it, vi } from 'vitest'
 import type { Node } from '../../api/generated/core-v1'
-import { useDrains } from '../commands/machines/drain'
+import { drainsStore } from '../commands/machines/drain'
 import { lab } from '../kinds/machine/lab-fixture'
-import { SessionProvider } from '../session/session'
+import { PageProvider } from '../session/owners/page-provider'
 import { sessionFixture } from '../session/session-fixture'
 import { DrainRows } from './drain-rows'
 
@@ -19,13 +19,13 @@ it('shows a finished drain for as long as its node is cordoned', async () => {
       for (const notify of nodes.flush()) notify()
     })
   const counts = { total: 2, evicted: 2, skipped: 0, terminating: [], blocked: [] }
-  useDrains.setState({ drains: [{ id: 1, node: 'worker-1', phase: 'done', ...counts }] })
+  drainsStore(session).setState({ drains: [{ id: 1, node: 'worker-1', phase: 'done', ...counts }] })
   const page = document.createElement('div')
   await act(async () => {
     createRoot(page).render(
-      <SessionProvider value={session}>
+      <PageProvider page={session.page}>
         <DrainRows />
-      </SessionProvider>,
+      </PageProvider>,
     )
   })
   await cordon(true)

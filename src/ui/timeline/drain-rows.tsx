@@ -3,7 +3,7 @@ import { LogOut, X } from 'lucide-react'
 import { formatCount, pluralize } from '../base/words'
 import { cancelDrain, type Drain, dismissDrain, useDrains } from '../commands/machines/drain'
 import { useObject } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 
 const PHASES: { readonly [phase in Drain['phase']]: string } = {
   running: 'is being drained',
@@ -30,6 +30,7 @@ function CordonedRow({ drain }: { readonly drain: Drain }) {
 }
 
 function DrainRow({ drain }: { readonly drain: Drain }) {
+  const session = useSession()
   const { id, node, phase, total, evicted } = drain
   const running = phase === 'running'
   return (
@@ -67,7 +68,7 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
         type="button"
         className="btn h-6 px-2 text-xs"
         aria-label={running ? `Cancel the drain of ${node}` : `Hide the drain of ${node}`}
-        onClick={() => (running ? cancelDrain(id) : dismissDrain(id))}
+        onClick={() => (running ? cancelDrain(session, id) : dismissDrain(session, id))}
       >
         {running ? 'Cancel' : <X size={13} aria-hidden />}
       </button>

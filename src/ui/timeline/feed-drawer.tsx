@@ -15,7 +15,8 @@ import { StoryButtons } from '../commands/news'
 import type { ActivityItem } from '../kinds/activity/item'
 import { useGap } from '../kinds/cluster/visibility'
 import { useCapability } from '../session/capabilities'
-import { useUi } from '../session/ui-state'
+import { usePage } from '../session/owners/contexts'
+import { select } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { MARK_STYLES, markKinds } from './mark-styles'
 import { matchesFeedFilter, useTimeline } from './timeline-state'
@@ -35,6 +36,7 @@ const OVERSCAN_ROWS = 8
 
 /** The searchable list of all activity. It follows the newest item until the user scrolls up. */
 export default function FeedDrawer({ lines }: { readonly lines: readonly ActivityItem[] }) {
+  const page = usePage()
   const text = useTimeline((state) => state.text)
   const kind = useTimeline((state) => state.kind)
   const deferred = useDeferredValue(text)
@@ -49,7 +51,7 @@ export default function FeedDrawer({ lines }: { readonly lines: readonly Activit
         count={matchingLines.length}
         follows={follows}
         onFollow={() => setFollows(true)}
-        onCopy={() => copyTranscript(lines)}
+        onCopy={() => copyTranscript(page, lines)}
       />
       <Rows lines={matchingLines} follows={follows} onFollow={setFollows} />
     </div>
@@ -204,7 +206,7 @@ interface RowProps {
 }
 
 const Row = memo(function Row({ line, at, isHighlighted }: RowProps) {
-  const select = useUi((state) => state.select)
+  const page = usePage()
   const Icon = line.mark && MARK_STYLES[line.mark].icon
   const [subject] = line.subjects
   return (
@@ -231,7 +233,7 @@ const Row = memo(function Row({ line, at, isHighlighted }: RowProps) {
           className="w-52 shrink-0 truncate rounded text-left underline-offset-2 hover:underline"
           title={line.about}
           tabIndex={-1}
-          onClick={() => select(subject)}
+          onClick={() => select(page, subject)}
         >
           {line.about}
         </button>

@@ -3,7 +3,7 @@ import { Unbroken } from '../base/unbroken'
 import { NewsButtons, useNews } from '../commands/news'
 import { NoticeText } from '../commands/notice-line'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 import { useSpoilers } from '../session/spoilers'
 import { NextTimer } from './next-timer'
 

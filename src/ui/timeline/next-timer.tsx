@@ -3,7 +3,7 @@ import { durationText, SECOND } from '../base/time'
 import { timersOf } from '../kinds/cluster/timers'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
+import { useSession } from '../session/owners/contexts'
 
 /** Shows the cluster's next timer and the time until it fires. */
 export function NextTimer() {

@@ -6,9 +6,10 @@ import type { ActivityItem } from '../kinds/activity/item'
 import { timersOf } from '../kinds/cluster/timers'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
+import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
-import { useView } from '../session/view-settings'
+import { select } from '../session/ui-state'
+import { viewStore } from '../session/view-settings'
 import { MARK_STYLES } from './mark-styles'
 import {
   marksOf,
@@ -18,7 +19,7 @@ import {
   windowOf,
   zoomRange,
 } from './marks'
-import { useTimeline } from './timeline-state'
+import { timelineStore, useTimeline } from './timeline-state'
 
 /** The minimum distance between marks, in pixels: the width of an icon, plus a margin. */
 const MARK_PX = 18
@@ -55,8 +56,8 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
       title={`${clockText(from, 0)} to ${clockText(to, 0)}. Scroll or press + and - to zoom, and 0 to show all.`}
       className="relative h-6 w-[clamp(120px,19vw,460px)] shrink-0 cursor-pointer touch-none overflow-hidden rounded-full border border-line bg-stage"
       data-testid="strip"
-      onKeyDown={(event) => handleKey(event, marks, range)}
-      onDoubleClick={() => useTimeline.getState().setRange({})}
+      onKeyDown={(event) => handleKey(session, event, marks, range)}
+      onDoubleClick={() => timelineStore(session).getState().setRange({})}
       {...drag}
     >
       <UpcomingTimers session={session} range={range} />
@@ -73,8 +74,9 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
 export function ZoomMenu({ session }: { readonly session: Session }) {
   const range = useRange(session)
   const entries = (): MenuEntry[] => {
-    const { selectedTime = session.lab.get()?.time ?? 0, setRange } = useTimeline.getState()
-    const zoom = (factor: number) => () => zoomAround(selectedTime, range, factor)
+    const { selectedTime = session.lab.get()?.time ?? 0, setRange } =
+      timelineStore(session).getState()
+    const zoom = (factor: number) => () => zoomAround(session, selectedTime, range, factor)
     return [
       { id: 'zoom-in', label: 'Zoom in', run: zoom(1 / 4) },
       { id: 'zoom-out', label: 'Zoom out', run: zoom(4) },
@@ -94,8 +96,11 @@ export function ZoomMenu({ session }: { readonly session: Session }) {
 }
 
 /** Zooms around a moment, or around the end of the range that is nearest to it. */
-function zoomAround(time: number, range: TimeRange, factor: number): void {
-  showRange(zoomRange(range, factor, Math.min(1, Math.max(0, positionInRange(time, range)))))
+function zoomAround(session: Session, time: number, range: TimeRange, factor: number): void {
+  showRange(
+    session,
+    zoomRange(range, factor, Math.min(1, Math.max(0, positionInRange(time, range)))),
+  )
 }
 
 /** The moment that selecting a mark chooses: that of its last caption. */
@@ -104,8 +109,17 @@ function timeOfMark({ lines }: TimelineMark): number {
 }
 
 /** The arrow keys, Home and End select a mark, and Enter opens it. `+`, `-` and `0` zoom. */
-function handleKey(event: KeyboardEvent, marks: readonly TimelineMark[], range: TimeRange): void {
-  const { selectedTime = Number.POSITIVE_INFINITY, selectTime, setRange } = useTimeline.getState()
+function handleKey(
+  session: Session,
+  event: KeyboardEvent,
+  marks: readonly TimelineMark[],
+  range: TimeRange,
+): void {
+  const {
+    selectedTime = Number.POSITIVE_INFINITY,
+    selectTime,
+    setRange,
+  } = timelineStore(session).getState()
   const select = (mark: TimelineMark | undefined) => selectTime(mark && timeOfMark(mark))
   const current = marks.findLast((mark) => timeOfMark(mark) <= selectedTime)
   const actions = new Map<string, () => void>([
@@ -116,9 +130,9 @@ function handleKey(event: KeyboardEvent, marks: readonly TimelineMark[], range: 
     ['ArrowRight', () => select(marks.find((mark) => timeOfMark(mark) > selectedTime))],
     ['Home', () => select(marks[0])],
     ['End', () => select(marks.at(-1))],
-    ['Enter', () => current && openMark(current)],
-    ['+', () => zoomAround(selectedTime, range, 0.5)],
-    ['-', () => zoomAround(selectedTime, range, 2)],
+    ['Enter', () => current && openMark(session, current)],
+    ['+', () => zoomAround(session, selectedTime, range, 0.5)],
+    ['-', () => zoomAround(session, selectedTime, range, 2)],
     ['0', () => setRange({})],
   ])
   const action = actions.get(event.key)
@@ -159,6 +173,7 @@ function useWidth(box: React.RefObject<HTMLDivElement | null>): number {
  * it.
  */
 function useWheel(box: React.RefObject<HTMLDivElement | null>, range: TimeRange): void {
+  const session = useSession()
   const latest = useRef(range)
   latest.current = range
   useEffect(() => {
@@ -169,18 +184,23 @@ function useWheel(box: React.RefObject<HTMLDivElement | null>, range: TimeRange)
       const { from, to } = latest.current
       const sideways = event.shiftKey ? event.deltaY : event.deltaX
       if (Math.abs(sideways) > Math.abs(event.shiftKey ? 0 : event.deltaY)) {
-        showRange(panRange(latest.current, (sideways / width) * (to - from)))
+        showRange(session, panRange(latest.current, (sideways / width) * (to - from)))
       } else {
-        showRange(zoomRange(latest.current, 1.0015 ** event.deltaY, (event.clientX - left) / width))
+        showRange(
+          session,
+          zoomRange(latest.current, 1.0015 ** event.deltaY, (event.clientX - left) / width),
+        )
       }
     }
     element?.addEventListener('wheel', onWheel, { passive: false })
     return () => element?.removeEventListener('wheel', onWheel)
-  }, [box])
+  }, [session, box])
 }
 
-function showRange({ from, to }: TimeRange): void {
-  useTimeline.getState().setRange({ span: to - from, end: to })
+function showRange(session: Session, { from, to }: TimeRange): void {
+  timelineStore(session)
+    .getState()
+    .setRange({ span: to - from, end: to })
 }
 
 function panRange({ from, to }: TimeRange, by: number): TimeRange {
@@ -190,6 +210,7 @@ function panRange({ from, to }: TimeRange, by: number): TimeRange {
 
 /** Returns the pointer handlers: a drag pans, and a click selects a moment or opens a mark. */
 function useDrag(range: TimeRange, width: number, marks: readonly TimelineMark[]) {
+  const session = useSession()
   const start = useRef<{ x: number; range: TimeRange; mark: TimelineMark | undefined }>(undefined)
   return {
     onPointerDown: (event: React.PointerEvent<HTMLDivElement>) => {
@@ -201,7 +222,10 @@ function useDrag(range: TimeRange, width: number, marks: readonly TimelineMark[]
       const drag = start.current
       if (!drag || Math.abs(event.clientX - drag.x) < 3) return
       const span = drag.range.to - drag.range.from
-      showRange(panRange(drag.range, ((drag.x - event.clientX) / Math.max(1, width)) * span))
+      showRange(
+        session,
+        panRange(drag.range, ((drag.x - event.clientX) / Math.max(1, width)) * span),
+      )
     },
     onPointerCancel: () => {
       start.current = undefined
@@ -212,8 +236,10 @@ function useDrag(range: TimeRange, width: number, marks: readonly TimelineMark[]
       if (!drag || Math.abs(event.clientX - drag.x) >= 3) return
       const { left, width } = event.currentTarget.getBoundingClientRect()
       const time = range.from + ((event.clientX - left) / width) * (range.to - range.from)
-      useTimeline.getState().selectTime(drag.mark ? timeOfMark(drag.mark) : Math.round(time))
-      if (drag.mark) openMark(drag.mark)
+      timelineStore(session)
+        .getState()
+        .selectTime(drag.mark ? timeOfMark(drag.mark) : Math.round(time))
+      if (drag.mark) openMark(session, drag.mark)
     },
   }
 }
@@ -294,12 +320,14 @@ function UpcomingTimers({
 /**
  * Highlights the mark's lines in the feed, and selects the subject of the latest line that has one.
  */
-function openMark({ lines }: TimelineMark): void {
+function openMark(session: Session, { lines }: TimelineMark): void {
   const subject = lines.findLast((line) => line.subjects.length > 0)?.subjects[0]
-  useTimeline.getState().filter({ text: '', kind: 'caption' })
-  useTimeline.getState().setHighlight(lines.map(({ id }) => id))
-  useView.getState().set({ feedOpen: true })
-  if (subject) useUi.getState().select(subject)
+  timelineStore(session).getState().filter({ text: '', kind: 'caption' })
+  timelineStore(session)
+    .getState()
+    .setHighlight(lines.map(({ id }) => id))
+  viewStore(session.page).getState().set({ feedOpen: true })
+  if (subject) select(session.page, subject)
 }
 
 const StripMark = memo(function StripMark({ mark }: { readonly mark: TimelineMark }) {

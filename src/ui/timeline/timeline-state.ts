@@ -1,6 +1,6 @@
 import type { MarkKind } from '../../lab/caption'
-import { sessionStore } from '../base/stores'
 import type { ActivityItem } from '../kinds/activity/item'
+import { sessionStore } from '../session/owners/stores'
 
 interface TimelineState {
   /** The length of the visible range, in microseconds. Undefined to show the run from its start. */
@@ -21,7 +21,7 @@ interface TimelineState {
   filter(changes: Partial<Pick<TimelineState, 'text' | 'kind'>>): void
 }
 
-export const useTimeline = sessionStore<TimelineState>((set) => ({
+export const timelineStore = sessionStore<TimelineState>((set) => ({
   highlight: [],
   text: '',
   kind: 'caption',
@@ -30,6 +30,7 @@ export const useTimeline = sessionStore<TimelineState>((set) => ({
   setHighlight: (highlight) => set({ highlight }),
   filter: (changes) => set(changes),
 }))
+export const useTimeline = timelineStore.use
 
 /** Whether an activity item matches the feed's search text and kind filter. */
 export function matchesFeedFilter(

@@ -2,20 +2,19 @@ import { ClipboardList, FileInput, FileOutput } from 'lucide-react'
 import type { MenuEntry } from '../base/menu-button'
 import { inGroup, type PageAction } from '../commands/action'
 import { type Gated, supports } from '../session/capabilities'
-import { useCopyRecord } from '../session/runs/copy-record'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
+import { openDialog } from '../session/ui-state'
 
 type Entry = MenuEntry & Gated & Pick<PageAction, 'keywords'>
 
 /** The menu entries that move objects between the simulator and a real cluster. */
 export function transferEntries(session: Session): readonly Entry[] {
-  const { openDialog } = useUi.getState()
+  const { page } = session
   const report = {
     id: 'copy-report',
     label: 'Show copy report',
     icon: ClipboardList,
-    run: () => openDialog('copy-report'),
+    run: () => openDialog(page, 'copy-report'),
   }
   return [
     {
@@ -24,16 +23,16 @@ export function transferEntries(session: Session): readonly Entry[] {
       icon: FileOutput,
       keywords: 'yaml download real cluster',
       needs: 'runs',
-      run: () => openDialog('export'),
+      run: () => openDialog(page, 'export'),
     },
     {
       id: 'copy-cluster',
       label: supports(session, 'runs') ? 'Copy a real cluster…' : 'Copy into the simulator…',
       icon: FileInput,
       keywords: 'import clone dump kubectl get yaml',
-      run: () => openDialog('copy'),
+      run: () => openDialog(page, 'copy'),
     },
-    ...(useCopyRecord.getState().copy ? [report] : []),
+    ...(session.page.run.start.copy ? [report] : []),
   ]
 }
 

@@ -1,8 +1,9 @@
 import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { useCapability } from '../session/capabilities'
+import { useSession } from '../session/owners/contexts'
 import { useUi } from '../session/ui-state'
-import { COPY_FRAGMENT_PREFIX, useCopyBuild } from './copy/copy-state'
+import { COPY_FRAGMENT_PREFIX, copyBuildStore, useCopyBuild } from './copy/copy-state'
 
 const ExportDialog = lazyComponent(() => import('./export/export-dialog'))
 const ClusterCopyDialog = lazyComponent(() => import('./copy/cluster-dialog'))
@@ -17,6 +18,7 @@ interface Props {
 
 /** The dialogs of Export and of Copy. Each is loaded when it opens. */
 export function TransferDialogs({ onCopy }: Props) {
+  const session = useSession()
   const dialog = useUi((state) => state.dialog)
   const request = useCopyBuild((state) => state.request)
   const isSimulator = useCapability('runs')
@@ -25,8 +27,10 @@ export function TransferDialogs({ onCopy }: Props) {
     if (!isSimulator || !hash.startsWith(COPY_FRAGMENT_PREFIX)) return
     // Remove the fragment, so that a reload resumes the copy.
     history.replaceState(history.state, '', pathname + search)
-    useCopyBuild.setState({ request: { handoffId: hash.slice(COPY_FRAGMENT_PREFIX.length) } })
-  }, [isSimulator])
+    copyBuildStore(session).setState({
+      request: { handoffId: hash.slice(COPY_FRAGMENT_PREFIX.length) },
+    })
+  }, [session, isSimulator])
   useEffect(() => request && onCopy(), [request, onCopy])
   return (
     <Suspense>

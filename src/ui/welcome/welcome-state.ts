@@ -1,41 +1,41 @@
-import { readSetting } from '../base/settings'
-import { savedStore, sessionStore } from '../base/stores'
+import { readSetting, writeSetting } from '../base/saved-data'
+import type { Page } from '../session/owners/page'
+import { pageStore, sessionStore } from '../session/owners/stores'
 
 interface WelcomeState {
-  /** Whether the user has answered or dismissed the offer. It then no longer opens on its own. */
-  readonly seen: boolean
   /** Whether the bar offers the demo app and the first lesson. */
   readonly open: boolean
   /** Whether the user opened the offer. Only then may it take the focus. */
   readonly isOpenedByUser: boolean
 }
 
-/** Browsers have stored `seen` under the name `tour`, so the setting keeps that name. */
-export const useWelcome = savedStore<WelcomeState>(
-  ({ seen }) => ({ tour: { seen } }),
-  () => {
-    const { seen = false } = { ...readSetting<{ seen?: boolean }>('tour', {}) }
-    return { seen, open: !seen, isOpenedByUser: false }
-  },
-)
+/** The offer opens on its own until the user has answered or dismissed it. */
+export const welcomeStore = pageStore<WelcomeState>(() => ({
+  open: !readSetting('welcome')?.seen,
+  isOpenedByUser: false,
+}))
+export const useWelcome = welcomeStore.use
 
 /** The progress of the demo app. `phase` is undefined unless the bar guides the user through it. */
-export const useDemo = sessionStore<{ readonly phase?: 'deploying' | 'running' }>(() => ({}))
+export const demoStore = sessionStore<{ readonly phase?: 'deploying' | 'running' }>(() => ({}))
+export const useDemo = demoStore.use
 
-export function closeWelcome(): void {
-  useWelcome.setState({ open: false, seen: true })
-  useDemo.setState({ phase: undefined })
+export function closeWelcome(page: Page): void {
+  welcomeStore(page).setState({ open: false })
+  writeSetting('welcome', { seen: true })
+  demoStore(page.shown).setState({ phase: undefined })
 }
 
 /** Hides the offer until the next page load, because a link or a file has filled the cluster. */
-export function postponeWelcome(): void {
-  useWelcome.setState({ open: false })
+export function postponeWelcome(page: Page): void {
+  welcomeStore(page).setState({ open: false })
 }
 
 /** The entry of the palette and the menu. */
-export const welcomeAction = {
-  id: 'tour',
-  label: 'Show the welcome',
-  needs: 'lessons',
-  run: () => useWelcome.setState({ open: true, isOpenedByUser: true }),
-} as const
+export const welcomeAction = (page: Page) =>
+  ({
+    id: 'tour',
+    label: 'Show the welcome',
+    needs: 'lessons',
+    run: () => welcomeStore(page).setState({ open: true, isOpenedByUser: true }),
+  }) as const

@@ -1,20 +1,22 @@
 import './welcome.css'
 import { FastForward, GraduationCap, Play, X } from 'lucide-react'
 import { useEffect, useMemo, useRef } from 'react'
-import { announce } from '../base/announce'
-import { usePresenter } from '../base/presenter-mode'
 import { runFastUntil } from '../commands/clock'
-import { useShell } from '../commands/shell/shell-state'
-import { useUndoHistory } from '../commands/undo-history'
-import { useConnectionTest } from '../session/connection-test'
+import { shellStore } from '../commands/shell/shell-state'
+import { undoHistoryStore } from '../commands/undo-history'
+import { connectionTestStore } from '../session/connection-test'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { useLessonTab } from '../session/lesson-tab'
-import { type Session, useSession } from '../session/session'
-import { useStory } from '../session/story-state'
-import { useUi } from '../session/ui-state'
+import { lessonTabStore } from '../session/lesson-tab'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Page } from '../session/owners/page'
+import type { Session } from '../session/session'
+import { storyStore } from '../session/story-state'
+import { notify } from '../session/ui-state'
+import { announce } from '../session/view/announce'
+import { usePresenter } from '../session/view/presenter-mode'
 import { type DemoStep, demoFacts, demoStep } from './demo-step'
-import { closeWelcome, useDemo, useWelcome } from './welcome-state'
+import { closeWelcome, demoStore, useDemo, useWelcome, welcomeStore } from './welcome-state'
 
 interface Props {
   onStartLesson(): void
@@ -52,17 +54,18 @@ export function Welcome(props: Props) {
 }
 
 function WelcomeBar({ step, onStartLesson, onDeploy }: Props & { readonly step: DemoStep }) {
+  const page = usePage()
   const session = useSession()
   const heading = useRef<HTMLHeadingElement>(null)
   const opener = useRef(document.activeElement)
   const isOffer = step === OFFER
-  useEffect(() => closeOnOtherWork(isOffer), [isOffer])
-  useEffect(() => announce(`${step.title} ${step.text}`), [step])
+  useEffect(() => closeOnOtherWork(page, isOffer), [isOffer])
+  useEffect(() => announce(page, `${step.title} ${step.text}`), [step])
   useEffect(() => {
-    if (isOffer && useWelcome.getState().isOpenedByUser) heading.current?.focus()
+    if (isOffer && welcomeStore(page).getState().isOpenedByUser) heading.current?.focus()
   }, [isOffer])
   const close = () => {
-    closeWelcome()
+    closeWelcome(page)
     if (opener.current instanceof HTMLElement) opener.current.focus()
   }
   // These two buttons disappear, so the heading takes their focus.
@@ -124,15 +127,16 @@ function WelcomeBar({ step, onStartLesson, onDeploy }: Props & { readonly step: 
 }
 
 async function runDemo(session: Session, deploy: Props['onDeploy']): Promise<void> {
-  closeWelcome()
-  useDemo.setState({ phase: 'deploying' })
+  const { page } = session
+  closeWelcome(page)
+  demoStore(session).setState({ phase: 'deploying' })
   try {
     await deploy(session)
-    if (useDemo.getState().phase) useDemo.setState({ phase: 'running' })
+    if (demoStore(session).getState().phase) demoStore(session).setState({ phase: 'running' })
   } catch (error) {
     if (session.ended.aborted) return
-    closeWelcome()
-    useUi.getState().notify((error as Error).message, 'bad')
+    closeWelcome(page)
+    notify(page, (error as Error).message, 'bad')
   }
 }
 
@@ -140,14 +144,16 @@ async function runDemo(session: Session, deploy: Props['onDeploy']): Promise<voi
  * Closes the bar when a lesson opens, and the offer also when the user starts to work without it.
  * Returns the function that stops this.
  */
-function closeOnOtherWork(isOffer: boolean): () => void {
-  const closeIf = (hasStarted: boolean) => hasStarted && isOffer && closeWelcome()
+function closeOnOtherWork(page: Page, isOffer: boolean): () => void {
+  const closeIf = (hasStarted: boolean) => hasStarted && isOffer && closeWelcome(page)
   const unsubscribes = [
-    useLessonTab.subscribe(({ isOpen }) => isOpen && closeWelcome()),
-    useStory.subscribe(({ request }) => closeIf(request !== undefined)),
-    useUndoHistory.subscribe(({ actions }, old) => closeIf(actions.length > old.actions.length)),
-    useShell.subscribe(({ isOpen }, old) => closeIf(isOpen && !old.isOpen)),
-    useConnectionTest.subscribe(({ isOpen }, old) => closeIf(isOpen && !old.isOpen)),
+    lessonTabStore(page).subscribe(({ isOpen }) => isOpen && closeWelcome(page)),
+    storyStore(page).subscribe(({ request }) => closeIf(request !== undefined)),
+    undoHistoryStore(page.shown).subscribe(({ actions }, old) =>
+      closeIf(actions.length > old.actions.length),
+    ),
+    shellStore(page.shown).subscribe(({ isOpen }, old) => closeIf(isOpen && !old.isOpen)),
+    connectionTestStore(page.shown).subscribe(({ isOpen }, old) => closeIf(isOpen && !old.isOpen)),
   ]
   return () => {
     for (const unsubscribe of unsubscribes) unsubscribe()

@@ -4,21 +4,24 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import * as extras from '../../../cluster/extras'
 import { Engine } from '../../../hosts/engine/engine'
 import { defaultSpec } from '../../../lab/spec'
-import { endSession } from '../../base/stores'
 import type { Action, ObjectAction } from '../../commands/action'
 import { actionsFor } from '../../commands/actions'
-import { useActionDialog } from '../../commands/dialog-state'
-import { useShell } from '../../commands/shell/shell-state'
+import { actionDialogStore } from '../../commands/dialog-state'
+import { shellStore } from '../../commands/shell/shell-state'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { providerSubject } from '../../kinds/provider'
 import { paletteTargets } from '../../palette/targets'
-import { useActingUser } from '../../session/acting-user'
+import { actingUserStore } from '../../session/acting-user'
 import { openAttachedSession } from '../../session/attached/session'
-import { useConnectionTest } from '../../session/connection-test'
-import { type Session, simulatorCapabilities } from '../../session/session'
-import { CLASS_DIALOGS, type Subject, useUi } from '../../session/ui-state'
-import { useXray } from '../../session/xray-state'
+import { connectionTestStore } from '../../session/connection-test'
+import { Run } from '../../session/owners/run'
+import { Session } from '../../session/session'
+import { pageFixture } from '../../session/session-fixture'
+import type { Subject } from '../../session/subject'
+import { CLASS_DIALOGS, uiStore } from '../../session/ui-state'
+import { xrayStore } from '../../session/xray-state'
 import { allActions } from '../actions'
+import { commonFeatures } from '../common-features'
 
 const SIMULATOR_DIALOGS: readonly (string | undefined)[] = [
   ...CLASS_DIALOGS,
@@ -43,7 +46,7 @@ const engine = new Engine({
   loadExtras: async () => extras,
   onFailure: expect.fail,
 })
-const attached = openAttachedSession({
+const attached = openAttachedSession(pageFixture({ createFeatures: commonFeatures }), {
   attachment: {
     context: 'test',
     server: '127.0.0.1:6443',
@@ -62,6 +65,8 @@ const attached = openAttachedSession({
   subscribe: () => () => {},
   close: () => engine.close(),
 })
+const { page } = attached
+page.run = new Run({ spec: attached.spec, id: undefined }, attached)
 /** The lab's methods, which record their calls and never respond. */
 const labCalls = (['command', 'run', 'nextRow', 'cancel'] as const).map((method) =>
   vi.spyOn(attached.engine.lab, method).mockImplementation(() => new Promise<never>(() => {})),
@@ -101,18 +106,20 @@ const leavesOf = (actions: readonly ObjectAction[]): readonly Action[] =>
 /** Runs an action and confirms it. Returns whether it used the lab, or opened something that would. */
 async function usesSimulation(action: Action): Promise<boolean> {
   vi.clearAllMocks()
-  endSession()
+
   action.run()
   await vi.dynamicImportSettled()
-  const { dialog } = useActionDialog.getState()
+  const { dialog } = actionDialogStore(page.shown).getState()
   if (dialog?.kind === 'confirm') return usesSimulation({ ...action, run: dialog.run })
   return (
     labCalls.some(({ mock }) => mock.calls.length > 0) ||
-    [dialog?.kind, useUi.getState().dialog].some((name) => SIMULATOR_DIALOGS.includes(name)) ||
-    useShell.getState().isOpen ||
-    useConnectionTest.getState().isOpen ||
-    useXray.getState().on ||
-    useActingUser.getState().actingAs !== undefined
+    [dialog?.kind, uiStore(page.run).getState().dialog].some((name) =>
+      SIMULATOR_DIALOGS.includes(name),
+    ) ||
+    shellStore(page.shown).getState().isOpen ||
+    connectionTestStore(page.shown).getState().isOpen ||
+    xrayStore(page.shown).getState().on ||
+    actingUserStore(page.shown).getState().actingAs !== undefined
   )
 }
 
@@ -131,7 +138,7 @@ it('offers no action that uses the simulation', async () => {
 })
 
 it('would offer such actions with the capabilities of the simulator', async () => {
-  const session = { ...attached, capabilities: simulatorCapabilities }
+  const session = new Session({ ...attached, capabilities: { has: () => true } })
   expect(await simulationActions(session)).toEqual(
     expect.arrayContaining(['pause', 'crash', 'shell', 'xray', 'add-worker', 'share']),
   )

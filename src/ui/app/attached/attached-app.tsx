@@ -1,13 +1,13 @@
 import { Suspense, useEffect } from 'react'
 import { ErrorBoundary } from '../../base/error-boundary'
 import { lazyComponent } from '../../base/lazy-component'
-import { usePresenterAttribute } from '../../base/presenter-mode'
-import { useThemeAttribute } from '../../base/theme/theme'
 import { ReviewLayer } from '../../review/review-layer'
 import type { AttachedSession } from '../../session/attached/session'
 import { useValue } from '../../session/hooks'
-import { SessionProvider } from '../../session/session'
+import { PageProvider } from '../../session/owners/page-provider'
 import { useStory } from '../../session/story-state'
+import { usePresenterAttribute } from '../../session/view/presenter-mode'
+import { useThemeAttribute } from '../../session/view/theme'
 import { AppShell } from '../shell'
 import { Banner } from './banner'
 import { LinkScreen } from './link-screen'
@@ -24,7 +24,12 @@ export function AttachedApp({ session }: Props) {
   useEffect(() => {
     if (isExpired) session.close()
   }, [session, isExpired])
-  return isExpired ? <LinkScreen state="wrongToken" /> : <ClusterPage session={session} />
+  if (isExpired) return <LinkScreen state="wrongToken" />
+  return (
+    <PageProvider page={session.page}>
+      <ClusterPage session={session} />
+    </PageProvider>
+  )
 }
 
 /** The banner is outside the page's error boundary, so that it names the context even after a crash. */
@@ -36,7 +41,7 @@ function ClusterPage({ session }: Props) {
     document.title = `${session.attachment.context} · Real cluster · Kubarium`
   }, [session])
   return (
-    <SessionProvider value={session}>
+    <>
       <div className="flex h-full flex-col">
         <Banner session={session} />
         <div className="min-h-0 flex-1">
@@ -49,6 +54,6 @@ function ClusterPage({ session }: Props) {
         <ReviewLayer attachment={session.attachment} />
       </ErrorBoundary>
       <Suspense>{isStoryOpen && <StoryDriver />}</Suspense>
-    </SessionProvider>
+    </>
   )
 }

@@ -3,10 +3,12 @@ import { createRoot } from 'react-dom/client'
 import { AttachError, connectAttached } from '../../../hosts/engine/attached-client'
 import { attachPath } from '../../../lab/attachment'
 import { isServedByAttach } from '../../base/attach-mode'
-import { registerRunOpener } from '../../commands/editor-registry'
 import { type AttachedSession, openAttachedSession } from '../../session/attached/session'
-import { useLessonTab } from '../../session/lesson-tab'
-import { useUi } from '../../session/ui-state'
+import { lessonTabStore } from '../../session/lesson-tab'
+import { Page } from '../../session/owners/page'
+import { Run } from '../../session/owners/run'
+import { notify } from '../../session/ui-state'
+import { commonFeatures } from '../common-features'
 import { AttachedApp } from './attached-app'
 import { simulatorUrlFor, takeToken } from './link'
 import { type LinkProblem, LinkScreen } from './link-screen'
@@ -20,25 +22,38 @@ export async function renderAttachedPage(element: HTMLElement): Promise<void> {
   addEventListener('hashchange', () => location.reload())
   const root = createRoot(element)
   root.render(<LinkScreen state="connecting" />)
-  const session = await connect()
+  const page = createAttachedPage()
+  const session = await connect(page)
   if (typeof session === 'string') return root.render(<LinkScreen state={session} />)
   void unregisterServiceWorker()
-  // This browser tab may have shown the simulator before, with a lesson open.
-  useLessonTab.setState({ isOpen: false })
-  registerRunOpener((name) =>
-    useUi.getState().notify(`${name} is a saved run. Open it in the simulator.`, 'bad'),
-  )
+  page.run = new Run({ spec: session.spec, id: undefined }, session)
   root.render(<AttachedApp session={session} />)
 }
 
-async function connect(): Promise<AttachedSession | LinkProblem> {
+function createAttachedPage(): Page {
+  const page = new Page({
+    startEngine() {
+      throw new Error('the page of a real cluster has no engine')
+    },
+    createFeatures: (page) => ({
+      ...commonFeatures(page),
+      openRunFile: (name) =>
+        notify(page, `${name} is a saved run. Open it in the simulator.`, 'bad'),
+    }),
+  })
+  // This browser tab may have shown the simulator before, with a lesson open.
+  lessonTabStore(page).setState({ isOpen: false })
+  return page
+}
+
+async function connect(page: Page): Promise<AttachedSession | LinkProblem> {
   if (!isServedByAttach()) return 'unreachable'
   const token = takeToken()
   if (token === undefined) return 'noToken'
   const url = new URL(`.${attachPath}`, location.href)
   url.protocol = url.protocol.replace('http', 'ws')
   try {
-    return openAttachedSession(await connectAttached(url.href, token))
+    return openAttachedSession(page, await connectAttached(url.href, token))
   } catch (error) {
     if (error instanceof AttachError) return error.isWrongToken ? 'wrongToken' : 'unreachable'
     throw error

@@ -16,7 +16,8 @@ import { formatCount } from '../../base/words'
 import type { AttachedSession } from '../../session/attached/session'
 import { useValue } from '../../session/hooks'
 import type { AccessByKind } from '../../session/kind-access'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { openDialog } from '../../session/ui-state'
 import { accessGaps, connectionProblem, gapsSummary, visibleNamespaces } from './banner-text'
 
 const AccessDialog = lazyComponent(() => import('./access-dialog'))
@@ -30,6 +31,7 @@ interface Props {
 
 /** The bar above the page that names the real cluster, in every mode and at every width. */
 export function Banner({ session }: Props) {
+  const page = usePage()
   const { attachment, cluster } = session
   const { context, server, allowsWrites } = attachment
   const access = useValue(cluster.access)
@@ -59,7 +61,7 @@ export function Banner({ session }: Props) {
           className="btn attach-copy"
           aria-haspopup="dialog"
           data-testid="copy-open"
-          onClick={() => useUi.getState().openDialog('copy')}
+          onClick={() => openDialog(page, 'copy')}
         >
           <FileInput size={13} aria-hidden /> Copy into the simulator…
         </button>

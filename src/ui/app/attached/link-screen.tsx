@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from 'react'
 import { simulatorParameter } from '../../base/attach-mode'
-import { useThemeAttribute } from '../../base/theme/theme'
+import { useThemeAttribute } from '../../session/view/theme'
 
 /** Why the page can't show the cluster. */
 export type LinkProblem = 'noToken' | 'wrongToken' | 'unreachable'

@@ -1,10 +1,11 @@
 // Reads the URL of the attached page: the token of the printed link, or a link for the simulator.
 
 import { attachFragmentPrefix, simulatorParameter } from '../../base/attach-mode'
+import { storageKey } from '../../base/saved-data'
 import { trimLink } from '../../base/trim-link'
 
 /** The `sessionStorage` key for the token, with which this tab connects again after a reload. */
-const TOKEN_KEY = 'kubarium.attach'
+const TOKEN_KEY = storageKey('attach')
 
 /**
  * Returns the token, and moves it from the address bar to `sessionStorage`, so that no screenshot or

@@ -9,18 +9,18 @@ import { Engine } from '../../../hosts/engine/engine'
 import { guard } from '../../../hosts/server/attach/guard'
 import { defaultSpec } from '../../../lab/spec'
 import { clearBrowserStorage } from '../../../testing/page/lifecycle'
-import { Page } from '../../../testing/page/page'
+import { TestPage } from '../../../testing/page/page'
 import { textOf } from '../../../testing/page/queries'
-import { resetStores } from '../../../testing/page/stores'
 import { openAttachedSession } from '../../session/attached/session'
-import { useUi } from '../../session/ui-state'
+import { Run } from '../../session/owners/run'
+import { pageFixture } from '../../session/session-fixture'
+import { select } from '../../session/ui-state'
 import { AttachedApp } from './attached-app'
 
 const NAMESPACE = '/api/v1/namespaces/default'
 
 async function renderAttached() {
   await clearBrowserStorage()
-  resetStores()
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
   const engine = new Engine({
     spec,
@@ -28,7 +28,7 @@ async function renderAttached() {
     loadExtras: async () => extras,
     onFailure: expect.fail,
   })
-  const page = new Page()
+  const page = new TestPage(pageFixture())
   await page.wait()
   const create = async (resource: string, name: string, fields: object) => {
     const body = { metadata: { name }, ...fields }
@@ -56,18 +56,19 @@ async function renderAttached() {
     },
   }
   const permissions = { namespaces: [], allowsWrites: false }
-  const session = openAttachedSession({
+  const session = openAttachedSession(page.owner, {
     attachment: { ...permissions, context: 'test', server: 'test', defaultNamespace: 'default' },
     transport: guard(recorder, permissions),
     state: () => 'open',
     subscribe: () => () => {},
     close: () => engine.close(),
   })
+  page.owner.run = new Run({ spec, id: undefined }, session)
   const root = createRoot(document.body.appendChild(document.createElement('div')))
   root.render(createElement(AttachedApp, { session }))
   onTestFinished(() => {
     root.unmount()
-    session.close()
+    page.owner.close()
     document.body.replaceChildren()
   })
   await page.wait()
@@ -104,7 +105,7 @@ it("requests a Secret's data only when the user opens it, and reports no missing
     await page.click(tab)
     expectNothingFalse()
   }
-  useUi.getState().select({ kind: 'object', key: NAMESPACE })
+  select(page.owner, { kind: 'object', key: NAMESPACE })
   await page.shows(() => expect(page.text('contents', { kind: 'Secret' })).toContain('2 Secrets'))
   await page.press('{Control>}k{/Control}')
   await page.press('listed')
@@ -117,7 +118,7 @@ it("requests a Secret's data only when the user opens it, and reports no missing
   expect(downloadedValues()).toEqual([])
 
   await page.press('{Escape}')
-  useUi.getState().select({ kind: 'object', key: `${NAMESPACE}/secrets/listed` })
+  select(page.owner, { kind: 'object', key: `${NAMESPACE}/secrets/listed` })
   await page.shows(() => expect(page.text('inspector')).toContain('Keys (2)password'))
   expect(downloadedValues()).toEqual(['first-value'])
 })

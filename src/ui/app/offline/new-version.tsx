@@ -1,14 +1,16 @@
 import { RefreshCw, X } from 'lucide-react'
 import { IconButton } from '../../base/icon-button'
-import { usePresenter } from '../../base/presenter-mode'
+import { usePage } from '../../session/owners/contexts'
 import { usePersistenceStatus } from '../../session/runs/persist-run'
-import { useNewVersion } from './versions'
+import { usePresenter } from '../../session/view/presenter-mode'
+import { newVersionStore, useNewVersion } from './versions'
 
 /**
  * Offers to reload when a new version is ready; an open page never updates by itself. Hidden in
  * presenter mode.
  */
 export function NewVersion() {
+  const page = usePage()
   const isReady = useNewVersion((state) => state.isReady)
   const isRunPersisted = usePersistenceStatus((state) => state.failure === undefined)
   const isPresenting = usePresenter((state) => state.on)
@@ -26,7 +28,7 @@ export function NewVersion() {
       <IconButton
         icon={X}
         label="Hide"
-        onClick={() => useNewVersion.setState({ isReady: false })}
+        onClick={() => newVersionStore(page).setState({ isReady: false })}
       />
     </div>
   )

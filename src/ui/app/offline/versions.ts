@@ -1,7 +1,8 @@
 // Registers the service worker and detects new versions of the page.
 import { isServedByAttach } from '../../base/attach-mode'
 import { packagedLesson } from '../../base/scorm-mode'
-import { pageStore } from '../../base/stores'
+import type { Page } from '../../session/owners/page'
+import { pageStore } from '../../session/owners/stores'
 
 const HOUR_MS = 3_600_000
 /**
@@ -11,7 +12,8 @@ const HOUR_MS = 3_600_000
 const REGISTER_DELAY_MS = 3000
 
 /** Whether the browser has cached a complete version other than the running one. */
-export const useNewVersion = pageStore<{ readonly isReady: boolean }>(() => ({ isReady: false }))
+export const newVersionStore = pageStore<{ readonly isReady: boolean }>(() => ({ isReady: false }))
+export const useNewVersion = newVersionStore.use
 
 let isRegistered = false
 
@@ -19,14 +21,17 @@ let isRegistered = false
  * Registers the service worker that caches the page for offline use, and starts checking for new
  * versions.
  */
-export function registerServiceWorker(): void {
+export function registerServiceWorker(page: Page): void {
   if (isRegistered || !import.meta.env.PROD || !('serviceWorker' in navigator)) return
   // The cached HTML lacks the mark of `kubarium attach`, and must never stand in for that page.
   if (isServedByAttach()) return
   // A learning platform controls who may load a package's files.
   if (packagedLesson()) return
   isRegistered = true
-  const register = () => navigator.serviceWorker.register('./offline.js').then(watchForUpdates)
+  const register = () =>
+    navigator.serviceWorker
+      .register('./offline.js')
+      .then((registration) => watchForUpdates(page, registration))
   // If registration fails, the page only loses offline support.
   setTimeout(() => register().catch(() => {}), REGISTER_DELAY_MS)
 }
@@ -47,12 +52,12 @@ function whenActive(registration: ServiceWorkerRegistration): Promise<ServiceWor
   })
 }
 
-async function watchForUpdates(registration: ServiceWorkerRegistration): Promise<void> {
+async function watchForUpdates(page: Page, registration: ServiceWorkerRegistration): Promise<void> {
   const active = await whenActive(registration)
   if (navigator.serviceWorker.controller !== active) active.postMessage('claim')
   const publishIfWaiting = async () =>
     registration.waiting &&
-    useNewVersion.setState({ isReady: await isCachedVersionDifferent(registration.scope) })
+    newVersionStore(page).setState({ isReady: await isCachedVersionDifferent(registration.scope) })
   const watchInstalling = () =>
     registration.installing?.addEventListener('statechange', publishIfWaiting)
   registration.addEventListener('updatefound', watchInstalling)

@@ -12,6 +12,7 @@ import { runStartFrom } from '../../runs/run-files'
 import { parseRunLink, runLink } from '../../runs/run-link'
 import type { RunStart } from '../../session/runs/tab-run'
 import type { Session as PageSession } from '../../session/session'
+import { sessionWith } from '../../session/session-fixture'
 
 const actions: readonly LabCommand[] = [
   { type: 'powerOff', machine: 'worker-1', how: 'abrupt' },
@@ -52,7 +53,7 @@ describe('a shared link', () => {
       const original = await startSession({ spec: { ...defaultSpec, masters: 1 } })
       await original.command([{ type: 'speed', speed: 60 }])
       const { transport } = original
-      const page = { engine: { lab: original, transport } } as unknown as PageSession
+      const page = sessionWith({ engine: { lab: original, transport } })
       await apply(page, yaml)
       await original.command([
         { type: 'advance', by: '10s' },
@@ -80,7 +81,7 @@ it('fits ten revisions of a new chart into a link, and restores their Secrets ex
   for (let revision = 2; revision <= 10; revision++) {
     await user.output(`helm upgrade shop ./shop --set podLabels.revision=r${revision}`)
   }
-  const { file, hash } = await runLink({ engine: { lab: session } } as unknown as PageSession, {
+  const { file, hash } = await runLink(sessionWith({ engine: { lab: session } }), {
     note: '',
   })
   session.close()

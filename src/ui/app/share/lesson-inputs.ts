@@ -3,27 +3,33 @@
 import { useEffect } from 'react'
 import { readHead } from '../../base/text-file'
 import type { NamedFile } from '../../editor/files/open-files'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { notify, uiStore } from '../../session/ui-state'
 import { postponeWelcome } from '../../welcome/welcome-state'
 
-function reportFailure(error: unknown): void {
-  useUi.getState().notify(`Couldn't open the lesson: ${String(error)}`, 'bad')
+function reportFailure(page: Page, error: unknown): void {
+  notify(page, `Couldn't open the lesson: ${String(error)}`, 'bad')
 }
 
 /** Opens the lesson in the URL fragment, and removes the fragment so that a reload continues it. */
-export async function takeLessonLink(open: (hash: string) => Promise<void>): Promise<void> {
+export async function takeLessonLink(
+  page: Page,
+  open: (hash: string) => Promise<void>,
+): Promise<void> {
   const { hash, pathname, search } = location
   if (!hash.startsWith('#lesson=')) return
   history.replaceState(history.state, '', pathname + search)
-  postponeWelcome()
-  await open(hash).catch(reportFailure)
+  postponeWelcome(page)
+  await open(hash).catch((error) => reportFailure(page, error))
 }
 
 export function useLessonLinks(): void {
+  const page = usePage()
   useEffect(() => {
     const readFragment = () =>
-      void takeLessonLink(async (hash) =>
-        (await import('../../lessons/class/open-link')).openLessonLink(hash),
+      void takeLessonLink(page, async (hash) =>
+        (await import('../../lessons/class/open-link')).openLessonLink(page, hash),
       )
     readFragment()
     addEventListener('hashchange', readFragment)
@@ -45,9 +51,9 @@ async function kindOf(file: NamedFile): Promise<string | undefined> {
  * Opens dropped files that are a lesson, progress, or results with at most one lesson. Returns false
  * for any others. While the table of results is open, every file gets a row, even a damaged one.
  */
-export async function openClassFiles(files: readonly NamedFile[]): Promise<boolean> {
+export async function openClassFiles(page: Page, files: readonly NamedFile[]): Promise<boolean> {
   const kinds = await Promise.all(files.map(kindOf))
-  const isTableOpen = useUi.getState().dialog === 'results'
+  const isTableOpen = uiStore(page.run).getState().dialog === 'results'
   const lesson = files[kinds.indexOf('lesson')]
   const others = files.filter((file) => file !== lesson)
   const hasResults = kinds.includes('result') || (isTableOpen && others.length > 0)
@@ -56,7 +62,7 @@ export async function openClassFiles(files: readonly NamedFile[]): Promise<boole
   const { checkResults, openLessonFile, openProgress } = await import(
     '../../lessons/class/class-files'
   )
-  if (hasResults) await checkResults(others, lesson)
-  else await (lesson ? openLessonFile(lesson) : openProgress(first))
+  if (hasResults) await checkResults(page, others, lesson)
+  else await (lesson ? openLessonFile(page, lesson) : openProgress(page, first))
   return true
 }

@@ -8,20 +8,20 @@ import { Toggle } from '../../base/toggle'
 import { UncopiedText } from '../../base/uncopied-text'
 import { downloadRun } from '../../runs/run-files'
 import { runLink } from '../../runs/run-link'
-import { SHARED_COPY_WARNING, useCopyRecord } from '../../session/runs/copy-record'
-import { useSession } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { usePage, useRun, useSession } from '../../session/owners/contexts'
+import { SHARED_COPY_WARNING } from '../../session/runs/copy-record'
+import { notify, openDialog } from '../../session/ui-state'
 
 /** The dialog that copies a link or embed code for the cluster in its current state. */
 export function ShareDialog() {
+  const page = usePage()
   const session = useSession()
-  const isCopy = useCopyRecord((state) => state.copy !== undefined)
+  const isCopy = useRun((run) => run.start.copy !== undefined)
   const [note, setNote] = useState('')
   const [isExercise, setExercise] = useState(false)
   /** The text that the browser refused to copy, shown for copying by hand. */
   const [uncopied, setUncopied] = useState<string>()
-  const { openDialog, notify } = useUi.getState()
-  const close = () => openDialog(undefined)
+  const close = () => openDialog(page, undefined)
   const share = async (form: 'link' | 'frame') => {
     const link = runLink(session, { note, isExercise })
     const hash = link.then(({ hash }) => hash)
@@ -31,9 +31,12 @@ export function ShareDialog() {
     })
     if (outcome.type === 'refused') return setUncopied(outcome.text)
     close()
-    if (outcome.type === 'copied') return notify(outcome.notice, 'good')
+    if (outcome.type === 'copied') return notify(page, outcome.notice, 'good')
     downloadRun((await link).file)
-    notify('This run is too long for a link, so it was saved as a file. Share the file instead.')
+    notify(
+      page,
+      'This run is too long for a link, so it was saved as a file. Share the file instead.',
+    )
   }
   return (
     <DialogFrame title="Share this cluster" onClose={close}>

@@ -8,6 +8,7 @@ import { isRunLink } from '../../runs/link'
 import { runStartFrom } from '../../runs/run-files'
 import { parseRunLink } from '../../runs/run-link'
 import { parseSharedPage } from '../../runs/shared-page'
+import { usePage } from '../../session/owners/contexts'
 import { ENGINE_VERSION, type RunStart } from '../../session/runs/tab-run'
 import { postponeWelcome } from '../../welcome/welcome-state'
 
@@ -18,13 +19,14 @@ type Shared = RunFile | 'damaged' | undefined
  * own run.
  */
 function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
+  const page = usePage()
   const [shared, setShared] = useState<Shared>()
   useEffect(() => {
     const readFragment = async () => {
       const { hash, pathname, search } = location
       if (!isRunLink(hash)) return
       history.replaceState(history.state, '', pathname + search)
-      postponeWelcome()
+      postponeWelcome(page)
       const parsed = await parseRunLink(hash)
       setShared(parsed.ok ? parsed.run : 'damaged')
     }

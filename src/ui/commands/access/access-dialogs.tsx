@@ -1,11 +1,13 @@
 import { useState } from 'react'
 import { TextField } from '../../base/fields'
-import { actAs, useActingUser } from '../../session/acting-user'
+import { actAs, actingUserStore } from '../../session/acting-user'
+import { useSession } from '../../session/owners/contexts'
 import { PromptDialog } from '../dialogs/prompt-dialog'
 import { ForbiddenHelp } from './forbidden-help'
 
 export function ActAsDialog() {
-  const { actingAs } = useActingUser.getState()
+  const session = useSession()
+  const { actingAs } = actingUserStore(session).getState()
   const [name, setName] = useState(actingAs?.user ?? '')
   const [groups, setGroups] = useState(actingAs?.groups.join(', ') ?? '')
   const user = name.trim()
@@ -14,7 +16,7 @@ export function ActAsDialog() {
       title="Act as another user"
       submitLabel="Act as"
       disabled={user === ''}
-      onSubmit={() => actAs({ user, groups: groups.split(/[\s,]+/).filter(Boolean) })}
+      onSubmit={() => actAs(session, { user, groups: groups.split(/[\s,]+/).filter(Boolean) })}
     >
       <div className="space-y-3">
         <TextField label="User" hint="any name" value={name} autoFocus onChange={setName} />

@@ -4,18 +4,23 @@ import { findResource } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
 import { explainDenial, parseAccessDenied, withImplicitGroups } from '../../../api/rbac/explain'
 import { nodeNameOfUser } from '../../../api/rbac/node-identity'
-import { useActingUser } from '../../session/acting-user'
+import { actingUserStore } from '../../session/acting-user'
 import { useAll } from '../../session/hooks'
 import { subjectOf } from '../../session/object-path'
-import { useSession } from '../../session/session'
-import { useUi } from '../../session/ui-state'
-import { useActionDialog } from '../dialog-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Session } from '../../session/session'
+import { select } from '../../session/ui-state'
+import { setDialog } from '../dialog-state'
 import type { ForbiddenHelpProps } from './forbidden-help'
 
 /** The rule that a refused request lacks, and the roles and bindings that almost allow it. */
 export default function DenialExplanation({ message, groups }: ForbiddenHelpProps) {
-  const objects = useAll(useSession().cluster.policyObjects)
-  const request = useMemo(() => refusedRequest(message, groups), [message, groups])
+  const session = useSession()
+  const objects = useAll(session.cluster.policyObjects)
+  const request = useMemo(
+    () => refusedRequest(session, message, groups),
+    [session, message, groups],
+  )
   const explanation = useMemo(() => request && explainDenial(objects, request), [objects, request])
   if (!request || !explanation) return null
   const { rule, nearMisses, allowedBy } = explanation
@@ -49,10 +54,10 @@ export default function DenialExplanation({ message, groups }: ForbiddenHelpProp
   )
 }
 
-function refusedRequest(message: string, groups: readonly string[] | undefined) {
+function refusedRequest(session: Session, message: string, groups: readonly string[] | undefined) {
   const parsed = parseAccessDenied(message)
   if (!parsed) return undefined
-  const { actingAs } = useActingUser.getState()
+  const { actingAs } = actingUserStore(session).getState()
   const actingGroups = actingAs?.user === parsed.user ? actingAs.groups : undefined
   const { access } = parsed
   return {
@@ -68,9 +73,10 @@ function ruleYaml(rule: PolicyRule): string {
 }
 
 function ObjectLink({ object }: { readonly object: KubeObject }) {
+  const page = usePage()
   const inspect = () => {
-    useActionDialog.getState().setDialog(undefined)
-    useUi.getState().select(subjectOf(object))
+    setDialog(page, undefined)
+    select(page, subjectOf(object))
   }
   return (
     <button

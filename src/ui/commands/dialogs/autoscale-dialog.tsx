@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { Deployment } from '../../../api/generated/apps-v1'
 import { NumberInput } from '../../base/fields'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { autoscale } from '../workloads/autoscale'
 import { objectOf, type Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'

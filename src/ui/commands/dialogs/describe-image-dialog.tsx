@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { NumberInput, RadioButtons, TextField } from '../../base/fields'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import {
   describeImage,
   type ImageField,

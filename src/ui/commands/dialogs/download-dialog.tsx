@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react'
 import { DialogFrame } from '../../base/dialog-frame'
-import { usePresenter } from '../../base/presenter-mode'
 import type { ConsentQuestion, FileQuestion, Prompt } from '../../session/downloads/prompts'
+import { usePresenter } from '../../session/view/presenter-mode'
 
 const URL_CLASS = 'max-h-24 overflow-auto break-all font-mono text-[13px]'
 

@@ -4,7 +4,7 @@ import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { LabCommand } from '../../../lab/commands'
 import { lab } from '../../kinds/machine/lab-fixture'
-import { SessionProvider } from '../../session/session'
+import { PageProvider } from '../../session/owners/page-provider'
 import { sessionFixture } from '../../session/session-fixture'
 import { emptyForm } from '../workloads/describe-image'
 import { BuildImageDialog } from './build-image-dialog'
@@ -26,7 +26,7 @@ beforeEach(() => {
 afterEach(() => act(async () => page.unmount()))
 
 const show = (dialog: ReactNode) =>
-  act(async () => page.render(<SessionProvider value={session}>{dialog}</SessionProvider>))
+  act(async () => page.render(<PageProvider page={session.page}>{dialog}</PageProvider>))
 
 /** Types into the field whose label starts with `label`. */
 function type(label: string, text: string) {

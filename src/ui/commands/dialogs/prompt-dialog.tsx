@@ -2,7 +2,8 @@ import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useRef }
 import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
-import { useActionDialog } from '../dialog-state'
+import { usePage } from '../../session/owners/contexts'
+import { setDialog } from '../dialog-state'
 
 interface Props {
   readonly title: string
@@ -29,7 +30,7 @@ export function PromptDialog({
   children,
   onSubmit,
 }: Props) {
-  const setDialog = useActionDialog((state) => state.setDialog)
+  const page = usePage()
   const opener = useRef(document.activeElement)
   useEffect(
     () => () => {
@@ -37,7 +38,7 @@ export function PromptDialog({
     },
     [],
   )
-  const close = () => setDialog(undefined)
+  const close = () => setDialog(page, undefined)
   const submit = (event: FormEvent) => {
     event.preventDefault()
     if (disabled) return

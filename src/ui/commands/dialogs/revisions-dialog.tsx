@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { type Revision, readRevisions, rollBack } from '../workloads/rollout'
 import type { Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'

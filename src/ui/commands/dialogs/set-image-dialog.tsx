@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { RadioButtons, TextField } from '../../base/fields'
 import { useCapability } from '../../session/capabilities'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { containerImages, officialName, setImage, splitImage } from '../workloads/set-image'
 import type { Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'

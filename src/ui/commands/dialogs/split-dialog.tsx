@@ -7,8 +7,9 @@ import type { MachineRole, MachineState } from '../../../lab/state'
 import { formatCount } from '../../base/words'
 import { defaultGroups } from '../../kinds/machine/split'
 import { areMastersHidden } from '../../session/curtain-state'
-import { type Session, useSession } from '../../session/session'
-import { hidesExplanations } from '../../session/spoilers'
+import { useSession } from '../../session/owners/contexts'
+import type { Session } from '../../session/session'
+import { hidesExplanations, spoilersOf } from '../../session/spoilers'
 import { splitNetwork } from '../machines/network-split'
 import { PromptDialog } from './prompt-dialog'
 
@@ -20,7 +21,7 @@ const ROLES: readonly MachineRole[] = ['master', 'etcd', 'worker', 'load-balance
 /** Returns the machines that the dialog lists, and how many workers it leaves out. */
 function listedMachines(session: Session) {
   const all = session.lab.get()?.machines ?? []
-  const roles = areMastersHidden(session) ? ROLES.slice(2) : ROLES
+  const roles = areMastersHidden(session, session) ? ROLES.slice(2) : ROLES
   const byRole = roles.map((role) => all.filter((machine) => machine.role === role))
   // Leave room for the control plane, so that no side can exceed the lab's limit.
   const workersMax = groupSizeMax / 2
@@ -91,7 +92,9 @@ function etcdText(session: Session, listed: readonly MachineState[], groups: Net
   if (!listed.some(({ id }) => members.includes(id))) return ''
   const [left, right] = groups.map((group) => members.filter((id) => group.includes(id)).length)
   const needed = Math.floor(members.length / 2) + 1
-  const rule = hidesExplanations() ? '' : ` A write needs ${needed} of ${members.length}.`
+  const rule = hidesExplanations(spoilersOf(session.page))
+    ? ''
+    : ` A write needs ${needed} of ${members.length}.`
   return `etcd members: ${left} left, ${right} right.${rule}`
 }
 

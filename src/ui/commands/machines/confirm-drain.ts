@@ -1,7 +1,7 @@
 import { viewsOf } from '../../kinds/cluster/views'
 import { supports } from '../../session/capabilities'
 import type { Session } from '../../session/session'
-import { useActionDialog } from '../dialog-state'
+import { setDialog } from '../dialog-state'
 import { drain, drainPlan } from './drain'
 
 /**
@@ -22,7 +22,7 @@ export function confirmAndDrain(session: Session, node: string): void {
       : names.join(', ')
   const isOne = names.length === 1
   const consequence = isOne ? 'has no controller, so it' : 'have no controller, so they'
-  useActionDialog.getState().setDialog({
+  setDialog(session.page, {
     kind: 'confirm',
     title: `Drain ${node}?`,
     text: `${nameList} ${consequence} won't be recreated on another node. Draining deletes ${isOne ? 'it' : 'them'}, like kubectl drain --force.`,

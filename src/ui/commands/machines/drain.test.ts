@@ -3,11 +3,16 @@ import type { Pod } from '../../../api/generated/core-v1'
 import type { ConnectionFrame } from '../../../client/connection'
 import type { ApiRequest } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
-import { endSession } from '../../base/stores'
 import { lab } from '../../kinds/machine/lab-fixture'
-import { sessionFixture } from '../../session/session-fixture'
-import { useUi } from '../../session/ui-state'
-import { cancelDrain, drain, useDrains } from './drain'
+import type { Page } from '../../session/owners/page'
+import { pageFixture, sessionFixture } from '../../session/session-fixture'
+import { uiStore } from '../../session/ui-state'
+import { cancelDrain, drain, drainsStore } from './drain'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 const pod = {
   metadata: { name: 'web-1', namespace: 'default', labels: { app: 'web' } },
@@ -25,7 +30,6 @@ const blockedLine = `error when evicting pods/"web-1" -n "default" (will retry a
  * controls.
  */
 function sessionWithPod() {
-  const sessionEnd = new AbortController()
   const commands: string[] = []
   const sentFrames: string[] = []
   let emit: (frame: ConnectionFrame) => void = () => {}
@@ -35,7 +39,7 @@ function sessionWithPod() {
     return { send: ({ type }) => sentFrames.push(type) }
   }
   const send = async () => ({ status: 200, body: { items: [budget] } })
-  const parts = { ended: sessionEnd.signal, engine: { transport: { send, connect } } }
+  const parts = { page, engine: { transport: { send, connect }, close() {} } }
   const { session } = sessionFixture(lab([]), parts)
   session.cluster.pods.put(pod)
   session.cluster.pods.flush()
@@ -43,12 +47,10 @@ function sessionWithPod() {
     emit({ type: 'done', response: { status, body: { kind: 'Status', code } } })
   const print = (channel: 1 | 2, text: string) =>
     emit({ type: 'bytes', channel, bytes: `${text}\n` })
-  return { session, commands, said: sentFrames, print, exit, end: () => sessionEnd.abort() }
+  return { session, commands, said: sentFrames, print, exit }
 }
 
-const latest = () => useDrains.getState().drains[0]
-
-beforeEach(endSession)
+const latest = () => drainsStore(page.shown).getState().drains[0]
 
 it('runs kubectl drain and tracks its progress from the output', async () => {
   const { session, commands, print, exit } = sessionWithPod()
@@ -57,7 +59,7 @@ it('runs kubectl drain and tracks its progress from the output', async () => {
     'kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data --force',
   ])
   print(1, 'node/worker-1 cordoned')
-  expect(useUi.getState().notice?.text).toBe("Draining worker-1. It's cordoned.")
+  expect(uiStore(page.run).getState().notice?.text).toBe("Draining worker-1. It's cordoned.")
   print(2, blockedLine)
   const why =
     'Cannot evict pod. The disruption budget careful needs 1 healthy pods and has 1 currently.'
@@ -71,7 +73,7 @@ it('runs kubectl drain and tracks its progress from the output', async () => {
 it("hangs up when canceled, and reports kubectl's error on failure", async () => {
   const first = sessionWithPod()
   const drained = drain(first.session, 'worker-1')
-  cancelDrain(latest()?.id ?? 0)
+  cancelDrain(page.shown, latest()?.id ?? 0)
   await drained
   expect(first.said).toEqual(['hangUp'])
   expect(latest()?.phase).toBe('cancelled')
@@ -84,14 +86,14 @@ it("hangs up when canceled, and reports kubectl's error on failure", async () =>
 })
 
 it('ends with its session and shows no notice in the next', async () => {
-  const { session, print, exit, end } = sessionWithPod()
+  const { session, print, exit } = sessionWithPod()
   const drained = drain(session, 'worker-1')
   print(2, blockedLine)
   expect(latest()?.blocked).toHaveLength(1)
-  end()
-  endSession()
+  session.close()
+  sessionWithPod()
   exit(0, 0)
   await drained
-  expect(useDrains.getState().drains).toEqual([])
-  expect(useUi.getState().notice).toBeUndefined()
+  expect(latest()).toBeUndefined()
+  expect(uiStore(page.run).getState().notice).toBeUndefined()
 })

@@ -4,9 +4,9 @@ import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { controllerOf, keyOf } from '../../../api/object'
 import { anySignal } from '../../base/any-signal'
-import { sessionStore } from '../../base/stores'
 import { viewsOf } from '../../kinds/cluster/views'
 import { evictionBlockReason } from '../../kinds/pod-disruption-budget'
+import { perSession, sessionStore } from '../../session/owners/stores'
 import { type Session, timeOf } from '../../session/session'
 import { startKubectl } from '../kubectl'
 import { stripErrorPrefix } from '../program'
@@ -41,18 +41,21 @@ const POLL_INTERVAL_MICROS = 1_000_000
 /** How long a completed or canceled drain stays visible, in real milliseconds. */
 const SHOWN_MS = 20_000
 
-export const useDrains = sessionStore<DrainState>(() => ({ drains: [] }))
+export const drainsStore = sessionStore<DrainState>(() => ({ drains: [] }))
+export const useDrains = drainsStore.use
 
-const cancels = new Map<number, () => void>()
+const cancelsOf = perSession(() => new Map<number, () => void>())
 let lastDrainId = 0
 
-export function cancelDrain(id: number): void {
-  cancels.get(id)?.()
+export function cancelDrain(session: Session, id: number): void {
+  cancelsOf(session).get(id)?.()
 }
 
 /** Removes a finished drain from the page. */
-export function dismissDrain(id: number): void {
-  useDrains.setState(({ drains }) => ({ drains: drains.filter((drain) => drain.id !== id) }))
+export function dismissDrain(session: Session, id: number): void {
+  drainsStore(session).setState(({ drains }) => ({
+    drains: drains.filter((drain) => drain.id !== id),
+  }))
 }
 
 export interface DrainPlan {
@@ -93,7 +96,7 @@ export async function drain(session: Session, node: string): Promise<void> {
   const args = ['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', ...force]
   const drainEnd = new AbortController()
   const onStart = () => {
-    addDrain({ id, node, total: plan.evict.length, skipped: plan.skipped.length })
+    addDrain(session, { id, node, total: plan.evict.length, skipped: plan.skipped.length })
     void pollTerminating(session, id, { pods: plan.evict, signal: drainEnd.signal })
   }
   const onLine = (line: string) => {
@@ -103,21 +106,21 @@ export async function drain(session: Session, node: string): Promise<void> {
   }
   const running = startKubectl(session, args, { onStart, onLine })
   let cancelled = false
-  cancels.set(id, () => {
+  cancelsOf(session).set(id, () => {
     cancelled = true
     running.stop()
   })
   const { code, stderr, isDeclined } = await running.ended
   drainEnd.abort()
-  cancels.delete(id)
+  cancelsOf(session).delete(id)
   if (session.ended.aborted || isDeclined) return
   if (code !== 0 && !cancelled) {
-    updateDrain(id, {
+    updateDrain(session, id, {
       phase: 'failed',
       error: stripErrorPrefix(stderr.trim().split('\n').at(-1) ?? ''),
     })
   }
-  if (code === 0) updateDrain(id, ({ total }) => ({ evicted: total }))
+  if (code === 0) updateDrain(session, id, ({ total }) => ({ evicted: total }))
   finish(session, id, { cancelled, ...start })
 }
 
@@ -126,13 +129,14 @@ const EVICTION_BLOCKED =
 
 /** Updates a drain's progress from one line of `kubectl drain` output. */
 function handleOutputLine(session: Session, id: number, line: string): void {
-  if (/^pod\/\S+ evicted$/.test(line)) updateDrain(id, ({ evicted }) => ({ evicted: evicted + 1 }))
+  if (/^pod\/\S+ evicted$/.test(line))
+    updateDrain(session, id, ({ evicted }) => ({ evicted: evicted + 1 }))
   const [, name = '', namespace = '', reason = ''] = EVICTION_BLOCKED.exec(line) ?? []
   if (name === '') return
   const pod = session.cluster.pods.get(`${namespace}/${name}`)
   const displayName = pod ? pod.metadata.name : name
   const markBlocked = (text: string) =>
-    updateDrain(id, ({ phase, blocked }) =>
+    updateDrain(session, id, ({ phase, blocked }) =>
       phase === 'running'
         ? { blocked: [...without(blocked, displayName), { pod: displayName, why: text }] }
         : {},
@@ -157,7 +161,7 @@ async function pollTerminating(
         current?.metadata.uid === pod.metadata.uid && current?.metadata.deletionTimestamp
       return isTerminating ? [pod.metadata.name] : []
     })
-    updateDrain(id, ({ blocked }) => ({
+    updateDrain(session, id, ({ blocked }) => ({
       terminating,
       blocked: blocked.filter(({ pod }) => !terminating.includes(pod)),
     }))
@@ -172,18 +176,19 @@ interface DrainStart {
   readonly before: number
 }
 
-function addDrain(start: Pick<Drain, 'id' | 'node' | 'total' | 'skipped'>): void {
+function addDrain(session: Session, start: Pick<Drain, 'id' | 'node' | 'total' | 'skipped'>): void {
   const fresh: Drain = { ...start, phase: 'running', evicted: 0, terminating: [], blocked: [] }
-  useDrains.setState(({ drains }) => ({
+  drainsStore(session).setState(({ drains }) => ({
     drains: [...drains.filter(({ node }) => node !== start.node), fresh],
   }))
 }
 
 function updateDrain(
+  session: Session,
   id: number,
   changes: Partial<Drain> | ((drain: Drain) => Partial<Drain>),
 ): void {
-  useDrains.setState(({ drains }) => ({
+  drainsStore(session).setState(({ drains }) => ({
     drains: drains.map((drain) =>
       drain.id === id
         ? { ...drain, ...(typeof changes === 'function' ? changes(drain) : changes) }
@@ -197,11 +202,13 @@ function finish(
   id: number,
   { cancelled, ...start }: DrainStart & { readonly cancelled: boolean },
 ): void {
-  const ended = useDrains.getState().drains.find((drain) => drain.id === id)
+  const ended = drainsStore(session)
+    .getState()
+    .drains.find((drain) => drain.id === id)
   if (!ended || ended.phase === 'failed') return
   const phase = cancelled ? 'cancelled' : 'done'
-  updateDrain(id, { phase, blocked: [], terminating: [] })
-  setTimeout(() => dismissDrain(id), SHOWN_MS)
+  updateDrain(session, id, { phase, blocked: [], terminating: [] })
+  setTimeout(() => dismissDrain(session, id), SHOWN_MS)
   const { node, evicted, total } = ended
   const pods = evicted === 1 ? '1 pod was' : `${evicted} pods were`
   const text = cancelled

@@ -6,10 +6,10 @@ import { formatList } from '../../base/words'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { etcdMachines } from '../../kinds/machine/etcd'
 import type { Session } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { notify } from '../../session/ui-state'
 import type { ObjectAction } from '../action'
-import { useActionDialog } from '../dialog-state'
-import { useShell } from '../shell/shell-state'
+import { setDialog } from '../dialog-state'
+import { shellStore } from '../shell/shell-state'
 import { runLabAction, undoWith } from './machine-commands'
 
 const SLOW_DISK_MS = 200
@@ -72,13 +72,11 @@ function diskAction(session: Session, { id, diskLatencyMicros = 0 }: MachineStat
 async function confirmRestore(session: Session, members: readonly MachineState[]): Promise<void> {
   const found = await session.engine.lab.inspect({ kind: 'files' }).catch(() => undefined)
   if (found?.kind !== 'files' || !found.files.some(({ name }) => name === snapshotFile)) {
-    useUi
-      .getState()
-      .notify(`Your home directory has no ${snapshotFile}. Back up etcd first.`, 'bad')
+    notify(session.page, `Your home directory has no ${snapshotFile}. Back up etcd first.`, 'bad')
     return
   }
   const names = formatList(members.map(({ id }) => id))
-  useActionDialog.getState().setDialog({
+  setDialog(session.page, {
     kind: 'confirm',
     title: `Restore etcd from ${snapshotFile}?`,
     text: `Every change to the API since the backup is lost. The API is down while a new etcd cluster starts on ${names}. Containers keep running. You can't undo this, but the old data stays in /var/lib/etcd.old.`,
@@ -91,6 +89,6 @@ async function confirmRestore(session: Session, members: readonly MachineState[]
 async function runScript(session: Session, path: string, lines: readonly string[]): Promise<void> {
   const text = `${lines.join('\n')}\n`
   const [result] = await session.engine.lab.command([{ type: 'writeFile', path, text }])
-  if (result?.ok) useShell.getState().add(`bash -ex ${path}`)
-  else useUi.getState().notify(`Couldn't write ${path}. ${result?.error ?? ''}`, 'bad')
+  if (result?.ok) shellStore(session).getState().add(`bash -ex ${path}`)
+  else notify(session.page, `Couldn't write ${path}. ${result?.error ?? ''}`, 'bad')
 }

@@ -20,13 +20,13 @@ import type { LabState, MachineState } from '../../../lab/state'
 import { machineView } from '../../kinds/machine/state'
 import { needing } from '../../session/capabilities'
 import type { Session } from '../../session/session'
-import { hidesMachineFaults } from '../../session/spoilers'
+import { hidesMachineFaults, spoilersOf } from '../../session/spoilers'
 import { type ObjectAction, submenu } from '../action'
 import { openConnectionTest } from '../connection-test'
-import { useActionDialog } from '../dialog-state'
+import { setDialog } from '../dialog-state'
 import { killMenus } from './component-actions'
 import { confirmAndDrain } from './confirm-drain'
-import { useDrains } from './drain'
+import { drainsStore } from './drain'
 import {
   isolate,
   isRented,
@@ -115,11 +115,11 @@ function networkActions(session: Session, machine: MachineState, lab: LabState):
       label: 'Test a connection…',
       icon: Route,
       section: 'network',
-      run: () => openConnectionTest({ from: id }),
+      run: () => openConnectionTest(session, { from: id }),
     },
   ]
   // An action that only faulty machines have would reveal a hidden fault.
-  const isHidden = hidesMachineFaults()
+  const isHidden = hidesMachineFaults(spoilersOf(session.page))
   if (isFaulty || isHidden) {
     actions.push({
       id: 'reconnect',
@@ -174,7 +174,7 @@ function faultMenu(session: Session, { id, role }: MachineState, lab: LabState):
         label: 'Slow network…',
         icon: Snail,
         section: 'network',
-        run: () => useActionDialog.getState().setDialog({ kind: 'slow', machine: id }),
+        run: () => setDialog(session.page, { kind: 'slow', machine: id }),
       },
       cut(
         { id: 'isolate-in', label: 'Block incoming traffic', icon: ArrowLeftToLine },
@@ -190,7 +190,7 @@ function faultMenu(session: Session, { id, role }: MachineState, lab: LabState):
         label: 'Split the network…',
         icon: SplitSquareHorizontal,
         section: 'network',
-        run: openSplitDialog,
+        run: () => openSplitDialog(session.page),
       },
     ],
   )
@@ -202,7 +202,9 @@ function nodeActions(session: Session, machine: MachineState): ObjectAction[] {
   const actions: ObjectAction[] = []
   if (node) {
     const cordoned = node.spec?.unschedulable === true
-    const running = useDrains.getState().drains.some((d) => d.node === id && d.phase === 'running')
+    const running = drainsStore(session)
+      .getState()
+      .drains.some((d) => d.node === id && d.phase === 'running')
     actions.push(
       cordoned
         ? {
@@ -239,7 +241,6 @@ function nodeActions(session: Session, machine: MachineState): ObjectAction[] {
 }
 
 function addRemoveWorkerActions(session: Session, id: string): ObjectAction[] {
-  const { setDialog } = useActionDialog.getState()
   return [
     {
       id: 'add-worker',
@@ -247,7 +248,7 @@ function addRemoveWorkerActions(session: Session, id: string): ObjectAction[] {
       label: 'Add worker…',
       icon: SquarePlus,
       section: 'object',
-      run: () => setDialog({ kind: 'add-worker' }),
+      run: () => setDialog(session.page, { kind: 'add-worker' }),
     },
     {
       id: 'remove-worker',
@@ -257,7 +258,7 @@ function addRemoveWorkerActions(session: Session, id: string): ObjectAction[] {
       section: 'object',
       danger: true,
       run: () =>
-        setDialog({
+        setDialog(session.page, {
           kind: 'confirm',
           title: `Remove ${id}?`,
           text: `This permanently removes ${id} and its disk. As in a real cluster, the Node object remains until you delete it. You can't undo this.`,

@@ -1,8 +1,14 @@
-import { expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 import { lab, machine } from '../../kinds/machine/lab-fixture'
-import { sessionFixture } from '../../session/session-fixture'
-import { useUi } from '../../session/ui-state'
+import type { Page } from '../../session/owners/page'
+import { pageFixture, sessionFixture } from '../../session/session-fixture'
+import { uiStore } from '../../session/ui-state'
 import { killProcess, removeWorker } from './machine-commands'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 it.each([
   ['rented', [{ machine: 'x' }], 'Removed x. Its Node object is deleted within a minute.'],
@@ -12,8 +18,8 @@ it.each([
   async (_whose, instances, text) => {
     const engine = { lab: { command: async () => [{ ok: true }] } }
     const state = lab([machine('x')], { provider: { instances } as never })
-    await removeWorker(sessionFixture(state, { engine }).session, 'x')
-    expect(useUi.getState().notice?.text).toContain(text)
+    await removeWorker(sessionFixture(state, { page, engine }).session, 'x')
+    expect(uiStore(page.run).getState().notice?.text).toContain(text)
     await vi.dynamicImportSettled()
   },
 )
@@ -28,8 +34,8 @@ it.each([
 ])('names what restarts %s on %s', async (process, _machine, others, restarter) => {
   const engine = { lab: { command: async () => [{ ok: true }] } }
   const processes = [process, ...others].map((name) => ({ name, state: 'running' as const }))
-  const { session } = sessionFixture(lab([machine('x', { processes })]), { engine })
+  const { session } = sessionFixture(lab([machine('x', { processes })]), { page, engine })
   await killProcess(session, 'x', process)
-  expect(useUi.getState().notice?.text).toContain(`${restarter} restarts it`)
+  expect(uiStore(page.run).getState().notice?.text).toContain(`${restarter} restarts it`)
   await vi.dynamicImportSettled()
 })

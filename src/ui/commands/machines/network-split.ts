@@ -1,13 +1,14 @@
 import type { LabCommand, NetworkGroups } from '../../../lab/commands'
 import { splitText } from '../../kinds/machine/split'
+import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/session'
-import { useActionDialog } from '../dialog-state'
+import { setDialog } from '../dialog-state'
 import { runLabAction, subjectOfMachine, undoWith } from './machine-commands'
 import { cutCommands, restoreCutsCommands } from './network-restore'
 
 /** Opens the dialog that splits the network. */
-export function openSplitDialog(): void {
-  useActionDialog.getState().setDialog({ kind: 'split' })
+export function openSplitDialog(page: Page): void {
+  setDialog(page, { kind: 'split' })
 }
 
 export function splitNetwork(session: Session, groups: NetworkGroups): Promise<void> {

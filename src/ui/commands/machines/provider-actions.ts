@@ -12,7 +12,7 @@ import { managedOf } from '../../../lab/spec'
 import type { MachineState } from '../../../lab/state'
 import type { Session } from '../../session/session'
 import type { ObjectAction } from '../action'
-import { useActionDialog } from '../dialog-state'
+import { setDialog } from '../dialog-state'
 import { isRented } from './machine-commands'
 import {
   deleteInstance,
@@ -58,7 +58,7 @@ export function providerActions(session: Session): readonly ObjectAction[] {
     label: 'Add worker…',
     icon: SquarePlus,
     section: 'object',
-    run: () => useActionDialog.getState().setDialog({ kind: 'add-worker' }),
+    run: () => setDialog(session.page, { kind: 'add-worker' }),
   }
   const upgrade: ObjectAction = {
     id: 'upgrade-masters',
@@ -108,7 +108,7 @@ export function instanceActions(
     section,
     danger: true,
     run: () =>
-      useActionDialog.getState().setDialog({
+      setDialog(session.page, {
         kind: 'confirm',
         title: `Delete instance ${id}?`,
         text: `This permanently deletes ${id} and its disk at the provider. Its Node object is deleted soon after. You can't undo this.`,

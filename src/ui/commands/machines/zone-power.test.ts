@@ -1,11 +1,17 @@
-import { expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 import type { LabCommand } from '../../../lab/commands'
 import { defaultSpec } from '../../../lab/spec'
 import { lab, machine } from '../../kinds/machine/lab-fixture'
-import { sessionFixture } from '../../session/session-fixture'
-import { useUi } from '../../session/ui-state'
+import type { Page } from '../../session/owners/page'
+import { pageFixture, sessionFixture } from '../../session/session-fixture'
+import { uiStore } from '../../session/ui-state'
 import { latestUndoable } from '../undo-history'
 import { machinesToPower, setZonePower, zoneActions } from './zone-power'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 const workers = ['w1', 'w2', 'w3', 'w4']
 const state = lab([
@@ -17,7 +23,7 @@ const state = lab([
 ])
 
 it("includes the zone's masters only if the user runs them", () => {
-  const hosted = sessionFixture(state, { spec: { ...defaultSpec, hosted: true } }).session
+  const hosted = sessionFixture(state, { page, spec: { ...defaultSpec, hosted: true } }).session
   expect(machinesToPower(hosted, 'a', 'off')).toEqual(workers)
   expect(machinesToPower(sessionFixture(state).session, 'a', 'off')).toEqual([
     'master-1',
@@ -36,9 +42,13 @@ it('has one undo, which leaves off a machine that was off before', async () => {
     sent.push(commands)
     return commands.map(() => ({ ok: true }))
   }
-  await setZonePower(sessionFixture(state, { engine: { lab: { command } } }).session, 'a', 'off')
-  expect(useUi.getState().notice?.text).toContain('Powered off 5 machines in zone a.')
-  await latestUndoable()?.undo()
+  await setZonePower(
+    sessionFixture(state, { page, engine: { lab: { command } } }).session,
+    'a',
+    'off',
+  )
+  expect(uiStore(page.run).getState().notice?.text).toContain('Powered off 5 machines in zone a.')
+  await latestUndoable(page.shown)?.undo()
   expect(sent[1]).toEqual(['master-1', ...workers].map((id) => ({ type: 'powerOn', machine: id })))
   await vi.dynamicImportSettled()
 })

@@ -1,7 +1,7 @@
 import { controllerOf, type KubeObject } from '../../../api/object'
 import { kindTitle } from '../../session/object-path'
 import { type Session, timeOf } from '../../session/session'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 import { kubectl } from '../kubectl'
 import { getApiObject } from '../requests'
 import { notifyDone } from '../undo-history'

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../api/object'
 import { LAST_APPLIED } from '../../kinds/last-applied'
 import { kindTitle } from '../../session/object-path'
 import type { Session } from '../../session/session'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 import { getApiObject } from '../requests'
 import { openObjectText } from './object-text'
 

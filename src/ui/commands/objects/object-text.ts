@@ -1,13 +1,12 @@
 import type { Session } from '../../session/session'
-import { openText } from '../editor-registry'
 
 const ORIGIN_PREFIX = '# Read from the context '
 
 /** Opens a live object's YAML in the editor. On a real cluster, a comment names its origin. */
-export function openObjectText({ attachment }: Session, name: string, yaml: string): void {
+export function openObjectText({ page, attachment }: Session, name: string, yaml: string): void {
   const origin =
     attachment && `${attachment.context} (${attachment.server})`.replace(/[\r\n]/g, ' ')
-  openText(name, origin ? `${ORIGIN_PREFIX}${origin}\n${yaml}` : yaml)
+  page.features.editor?.open(name, origin ? `${ORIGIN_PREFIX}${origin}\n${yaml}` : yaml)
 }
 
 /** The context and server that a manifest was read from. Undefined if it has no such comment. */

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/object'
 import { SECOND } from '../../base/time'
 import type { Session } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { notify } from '../../session/ui-state'
 import { describeApiError, isSuccess, sendAsUser } from '../requests'
 import { virtualWait } from '../virtual-wait'
 
@@ -24,7 +24,7 @@ export async function recreateObject(
     if (isSuccess(response)) return undefined
     if (response.status !== 409) return describeApiError(response)
     const { name } = before.metadata
-    useUi.getState().notify(`Waiting for the old ${before.kind} ${name} to be deleted`)
+    notify(session.page, `Waiting for the old ${before.kind} ${name} to be deleted`)
     await virtualWait(session, SECOND, session.ended)
     if (session.ended.aborted) return undefined
   }

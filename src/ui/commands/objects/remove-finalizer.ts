@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/object'
 import { kindTitle, pathOf, subjectOf } from '../../session/object-path'
 import type { Session } from '../../session/session'
-import { useActionDialog } from '../dialog-state'
+import { setDialog } from '../dialog-state'
 import { kubectl } from '../kubectl'
 import { objectArgs } from './object-args'
 
@@ -14,7 +14,7 @@ export function confirmRemoveFinalizer(session: Session, object: KubeObject, nam
     { op: 'remove', path },
   ])
   const target = objectArgs(pathOf(object), session.attachment !== undefined)
-  useActionDialog.getState().setDialog({
+  setDialog(session.page, {
     kind: 'confirm',
     title: `Remove the finalizer ${name}?`,
     text: `The cleanup that it stands for is skipped. Without finalizers, ${kindTitle(subjectOf(object))} is deleted. You can't undo this.`,

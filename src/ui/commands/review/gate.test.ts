@@ -7,20 +7,25 @@ import type { ApiRequest } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
 import type { AttachedProgramBody } from '../../../lab/attached-program'
 import { redactedValue } from '../../../lab/attachment'
-import { endSession } from '../../base/stores'
 import { lab, machine } from '../../kinds/machine/lab-fixture'
 import { withoutDirectWrites } from '../../session/attached/direct-writes'
 import { pathOf, subjectOf } from '../../session/object-path'
-import { sessionFixture } from '../../session/session-fixture'
-import { useUi } from '../../session/ui-state'
+import type { Page } from '../../session/owners/page'
+import { pageFixture, sessionFixture } from '../../session/session-fixture'
+import { uiStore } from '../../session/ui-state'
 import { actionsFor } from '../actions'
 import { clusterActions } from '../cluster-actions'
 import { kubectl, startReviewed } from '../kubectl'
-import { useDrains } from '../machines/drain'
+import { drainsStore } from '../machines/drain'
 import { parseManifest } from '../manifest/parse-manifest'
 import { sendAsUser } from '../requests'
-import { useUndoHistory } from '../undo-history'
-import { type Review, useReview } from './review-state'
+import { undoHistoryStore } from '../undo-history'
+import { type Review, reviewStore } from './review-state'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 const object = (apiVersion: string, kind: string, fields: object = {}) =>
   ({ apiVersion, kind, metadata: { name: 'tea', namespace: 'default' }, ...fields }) as KubeObject
@@ -75,14 +80,12 @@ function attach(
 const settled = (isDryRun = true): Promise<Review> =>
   vi.waitFor(
     () => {
-      const { review } = useReview.getState()
+      const { review } = reviewStore(page.shown).getState()
       expect(isDryRun ? review?.dryRun : review?.problems).toBeDefined()
       return review as Review
     },
     { interval: 1, timeout: 60_000 },
   )
-
-beforeEach(endSession)
 
 const offered = [
   [
@@ -139,8 +142,8 @@ describe.each([
     confirm()
     cancel()
     await new Promise(setImmediate)
-    expect([...writes, ...dryRuns, ...useDrains.getState().drains]).toEqual([])
-    expect(useUi.getState().notice).toBeUndefined()
+    expect([...writes, ...dryRuns, ...drainsStore(page.shown).getState().drains]).toEqual([])
+    expect(uiStore(page.run).getState().notice).toBeUndefined()
   })
 
   it('writes once, after Confirm, what the dry run has checked', async () => {
@@ -152,7 +155,7 @@ describe.each([
     await new Promise(setImmediate)
     expect(writes.map(({ command }) => command)).toEqual(dryRuns.map(({ command }) => command))
     expect(writes).toHaveLength(1)
-    expect(useUndoHistory.getState().actions).toEqual([])
+    expect(undoHistoryStore(page.shown).getState().actions).toEqual([])
   })
 })
 

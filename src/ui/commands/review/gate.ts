@@ -8,7 +8,7 @@ import type { Session } from '../../session/session'
 import { connectProgram, type ProgramCallbacks, type ProgramExit } from '../program'
 import { interpretDryRun } from './dry-run'
 import { notesOf } from './notes'
-import { type Review, useReview } from './review-state'
+import { type Review, reviewStore } from './review-state'
 import { isSecret, omittedKeysProblem, placeholderProblem } from './secrets'
 import { hasControlCharacters, namedNamespace, type Step, scriptOf, stepsOf } from './steps'
 import type { Write } from './write'
@@ -33,7 +33,8 @@ export async function reviewAndRun(
   options: RunOptions,
 ): Promise<ProgramExit> {
   const { attachment } = session
-  if (!attachment || useReview.getState().review || options.signal.aborted) return DECLINED
+  if (!attachment || reviewStore(session).getState().review || options.signal.aborted)
+    return DECLINED
   const steps = stepsOf(write, attachment.defaultNamespace)
   if (!(await review(session, { write, steps, attachment }, options))) return DECLINED
   options.onStart?.()
@@ -61,7 +62,7 @@ function review(session: Session, plan: Plan, options: RunOptions): Promise<bool
     const close = (isConfirmed: boolean) => {
       if (signal.aborted) return
       closed.abort()
-      useReview.setState({ review: undefined })
+      reviewStore(session).setState({ review: undefined })
       const refused = current.dryRun?.changes.filter(({ error }) => error !== undefined) ?? []
       for (const outcome of outcomes) {
         if (refused.some(({ index }) => index === outcome.index)) options.onOutcome?.(outcome)
@@ -77,7 +78,7 @@ function review(session: Session, plan: Plan, options: RunOptions): Promise<bool
     }
     const update = (changes: Partial<Review>) => {
       current = { ...current, ...changes }
-      if (!signal.aborted) useReview.setState({ review: current })
+      if (!signal.aborted) reviewStore(session).setState({ review: current })
     }
     const preview = async () => {
       const problems = await problemsOf(session, plan, current.script)

@@ -1,4 +1,4 @@
-import { sessionStore } from '../../base/stores'
+import { sessionStore } from '../../session/owners/stores'
 import type { DryRun } from './dry-run'
 import type { ReviewNote } from './notes'
 
@@ -18,4 +18,5 @@ export interface Review {
   cancel(): void
 }
 
-export const useReview = sessionStore<{ readonly review?: Review | undefined }>(() => ({}))
+export const reviewStore = sessionStore<{ readonly review?: Review | undefined }>(() => ({}))
+export const useReview = reviewStore.use

@@ -1,6 +1,8 @@
 // Lets other features type into the terminal's shells without importing the terminal.
-import { pageStore } from '../../base/stores'
-import { useShell } from './shell-state'
+
+import { sessionStore } from '../../session/owners/stores'
+import type { Session } from '../../session/session'
+import { shellStore } from './shell-state'
 
 export interface ShellKeyboard {
   /** Whether the shell is starting or at its prompt, so that it runs no command. */
@@ -16,27 +18,27 @@ export interface ShellKeyboard {
 }
 
 /** The keyboard of each shell that is mounted, by the id of its tab. */
-export const useShellKeyboards = pageStore<{
+export const shellKeyboardsStore = sessionStore<{
   readonly [tab: number]: ShellKeyboard | undefined
 }>(() => ({}))
 
 /** The tab of a shell on the user's computer that runs no command. Undefined if there is none. */
-export function findIdleShell(): number | undefined {
-  const { tabs, current } = useShell.getState()
-  const keyboards = useShellKeyboards.getState()
+export function findIdleShell(session: Session): number | undefined {
+  const { tabs, current } = shellStore(session).getState()
+  const keyboards = shellKeyboardsStore(session).getState()
   const idle = tabs.filter(({ id, target }) => !target && keyboards[id]?.isIdle !== false)
   return (idle.find(({ id }) => id === current) ?? idle[0])?.id
 }
 
-export function waitForKeyboard(tab: number): Promise<ShellKeyboard> {
+export function waitForKeyboard(session: Session, tab: number): Promise<ShellKeyboard> {
   return new Promise((resolve) => {
     const check = () => {
-      const keyboard = useShellKeyboards.getState()[tab]
+      const keyboard = shellKeyboardsStore(session).getState()[tab]
       if (!keyboard) return
       unsubscribe()
       resolve(keyboard)
     }
-    const unsubscribe = useShellKeyboards.subscribe(check)
+    const unsubscribe = shellKeyboardsStore(session).subscribe(check)
     check()
   })
 }

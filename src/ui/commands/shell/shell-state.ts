@@ -1,5 +1,9 @@
-import { sessionStore } from '../../base/stores'
-import { useUi } from '../../session/ui-state'
+import type { Page } from '../../session/owners/page'
+import type { Store } from '../../session/owners/stores'
+import { sessionStore } from '../../session/owners/stores'
+import { raisePanel } from '../../session/panel-order'
+import type { Session } from '../../session/session'
+import { uiStore } from '../../session/ui-state'
 
 /** The container in which a shell runs. */
 export interface ShellContainer {
@@ -50,12 +54,19 @@ interface ShellState {
 
 let lastTabId = 0
 
-const currentOpener = () => useUi.getState().menu?.opener ?? document.activeElement
+const currentOpener = (page: Page) =>
+  uiStore(page.run).getState().menu?.opener ?? document.activeElement
+
+function raiseWhenShown(store: Store<ShellState>, { page }: Session): void {
+  store.subscribe(({ isOpen, current }, before) => {
+    if (isOpen && (!before.isOpen || current !== before.current)) raisePanel(page, 'terminal')
+  })
+}
 
 /** The shells in the terminal panel below the stage. */
-export const useShell = sessionStore<ShellState>((set, get) => {
+export const shellStore = sessionStore<ShellState>((set, get, { page }) => {
   const show = (current: number, takesFocus = true) =>
-    set({ current, takesFocus, isOpen: true, opener: currentOpener() })
+    set({ current, takesFocus, isOpen: true, opener: currentOpener(page) })
   const addTab = (target?: ShellContainer, line?: string) => {
     lastTabId += 1
     const tab = { id: lastTabId, line, ...(target ? { target } : {}) }
@@ -103,4 +114,5 @@ export const useShell = sessionStore<ShellState>((set, get) => {
       else open()
     },
   }
-})
+}, raiseWhenShown)
+export const useShell = shellStore.use

@@ -1,4 +1,4 @@
-import { perSession } from '../../session/per-session'
+import { perSession } from '../../session/owners/stores'
 
 /**
  * The contents of each editor tab as last synced with the user's simulated computer, by name. A

@@ -1,13 +1,12 @@
 import type { FilesInspection } from '../../../lab/inspection'
 import type { Session } from '../../session/session'
-import { editorTexts } from '../editor-registry'
 
 /**
  * Reads the home directory's top-level files, and the files in subdirectories that have an editor
  * tab. The chart editor syncs the files of charts and apps itself.
  */
-export async function readTabFiles({ engine }: Session): Promise<FilesInspection['files']> {
-  const nested = (editorTexts()?.all() ?? [])
+export async function readTabFiles({ page, engine }: Session): Promise<FilesInspection['files']> {
+  const nested = (page.features.editor?.files() ?? [])
     .filter(({ name, chart, app }) => !chart && !app && name.includes('/'))
     .map(async ({ name }) => {
       const file = await engine.lab.inspect({ kind: 'fileText', path: name }).catch(() => undefined)

@@ -1,6 +1,6 @@
 import type { Deployment } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import { useConnectionTest } from '../../session/connection-test'
+import { connectionTestStore } from '../../session/connection-test'
 import { pathOfReference } from '../../session/object-path'
 import { type Session, timeOf } from '../../session/session'
 import { openConnectionTest } from '../connection-test'
@@ -55,6 +55,8 @@ export function openTrafficTo(session: Session, { metadata, spec }: HorizontalPo
   })
   const port = service?.spec.ports?.[0]?.port ?? 80
   const to = service ? `${service.metadata.name}.${namespace}${port === 80 ? '' : `:${port}`}` : ''
-  useConnectionTest.getState().change({ perSecond: FIRST_RATE, result: undefined, stops: [] })
-  openConnectionTest({ from: 'outside', to })
+  connectionTestStore(session)
+    .getState()
+    .change({ perSecond: FIRST_RATE, result: undefined, stops: [] })
+  openConnectionTest(session, { from: 'outside', to })
 }

@@ -1,35 +1,35 @@
 import { Cable, CircleAlert, CircleDashed, Unlink } from 'lucide-react'
 import { controllerOf, type KubeObject } from '../../../api/object'
 import { isEmbedded } from '../../base/embedded'
-import type { CallEdit } from '../../kinds/graph/call-edit'
 import { standInsOf } from '../../kinds/graph/calls'
 import { idOf } from '../../kinds/graph/node-id'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { graphOf } from '../../kinds/graph/source'
 import { supports } from '../../session/capabilities'
+import type { CallEdit } from '../../session/owners/features'
+import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/session'
 import type { ObjectAction } from '../action'
-import { useActionDialog } from '../dialog-state'
-import { loadCallEditor } from '../editor-registry'
+import { setDialog } from '../dialog-state'
 
 /** Whether the cluster's stand-ins make calls, and the page has an editor to change them in. */
 export const canEditCalls = (session: Session): boolean =>
   supports(session, 'xray') && session.spec.calls === true && !isEmbedded
 
 export async function editCall(session: Session, edit: CallEdit): Promise<void> {
-  await (await loadCallEditor()).editCall(session, edit)
+  await session.page.features.editor?.editCall(edit)
 }
 
 /** Opens the dialog for the workload with the ID `from`. `to` is the ID of the suggested Service. */
-export function openAddCall(from: string, to?: string): void {
-  useActionDialog.getState().setDialog({ kind: 'add-call', from, to })
+export function openAddCall(page: Page, from: string, to?: string): void {
+  setDialog(page, { kind: 'add-call', from, to })
 }
 
 /** Offers Add a call for a stand-in, unless a controller writes its template. */
 export function addCallActions(session: Session, workload: KubeObject): readonly ObjectAction[] {
   if (!canEditCalls(session) || controllerOf(workload) || standInsOf(workload).length === 0)
     return []
-  const run = () => openAddCall(idOf(workload))
+  const run = () => openAddCall(session.page, idOf(workload))
   return [
     { id: 'add-call', label: 'Add a call…', icon: Cable, section: 'scale', common: true, run },
   ]

@@ -3,7 +3,7 @@ import type { LabCommand } from '../../../lab/commands'
 import { parseCommand } from '../../../lab/parse-command'
 import { imageName } from '../../../lab/user-image'
 import { type Session, timeOf } from '../../session/session'
-import { useActionDialog } from '../dialog-state'
+import { setDialog } from '../dialog-state'
 import { runLab } from '../lab'
 import { notifyDone } from '../undo-history'
 
@@ -67,7 +67,7 @@ export async function openDescribeImageDialog(
     ...(ports.length > 0 ? { ports: ports.join(', ') } : {}),
     ...(before ? formOf(before) : {}),
   }
-  useActionDialog.getState().setDialog({ kind: 'describe-image', form })
+  setDialog(session.page, { kind: 'describe-image', form })
 }
 
 /** Finds the latest `describeImage` command for an image among the run's inputs. */

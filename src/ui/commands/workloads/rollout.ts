@@ -4,7 +4,7 @@ import { CONTROLLERREVISIONS } from '../../../api/resources'
 import { imagesOf } from '../../kinds/pod/names'
 import { replicaSetsOf, revisionOf } from '../../kinds/revisions'
 import { type Session, timeOf } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { notify } from '../../session/ui-state'
 import { kubectl } from '../kubectl'
 import { getApiObject, patchApiObject, replaceField, sendApiRequest } from '../requests'
 import { notifyDone } from '../undo-history'
@@ -182,7 +182,7 @@ export async function rollBack(session: Session, workload: Workload, to?: number
   const target = to === undefined ? revisions[1] : revisions.find(({ number }) => number === to)
   if (!target) {
     const missing = to === undefined ? 'earlier revision' : `revision ${to}`
-    useUi.getState().notify(`${workload.kind} ${workload.name} has no ${missing}.`, 'bad')
+    notify(session.page, `${workload.kind} ${workload.name} has no ${missing}.`, 'bad')
     return
   }
   await changeTemplate(session, workload, {

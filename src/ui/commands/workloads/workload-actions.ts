@@ -16,7 +16,7 @@ import type { CronJob } from '../../../api/generated/batch-v1'
 import { isRollingOut } from '../../kinds/deployment'
 import type { Session } from '../../session/session'
 import type { ObjectAction } from '../action'
-import { useActionDialog } from '../dialog-state'
+import { setDialog } from '../dialog-state'
 import { autoscalerOf } from './autoscale'
 import { addCallActions } from './call-actions'
 import {
@@ -72,7 +72,7 @@ function scaleActions(session: Session, workload: Workload, replicas: number): O
       label: `Scale ${name} to…`,
       icon: Scaling,
       section: 'scale',
-      run: () => useActionDialog.getState().setDialog({ kind: 'scale', workload }),
+      run: () => setDialog(session.page, { kind: 'scale', workload }),
     },
     {
       id: 'autoscale',
@@ -80,7 +80,7 @@ function scaleActions(session: Session, workload: Workload, replicas: number): O
       icon: Gauge,
       section: 'scale',
       disabled: autoscalerOf(session, workload) && 'Already has an autoscaler',
-      run: () => useActionDialog.getState().setDialog({ kind: 'autoscale', workload }),
+      run: () => setDialog(session.page, { kind: 'autoscale', workload }),
     },
   ]
 }
@@ -98,7 +98,7 @@ function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
       icon: Package,
       section: 'scale',
       common: true,
-      run: () => useActionDialog.getState().setDialog({ kind: 'set-image', workload }),
+      run: () => setDialog(session.page, { kind: 'set-image', workload }),
     },
     {
       id: 'restart',
@@ -125,7 +125,7 @@ function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
       label: `Revisions of ${name}…`,
       icon: History,
       section: 'scale',
-      run: () => useActionDialog.getState().setDialog({ kind: 'revisions', workload }),
+      run: () => setDialog(session.page, { kind: 'revisions', workload }),
     },
   ]
 }

@@ -3,8 +3,8 @@ import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import { controllerOf, type KubeObject, splitKey } from '../../../api/object'
 import { partsOfPath, pathOfReference, subjectOfPath } from '../../session/object-path'
 import type { Session } from '../../session/session'
+import type { Subject } from '../../session/subject'
 import type { ObjectTable } from '../../session/table'
-import type { Subject } from '../../session/ui-state'
 import { inNamespace } from '../kubectl'
 
 /** The kinds that create pods, directly or through another workload. */

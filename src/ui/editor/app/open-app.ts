@@ -8,16 +8,17 @@ import { type HomeDirectory, homeDirectoryOf } from '../../../transfer/app/home-
 import { checkStoredSizes, fileBytesMax, OpenError } from '../../../transfer/app/limits'
 import { baseName, isBelow, isYamlOrJson } from '../../../transfer/app/paths'
 import { formatCount } from '../../base/words'
-import { useArrangement } from '../../session/arrangement-state'
+import { arrangementStore } from '../../session/arrangement-state'
 import { supports } from '../../session/capabilities'
+import type { Page } from '../../session/owners/page'
 import { showManifest } from '../../session/panel-order'
 import type { Session } from '../../session/session'
-import { useUi } from '../../session/ui-state'
-import { type LeftOutFile, useCharts } from '../chart/charts'
+import { notify } from '../../session/ui-state'
+import { chartsStore, type LeftOutFile } from '../chart/charts'
 import { openInEditor } from '../editor-commands'
 import { isBuildOrScript } from '../files/limits'
 import type { NamedFile } from '../files/open-files'
-import { hasUserContent, useTabs } from '../tabs/tabs'
+import { hasUserContent, tabsStore } from '../tabs/tabs'
 import { type FileSet, isArchive, listFileSet } from './file-set'
 import type { Progress } from './opening'
 
@@ -49,11 +50,11 @@ export async function openApp(
   const leftOut = leftOutFiles(set, classes, chosen)
   const opened = supports(session, 'terminal')
     ? await copyToHome(session, directory, { leftOut, signal: progress.signal })
-    : openAsOneTab(chosen, directory)
+    : openAsOneTab(session.page, chosen, directory)
   const rest = leftOut.length > 0 ? ` Left out ${formatCount(leftOut.length, 'other file')}.` : ''
-  useUi.getState().notify(`Opened ${formatCount(chosen.files.length, 'file')} in ${opened}.${rest}`)
-  useArrangement.getState().set('app')
-  showManifest()
+  notify(session.page, `Opened ${formatCount(chosen.files.length, 'file')} in ${opened}.${rest}`)
+  arrangementStore(session.page).getState().set('app')
+  showManifest(session.page)
   return true
 }
 
@@ -101,7 +102,7 @@ function leftOutFiles(
 
 /** Writes a new directory, whose name no file and no tab with the user's text has. Returns its path. */
 async function copyToHome(
-  { engine: { lab } }: Session,
+  { page, engine: { lab } }: Session,
   { name, files }: HomeDirectory,
   { leftOut, signal }: { readonly leftOut: readonly LeftOutFile[]; readonly signal: AbortSignal },
 ): Promise<string> {
@@ -109,23 +110,23 @@ async function copyToHome(
   signal.throwIfAborted()
   const existing = [
     ...(home?.kind === 'files' ? home.files : []),
-    ...useTabs.getState().tabs.filter(hasUserContent),
+    ...tabsStore(page).getState().tabs.filter(hasUserContent),
   ]
   const taken = new Set(existing.map((entry) => entry.name.split('/')[0]))
   let path = name
   for (let number = 2; taken.has(path); number += 1) path = `${name}-${number}`
-  useCharts.setState({ latest: { path, leftOut } })
+  chartsStore(page.run).setState({ latest: { path, leftOut } })
   const [result] = await lab.command([{ type: 'writeDirectory', path, files }])
   if (result?.ok === false) throw new OpenError(`${result.error}.`)
   return `~/${path}`
 }
 
 /** A real cluster has no simulated computer. One tab lets one review cover all the manifests. */
-function openAsOneTab({ kind }: Candidate, { name, files }: HomeDirectory): string {
+function openAsOneTab(page: Page, { kind }: Candidate, { name, files }: HomeDirectory): string {
   if (kind !== 'manifests') throw new OpenError(`A ${kind} opens only in a simulated cluster.`)
   const parts = files
     .filter((file) => isYamlOrJson(file.name))
     .map((file) => `# Source: ${file.name}\n${textOf(file.data).trimEnd()}\n`)
-  if (openInEditor(`${name}.yaml`, parts.join('---\n'))) return 'one tab'
+  if (openInEditor(page, `${name}.yaml`, parts.join('---\n'))) return 'one tab'
   throw new OpenError('Too many tabs are open. Close one of them.')
 }

@@ -1,6 +1,6 @@
 // The state of the dialog that shows the progress of opening files, and asks for a candidate.
 import type { Candidate } from '../../../transfer/app/candidates'
-import { pageStore } from '../../base/stores'
+import { pageStore } from '../../session/owners/stores'
 
 export interface Choice {
   /** The directory to which the candidates' paths are shown as relative. */
@@ -17,7 +17,8 @@ export interface Opening {
   cancel(): void
 }
 
-export const useOpening = pageStore<{ readonly opening?: Opening | undefined }>(() => ({}))
+export const openingStore = pageStore<{ readonly opening?: Opening | undefined }>(() => ({}))
+export const useOpening = openingStore.use
 
 export interface Progress {
   readonly signal: AbortSignal

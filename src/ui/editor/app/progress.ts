@@ -1,6 +1,7 @@
 import { OpenError } from '../../../transfer/app/limits'
-import { useUi } from '../../session/ui-state'
-import { type Opening, type Progress, useOpening } from './opening'
+import type { Page } from '../../session/owners/page'
+import { notify } from '../../session/ui-state'
+import { type Opening, openingStore, type Progress } from './opening'
 
 /** Work that ends sooner shows no dialog. */
 const SHOW_AFTER_MS = 400
@@ -11,10 +12,11 @@ const PAUSE_EVERY_MS = 50
  * failed, in which case a notice has the reason.
  */
 export async function withProgress<T>(
+  page: Page,
   subject: string,
   work: (progress: Progress) => Promise<T>,
 ): Promise<T | undefined> {
-  useOpening.getState().opening?.cancel()
+  openingStore(page).getState().opening?.cancel()
   const controller = new AbortController()
   const { signal } = controller
   let current: Opening = { text: `Reading ${subject}…`, cancel: () => controller.abort() }
@@ -22,14 +24,17 @@ export async function withProgress<T>(
   let pausedAtMs = performance.now()
   const update = (changes: Partial<Opening>) => {
     current = { ...current, ...changes }
-    if (isShown && !signal.aborted) useOpening.setState({ opening: current })
+    if (isShown && !signal.aborted) openingStore(page).setState({ opening: current })
   }
   const show = (changes: Partial<Opening> = {}) => {
     isShown = true
     update(changes)
   }
   const timer = setTimeout(show, SHOW_AFTER_MS)
-  signal.addEventListener('abort', () => isShown && useOpening.setState({ opening: undefined }))
+  signal.addEventListener(
+    'abort',
+    () => isShown && openingStore(page).setState({ opening: undefined }),
+  )
   const progress: Progress = {
     signal,
     begin: (text) => update({ text, share: undefined, choice: undefined }),
@@ -52,7 +57,7 @@ export async function withProgress<T>(
     return await work(progress)
   } catch (error) {
     const reason = error instanceof OpenError ? error.message : String(error)
-    if (!signal.aborted) useUi.getState().notify(`Couldn't open ${subject}. ${reason}`, 'bad')
+    if (!signal.aborted) notify(page, `Couldn't open ${subject}. ${reason}`, 'bad')
     return undefined
   } finally {
     clearTimeout(timer)

@@ -1,8 +1,9 @@
 import { SquareTerminal } from 'lucide-react'
 import { Suspense, useEffect } from 'react'
-import { tinykeys } from 'tinykeys'
 import { lazyComponent } from '../../base/lazy-component'
 import { isInOverlay } from '../../base/shortcut-handler'
+import { bindKeys } from '../../commands/keys'
+import { usePage } from '../../session/owners/contexts'
 import { type AwaitedTab, discardAwaited, saveAwaited } from './awaited'
 
 const VimKeysOffer = lazyComponent(() => import('./vim-keys-offer'))
@@ -14,15 +15,16 @@ const SAVE_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘S' : 'Ctrl S'
  * save the tab.
  */
 export function AwaitedNote({ awaited }: { readonly awaited: AwaitedTab }) {
+  const page = usePage()
   const { command, problem, tab } = awaited
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (isInOverlay(event.target)) return
       event.preventDefault()
       event.stopPropagation()
-      saveAwaited(tab)
+      saveAwaited(page, tab)
     }
-    return tinykeys(window, { '$mod+KeyS': onKey }, { capture: true })
+    return bindKeys(page, { '$mod+KeyS': onKey }, { capture: true })
   }, [tab])
   return (
     <div
@@ -48,12 +50,13 @@ export function AwaitedNote({ awaited }: { readonly awaited: AwaitedTab }) {
  * tab.
  */
 export function AwaitedFooter({ tab }: AwaitedTab) {
+  const page = usePage()
   return (
     <div className="flex h-12 shrink-0 items-center gap-1.5 border-t border-line px-2">
       <button
         type="button"
         className="btn btn-primary h-8"
-        onClick={() => saveAwaited(tab)}
+        onClick={() => saveAwaited(page, tab)}
         data-testid="save-awaited"
       >
         Save <kbd className="font-sans text-xs">{SAVE_KEYS}</kbd>
@@ -62,7 +65,7 @@ export function AwaitedFooter({ tab }: AwaitedTab) {
         type="button"
         className="btn h-8"
         title="Close the file without saving it"
-        onClick={() => discardAwaited(tab)}
+        onClick={() => discardAwaited(page, tab)}
         data-testid="discard-awaited"
       >
         Discard

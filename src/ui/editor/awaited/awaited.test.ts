@@ -1,22 +1,32 @@
 // @vitest-environment jsdom
 import { beforeEach, expect, it, vi } from 'vitest'
-import { useTabs } from '../tabs/tabs'
-import { discardAwaited, fileTexts, saveAwaited, showAwaited } from './awaited'
+import type { Page } from '../../session/owners/page'
+import { pageFixture } from '../../session/session-fixture'
+import { tabsStore } from '../tabs/tabs'
+import { discardAwaited, fileTabs, saveAwaited, showAwaited, userFileTabs } from './awaited'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 const onEnd = vi.fn()
-const names = () => useTabs.getState().tabs.map(({ name }) => name)
+const names = () =>
+  tabsStore(page)
+    .getState()
+    .tabs.map(({ name }) => name)
 const currentTab = () => {
-  const { tabs, active } = useTabs.getState()
+  const { tabs, active } = tabsStore(page).getState()
   return tabs.find(({ id }) => id === active)!
 }
-const type = (text: string) => useTabs.getState().edit(currentTab().id, { text })
+const type = (text: string) => tabsStore(page).getState().edit(currentTab().id, { text })
 const open = (name: string, text: string, isFile: boolean) =>
-  showAwaited({ name, text, isFile, command: `vi ${name}`, onEnd })
+  showAwaited(page, { name, text, isFile, command: `vi ${name}`, onEnd })
 
 beforeEach(() => {
   onEnd.mockClear()
-  for (const { id, name } of useTabs.getState().tabs) {
-    if (name !== 'web.yaml') useTabs.getState().close(id)
+  for (const { id, name } of tabsStore(page).getState().tabs) {
+    if (name !== 'web.yaml') tabsStore(page).getState().close(id)
   }
 })
 
@@ -24,32 +34,32 @@ it('returns the saved text to the command and closes its temporary tab', () => {
   open('kubectl-edit-1.yaml', 'a: 1', false)
   expect(currentTab().name).toBe('kubectl-edit-1.yaml')
   type('a: 2')
-  saveAwaited(currentTab().id)
+  saveAwaited(page, currentTab().id)
   expect(onEnd.mock.calls).toEqual([['a: 2']])
   expect(names()).toEqual(['web.yaml'])
 })
 
 it('keeps the tab of a file open and restores its text on discard', () => {
-  useTabs.getState().open('tea.yaml', 'a: 1')
+  tabsStore(page).getState().open('tea.yaml', 'a: 1')
   open('tea.yaml', 'a: 1', true)
   type('a: 2')
   // A tab with unsaved edits is left out of the workstation's files.
-  expect(fileTexts.all().map(({ name }) => name)).toEqual(['web.yaml'])
-  discardAwaited(currentTab().id)
+  expect(fileTabs(page).map(({ name }) => name)).toEqual(['web.yaml'])
+  discardAwaited(page, currentTab().id)
   expect(onEnd.mock.calls).toEqual([[undefined]])
-  expect(fileTexts.all().at(-1)).toMatchObject({ name: 'tea.yaml', text: 'a: 1' })
+  expect(fileTabs(page).at(-1)).toMatchObject({ name: 'tea.yaml', text: 'a: 1' })
 })
 
 it("keeps a lesson's solutions out of the workstation and of links", () => {
-  useTabs.getState().open('mine.md', '# Mine\n\n### Start: single\n')
-  useTabs.getState().open('notes.md', '# Notes\n')
-  expect(fileTexts.all().map(({ name }) => name)).toEqual(['web.yaml', 'notes.md'])
-  expect(fileTexts.withUserContent().map(({ name }) => name)).not.toContain('mine.md')
+  tabsStore(page).getState().open('mine.md', '# Mine\n\n### Start: single\n')
+  tabsStore(page).getState().open('notes.md', '# Notes\n')
+  expect(fileTabs(page).map(({ name }) => name)).toEqual(['web.yaml', 'notes.md'])
+  expect(userFileTabs(page).map(({ name }) => name)).not.toContain('mine.md')
 })
 
 it('treats closing the tab as a discard', () => {
   open('new.yaml', '', true)
-  useTabs.getState().close(currentTab().id)
+  tabsStore(page).getState().close(currentTab().id)
   expect(onEnd.mock.calls).toEqual([[undefined]])
 })
 

@@ -1,14 +1,15 @@
 // Lets the page's editor act as `$EDITOR` for terminal commands such as `vi` and `kubectl edit`.
 
 import { digestOf } from '../../../lab/charts'
-import { pageStore } from '../../base/stores'
-import type { AwaitedText } from '../../commands/editor-registry'
-import { useLessonTab } from '../../session/lesson-tab'
-import { useUi } from '../../session/ui-state'
+import { lessonTabStore } from '../../session/lesson-tab'
+import type { AwaitedText } from '../../session/owners/features'
+import type { Page } from '../../session/owners/page'
+import { pageStore } from '../../session/owners/stores'
+import { notify } from '../../session/ui-state'
 import { controllerNames, isScriptName } from '../controller/names'
 import { requestEditorAction } from '../editor-commands'
 import { removeStoredTab, START_CURSOR, type Tab } from '../tabs/tab-storage'
-import { activeTab, findTab, hasUserContent, TABS_MAX, useTabs } from '../tabs/tabs'
+import { activeTab, findTab, hasUserContent, TABS_MAX, tabsStore } from '../tabs/tabs'
 import { hasLessonStart } from '../text/text-kind'
 
 /** An editor tab that a terminal command is waiting for the user to save or discard. */
@@ -22,32 +23,36 @@ export interface AwaitedTab extends AwaitedText {
   readonly previousTab: string
 }
 
-export const useAwaited = pageStore<{ readonly awaited: readonly AwaitedTab[] }>(() => ({
-  awaited: [],
-}))
+export const awaitedStore = pageStore<{ readonly awaited: readonly AwaitedTab[] }>(
+  () => ({ awaited: [] }),
+  (_store, page) => tabsStore(page).subscribe(() => discardClosed(page)),
+)
+export const useAwaited = awaitedStore.use
 
-export const awaitedIn = (tab: string): AwaitedTab | undefined =>
-  useAwaited.getState().awaited.find((awaitedTab) => awaitedTab.tab === tab)
+export const awaitedIn = (page: Page, tab: string): AwaitedTab | undefined =>
+  awaitedStore(page)
+    .getState()
+    .awaited.find((awaitedTab) => awaitedTab.tab === tab)
 
 /** An exam has no tab strip, and each attempt begins without the files of the previous one. */
-const areTabsFiles = (): boolean => useLessonTab.getState().examView !== 'screen'
+const areTabsFiles = (page: Page): boolean => lessonTabStore(page).getState().examView !== 'screen'
 
 /**
  * Opens a terminal command's file in a tab. Returns a function to call if the command stops
  * waiting.
  */
-export function showAwaited(requested: AwaitedText): () => void {
-  const text = { ...requested, isFile: requested.isFile && areTabsFiles() }
-  const tabs = useTabs.getState()
+export function showAwaited(page: Page, requested: AwaitedText): () => void {
+  const text = { ...requested, isFile: requested.isFile && areTabsFiles(page) }
+  const tabs = tabsStore(page).getState()
   const existing = text.isFile ? tabs.tabs.find(({ name }) => name === text.name) : undefined
   if (!existing && tabs.tabs.length >= TABS_MAX) {
-    useUi.getState().notify(`Close a tab to open ${text.name}.`, 'bad')
+    notify(page, `Close a tab to open ${text.name}.`, 'bad')
     text.onEnd(undefined)
     return () => {}
   }
   if (existing) tabs.write(text.name, text.text)
   else tabs.open(text.name, text.text)
-  const tab = existing ? findTab(text.name)! : activeTab(useTabs.getState())
+  const tab = existing ? findTab(page, text.name)! : activeTab(tabsStore(page).getState())
   const { line, ...rest } = text
   // The editor reads the stored cursor only when it switches tabs. If the tab is already active,
   // pass the line with the focus request instead.
@@ -56,93 +61,107 @@ export function showAwaited(requested: AwaitedText): () => void {
   tabs.show(tab.id)
   // Remove a temporary file from browser storage, so that it doesn't outlive its command unless the
   // user edits it.
-  if (!text.isFile) removeStoredTab(tab.id)
+  if (!text.isFile) removeStoredTab(page, tab.id)
   const before = existing ? { before: text.text } : {}
   const added = { ...rest, ...goTo, ...before, tab: tab.id, previousTab: tabs.active }
-  useAwaited.setState(({ awaited }) => ({ awaited: [...awaited, added] }))
-  requestEditorAction('focus')
+  awaitedStore(page).setState(({ awaited }) => ({ awaited: [...awaited, added] }))
+  requestEditorAction(page, 'focus')
   return () => {
-    if (awaitedIn(tab.id)) revertTab(added)
+    if (awaitedIn(page, tab.id)) revertTab(page, added)
   }
 }
 
 /** Returns the tab's current text to the waiting command, which then resumes. */
-export function saveAwaited(id: string): void {
-  const awaited = awaitedIn(id)
+export function saveAwaited(page: Page, id: string): void {
+  const awaited = awaitedIn(page, id)
   if (!awaited) return
-  const { text, chart, app } = useTabs.getState().tabs.find((tab) => tab.id === id) as Tab
-  if (chart || app) useTabs.getState().link(id, { chart, app }, digestOf(text))
-  stopAwaiting(awaited)
-  if (!awaited.isFile) closeAndGoBack(awaited)
+  const { text, chart, app } = tabsStore(page)
+    .getState()
+    .tabs.find((tab) => tab.id === id) as Tab
+  if (chart || app) tabsStore(page).getState().link(id, { chart, app }, digestOf(text))
+  stopAwaiting(page, awaited)
+  if (!awaited.isFile) closeAndGoBack(page, awaited)
   awaited.onEnd(text)
 }
 
 /** Protects the tab's current text from a later discard. The command keeps waiting. */
-export function writeAwaited(id: string): void {
-  const { text } = useTabs.getState().tabs.find((tab) => tab.id === id) as Tab
+export function writeAwaited(page: Page, id: string): void {
+  const { text } = tabsStore(page)
+    .getState()
+    .tabs.find((tab) => tab.id === id) as Tab
   const withText = (tab: AwaitedTab) => ({
     ...tab,
     written: text,
     ...(tab.isFile && { before: text }),
   })
-  useAwaited.setState(({ awaited }) => ({
+  awaitedStore(page).setState(({ awaited }) => ({
     awaited: awaited.map((tab) => (tab.tab === id ? withText(tab) : tab)),
   }))
 }
 
 /** Discards the tab's edits since it was opened or written. The waiting command resumes. */
-export function discardAwaited(id: string): void {
-  const awaited = awaitedIn(id)
+export function discardAwaited(page: Page, id: string): void {
+  const awaited = awaitedIn(page, id)
   if (!awaited) return
-  revertTab(awaited)
+  revertTab(page, awaited)
   awaited.onEnd(awaited.written)
 }
 
-function revertTab(awaited: AwaitedTab): void {
-  stopAwaiting(awaited)
-  if (awaited.before === undefined) closeAndGoBack(awaited)
-  else useTabs.getState().write(awaited.name, awaited.before)
+function revertTab(page: Page, awaited: AwaitedTab): void {
+  stopAwaiting(page, awaited)
+  if (awaited.before === undefined) closeAndGoBack(page, awaited)
+  else tabsStore(page).getState().write(awaited.name, awaited.before)
 }
 
-function stopAwaiting({ tab }: AwaitedTab): void {
-  useAwaited.setState(({ awaited }) => ({
+function stopAwaiting(page: Page, { tab }: AwaitedTab): void {
+  awaitedStore(page).setState(({ awaited }) => ({
     awaited: awaited.filter((awaitedTab) => awaitedTab.tab !== tab),
   }))
 }
 
-function closeAndGoBack({ tab, previousTab }: AwaitedTab): void {
-  const { active, close, show } = useTabs.getState()
+function closeAndGoBack(page: Page, { tab, previousTab }: AwaitedTab): void {
+  const { active, close, show } = tabsStore(page).getState()
   close(tab)
-  if (active === tab && useTabs.getState().tabs.some(({ id }) => id === previousTab))
+  if (
+    active === tab &&
+    tabsStore(page)
+      .getState()
+      .tabs.some(({ id }) => id === previousTab)
+  )
     show(previousTab)
 }
 
-// Closing a tab that a command is waiting for counts as a discard.
-useTabs.subscribe(({ tabs }) => {
-  for (const awaited of useAwaited.getState().awaited) {
+/** Closing a tab that a command is waiting for counts as a discard. */
+function discardClosed(page: Page): void {
+  const { tabs } = tabsStore(page).getState()
+  for (const awaited of awaitedStore(page).getState().awaited) {
     if (tabs.some(({ id }) => id === awaited.tab)) continue
-    stopAwaiting(awaited)
+    stopAwaiting(page, awaited)
     awaited.onEnd(awaited.written)
   }
-})
+}
 
 /**
  * The tabs that appear as files on the user's workstation. A tab that a command is waiting for is
  * left out, because its edits are not saved yet. So is a lesson, because its solutions would get into
  * the run, and so into links.
  */
-export const fileTexts = {
-  all: (): readonly Tab[] =>
-    useTabs
-      .getState()
-      .tabs.filter(({ id, text }) => areTabsFiles() && !awaitedIn(id) && !hasLessonStart(text)),
-  withUserContent: (): readonly Tab[] =>
-    fileTexts.all().filter((tab) => hasUserContent(tab) || hasRunAsController(tab)),
-  write: (name: string, text: string): void => {
-    const isOpen = useAwaited.getState().awaited.some((tab) => tab.isFile && tab.name === name)
-    if (!isOpen && areTabsFiles()) useTabs.getState().write(name, text)
-  },
+export function fileTabs(page: Page): readonly Tab[] {
+  const { tabs } = tabsStore(page).getState()
+  return tabs.filter(
+    ({ id, text }) => areTabsFiles(page) && !awaitedIn(page, id) && !hasLessonStart(text),
+  )
 }
 
-const hasRunAsController = ({ name }: Tab): boolean =>
-  isScriptName(name) && findTab(controllerNames(name).manifest) !== undefined
+export function userFileTabs(page: Page): readonly Tab[] {
+  return fileTabs(page).filter((tab) => hasUserContent(tab) || hasRunAsController(page, tab))
+}
+
+export function writeFileTab(page: Page, name: string, text: string): void {
+  const { awaited } = awaitedStore(page).getState()
+  const isOpen = awaited.some((tab) => tab.isFile && tab.name === name)
+  if (!isOpen && areTabsFiles(page)) tabsStore(page).getState().write(name, text)
+}
+
+const hasRunAsController = (page: Page, { name }: Tab): boolean =>
+  isScriptName(name) && findTab(page, controllerNames(name).manifest) !== undefined

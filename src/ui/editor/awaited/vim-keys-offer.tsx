@@ -1,12 +1,14 @@
 import { Toggle } from '../../base/toggle'
-import { useView } from '../../session/view-settings'
+import { usePage } from '../../session/owners/contexts'
+import { useView, viewStore } from '../../session/view-settings'
 import { requestEditorAction } from '../editor-commands'
 
 export default function VimKeysOffer() {
+  const page = usePage()
   const isOn = useView((view) => view.vimKeys)
   const onChange = (vimKeys: boolean) => {
-    useView.getState().set({ vimKeys })
-    requestEditorAction('focus')
+    viewStore(page).getState().set({ vimKeys })
+    requestEditorAction(page, 'focus')
   }
   return (
     <div className="mt-1.5 flex flex-wrap items-center gap-x-3">

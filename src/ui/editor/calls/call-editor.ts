@@ -1,44 +1,52 @@
 // Writes a workload's calls into its manifest, and finds the lines that calls came from.
 import type { KubeObject } from '../../../api/object'
 import { callsAnnotation } from '../../../lab/calls/annotation'
-import { useActionDialog } from '../../commands/dialog-state'
-import type { CallEditor } from '../../commands/editor-registry'
+import { setDialog } from '../../commands/dialog-state'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { notifyDone } from '../../commands/undo-history'
-import { annotationAfter, type CallEdit } from '../../kinds/graph/call-edit'
+import { annotationAfter } from '../../kinds/graph/call-edit'
 import { annotationPath, standInsOf } from '../../kinds/graph/calls'
 import { plannedIndex } from '../../kinds/graph/planned-objects'
 import { graphOf } from '../../kinds/graph/source'
 import { editorLinkOf } from '../../session/editor-link'
+import type { CallEdit, CallOrigin } from '../../session/owners/features'
+import type { Page } from '../../session/owners/page'
+import { perPage } from '../../session/owners/stores'
 import type { Session } from '../../session/session'
-import { useUi } from '../../session/ui-state'
-import { activeTab, findTab, useTabs } from '../tabs/tabs'
+import { notify } from '../../session/ui-state'
+import { activeTab, findTab, tabsStore } from '../tabs/tabs'
 import { draftsIn, type FoundManifest, findManifest, showFile } from './find-manifest'
 
-const client = new ManifestClient()
-let latest: Promise<unknown> = Promise.resolve()
+const queueOf = perPage(() => ({
+  client: new ManifestClient(),
+  latest: Promise.resolve<unknown>(0),
+}))
 
-/** Runs one task at a time, because each edit builds on the last, and `client` holds one text. */
-function enqueue<T>(task: () => Promise<T>): Promise<T> {
-  const result = latest.then(task, task)
-  latest = result
+/** Runs one task at a time, because each edit builds on the last, and the client holds one text. */
+function enqueue<T>(page: Page, task: () => Promise<T>): Promise<T> {
+  const queue = queueOf(page)
+  const result = queue.latest.then(task, task)
+  queue.latest = result
   return result
 }
 
-export const callEditor: CallEditor = {
-  editCall: (session, edit) => enqueue(() => editCall(session, edit)),
-  findOrigin: (session, { id, path }) =>
-    enqueue(async () => {
-      const { file, draft } = (await findManifest(session, client, id)) ?? {}
-      if (!file || !draft?.place) return undefined
-      const [range] = await client.locate([
-        { ...draft.place, path: [...draft.place.path, ...path] },
-      ])
-      return range && (async () => (await showFile(session, file.path))?.goTo(range))
-    }),
+export function editCall(session: Session, edit: CallEdit): Promise<void> {
+  return enqueue(session.page, () => writeCall(session, edit))
 }
 
-async function editCall(session: Session, edit: CallEdit): Promise<void> {
+export function findOrigin(session: Session, { id, path }: CallOrigin) {
+  const { client } = queueOf(session.page)
+  return enqueue(session.page, async () => {
+    const { file, draft } = (await findManifest(session, client, id)) ?? {}
+    if (!file || !draft?.place) return undefined
+    const [range] = await client.locate([{ ...draft.place, path: [...draft.place.path, ...path] }])
+    return range && (async () => (await showFile(session, file.path))?.goTo(range))
+  })
+}
+
+async function writeCall(session: Session, edit: CallEdit): Promise<void> {
+  const { page } = session
+  const { client } = queueOf(session.page)
   const { declared, objects } = graphOf(session)
   const node = declared.get().nodes.find(({ id }) => id === edit.from)
   const found = node?.release ? undefined : await findManifest(session, client, edit.from)
@@ -48,7 +56,7 @@ async function editCall(session: Session, edit: CallEdit): Promise<void> {
   const workload = index.entries.get(edit.from)?.object
   if (!workload) return
   const result = annotationAfter(workload, edit, index)
-  if ('error' in result) return useUi.getState().notify(result.error, 'bad')
+  if ('error' in result) return notify(page, result.error, 'bad')
   const { value } = result
   const path = annotationPath(workload)
   const { document = 0, path: item = [] } = manifest?.draft.place ?? {}
@@ -56,18 +64,19 @@ async function editCall(session: Session, edit: CallEdit): Promise<void> {
   const after = manifest && (await client.setField(manifest.file.text, field, value))
   if (!manifest || after === undefined) {
     const isChart =
-      node?.release || (node?.presence === 'draft' && activeTab(useTabs.getState()).chart)
+      node?.release ||
+      (node?.presence === 'draft' && activeTab(tabsStore(session.page).getState()).chart)
     const advice = manifest ? ADVICE.shared : isChart ? ADVICE.chart : ADVICE.other
     const keys = path.map((key, depth) => `${'  '.repeat(depth)}${key}:`)
     const text = `${keys.join('\n')} ${JSON.stringify(value)}\n`
     const { name } = workload.metadata
-    return useActionDialog.getState().setDialog({ kind: 'annotation', name, advice, text })
+    return setDialog(page, { kind: 'annotation', name, advice, text })
   }
   const { path: file, text: before } = manifest.file
   if (!(await replaceText(session, file, [before, after]))) return
   const undo = async () => {
-    if (!(await enqueue(() => replaceText(session, file, [after, before])))) return
-    useUi.getState().notify(`Restored ${callsAnnotation} in ${file}.`)
+    if (!(await enqueue(session.page, () => replaceText(session, file, [after, before])))) return
+    notify(page, `Restored ${callsAnnotation} in ${file}.`)
   }
   const effect = node?.presence === 'live' ? effectOf(workload) : 'It takes effect at Apply.'
   const text = `${summaryOf(edit, workload)} ${effect}`
@@ -84,6 +93,7 @@ const ADVICE = {
 
 /** Returns the objects that Apply would send. Without a manifest, they are the editor's drafts. */
 async function plannedObjects(session: Session, manifest: FoundManifest | undefined) {
+  const { client } = queueOf(session.page)
   const drafts = manifest ? [] : [...editorLinkOf(session).drafts.get()]
   for (const file of manifest?.files ?? []) drafts.push(...(await draftsIn(session, client, file)))
   return drafts.map(({ object }) => object)
@@ -98,14 +108,12 @@ async function replaceText(
   const editor = await showFile(session, file)
   if (!editor) return false
   if (withLf(editor.text()) !== withLf(before)) {
-    useUi
-      .getState()
-      .notify(`${file} has changed meanwhile, so its annotation stays as it is.`, 'bad')
+    notify(session.page, `${file} has changed meanwhile, so its annotation stays as it is.`, 'bad')
     return false
   }
   editor.replace(after)
   // The editor has turned any CRLF into LF.
-  useTabs.getState().edit(findTab(file)!.id, { text: after })
+  tabsStore(session.page).getState().edit(findTab(session.page, file)!.id, { text: after })
   const lines = before.split('\n')
   const line = after.split('\n').findIndex((text, at) => text !== lines[at]) + 1
   if (line > 0) editor.reveal({ first: line, last: line })

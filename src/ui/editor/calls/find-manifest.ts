@@ -6,12 +6,12 @@ import type { Session } from '../../session/session'
 import { awaitedIn } from '../awaited/awaited'
 import { sourceOf } from '../chart/chart-actions'
 import { openChartFile } from '../chart/chart-tabs'
-import { useCharts } from '../chart/charts'
+import { chartsStore } from '../chart/charts'
 import { readDrafts } from '../drafts/read-drafts'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { editorAt } from '../shown-editor'
 import type { Tab } from '../tabs/tab-storage'
-import { activeTab, findTab, useTabs } from '../tabs/tabs'
+import { activeTab, findTab, tabsStore } from '../tabs/tabs'
 import type { TextEditor } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
 
@@ -40,7 +40,7 @@ export async function findManifest(
   client: ManifestClient,
   id: string,
 ): Promise<FoundManifest | undefined> {
-  const state = useTabs.getState()
+  const state = tabsStore(session.page).getState()
   const name = id.slice(id.indexOf('/') + 1)
   // The picture shows the active tab's drafts, even if another tab has an object of the same name.
   const isDrawn = editorLinkOf(session)
@@ -60,12 +60,12 @@ export async function findManifest(
 }
 
 /** Returns the manifests of a tab, or of the app in a directory. A kustomization has none. */
-async function filesOf({ engine }: Session, unit: Tab | string): Promise<readonly File[]> {
+async function filesOf({ page, engine }: Session, unit: Tab | string): Promise<readonly File[]> {
   if (typeof unit !== 'string') {
-    const isManifest = textKind(unit) === 'manifest' && !awaitedIn(unit.id)
+    const isManifest = textKind(unit) === 'manifest' && !awaitedIn(page, unit.id)
     return isManifest ? [{ path: unit.name, text: unit.text }] : []
   }
-  const found = await engine.lab.inspect({ kind: 'appManifests', ...sourceOf(unit) })
+  const found = await engine.lab.inspect({ kind: 'appManifests', ...sourceOf(page, unit) })
   return found?.kind === 'appManifests' && found.target.kind !== 'kustomization'
     ? found.sources
     : []
@@ -73,7 +73,9 @@ async function filesOf({ engine }: Session, unit: Tab | string): Promise<readonl
 
 /** Shows a file in the editor. Undefined, after a notice, if it can't be opened. */
 export async function showFile(session: Session, path: string): Promise<TextEditor | undefined> {
-  if (!findTab(path)) await openChartFile(session, useCharts.getState().charts ?? [], path)
-  const tab = findTab(path)
-  return tab && editorAt(tab.id)
+  const { page } = session
+  if (!findTab(page, path))
+    await openChartFile(session, chartsStore(session.page.run).getState().charts ?? [], path)
+  const tab = findTab(page, path)
+  return tab && editorAt(page, tab.id)
 }

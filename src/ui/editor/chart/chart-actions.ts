@@ -3,16 +3,17 @@ import { fromByteArray, textOf, toByteArray } from '../../../std/bytes'
 import { formatCommandLine } from '../../../std/command-line'
 import { downloadBlob } from '../../base/download'
 import { findIdleShell, waitForKeyboard } from '../../commands/shell/shell-keyboard'
-import { useShell } from '../../commands/shell/shell-state'
+import { shellStore } from '../../commands/shell/shell-state'
 import { lastApplyOf } from '../../session/last-apply'
+import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { notify } from '../../session/ui-state'
 import { directoryOf } from '../tabs/tab-storage'
-import { activeTab, isUnsaved, useTabs } from '../tabs/tabs'
+import { activeTab, isUnsaved, tabsStore } from '../tabs/tabs'
 
 /** The directory of a chart or an app, with its unsaved tabs. */
-export function sourceOf(chart: string): ChartSource {
-  const unsaved = useTabs
+export function sourceOf(page: Page, chart: string): ChartSource {
+  const unsaved = tabsStore(page)
     .getState()
     .tabs.filter((tab) => directoryOf(tab) === chart && isUnsaved(tab))
   return { chart, edits: unsaved.map(({ name, text }) => ({ path: name, text })) }
@@ -20,11 +21,11 @@ export function sourceOf(chart: string): ChartSource {
 
 /** Renders the chart for the active tab. Undefined if the engine has stopped. */
 export async function previewChart(
-  { engine }: Session,
+  { page, engine }: Session,
   chart: string,
 ): Promise<ChartPreview | undefined> {
-  const { name: file } = activeTab(useTabs.getState())
-  const request = { kind: 'chartPreview', ...sourceOf(chart), file } as const
+  const { name: file } = activeTab(tabsStore(page).getState())
+  const request = { kind: 'chartPreview', ...sourceOf(page, chart), file } as const
   const found = await engine.lab.inspect(request).catch(() => undefined)
   if (found?.kind === 'helmFailure') return { kind: 'chartPreview', error: found }
   return found?.kind === 'chartPreview' ? found : undefined
@@ -50,7 +51,10 @@ export function helmLine(
 export async function installChart(session: Session, chart: string): Promise<void> {
   const preview = await previewChart(session, chart)
   if (!preview) return
-  const keyboard = await waitForKeyboard(useShell.getState().showWithoutFocus(findIdleShell()))
+  const keyboard = await waitForKeyboard(
+    session,
+    shellStore(session).getState().showWithoutFocus(findIdleShell(session)),
+  )
   if (!(await keyboard.waitForPrompt())) return
   let output = ''
   const stopRecording = keyboard.subscribeOutput((bytes) => {
@@ -66,11 +70,11 @@ export async function installChart(session: Session, chart: string): Promise<voi
   lastApplyOf(session).set({ line: helmLine(chart, preview, 'upgrade --install'), errors })
 }
 
-export async function downloadChart({ engine }: Session, chart: string): Promise<void> {
-  const found = await engine.lab.inspect({ kind: 'packChart', ...sourceOf(chart) })
+export async function downloadChart({ page, engine }: Session, chart: string): Promise<void> {
+  const found = await engine.lab.inspect({ kind: 'packChart', ...sourceOf(page, chart) })
   if (found?.kind === 'packChart') {
     downloadBlob(found.name, new Blob([toByteArray(found.data)], { type: 'application/gzip' }))
   } else if (found?.kind === 'helmFailure') {
-    useUi.getState().notify(`Couldn't package ${chart}: ${found.message}`, 'bad')
+    notify(page, `Couldn't package ${chart}: ${found.message}`, 'bad')
   }
 }

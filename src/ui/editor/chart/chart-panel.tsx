@@ -1,16 +1,18 @@
 import { ChevronRight, CircleX, Download, Play } from 'lucide-react'
 import { type RefObject, Suspense, useEffect, useState } from 'react'
-import { tinykeys } from 'tinykeys'
 import type { ChartPreview } from '../../../lab/charts'
 import { lazyComponent } from '../../base/lazy-component'
 import { Tip } from '../../base/tip'
-import { useSession } from '../../session/session'
+import { bindKeys } from '../../commands/keys'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
 import { APPLY_KEYS } from '../editor-footer'
-import { activeTab, findTab, useTabs } from '../tabs/tabs'
+import type { TabsState } from '../tabs/tabs'
+import { activeTab, findTab, tabsStore, useTabs } from '../tabs/tabs'
 import { rangeOfLine, type TextEditor } from '../text/text-editor'
 import { downloadChart, helmLine, installChart, previewChart } from './chart-actions'
 import { openChartFile } from './chart-tabs'
-import { hasChartFile, saveChartTabs, useCharts } from './charts'
+import { chartsStore, hasChartFile, saveChartTabs, useCharts } from './charts'
 import './chart.css'
 
 const RenderedText = lazyComponent(() => import('./rendered-text'))
@@ -25,6 +27,7 @@ interface Props {
 
 /** The rendered manifest and the footer below a chart's file. */
 export default function ChartPanel({ chart, editor, isAwaited }: Props) {
+  const page = usePage()
   const session = useSession()
   const name = useTabs((state) => activeTab(state).name)
   const isMissing = useCharts((state) => state.charts && !hasChartFile(state, name))
@@ -32,21 +35,24 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
   const preview = usePreview(chart)
   const { error, rendered, release, reusedValues = [] } = preview ?? {}
   useEffect(() => {
-    const tab = error?.path && findTab(error.path)
+    const tab = error?.path && findTab(page, error.path)
     if (!tab || !error.line) return
     editor.current?.markErrors(tab.id, [{ range: rangeOfLine(error.line), message: error.message }])
     return () => editor.current?.markErrors(tab.id, [])
   }, [error, editor])
-  useEffect(() => useTabs.subscribe(showRenderedOnEdit), [])
+  useEffect(
+    () => tabsStore(page).subscribe((tabs, before) => showRenderedOnEdit(page, tabs, before)),
+    [],
+  )
   useEffect(() => {
     const save = (event: KeyboardEvent) => {
       event.preventDefault()
       void saveChartTabs(session)
     }
-    return tinykeys(window, { '$mod+KeyS': save })
+    return bindKeys(page, { '$mod+KeyS': save })
   }, [session])
   const goToError = async () => {
-    const { charts = [] } = useCharts.getState()
+    const { charts = [] } = chartsStore(page.run).getState()
     if (!error?.path || !(await openChartFile(session, charts, error.path))) return
     requestAnimationFrame(() => editor.current?.goTo(rangeOfLine(error.line ?? 1)))
   }
@@ -69,7 +75,9 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
           type="button"
           className="chart-heading bg-page"
           aria-expanded={isOpen}
-          onClick={() => useCharts.setState({ section: isOpen ? undefined : 'rendered' })}
+          onClick={() =>
+            chartsStore(page.run).setState({ section: isOpen ? undefined : 'rendered' })
+          }
         >
           <ChevronRight size={14} aria-hidden />
           Rendered{' '}
@@ -144,13 +152,15 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
   )
 }
 
-const showRenderedOnEdit: Parameters<typeof useTabs.subscribe>[0] = (tabs, before) => {
+function showRenderedOnEdit(page: Page, tabs: TabsState, before: TabsState): void {
   const isEdit = tabs.active === before.active && activeTab(tabs).text !== activeTab(before).text
-  if (isEdit && useCharts.getState().section) useCharts.setState({ section: 'rendered' })
+  if (isEdit && chartsStore(page.run).getState().section)
+    chartsStore(page.run).setState({ section: 'rendered' })
 }
 
 /** Renders the chart shortly after each change. While Helm fails, the last output stays. */
 function usePreview(chart: string): ChartPreview | undefined {
+  const page = usePage()
   const session = useSession()
   const [preview, setPreview] = useState<ChartPreview>()
   useEffect(() => {
@@ -165,8 +175,8 @@ function usePreview(chart: string): ChartPreview | undefined {
     }
     void render()
     const subscriptions = [
-      useTabs.subscribe(schedule),
-      useCharts.subscribe(schedule),
+      tabsStore(page).subscribe(schedule),
+      chartsStore(page.run).subscribe(schedule),
       session.cluster.secrets.subscribe(schedule),
     ]
     return () => {

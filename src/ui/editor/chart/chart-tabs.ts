@@ -2,11 +2,11 @@
 // of its file: an unedited tab follows the file, and an edited one is saved before the next command.
 import { digestOf, type HomeChart } from '../../../lab/charts'
 import type { Session } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { notify } from '../../session/ui-state'
 import { awaitedIn } from '../awaited/awaited'
 import { notifyTabLimit } from '../editor-commands'
 import { directoryOf, type TabOwner } from '../tabs/tab-storage'
-import { findTab, isUnsaved, useTabs } from '../tabs/tabs'
+import { findTab, isUnsaved, tabsStore } from '../tabs/tabs'
 
 /** Updates the tabs after the charts have changed from `before` to `charts`. */
 export async function syncChartTabs(
@@ -14,10 +14,12 @@ export async function syncChartTabs(
   charts: readonly HomeChart[],
   before: readonly HomeChart[],
 ): Promise<void> {
-  const { tabs, link, close, write } = useTabs.getState()
+  const { tabs, link, close, write } = tabsStore(session.page).getState()
   const followsFile = (name: string) => {
-    const tab = findTab(name)
-    return tab && directoryOf(tab) !== undefined && !isUnsaved(tab) && !awaitedIn(tab.id)
+    const tab = findTab(session.page, name)
+    return (
+      tab && directoryOf(tab) !== undefined && !isUnsaved(tab) && !awaitedIn(session.page, tab.id)
+    )
   }
   for (const { id, name, origin, chart, app } of tabs) {
     const file = findFile(charts, name)
@@ -53,15 +55,17 @@ export async function openChartFile(
   charts: readonly HomeChart[],
   path: string,
 ): Promise<boolean> {
-  const text = findTab(path)?.text ?? (await readText(session, path))
+  const { page } = session
+  const text = findTab(page, path)?.text ?? (await readText(session, path))
   if (text === undefined) {
-    useUi.getState().notify(`${path} is binary or too large for the editor.`)
+    notify(page, `${path} is binary or too large for the editor.`)
     return false
   }
-  const { open, link } = useTabs.getState()
-  const isNew = !findTab(path)
+  const { open, link } = tabsStore(session.page).getState()
+  const isNew = !findTab(page, path)
   const isOpen = open(path, text)
-  if (!isOpen) notifyTabLimit(path)
-  else if (isNew) link(useTabs.getState().active, findFile(charts, path) ?? {}, digestOf(text))
+  if (!isOpen) notifyTabLimit(page, path)
+  else if (isNew)
+    link(tabsStore(session.page).getState().active, findFile(charts, path) ?? {}, digestOf(text))
   return isOpen
 }

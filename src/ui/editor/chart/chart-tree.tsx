@@ -4,16 +4,17 @@ import { Button } from 'react-aria-components/Button'
 import { type Key, Tree, TreeItem, TreeItemContent } from 'react-aria-components/Tree'
 import type { HomeChart } from '../../../lab/charts'
 import { formatCount } from '../../base/words'
-import { useSession } from '../../session/session'
+import { usePage, useSession } from '../../session/owners/contexts'
 import { requestEditorAction } from '../editor-commands'
 import { directoryOf } from '../tabs/tab-storage'
 import { activeTab, findTab, useTabs } from '../tabs/tabs'
 import { openChartFile } from './chart-tabs'
-import { type LeftOutFile, useCharts } from './charts'
+import { chartsStore, type LeftOutFile, useCharts } from './charts'
 import './chart.css'
 
 /** The charts and apps in the home directory, as a collapsible file tree above the editor. */
 export default function ChartTree() {
+  const page = usePage()
   const session = useSession()
   const { charts = [], section, latest } = useCharts()
   const isTreeOpen = section === 'files'
@@ -22,8 +23,8 @@ export default function ChartTree() {
   const title = apps === 0 ? 'Chart files' : apps === charts.length ? 'App files' : 'Files'
   const openFile = async (path: string) => {
     if (!(await openChartFile(session, charts, path))) return
-    if (findTab(path)?.chart) useCharts.setState({ section: 'rendered' })
-    requestEditorAction('focus')
+    if (findTab(page, path)?.chart) chartsStore(page.run).setState({ section: 'rendered' })
+    requestEditorAction(page, 'focus')
   }
   return (
     <div className="flex max-h-[50%] shrink-0 flex-col border-b border-line">
@@ -32,7 +33,9 @@ export default function ChartTree() {
         className="chart-heading"
         aria-expanded={isTreeOpen}
         title={current || undefined}
-        onClick={() => useCharts.setState({ section: isTreeOpen ? 'rendered' : 'files' })}
+        onClick={() =>
+          chartsStore(page.run).setState({ section: isTreeOpen ? 'rendered' : 'files' })
+        }
         data-testid="chart-files"
       >
         <ChevronRight size={14} aria-hidden />

@@ -1,12 +1,12 @@
 // The part of the chart editor that is always loaded: it detects charts and apps, and saves their tabs.
 import { digestOf, type HomeChart } from '../../../lab/charts'
-import { runStore } from '../../base/stores'
 import { isUp } from '../../session/lab-store'
+import { runStore } from '../../session/owners/stores'
 import type { Session } from '../../session/session'
 import { shareStructure } from '../../session/structural-sharing'
-import { useUi } from '../../session/ui-state'
+import { notify } from '../../session/ui-state'
 import { awaitedIn } from '../awaited/awaited'
-import { activeTab, hasUserContent, isUnsaved, useTabs } from '../tabs/tabs'
+import { activeTab, hasUserContent, isUnsaved, tabsStore } from '../tabs/tabs'
 
 const POLL_INTERVAL_MS = 300
 
@@ -25,39 +25,44 @@ interface ChartsState {
   readonly section: 'files' | 'rendered' | undefined
 }
 
-export const useCharts = runStore<ChartsState>(() => ({ section: 'rendered' }))
+export const chartsStore = runStore<ChartsState>(() => ({ section: 'rendered' }))
+export const useCharts = chartsStore.use
 
 /** Polls the charts in the home directory. Returns the function that stops it. */
 export function watchCharts(session: Session): () => void {
+  const { page } = session
   let before: readonly HomeChart[] | undefined
   let polled = ''
   let isStopped = false
   const refresh = async () => {
     const found = await session.engine.lab.inspect({ kind: 'charts' })
     if (found?.kind !== 'charts' || isStopped) return
-    const { charts: shown, latest } = useCharts.getState()
+    const { charts: shown, latest } = chartsStore(page.run).getState()
     const charts = shareStructure(shown, found.charts) ?? []
     const previous = before ?? charts
     before = charts
-    if (charts !== shown) useCharts.setState({ charts })
+    if (charts !== shown) chartsStore(page.run).setState({ charts })
     if (charts.length + previous.length === 0) return
     const { syncChartTabs, openChartFile } = await import('./chart-tabs')
     await syncChartTabs(session, charts, previous)
-    const tab = activeTab(useTabs.getState())
+    const tab = activeTab(tabsStore(page).getState())
     // The page that opens a link has none of the app's tabs yet.
-    const hasTab = ({ path }: HomeChart) => useTabs.getState().tabs.some(({ app }) => app === path)
+    const hasTab = ({ path }: HomeChart) =>
+      tabsStore(page)
+        .getState()
+        .tabs.some(({ app }) => app === path)
     const added = shown
       ? charts.find(({ path }) => !previous.some((old) => old.path === path))
       : charts.findLast(
           (one) => one.path === latest?.path || (one.app && !hasTab(one) && !hasUserContent(tab)),
         )
-    if (awaitedIn(tab.id)) return
-    if (added || (!shown && !tab.chart)) useCharts.setState({ section: 'files' })
+    if (awaitedIn(page, tab.id)) return
+    if (added || (!shown && !tab.chart)) chartsStore(page.run).setState({ section: 'files' })
     if (added) await openChartFile(session, charts, firstFileOf(added))
   }
   const poll = async () => {
     if (isStopped) return
-    const version = `${session.lab.version} ${useTabs.getState().active}`
+    const version = `${session.lab.version} ${tabsStore(page).getState().active}`
     if (version !== polled && isUp(session.lab.get())) {
       polled = version
       // The engine's `onFailure` reports why it doesn't respond.
@@ -92,15 +97,15 @@ export const hasChartFile = ({ charts = [] }: ChartsState, path: string): boolea
   charts.some(({ files }) => files.some((file) => file.path === path))
 
 /** Writes the edited tabs to the files of their charts and apps. Undefined if there is nothing to write. */
-export function saveChartTabs({ engine }: Session): Promise<unknown> | undefined {
-  const { tabs, link } = useTabs.getState()
+export function saveChartTabs({ page, engine }: Session): Promise<unknown> | undefined {
+  const { tabs, link } = tabsStore(page).getState()
   const writes = tabs
-    .filter((tab) => isUnsaved(tab) && !awaitedIn(tab.id))
-    .filter(({ name }) => hasChartFile(useCharts.getState(), name))
+    .filter((tab) => isUnsaved(tab) && !awaitedIn(page, tab.id))
+    .filter(({ name }) => hasChartFile(chartsStore(page.run).getState(), name))
     .map(async ({ id, name: path, text, chart, app }) => {
       const [result] = await engine.lab.command([{ type: 'writeFile', path, text }]).catch(() => [])
       if (result?.ok) link(id, { chart, app }, digestOf(text))
-      else if (result) useUi.getState().notify(`Couldn't save ${result.error}.`, 'bad')
+      else if (result) notify(page, `Couldn't save ${result.error}.`, 'bad')
     })
   return writes.length > 0 ? Promise.all(writes) : undefined
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
-import { useTypeScale } from '../../base/presenter-mode'
 import { lineDiff } from '../../marks/diff/line-diff'
+import { useTypeScale } from '../../session/view/presenter-mode'
 import { APPEARANCE, typeOptions } from '../monaco/manifest-editor'
 import { monaco, PLAIN_YAML } from '../monaco/monaco'
 

@@ -3,7 +3,7 @@ import { explainDenial, parseAccessDenied, withImplicitGroups } from '../../../a
 import type { ApiResource } from '../../../client/discovery'
 import type { ScriptProblem } from '../../../lab/scripts'
 import { useAll } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { usePage, useSession } from '../../session/owners/contexts'
 import { showFile } from '../tabs/lesson-files'
 import { findTab } from '../tabs/tabs'
 import { rangeOfLine, type TextEditor } from '../text/text-editor'
@@ -79,6 +79,7 @@ function useLineThatNeeds(script: string, permission?: Permission): number | und
 }
 
 function MissingRule({ denial, names }: { readonly denial: Denial } & Pick<ProblemProps, 'names'>) {
+  const page = usePage()
   const objects = useAll(useSession().cluster.policyObjects)
   const { allowedBy } = useMemo(() => explainDenial(objects, denial), [objects, denial])
   if (allowedBy) return <p>This is allowed now. The controller retries after its backoff.</p>
@@ -92,7 +93,7 @@ function MissingRule({ denial, names }: { readonly denial: Denial } & Pick<Probl
     <button
       type="button"
       className="font-semibold underline"
-      onClick={() => showFile(names.manifest)}
+      onClick={() => showFile(page, names.manifest)}
     >
       {names.manifest}
     </button>
@@ -101,7 +102,7 @@ function MissingRule({ denial, names }: { readonly denial: Denial } & Pick<Probl
     <>
       <p>
         Add this rule to the ClusterRole{' '}
-        {findTab(names.manifest) ? <>in {manifestLink}, and apply it</> : names.object}:
+        {findTab(page, names.manifest) ? <>in {manifestLink}, and apply it</> : names.object}:
       </p>
       <pre className="rounded-lg bg-surface px-2 py-1 font-mono whitespace-pre-wrap select-all">
         {`- {apiGroups: ["${group}"], resources: [${resource}], verbs: [${verbs}]}`}

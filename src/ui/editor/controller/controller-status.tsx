@@ -8,9 +8,10 @@ import { isAccessDenied } from '../../commands/access/forbidden-help'
 import { closeUpActions } from '../../commands/close-up-actions'
 import { podView } from '../../kinds/pod/state'
 import { useAll, useObject } from '../../session/hooks'
-import { useInspectorTab } from '../../session/inspector-tab'
-import { useSession } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { inspectorTabStore } from '../../session/inspector-tab'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { select } from '../../session/ui-state'
 import { useInspection } from '../../session/use-inspection'
 import { activeTab, useTabs } from '../tabs/tabs'
 import { ControllerProblem, type ProblemProps } from './controller-problem'
@@ -27,6 +28,7 @@ const STATE_WORDS: Record<ScriptReport['state'], string> = {
 
 /** The state of the active tab's controller. Renders nothing until its Deployment exists. */
 export default function ControllerStatus({ editor }: Pick<ProblemProps, 'editor'>) {
+  const page = usePage()
   const session = useSession()
   const { name, text } = useTabs(activeTab)
   const names = controllerNames(name)
@@ -58,7 +60,7 @@ export default function ControllerStatus({ editor }: Pick<ProblemProps, 'editor'
           )}
         </p>
         {pod && (
-          <button type="button" className={LINK} onClick={() => showLogs(pod)}>
+          <button type="button" className={LINK} onClick={() => showLogs(page, pod)}>
             Logs
           </button>
         )}
@@ -106,7 +108,7 @@ function describeState({ spec }: Deployment, pod?: Pod, report?: ScriptReport): 
   return state === 'ready' ? STATE_WORDS[report?.state ?? 'starting'] : word
 }
 
-function showLogs(pod: Pod): void {
-  useInspectorTab.getState().show('logs')
-  useUi.getState().select({ kind: 'pod', key: keyOf(pod) })
+function showLogs(page: Page, pod: Pod): void {
+  inspectorTabStore(page.shown).getState().show('logs')
+  select(page, { kind: 'pod', key: keyOf(pod) })
 }

@@ -6,13 +6,14 @@ import { CLUSTERROLES, DEPLOYMENTS } from '../../../api/resources'
 import { type ApiResource, findResource } from '../../../client/discovery'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { isSuccess } from '../../commands/requests'
+import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/session'
 import type { Message } from '../run/message'
 import { parseManifestObjects } from '../run/objects'
 import { submit } from '../run/submit'
 import type { SetOutcome } from '../run/use-outcomes'
 import type { Tab } from '../tabs/tab-storage'
-import { findTab, TABS_MAX, useTabs } from '../tabs/tabs'
+import { findTab, TABS_MAX, tabsStore } from '../tabs/tabs'
 import { rangeOfLine } from '../text/text-editor'
 import { discover } from './discover'
 import { controllerManifest } from './manifest'
@@ -41,7 +42,7 @@ export async function runController(context: RunContext, tab: Tab): Promise<read
   }
   const liveDeployment = await readLive<Deployment>(session, DEPLOYMENTS, names.object)
   const liveRole = await readLive<ClusterRole>(session, CLUSTERROLES, names.object)
-  const example = liveDeployment ? undefined : exampleManifestOf(tab)
+  const example = liveDeployment ? undefined : exampleManifestOf(session.page, tab)
   const exampleErrors = example ? await applyTab(context, example) : []
   if (exampleErrors.length > 0) return exampleErrors
   const served = await discover(session.engine.transport)
@@ -49,7 +50,7 @@ export async function runController(context: RunContext, tab: Tab): Promise<read
   const missing = missingResources(script, served)
   if (missing.length > 0 || signal.aborted) return missing
 
-  const existing = findTab(names.manifest)
+  const existing = findTab(session.page, names.manifest)
   const previous = existing?.text.trim() ? existing.text : undefined
   const parsed = previous && (await parseManifestObjects(client, previous))
   if (existing && parsed && !parsed.ok) return report(context, existing, parsed.messages)
@@ -59,8 +60,8 @@ export async function runController(context: RunContext, tab: Tab): Promise<read
       `${names.manifest} lacks the ConfigMap or Deployment ${names.object}. Rename or close that tab to get a new one.`,
     )
   }
-  useTabs.getState().writeBeside(tab.id, names.manifest, text)
-  const written = findTab(names.manifest)
+  tabsStore(session.page).getState().writeBeside(tab.id, names.manifest, text)
+  const written = findTab(session.page, names.manifest)
   if (!written) return failure(`${TABS_MAX} tabs are open. Close one for ${names.manifest}.`)
   const errors = await applyTab(context, written)
   if (errors.length > 0 || signal.aborted) return errors
@@ -70,8 +71,8 @@ export async function runController(context: RunContext, tab: Tab): Promise<read
 }
 
 /** The tab with the objects that an example's script acts on. Undefined for any other script. */
-const exampleManifestOf = ({ watch }: Tab): Tab | undefined =>
-  useTabs
+const exampleManifestOf = (page: Page, { watch }: Tab): Tab | undefined =>
+  tabsStore(page)
     .getState()
     .tabs.findLast((tab) => watch && tab.watch === watch && tab.name.endsWith('.yaml'))
 

@@ -28,13 +28,19 @@ export function directoryDrafts(session: Session, read: ReadText) {
   return async ({ name, text, chart, app }: Tab): Promise<readonly Draft[] | undefined> => {
     if (chart) {
       const file = name.includes('/templates/') ? '' : name
-      const preview = await lab.inspect({ kind: 'chartPreview', ...sourceOf(chart), file })
+      const preview = await lab.inspect({
+        kind: 'chartPreview',
+        ...sourceOf(session.page, chart),
+        file,
+      })
       // An installed chart's objects are live. Hooks and tests don't stay in the cluster.
       if (preview?.kind !== 'chartPreview' || preview.release?.isUpgrade) return []
       const documents = preview.rendered?.text.split(/^---\n/m) ?? []
       return readAll(documents.filter((document) => !document.includes('helm.sh/hook')))
     }
-    const found = app ? await lab.inspect({ kind: 'appManifests', ...sourceOf(app) }) : undefined
+    const found = app
+      ? await lab.inspect({ kind: 'appManifests', ...sourceOf(session.page, app) })
+      : undefined
     if (found?.kind !== 'appManifests') return undefined
     if (found.built) return readAll(found.built.map((object) => JSON.stringify(object)))
     if (found.target.kind === 'kustomization') return []

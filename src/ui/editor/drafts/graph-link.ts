@@ -8,13 +8,16 @@ import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { graphOf } from '../../kinds/graph/source'
 import { type Draft, editorLinkOf } from '../../session/editor-link'
 import { useValue } from '../../session/hooks'
-import { type Session, useSession } from '../../session/session'
-import { hidesExplanations } from '../../session/spoilers'
-import { type Subject, sameSubject, useUi } from '../../session/ui-state'
-import { useCharts } from '../chart/charts'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Session } from '../../session/session'
+import { hidesExplanations, spoilersOf } from '../../session/spoilers'
+import type { Subject } from '../../session/subject'
+import { sameSubject } from '../../session/subject'
+import { useUi } from '../../session/ui-state'
+import { chartsStore } from '../chart/charts'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { directoryOf, type Tab } from '../tabs/tab-storage'
-import { activeTab, useTabs } from '../tabs/tabs'
+import { activeTab, tabsStore, useTabs } from '../tabs/tabs'
 import type { LineSpan, TextEditor } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
 import { directoryDrafts } from './directory-drafts'
@@ -31,6 +34,7 @@ export default function GraphLink({
 }: {
   readonly editor: RefObject<TextEditor | undefined>
 }) {
+  const page = usePage()
   const session = useSession()
   const subject = useTabs((state) => subjectOf(activeTab(state)))
   const selection = useUi((state) => state.selection)
@@ -45,7 +49,7 @@ export default function GraphLink({
     )
     for (const { object, fieldLines } of drafts) {
       const line = fieldLines?.[annotationPath(object).join('.')]
-      const [message] = line && !hidesExplanations() ? annotationErrors(object) : []
+      const [message] = line && !hidesExplanations(spoilersOf(page)) ? annotationErrors(object) : []
       if (line && message) looseEnds.push({ line, message })
     }
     current.markLines({ looseEnds, selected: selection && linesOf(session, selection) })
@@ -60,6 +64,7 @@ export default function GraphLink({
 
 /** Reads a tab now and shortly after each edit. Returns a function that withdraws its drafts. */
 function publishDrafts(session: Session, subject: string): () => void {
+  const { page } = session
   const { drafts } = editorLinkOf(session)
   // Apply has its own client, because `locate` refers to the text that a client parsed last.
   const client = new ManifestClient()
@@ -75,12 +80,12 @@ function publishDrafts(session: Session, subject: string): () => void {
   }
   const readDirectory = directoryDrafts(session, readText)
   const read = async () => {
-    const current = activeTab(useTabs.getState())
+    const current = activeTab(tabsStore(page).getState())
     if (!isOpen || subjectOf(current) !== subject) return
     const found =
       (await readDirectory(current)) ??
       (textKind(current) === 'manifest' ? await readText(current.text, true) : [])
-    if (isOpen && activeTab(useTabs.getState()).text === current.text) drafts.set(found)
+    if (isOpen && activeTab(tabsStore(page).getState()).text === current.text) drafts.set(found)
   }
   const enqueue = () => {
     // The schema's chunk can fail to load. The next edit retries it.
@@ -92,13 +97,17 @@ function publishDrafts(session: Session, subject: string): () => void {
     timer = setTimeout(enqueue, DEBOUNCE_MS)
   }
   const subscriptions = [
-    useTabs.subscribe((state, before) => {
+    tabsStore(page).subscribe((state, before) => {
       if (state.active !== before.active) previous = []
       if (activeTab(state).text !== activeTab(before).text) schedule()
     }),
-    useCharts.subscribe((state, before) => state.charts !== before.charts && schedule()),
+    chartsStore(page.run).subscribe(
+      (state, before) => state.charts !== before.charts && schedule(),
+    ),
     // Helm stores its releases in Secrets.
-    session.cluster.secrets.subscribe(() => activeTab(useTabs.getState()).chart && schedule()),
+    session.cluster.secrets.subscribe(
+      () => activeTab(tabsStore(page).getState()).chart && schedule(),
+    ),
   ]
   return () => {
     isOpen = false

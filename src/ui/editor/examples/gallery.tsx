@@ -4,11 +4,11 @@ import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import { YamlText } from '../../marks/yaml-text'
-import { useSession } from '../../session/session'
+import { usePage, useSession } from '../../session/owners/contexts'
 import { openExampleTab, requestEditorAction } from '../editor-commands'
-import { type Example, examples, topics } from './'
 import { withWorkersOf } from './example'
 import { HintText } from './hint-text'
+import { type Example, examples, topics } from './index'
 
 interface Props {
   onDone(): void
@@ -19,6 +19,7 @@ interface Props {
  * and Ctrl/Cmd+Enter also applies.
  */
 export default function Gallery({ onDone }: Props) {
+  const page = usePage()
   const [text, setText] = useState('')
   const { lab } = useSession()
   const found = useMemo(() => search(text).map((one) => withWorkersOf(lab.get(), one)), [lab, text])
@@ -35,9 +36,9 @@ export default function Gallery({ onDone }: Props) {
 
   const open = (example: Example, shouldApply: boolean) => {
     onDone()
-    if (!openExampleTab(example)) return
+    if (!openExampleTab(page, example)) return
     // Wait one frame, so that the editor has switched to the new tab before it applies.
-    if (shouldApply) requestAnimationFrame(() => requestEditorAction('apply'))
+    if (shouldApply) requestAnimationFrame(() => requestEditorAction(page, 'apply'))
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const index = selected ? found.indexOf(selected) : -1

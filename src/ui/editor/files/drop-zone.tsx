@@ -1,7 +1,7 @@
 import { FileDown } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { useSession } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { notify } from '../../session/ui-state'
 import type { OpenOthers } from './open-chosen'
 
 /**
@@ -9,6 +9,7 @@ import type { OpenOthers } from './open-chosen'
  * the editor would make the browser navigate to the file.
  */
 export function DropZone({ openOthers }: { readonly openOthers: OpenOthers }) {
+  const page = usePage()
   const session = useSession()
   const [over, setOver] = useState(false)
   useEffect(() => {
@@ -35,7 +36,7 @@ export function DropZone({ openOthers }: { readonly openOthers: OpenOthers }) {
       import('./open-chosen')
         .then(({ openDrop }) => openDrop(session, drop, openOthers))
         .catch((error: unknown) => {
-          useUi.getState().notify(`Couldn't read the files: ${String(error)}`, 'bad')
+          notify(page, `Couldn't read the files: ${String(error)}`, 'bad')
         })
     }
     addEventListener('dragover', onOver, true)

@@ -4,10 +4,10 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import type { LabCommand } from '../../../lab/commands'
 import { lab } from '../../kinds/machine/lab-fixture'
 import { sessionFixture } from '../../session/session-fixture'
-import { useUi } from '../../session/ui-state'
-import { useOpening } from '../app/opening'
-import { useCharts } from '../chart/charts'
-import { findTab, useTabs } from '../tabs/tabs'
+import { uiStore } from '../../session/ui-state'
+import { openingStore } from '../app/opening'
+import { chartsStore } from '../chart/charts'
+import { findTab, tabsStore } from '../tabs/tabs'
 import { openPicked } from './open-chosen'
 import { parseOpenLink } from './open-url'
 
@@ -22,10 +22,10 @@ const engine = {
     },
   },
 }
-const { session } = sessionFixture(lab([]), { engine })
+const { page, session } = sessionFixture(lab([]), { engine })
 const pod = (name: string) => `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}\n`
 const compose = 'services:\n  site:\n    image: nginx:1.27\n'
-const notice = () => useUi.getState().notice?.text
+const notice = () => uiStore(page.run).getState().notice?.text
 
 function file(name: string, content: string | Uint8Array): File {
   const bytes = typeof content === 'string' ? strToU8(content) : content
@@ -48,14 +48,14 @@ it('opens a folder as one app, and lists the other files', async () => {
     file('site/compose.yml', compose),
   ])
   expect(written).toEqual(['site/a.yaml', 'site/.kubarium-app'])
-  expect(useCharts.getState().latest?.leftOut).toEqual([
+  expect(chartsStore(page.run).getState().latest?.leftOut).toEqual([
     { path: 'compose.yml', reason: 'Compose file' },
     { path: 'README.md' },
   ])
 })
 
 it("opens a chart from macOS beside the user's files and tabs", async () => {
-  useTabs.getState().open('taken-2/values.yaml', 'mine')
+  tabsStore(page).getState().open('taken-2/values.yaml', 'mine')
   const chart = {
     '._taken': 'x',
     './taken/Chart.yaml': '',
@@ -70,10 +70,10 @@ it('waits for a choice, and writes nothing after a cancel', async () => {
   const opened = openPicked(session, [
     zip('shop.zip', { 'dev/a.yaml': pod('a'), 'prod/a.yaml': pod('a') }),
   ])
-  await vi.waitUntil(() => useOpening.getState().opening?.choice)
-  useOpening.getState().opening?.cancel()
+  await vi.waitUntil(() => openingStore(page).getState().opening?.choice)
+  openingStore(page).getState().opening?.cancel()
   await opened
-  expect([written, useOpening.getState().opening]).toEqual([[], undefined])
+  expect([written, openingStore(page).getState().opening]).toEqual([[], undefined])
 })
 
 it("keeps a single file and a Dockerfile's files in tabs", async () => {
@@ -83,7 +83,7 @@ it("keeps a single file and a Dockerfile's files in tabs", async () => {
     file('a.yaml', pod('a')),
     file('b.yaml', pod('b')),
   ])
-  expect(['one.yaml', 'Dockerfile', 'b.yaml'].filter((name) => !findTab(name))).toEqual([])
+  expect(['one.yaml', 'Dockerfile', 'b.yaml'].filter((name) => !findTab(page, name))).toEqual([])
   expect(written).toEqual([])
 })
 
@@ -97,7 +97,7 @@ it('names a Compose file, alone or in an archive', async () => {
 it('joins the manifests in one tab for a real cluster', async () => {
   const attached = sessionFixture(lab([]), { engine, capabilities: new Set() }).session
   await openPicked(attached, [zip('real.zip', { 'a.yaml': pod('a'), 'b.yaml': pod('b') })])
-  expect(findTab('real.yaml')?.text).toBe(
+  expect(findTab(attached.page, 'real.yaml')?.text).toBe(
     `# Source: a.yaml\n${pod('a')}---\n# Source: b.yaml\n${pod('b')}`,
   )
   expect(written).toEqual([])

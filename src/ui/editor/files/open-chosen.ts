@@ -28,10 +28,10 @@ export async function openDrop(
   drop: Drop,
   openOthers: OpenOthers,
 ): Promise<void> {
-  if (supplyDroppedFile(drop.files)) return
+  if (supplyDroppedFile(session.page, drop.files)) return
   const files = drop.entries.every(({ isFile }) => isFile)
     ? drop.files
-    : await withProgress(subjectOf(drop.entries), (progress) =>
+    : await withProgress(session.page, subjectOf(drop.entries), (progress) =>
         filesOfEntries(drop.entries, progress),
       )
   if (!files) return
@@ -49,12 +49,12 @@ export function openPicked(session: Session, files: readonly File[]): Promise<vo
 }
 
 async function openChosen(session: Session, files: readonly NamedFile[]): Promise<void> {
-  const isApp = await withProgress(subjectOf(files), (progress) =>
+  const isApp = await withProgress(session.page, subjectOf(files), (progress) =>
     openApp(session, files, progress),
   )
   if (isApp !== false) return
-  showManifest()
-  await openFiles(files.filter(isVisible))
+  showManifest(session.page)
+  await openFiles(session.page, files.filter(isVisible))
 }
 
 const isVisible = ({ name }: NamedFile): boolean => !name.includes('/.')

@@ -1,11 +1,11 @@
 import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
 import { baseName } from '../../../transfer/app/paths'
-import { announce } from '../../base/announce'
 import { readHead, readTextFile } from '../../base/text-file'
-import { isRunText, openIfRun } from '../../commands/editor-registry'
-import { useUi } from '../../session/ui-state'
+import type { Page } from '../../session/owners/page'
+import { notify } from '../../session/ui-state'
+import { announce } from '../../session/view/announce'
 import { focusEditor } from '../editor-commands'
-import { TABS_MAX, useTabs } from '../tabs/tabs'
+import { TABS_MAX, tabsStore } from '../tabs/tabs'
 import { FILE_BYTES_MAX, FILES_MAX, MANIFEST_EXTENSIONS, readableFiles } from './limits'
 
 /**
@@ -32,36 +32,44 @@ interface OpenResult {
  * Opens each file in a tab and notifies the user of failures. Returns the names of the opened
  * files.
  */
-export async function openFiles(files: readonly NamedFile[]): Promise<readonly string[]> {
+export async function openFiles(
+  page: Page,
+  files: readonly NamedFile[],
+): Promise<readonly string[]> {
   const readable = readableFiles(files)
   const skipped = files.length - readable.length
   const results: OpenResult[] = []
   for (const [index, file] of readable.entries()) {
     const result =
-      index < FILES_MAX ? await open(file) : { reason: `only ${FILES_MAX} files open at once` }
+      index < FILES_MAX
+        ? await open(page, file)
+        : { reason: `only ${FILES_MAX} files open at once` }
     results.push({ name: file.name, ...result })
   }
   const opened = results.filter(({ reason }) => reason === undefined)
   const text = describeResults(results, skipped)
   const tone = opened.length < results.length || opened.length === 0 ? 'bad' : 'plain'
   const needsNotice = skipped > 0 || opened.some(({ encoding, isCompose }) => encoding || isCompose)
-  if (files.length > 0 && (tone === 'bad' || needsNotice)) useUi.getState().notify(text, tone)
-  else announce(text)
+  if (files.length > 0 && (tone === 'bad' || needsNotice)) notify(page, text, tone)
+  else announce(page, text)
   return opened.map(({ name }) => name)
 }
 
-async function open(file: NamedFile): Promise<Omit<OpenResult, 'name'>> {
+async function open(page: Page, file: NamedFile): Promise<Omit<OpenResult, 'name'>> {
   // A saved run isn't opened in a tab, so the size limit for tabs doesn't apply to it.
   if (file.size > FILE_BYTES_MAX && !isRunText(await readHead(file, 200))) {
     return { reason: `it's ${megabytes(file.size)}, and the limit is ${megabytes(FILE_BYTES_MAX)}` }
   }
   const decoded = await readTextFile(file)
   if ('reason' in decoded) return decoded
-  if (openIfRun(baseName(file.name), decoded.text)) return {}
-  if (!useTabs.getState().open(baseName(file.name), decoded.text)) {
+  if (isRunText(decoded.text)) {
+    page.features.openRunFile?.(baseName(file.name), decoded.text)
+    return {}
+  }
+  if (!tabsStore(page).getState().open(baseName(file.name), decoded.text)) {
     return { reason: `${TABS_MAX} tabs are already open` }
   }
-  focusEditor()
+  focusEditor(page)
   return { encoding: decoded.encoding, isCompose: isComposeText(decoded.text) }
 }
 
@@ -88,4 +96,9 @@ function formatNames(files: readonly OpenResult[]): string {
   return files
     .map(({ name, encoding }) => (encoding ? `${name} (read as ${encoding})` : name))
     .join(', ')
+}
+
+/** Whether text is a saved run file. The start of the file is enough. */
+function isRunText(text: string): boolean {
+  return /^\s*\{\s*"kubarium"\s*:\s*"run"/.test(text.slice(0, 200))
 }

@@ -1,19 +1,20 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { DialogFrame } from '../../base/dialog-frame'
 import { TextField } from '../../base/fields'
-import { useSession } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { openDialog } from '../../session/ui-state'
 import { openUrl } from './open-url'
 
 /** Asks for a URL, and opens its file in the editor. Closing the dialog aborts the download. */
 export default function OpenUrlDialog() {
+  const page = usePage()
   const session = useSession()
   const [url, setUrl] = useState('')
   const [error, setError] = useState<string>()
   const [isLoading, setIsLoading] = useState(false)
   const download = useRef<AbortController>(undefined)
   useEffect(() => () => download.current?.abort(), [])
-  const close = () => useUi.getState().openDialog(undefined)
+  const close = () => openDialog(page, undefined)
   const submit = async (event: FormEvent) => {
     event.preventDefault()
     if (isLoading) return

@@ -29,7 +29,7 @@ function percentDecoded(text: string): string {
 
 export async function openLink(session: Session, hash: string): Promise<void> {
   const urls = parseOpenLink(hash)
-  await withProgress('the link', async (progress) => {
+  await withProgress(session.page, 'the link', async (progress) => {
     if (urls.length > FILES_MAX)
       throw new OpenError(`It has more than ${FILES_MAX} files. Link to an archive.`)
     const files: File[] = []
@@ -52,7 +52,9 @@ export async function openUrl(
   const file = await download(session, { url, signal, isEntered: true })
   if (signal.aborted) return undefined
   if (typeof file === 'string') return file
-  void withProgress(baseName(file.name), (progress) => openDownloads(session, [file], progress))
+  void withProgress(session.page, baseName(file.name), (progress) =>
+    openDownloads(session, [file], progress),
+  )
   return undefined
 }
 
@@ -85,6 +87,6 @@ async function openDownloads(
     const decoded = decodeText(await file.arrayBuffer())
     if ('reason' in decoded)
       throw new OpenError(`${file.name} wasn't read because ${decoded.reason}.`)
-    openInEditor(baseName(file.name), decoded.text)
+    openInEditor(session.page, baseName(file.name), decoded.text)
   }
 }

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 
 /** Opens the files of `#open=URL`, and removes the fragment so that a reload doesn't ask again. */
 export function useOpenLinks(onLink: () => void): void {

@@ -1,16 +1,18 @@
-import { pageStore } from '../../base/stores'
+import type { Page } from '../../session/owners/page'
+import { pageStore } from '../../session/owners/stores'
 
 /** Whether the YAML worker, which provides completion and validation, failed to start. */
-export const useYamlWorkerStatus = pageStore<{ readonly failed: boolean }>(() => ({
+const yamlWorkerStatusStore = pageStore<{ readonly failed: boolean }>(() => ({
   failed: false,
 }))
+export const useYamlWorkerStatus = yamlWorkerStatusStore.use
 
 /**
  * Records whether the worker fails to start. An error before its first message is fatal; a later
  * error loses only one response.
  */
-export function watchWorkerStart(worker: Worker): void {
-  const fail = () => useYamlWorkerStatus.setState({ failed: true })
+export function watchWorkerStart(page: Page, worker: Worker): void {
+  const fail = () => yamlWorkerStatusStore(page).setState({ failed: true })
   worker.addEventListener('error', fail, { once: true })
   worker.addEventListener('message', () => worker.removeEventListener('error', fail), {
     once: true,

@@ -1,5 +1,6 @@
 import { isFocusedByPointer } from '../../base/modality'
-import type { Theme } from '../../base/theme/theme'
+import type { Page } from '../../session/owners/page'
+import type { Theme } from '../../session/view/theme'
 import type { Tab } from '../tabs/tab-storage'
 import type { TextEditor, TextEditorOptions } from '../text/text-editor'
 import { followVimSetting } from '../vim/vim-setting'
@@ -56,7 +57,7 @@ export function typeOptions(scale: number): monaco.editor.IEditorOptions {
 
 type Editor = monaco.editor.IStandaloneCodeEditor
 
-export function createManifestEditor(options: TextEditorOptions): TextEditor {
+export function createManifestEditor(page: Page, options: TextEditorOptions): TextEditor {
   const { container, tab, onChange, onSelect, onApply, onFormat } = options
   // Monaco scopes its theme colors to this class, and renders its context menu outside the editor
   // element.
@@ -89,7 +90,7 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
     )
     onChange(shown.id, text)
   })
-  followVimSetting(editor, options.statusBar)
+  followVimSetting(page, editor, options.statusBar)
   const lineMarks = editor.createDecorationsCollection()
   return {
     plain: false,

@@ -35,13 +35,14 @@ import { fetchSiteFile } from '../../../site/site-files'
 import { startWorker } from '../../../site/workers'
 import { looksTooDeep } from '../../commands/manifest/depth'
 import { loadSchema } from '../../commands/manifest/kubernetes-schema'
+import type { Page } from '../../session/owners/page'
 import type { Tab } from '../tabs/tab-storage'
 import { textKind } from '../text/text-kind'
 import { watchWorkerStart } from './checks'
 import { kindSnippets, withMatchingKindsFirst, withoutSource } from './completion'
 import { simplifyMarker, withClosestCorrections } from './corrections'
 import { customSchemas } from './custom-schemas'
-import { useEditorDefinitions } from './definitions'
+import { editorDefinitionsStore } from './definitions'
 import editorWorkerUrl from './editor.worker?worker&url'
 import { whenFirstUsed } from './first-use'
 import { type Kind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
@@ -89,10 +90,10 @@ type WebWorkerOptions = {
   readonly host?: object
 }
 
-async function startWorkerFor(label: string): Promise<Worker> {
+async function startWorkerFor(page: Page, label: string): Promise<Worker> {
   if (label !== 'yaml') return startWorker(editorWorkerUrl, 'editor')
   const worker = await startWorker(yamlWorkerUrl, 'yaml')
-  watchWorkerStart(worker)
+  watchWorkerStart(page, worker)
   return worker
 }
 
@@ -101,10 +102,14 @@ async function startWorkerFor(label: string): Promise<Worker> {
  * started the worker itself. The patch also filters monaco-yaml's completions, hovers, quick fixes
  * and markers. The worker starts once `needed` resolves, and requests wait for it.
  */
-function forMonacoYaml(kinds: () => readonly Kind[], needed: Promise<void>): typeof monaco {
+function forMonacoYaml(
+  page: Page,
+  kinds: () => readonly Kind[],
+  needed: Promise<void>,
+): typeof monaco {
   const createWebWorker = ({ label, createData, host }: WebWorkerOptions) => {
     const worker = needed.then(async () => {
-      const started = await startWorkerFor(label ?? 'editor')
+      const started = await startWorkerFor(page, label ?? 'editor')
       started.postMessage('ignore')
       started.postMessage(createData)
       return started
@@ -151,13 +156,15 @@ function showDescriptions(): void {
 let prepared: Promise<void> | undefined
 
 /** Configures Monaco's workers, schema and themes, once per page. */
-export function prepareMonaco(): Promise<void> {
-  prepared ??= prepare()
+export function prepareMonaco(page: Page): Promise<void> {
+  prepared ??= prepare(page)
   return prepared
 }
 
-async function prepare(): Promise<void> {
-  self.MonacoEnvironment = { getWorker: (_module: string, label: string) => startWorkerFor(label) }
+async function prepare(page: Page): Promise<void> {
+  self.MonacoEnvironment = {
+    getWorker: (_module: string, label: string) => startWorkerFor(page, label),
+  }
   // Mutate Monaco's own YAML configuration, which it registers lazily when the first YAML model is
   // shown.
   conf.onEnterRules = onEnterRules
@@ -176,7 +183,7 @@ async function prepare(): Promise<void> {
     descriptions = JSON.parse(await fetchSiteFile(descriptionsAddress))
   })
   const data = await loadSchema()
-  let custom = customSchemas(useEditorDefinitions.getState().objects)
+  let custom = customSchemas(editorDefinitionsStore(page).getState().objects)
   const kinds = () => [...manifestKinds(data), ...custom]
   const schemas = () => [
     {
@@ -189,7 +196,7 @@ async function prepare(): Promise<void> {
     },
   ]
   const yaml = configureMonacoYaml(
-    forMonacoYaml(kinds, needed) as unknown as Parameters<typeof configureMonacoYaml>[0],
+    forMonacoYaml(page, kinds, needed) as unknown as Parameters<typeof configureMonacoYaml>[0],
     {
       enableSchemaRequest: false,
       hover: true,
@@ -200,7 +207,7 @@ async function prepare(): Promise<void> {
       schemas: schemas(),
     },
   )
-  useEditorDefinitions.subscribe(({ objects }) => {
+  editorDefinitionsStore(page).subscribe(({ objects }) => {
     const next = customSchemas(objects)
     // An update restarts the YAML worker.
     if (JSON.stringify(next) === JSON.stringify(custom)) return

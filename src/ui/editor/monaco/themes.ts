@@ -1,6 +1,6 @@
 import type * as monacoApi from 'monaco-editor/editor'
-import { type Palette, paletteOf } from '../../base/theme/palette'
-import type { Theme } from '../../base/theme/theme'
+import { type Palette, paletteOf } from '../../session/view/palette'
+import type { Theme } from '../../session/view/theme'
 
 const THEMES: readonly Theme[] = ['light', 'dark']
 

@@ -2,9 +2,9 @@ import { type RefObject, useEffect, useState } from 'react'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { AnnotatedManifest } from '../../commands/manifest/manifest-protocol'
 import { useAll } from '../../session/hooks'
-import { useSession } from '../../session/session'
-import { useEditorDefinitions } from '../monaco/definitions'
-import { useTabs } from '../tabs/tabs'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { editorDefinitionsStore } from '../monaco/definitions'
+import { tabsStore } from '../tabs/tabs'
 import type { TextEditor } from '../text/text-editor'
 import { manifestNotes } from './manifest-notes'
 
@@ -18,13 +18,14 @@ export function useNotes(
   editor: RefObject<TextEditor | undefined>,
   client: ManifestClient,
 ): AnnotatedManifest['objects'] {
+  const page = usePage()
   const session = useSession()
   const [objects, setObjects] = useState<AnnotatedManifest['objects']>([])
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
     const refresh = async () => {
       const current = editor.current
-      const tab = useTabs.getState().active
+      const tab = tabsStore(page).getState().active
       if (!current) {
         scheduleRefresh()
         return
@@ -36,7 +37,7 @@ export function useNotes(
       }
       const text = current.text()
       const parsed = await manifestNotes(session, client, text)
-      if (editor.current !== current || useTabs.getState().active !== tab) return
+      if (editor.current !== current || tabsStore(page).getState().active !== tab) return
       if (current.text() !== text) return
       const marks = parsed.notes.map(({ range, field, fact, sentence }) => ({
         range,
@@ -50,7 +51,7 @@ export function useNotes(
       timer = setTimeout(() => void refresh(), DEBOUNCE_MS)
     }
     scheduleRefresh()
-    const unsubscribe = useTabs.subscribe(({ tabs, active }, before) => {
+    const unsubscribe = tabsStore(page).subscribe(({ tabs, active }, before) => {
       const textOf = (all: typeof tabs, id: string) => all.find((tab) => tab.id === id)?.text
       if (active !== before.active || textOf(tabs, active) !== textOf(before.tabs, active))
         scheduleRefresh()
@@ -62,7 +63,7 @@ export function useNotes(
   }, [editor, client, session])
   const definitions = useAll(session.cluster.definitions)
   useEffect(
-    () => useEditorDefinitions.setState({ objects: [...definitions, ...objects] }),
+    () => editorDefinitionsStore(page).setState({ objects: [...definitions, ...objects] }),
     [definitions, objects],
   )
   return objects

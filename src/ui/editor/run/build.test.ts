@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { CommandResult, LabCommand } from '../../../lab/commands'
-import type { Session } from '../../session/session'
+import { sessionWith } from '../../session/session-fixture'
 import { START_CURSOR, type Tab } from '../tabs/tab-storage'
 import { buildImage } from './build'
 
@@ -18,7 +18,7 @@ async function build(dockerfile: string, result: CommandResult) {
     sent.push(...commands)
     return Promise.resolve([result])
   }
-  const session = { engine: { lab: { command } } } as unknown as Session
+  const session = sessionWith({ engine: { lab: { command } } })
   const dockerfileTab = tab('Dockerfile', dockerfile)
   const tabs = [dockerfileTab, tab('app.py', 'print(1)'), tab('web.yaml', 'kind: Pod')]
   const messages = await buildImage(session, 'my-app:1.0', { tab: dockerfileTab, tabs })

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
 import { partsOfPath } from '../../session/object-path'
-import { perSession } from '../../session/per-session'
+import { perSession } from '../../session/owners/stores'
 import type { Session } from '../../session/session'
 import type { LocatedObject } from './objects'
 

@@ -1,6 +1,6 @@
 // The editor's actions on a tab that holds a lesson.
 import type { Problem } from '../../../lessons/format/lesson'
-import { loadAuthorTools } from '../../commands/lesson-authoring'
+import type { Page } from '../../session/owners/page'
 import type { Message } from './message'
 
 function problemMessages(text: string, problems: readonly Problem[]): readonly Message[] {
@@ -19,12 +19,13 @@ const failure = (verb: string, error: unknown): Message => ({
 })
 
 export async function testLessonTab(
+  page: Page,
   text: string,
   signal: AbortSignal,
   onProgress: (playsDone: number, playsTotal: number) => void,
 ): Promise<readonly Message[]> {
   try {
-    const problems = await (await loadAuthorTools()).test(text, signal, onProgress)
+    const problems = await (await page.features.loadAuthorTools!()).test(text, signal, onProgress)
     if (problems.length > 0) return problemMessages(text, problems)
     // A note stays until the user clears it, and a test takes long enough to look away.
     return [{ tone: 'note', text: 'The lesson passed with three seeds.', outcome: 'passed' }]
@@ -33,9 +34,9 @@ export async function testLessonTab(
   }
 }
 
-export async function openLessonTab(text: string): Promise<readonly Message[]> {
+export async function openLessonTab(page: Page, text: string): Promise<readonly Message[]> {
   try {
-    return problemMessages(text, (await loadAuthorTools()).open(text))
+    return problemMessages(text, (await page.features.loadAuthorTools!()).open(text))
   } catch (error) {
     return [failure('open', error)]
   }

@@ -1,5 +1,12 @@
-import { expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
+import type { Page } from '../../session/owners/page'
+import { pageFixture } from '../../session/session-fixture'
 import { commandFor } from './manifest-command'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 const text = 'kind: Cup\n'
 
@@ -12,7 +19,7 @@ it.each([
 ])(
   'a tab named %s maps to a path that the shell and kubectl treat as a file',
   (name, typed, file) => {
-    expect(commandFor('apply', { name, text })).toEqual({
+    expect(commandFor(page, 'apply', { name, text })).toEqual({
       line: `kubectl apply -f ${typed}`,
       command: ['kubectl', 'apply', '-f', file],
       files: { [file]: text },
@@ -23,7 +30,7 @@ it.each([
 it('pipes the selected lines to kubectl with sed', () => {
   const lines = { first: 3, last: 9 }
   const line = "sed -n 3,9p 'my web.yaml' | kubectl apply -f - --dry-run=server"
-  expect(commandFor('dry-run', { name: 'my web.yaml', text, lines })).toEqual({
+  expect(commandFor(page, 'dry-run', { name: 'my web.yaml', text, lines })).toEqual({
     line,
     command: ['bash', '-c', line],
     files: { 'my web.yaml': text },

@@ -4,10 +4,11 @@ import { type SimulatedProgram, startProgram } from '../../commands/kubectl'
 import { withSecondApply } from '../../commands/manifest/new-definitions'
 import { parseStderr } from '../../commands/program'
 import type { ManifestObject, Write } from '../../commands/review/write'
-import { useShellHistory } from '../../commands/shell/shell-history'
+import { shellHistoryStore } from '../../commands/shell/shell-history'
 import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import { impersonationFlags } from '../../session/acting-user'
 import { lastApplyOf } from '../../session/last-apply'
+import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/session'
 import type { LineSpan } from '../text/text-editor'
 
@@ -47,14 +48,18 @@ interface KubectlCommand extends Required<Omit<SimulatedProgram, 'staysPaused'>>
  * Builds the kubectl command for an editor action, as a user would type it. The tab becomes a file
  * of the same name.
  */
-export function commandFor(action: ManifestAction, source: ManifestSource): KubectlCommand {
+export function commandFor(
+  page: Page,
+  action: ManifestAction,
+  source: ManifestSource,
+): KubectlCommand {
   const { verb, flags } = commands[action]
   const kubectl = (...args: readonly string[]) => [
     'kubectl',
     verb,
     ...args,
     ...flags,
-    ...impersonationFlags(),
+    ...impersonationFlags(page.shown),
   ]
   if ('args' in source) return commandOf([kubectl(...source.args)], {}, repeatedFor(action, source))
   const { name, text, lines } = source
@@ -114,8 +119,8 @@ export async function runManifest(
   manifest: ManifestSource,
   { objects, signal, staysPaused, onOutcome }: RunManifestOptions,
 ): Promise<KubectlResult> {
-  const { line, ...program } = commandFor(action, manifest)
-  useShellHistory.getState().add(line)
+  const { line, ...program } = commandFor(session.page, action, manifest)
+  shellHistoryStore(session.page).getState().add(line)
   for (const [file, text] of Object.entries(program.files))
     syncedTabContents(session).set(file, text)
   const byIndex = new Map<number, ObjectOutcome>()

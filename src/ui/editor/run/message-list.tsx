@@ -1,7 +1,8 @@
 import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus, X } from 'lucide-react'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { select } from '../../session/ui-state'
 import { type FileRange, type Message, needsAttention } from './message'
 
 interface Props {
@@ -109,9 +110,9 @@ interface ItemProps extends Pick<Props, 'onGoTo' | 'onCreateNamespace'> {
 }
 
 function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
+  const page = usePage()
   const { tone, text, range, subject } = message
   const [, missingNamespace] = /namespaces "([a-z0-9-]+)" not found/.exec(text) ?? []
-  const select = useUi((state) => state.select)
   const Icon = ICONS[tone]
   return (
     <li className={`flex items-start gap-2 py-0.5 ${TONES[tone]}`} data-tone={tone}>
@@ -122,7 +123,7 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
             type="button"
             className="rounded text-left wrap-anywhere underline-offset-2 hover:underline"
             title="Open in the inspector"
-            onClick={() => select(subject)}
+            onClick={() => select(page, subject)}
           >
             {text}
           </button>

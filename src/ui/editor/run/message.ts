@@ -1,5 +1,5 @@
 import type { TextRange } from '../../commands/manifest/parse-manifest'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 
 /** `file` is the path of an app's file. Undefined for a range in the tab that the action ran on. */
 export type FileRange = TextRange & { readonly file?: string | undefined }

@@ -2,11 +2,10 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { Engine } from '../../../hosts/engine/engine'
 import { type AppTarget, appFileName } from '../../../lab/charts'
 import { defaultSpec } from '../../../lab/spec'
-import { endSession } from '../../base/stores'
 import { findNotes } from '../../commands/manifest/find-notes'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { type Manifest, parseManifest } from '../../commands/manifest/parse-manifest'
-import { useShellHistory } from '../../commands/shell/shell-history'
+import { shellHistoryStore } from '../../commands/shell/shell-history'
 import { undoLatest } from '../../commands/undo-history'
 import { lab as labStore } from '../../kinds/machine/lab-fixture'
 import { lastApplyOf } from '../../session/last-apply'
@@ -39,11 +38,12 @@ beforeAll(async () => {
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
   engine = new Engine({ spec, speed: 0, onFailure })
   await engine.booted
+})
+beforeEach(() => {
   const parts = { engine: { lab: engine, transport: engine.transport } }
   session = sessionFixture(labStore([]), parts).session
 })
 afterAll(() => engine.close())
-beforeEach(endSession)
 
 interface RunOptions extends Partial<Pick<SubmitOptions, 'deleted' | 'signal' | 'onProgress'>> {
   readonly span?: LineSpan
@@ -81,7 +81,7 @@ const storedAfterAdvance = async (name: string) => {
   await engine.command([{ type: 'advance', by: '1s' }])
   return stored(name)
 }
-const lastLine = () => useShellHistory.getState().lines.at(-1)
+const lastLine = () => shellHistoryStore(session.page).getState().typedLines.at(-1)
 
 describe('the editor', () => {
   it("runs kubectl on the tab's file and reports the outcome of each object", async () => {
@@ -129,7 +129,7 @@ describe('the editor', () => {
   it('undoes an Apply', async () => {
     await run('apply', config('back', 'x'))
     await run('apply', `${config('back', 'z')}---\n${config('new', 'z')}`)
-    undoLatest()
+    undoLatest(session)
     await expect.poll(() => storedAfterAdvance('back')).toEqual({ a: 'x' })
     expect(await stored('new')).toBe(404)
   })
@@ -150,7 +150,7 @@ describe('the editor', () => {
       'configmap/never not found',
     ])
     expect(lastLine()).toBe('kubectl delete -f web.yaml --wait=false')
-    undoLatest()
+    undoLatest(session)
     await expect.poll(() => storedAfterAdvance('gone')).toEqual({ a: 'x' })
   })
 

@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { useStory } from '../../session/story-state'
+import { usePage } from '../../session/owners/contexts'
+import { storyStore } from '../../session/story-state'
 
 export type RunAction = 'apply' | 'dry-run' | 'delete'
 
@@ -23,12 +24,13 @@ interface ExclusiveRun {
  * user is following continues, because kubectl is only paused.
  */
 export function useExclusiveRun(): ExclusiveRun {
+  const page = usePage()
   const controller = useRef<AbortController>(undefined)
   const [busy, setBusy] = useState<Busy>()
   const cancel = useCallback(() => controller.current?.abort(), [])
   useEffect(
     () => () => {
-      if (!useStory.getState().request) cancel()
+      if (!storyStore(page).getState().request) cancel()
     },
     [cancel],
   )

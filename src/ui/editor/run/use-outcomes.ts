@@ -1,7 +1,8 @@
 import { type RefObject, useCallback, useEffect, useRef, useState } from 'react'
-import { announce } from '../../base/announce'
+import { usePage } from '../../session/owners/contexts'
+import { announce } from '../../session/view/announce'
 import type { Tab } from '../tabs/tab-storage'
-import { activeTab, useTabs } from '../tabs/tabs'
+import { activeTab, tabsStore, useTabs } from '../tabs/tabs'
 import type { TextEditor, TextMark } from '../text/text-editor'
 import type { Message } from './message'
 import { summarizeMessages } from './message-list'
@@ -29,12 +30,13 @@ export type SetOutcome = (
  * screen readers.
  */
 export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcomes, SetOutcome] {
+  const page = usePage()
   const [outcomes, setOutcomes] = useState<Outcomes>({})
   const setOutcome = useCallback<SetOutcome>(
     (tab, messages, previews = []) => {
       setOutcomes((all) => ({ ...all, [tab]: { messages, previews } }))
       editor.current?.markErrors(tab, errorMarks(messages))
-      if (messages.length > 0) announce(formatAnnouncement(messages))
+      if (messages.length > 0) announce(page, formatAnnouncement(messages))
     },
     [editor],
   )
@@ -42,7 +44,7 @@ export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcome
   const marked = useRef(new Map<string, readonly Message[]>())
   const active = useTabs((state) => state.active)
   useEffect(() => {
-    const tab = activeTab(useTabs.getState())
+    const tab = activeTab(tabsStore(page).getState())
     const messages = outcomes[outcomeKeyOf(tab)]?.messages
     if (!tab.app || !messages || marked.current.get(active) === messages) return
     marked.current.set(active, messages)

@@ -1,21 +1,23 @@
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
-import { announce } from '../../base/announce'
 import { small } from '../../base/window-width'
-import { useActionDialog } from '../../commands/dialog-state'
+import { setDialog } from '../../commands/dialog-state'
 import type { Note } from '../../commands/manifest/find-notes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
 import { supports } from '../../session/capabilities'
 import { lastApplyOf } from '../../session/last-apply'
-import { type Session, useSession } from '../../session/session'
-import { useStory } from '../../session/story-state'
-import { useUi } from '../../session/ui-state'
-import { useView } from '../../session/view-settings'
-import { appOf, useCharts } from '../chart/charts'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import type { Session } from '../../session/session'
+import { storyStore } from '../../session/story-state'
+import { notify } from '../../session/ui-state'
+import { announce } from '../../session/view/announce'
+import { viewStore } from '../../session/view-settings'
+import { appOf, chartsStore } from '../chart/charts'
 import { controllerNames, isScriptName } from '../controller/names'
 import { manifestNotes } from '../notes/manifest-notes'
 import type { Tab } from '../tabs/tab-storage'
-import { activeTab, useTabs } from '../tabs/tabs'
+import { activeTab, tabsStore } from '../tabs/tabs'
 import { selectedSpan } from '../text/documents'
 import type { TextEditor } from '../text/text-editor'
 import { KIND_NEEDS, textKind } from '../text/text-kind'
@@ -66,6 +68,7 @@ export function useRuns(
   editor: RefObject<TextEditor | undefined>,
   onPreview: (previews: readonly Preview[]) => void,
 ): Runs {
+  const page = usePage()
   const session = useSession()
   const client = useManifestClient()
   const { busy, setBusy, runExclusive, cancel } = useExclusiveRun()
@@ -74,7 +77,7 @@ export function useRuns(
 
   // A remedy applies again in the terminal, which outdates the editor's errors.
   const clearOutdated = useEffectEvent(() => {
-    if (!busy) setOutcome(outcomeKeyOf(activeTab(useTabs.getState())), [])
+    if (!busy) setOutcome(outcomeKeyOf(activeTab(tabsStore(page).getState())), [])
   })
   useEffect(() => lastApplyOf(session).subscribe(clearOutdated), [session])
 
@@ -85,7 +88,7 @@ export function useRuns(
     const notes = action === 'apply' ? noteMessages(await notesOn(work, accepted)) : []
     setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? previews : [])
     if (action === 'apply' && accepted.length > 0 && !needsAttention([...messages, ...notes]))
-      uncoverStage()
+      uncoverStage(page)
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')
     if (action === 'dry-run' && changes.length > 0) onPreview(previews)
     if (work.isFollowed) await reportFollowedApply(session, messages)
@@ -109,10 +112,10 @@ export function useRuns(
   const planOf = async (tab: Tab): Promise<Plan | { readonly messages: readonly Message[] }> => {
     const text = editor.current?.text() ?? tab.text
     const span = selectedSpan(text, editor.current?.selection())
-    const app = appOf(useCharts.getState(), tab.app)
+    const app = appOf(chartsStore(page.run).getState(), tab.app)
     if (app && !span) {
       // The panel has no room for the file tree beside the text and the results.
-      useCharts.setState({ section: 'rendered' })
+      chartsStore(page.run).setState({ section: 'rendered' })
       return (await import('../app/read-app')).readApp(session, client, app.path)
     }
     const parsed = await parseManifestObjects(client, text, span)
@@ -139,8 +142,8 @@ export function useRuns(
 
   const build = (image: string) => {
     void runExclusive('build', async () => {
-      const { tabs } = useTabs.getState()
-      const tab = activeTab(useTabs.getState())
+      const { tabs } = tabsStore(page).getState()
+      const tab = activeTab(tabsStore(page).getState())
       setOutcome(tab.id, [])
       setOutcome(tab.id, await buildImage(session, image, { tab, tabs }))
     })
@@ -151,13 +154,13 @@ export function useRuns(
       const onProgress = (done: number, total: number) =>
         setBusy({ action: 'test-lesson', done, total })
       setOutcome(id, [])
-      setOutcome(id, await testLessonTab(text, signal, onProgress))
+      setOutcome(id, await testLessonTab(page, text, signal, onProgress))
     })
   }
 
   const runScript = ({ id, name }: Tab) => {
-    if (!isScriptName(name)) useTabs.getState().rename(id, controllerNames(name).file)
-    const tab = activeTab(useTabs.getState())
+    if (!isScriptName(name)) tabsStore(page).getState().rename(id, controllerNames(name).file)
+    const tab = activeTab(tabsStore(page).getState())
     void runExclusive('apply', async (signal) => {
       setOutcome(id, [])
       try {
@@ -171,7 +174,7 @@ export function useRuns(
   }
 
   const start: Runs['start'] = (action, { follow = false } = {}) => {
-    const currentTab = activeTab(useTabs.getState())
+    const currentTab = activeTab(tabsStore(page).getState())
     if (!supports(session, KIND_NEEDS[textKind(currentTab)])) return
     const { chart } = currentTab
     if (chart && action === 'apply') {
@@ -185,7 +188,7 @@ export function useRuns(
     }
     if (textKind(currentTab) === 'dockerfile') {
       const dialog = { kind: 'build-image', image: suggestedImageName(session), build } as const
-      useActionDialog.getState().setDialog(dialog)
+      setDialog(page, dialog)
       return
     }
     void runExclusive(action, async (signal) => {
@@ -212,8 +215,8 @@ export function useRuns(
     outcomes,
     deletion,
     start,
-    format: () => void format(editor.current, client, setOutcome),
-    openLesson: () => void openLesson(setOutcome),
+    format: () => void format(page, editor.current, client, setOutcome),
+    openLesson: () => void openLesson(page, setOutcome),
     confirmDeletion,
     cancelDeletion: () => setDeletion(undefined),
     cancel,
@@ -221,14 +224,14 @@ export function useRuns(
   }
 }
 
-async function openLesson(setOutcome: SetOutcome): Promise<void> {
-  const { id, text } = activeTab(useTabs.getState())
-  setOutcome(id, await openLessonTab(text))
+async function openLesson(page: Page, setOutcome: SetOutcome): Promise<void> {
+  const { id, text } = activeTab(tabsStore(page).getState())
+  setOutcome(id, await openLessonTab(page, text))
 }
 
 /** Closes the editor in a small window, where it covers the stage. */
-function uncoverStage(): void {
-  if (small.matches()) useView.getState().set({ editorOpen: false })
+function uncoverStage(page: Page): void {
+  if (small.matches()) viewStore(page).getState().set({ editorOpen: false })
 }
 
 /**
@@ -236,14 +239,14 @@ function uncoverStage(): void {
  * if the story has no rows, because no write reached the API server.
  */
 async function reportFollowedApply(session: Session, messages: readonly Message[]): Promise<void> {
-  const { request, close } = useStory.getState()
+  const { request, close } = storyStore(session.page).getState()
   const story = request && (await session.engine.lab.story(request).catch(() => undefined))
   const rows = story?.rows ?? []
   const error = messages.find(({ tone }) => tone === 'bad')
-  const { notify } = useUi.getState()
-  if (error && !rows.some(({ isRefused }) => isRefused)) notify(error.text, 'bad')
+  if (error && !rows.some(({ isRefused }) => isRefused)) notify(session.page, error.text, 'bad')
   if (!request || rows.length > 0) return
-  if (!error) notify("Nothing changed, so there's nothing to follow. Edit the manifest first.")
+  if (!error)
+    notify(session.page, "Nothing changed, so there's nothing to follow. Edit the manifest first.")
   close()
 }
 
@@ -254,15 +257,16 @@ function useManifestClient(): ManifestClient {
 }
 
 async function format(
+  page: Page,
   editor: TextEditor | undefined,
   client: ManifestClient,
   setOutcome: SetOutcome,
 ): Promise<void> {
   if (!editor) return
-  const { active } = useTabs.getState()
-  const tab = outcomeKeyOf(activeTab(useTabs.getState()))
+  const { active } = tabsStore(page).getState()
+  const tab = outcomeKeyOf(activeTab(tabsStore(page).getState()))
   const before = editor.text()
-  if (textKind(activeTab(useTabs.getState())) !== 'manifest') {
+  if (textKind(activeTab(tabsStore(page).getState())) !== 'manifest') {
     setOutcome(tab, [{ tone: 'plain', text: 'Only manifests can be formatted.' }])
     return
   }
@@ -272,8 +276,8 @@ async function format(
       ({ message, range }): Message => ({ tone: 'bad', text: message, range }),
     )
     setOutcome(tab, [...errors, { tone: 'plain', text: "The manifest wasn't formatted." }])
-  } else if (useTabs.getState().active === active && editor.text() === before) {
+  } else if (tabsStore(page).getState().active === active && editor.text() === before) {
     editor.replace(formatted.text)
-    announce('Manifest formatted')
+    announce(page, 'Manifest formatted')
   }
 }

@@ -1,9 +1,11 @@
 // The tabs of the files that a lesson provides.
-import { useUi } from '../../session/ui-state'
+
+import type { Page } from '../../session/owners/page'
+import { notify } from '../../session/ui-state'
 import { focusEditor } from '../editor-commands'
 import { firstExample } from '../examples/first'
 import { directoryOf } from './tab-storage'
-import { findTab, hasUserContent, useTabs } from './tabs'
+import { findTab, hasUserContent, tabsStore } from './tabs'
 
 const STARTER_NAME = 'web.yaml'
 
@@ -11,59 +13,61 @@ const STARTER_NAME = 'web.yaml'
  * Makes `text` the content of the tab `name`, without showing the editor. If that tab holds the
  * user's own text, it is renamed first. Returns false if there is no room for another tab.
  */
-export function provideFile(name: string, text: string): boolean {
-  const { open, close, link, rename } = useTabs.getState()
-  const existing = findTab(name)
+export function provideFile(page: Page, name: string, text: string): boolean {
+  const { open, close, link, rename } = tabsStore(page).getState()
+  const existing = findTab(page, name)
   if (existing?.text === text) {
     // A chart's tab is saved only to an existing file, which a new cluster may not have.
     if (directoryOf(existing)) link(existing.id, {}, existing.origin)
     return true
   }
   // With a hint, even an empty one, a tab counts as an example until the user edits it.
-  const placeholder = findPlaceholder()
+  const placeholder = findPlaceholder(page)
   if (!open(name, text, '')) return false
   if (placeholder && placeholder !== existing) close(placeholder.id)
   if (!existing) return true
-  const provided = useTabs.getState().active
+  const provided = tabsStore(page).getState().active
   if (hasUserContent(existing)) {
     rename(existing.id, `my-${name}`)
-    const renamed = useTabs.getState().tabs.find(({ id }) => id === existing.id)?.name
-    useUi.getState().notify(`The lesson needs the name ${name}, so your tab is now ${renamed}.`)
+    const renamed = tabsStore(page)
+      .getState()
+      .tabs.find(({ id }) => id === existing.id)?.name
+    notify(page, `The lesson needs the name ${name}, so your tab is now ${renamed}.`)
   } else close(existing.id)
   rename(provided, name)
   return true
 }
 
 /** Closes the tab that `provideFile` opened, unless the user has edited it. */
-export function withdrawFile(name: string, text: string): void {
-  const tab = findTab(name)
-  if (tab?.text === text && !hasUserContent(tab)) useTabs.getState().close(tab.id)
+export function withdrawFile(page: Page, name: string, text: string): void {
+  const tab = findTab(page, name)
+  if (tab?.text === text && !hasUserContent(tab)) tabsStore(page).getState().close(tab.id)
 }
 
 /** Closes the first visit's unedited example, which a learner would take for the lesson's manifest. */
-export function closeStarter(): void {
-  withdrawFile(STARTER_NAME, firstExample.yaml)
+export function closeStarter(page: Page): void {
+  withdrawFile(page, STARTER_NAME, firstExample.yaml)
 }
 
 /** Opens the first visit's example again, if the editor has nothing else. */
-export function restoreStarter(): void {
-  const { open, close } = useTabs.getState()
-  const placeholder = findPlaceholder()
+export function restoreStarter(page: Page): void {
+  const { open, close } = tabsStore(page).getState()
+  const placeholder = findPlaceholder(page)
   if (!placeholder) return
   open(STARTER_NAME, firstExample.yaml, firstExample.watch)
   close(placeholder.id)
 }
 
 /** The empty tab that takes the place of the last closed one. Undefined if the editor has any other. */
-function findPlaceholder() {
-  const [first, ...others] = useTabs.getState().tabs
+function findPlaceholder(page: Page) {
+  const [first, ...others] = tabsStore(page).getState().tabs
   return others.length === 0 && first?.text === '' ? first : undefined
 }
 
 /** Shows a file's tab, and moves the keyboard focus to its text. */
-export function showFile(name: string): void {
-  const tab = findTab(name)
+export function showFile(page: Page, name: string): void {
+  const tab = findTab(page, name)
   if (!tab) return
-  useTabs.getState().show(tab.id)
-  focusEditor()
+  tabsStore(page).getState().show(tab.id)
+  focusEditor(page)
 }

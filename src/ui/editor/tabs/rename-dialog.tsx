@@ -5,11 +5,13 @@ import { Input } from 'react-aria-components/Input'
 import { Label } from 'react-aria-components/Label'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import { TextField } from 'react-aria-components/TextField'
-import { useTabs } from './tabs'
+import { usePage } from '../../session/owners/contexts'
+import { tabsStore } from './tabs'
 
 /** A dialog for renaming a tab. Enter confirms and Esc cancels. */
 export default function RenameDialog({ id, onDone }: { readonly id: string; onDone(): void }) {
-  const { tabs, rename } = useTabs.getState()
+  const page = usePage()
+  const { tabs, rename } = tabsStore(page).getState()
   const [name, setName] = useState(tabs.find((tab) => tab.id === id)?.name ?? '')
   return (
     <ModalOverlay isOpen isDismissable onOpenChange={(open) => !open && onDone()} className="veil">

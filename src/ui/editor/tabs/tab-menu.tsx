@@ -1,11 +1,12 @@
 import { Ellipsis } from 'lucide-react'
 import { useRef } from 'react'
 import { MenuButton, type MenuEntry } from '../../base/menu-button'
-import { usePresenter } from '../../base/presenter-mode'
 import { type Gated, supported } from '../../session/capabilities'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
 import { removePanel, showManifest } from '../../session/panel-order'
-import { useSession } from '../../session/session'
-import { useView } from '../../session/view-settings'
+import { presenterStore } from '../../session/view/presenter-mode'
+import { viewStore } from '../../session/view-settings'
 import {
   openNewController,
   openNewTab,
@@ -15,7 +16,7 @@ import {
 } from '../editor-commands'
 import type { EditorAction } from '../requests'
 import { textKind } from '../text/text-kind'
-import { activeTab, exampleHintOf, useTabs } from './tabs'
+import { activeTab, exampleHintOf, tabsStore } from './tabs'
 
 interface Props {
   onRename(): void
@@ -24,6 +25,7 @@ interface Props {
 
 /** The editor's menu: the rarer actions on the manifest, the tab actions, and all open tabs. */
 export function TabMenu({ onRename, onClose }: Props) {
+  const page = usePage()
   const session = useSession()
   const picker = useRef<HTMLInputElement>(null)
   const pick = (isDirectory: boolean) => {
@@ -31,19 +33,26 @@ export function TabMenu({ onRename, onClose }: Props) {
     picker.current?.click()
   }
   const groups = () => {
-    const last = useTabs.getState().closed.at(-1)
+    const last = tabsStore(page).getState().closed.at(-1)
     const tabEntries: (MenuEntry & Gated)[] = [
-      { id: 'new-tab', label: 'New tab', run: openNewTab },
-      { id: 'new-controller', needs: 'xray', label: 'New controller', run: openNewController },
+      { id: 'new-tab', label: 'New tab', run: () => openNewTab(page) },
+      {
+        id: 'new-controller',
+        needs: 'xray',
+        label: 'New controller',
+        run: () => openNewController(page),
+      },
       { id: 'open-files', label: 'Open files…', run: () => pick(false) },
       { id: 'open-folder', label: 'Open folder…', run: () => pick(true) },
-      { id: 'open-url', label: 'Open from URL…', run: openUrlDialog },
+      { id: 'open-url', label: 'Open from URL…', run: () => openUrlDialog(page) },
       { id: 'rename-tab', label: 'Rename…', keys: 'F2', run: onRename },
       { id: 'close-tab', label: 'Close tab', keys: 'Del', run: onClose },
-      ...(last ? [{ id: 'reopen-tab', label: `Reopen ${last.name}`, run: reopenTab }] : []),
+      ...(last
+        ? [{ id: 'reopen-tab', label: `Reopen ${last.name}`, run: () => reopenTab(page) }]
+        : []),
     ]
-    const gated = [manifestEntries(), tabEntries].map((entries) => supported(session, entries))
-    return [...gated, hideEntries(), openTabEntries()]
+    const gated = [manifestEntries(page), tabEntries].map((entries) => supported(session, entries))
+    return [...gated, hideEntries(page), openTabEntries(page)]
   }
   return (
     <>
@@ -69,13 +78,13 @@ export function TabMenu({ onRename, onClose }: Props) {
   )
 }
 
-function manifestEntries(): readonly (MenuEntry & Gated)[] {
-  const tab = activeTab(useTabs.getState())
+function manifestEntries(page: Page): readonly (MenuEntry & Gated)[] {
+  const tab = activeTab(tabsStore(page).getState())
   if (textKind(tab) !== 'manifest' && !tab.app) return []
   const entry = (id: EditorAction, label: string) => ({
     id,
     label,
-    run: () => requestEditorAction(id),
+    run: () => requestEditorAction(page, id),
   })
   return [
     { ...entry('dry-run', 'Dry run'), needs: 'directWrites' },
@@ -84,12 +93,12 @@ function manifestEntries(): readonly (MenuEntry & Gated)[] {
   ]
 }
 
-function hideEntries(): readonly MenuEntry[] {
-  const tab = activeTab(useTabs.getState())
-  const hideHint = () => useTabs.getState().dismissHint(tab.id)
+function hideEntries(page: Page): readonly MenuEntry[] {
+  const tab = activeTab(tabsStore(page).getState())
+  const hideHint = () => tabsStore(page).getState().dismissHint(tab.id)
   const hideManifest = () => {
-    if (usePresenter.getState().on) removePanel('manifest')
-    else useView.getState().set({ editorOpen: false })
+    if (presenterStore(page).getState().on) removePanel(page, 'manifest')
+    else viewStore(page).getState().set({ editorOpen: false })
   }
   return [
     ...(exampleHintOf(tab) ? [{ id: 'hide-hint', label: 'Hide hint', run: hideHint }] : []),
@@ -97,8 +106,8 @@ function hideEntries(): readonly MenuEntry[] {
   ]
 }
 
-function openTabEntries(): readonly MenuEntry[] {
-  const { tabs, active, show } = useTabs.getState()
+function openTabEntries(page: Page): readonly MenuEntry[] {
+  const { tabs, active, show } = tabsStore(page).getState()
   if (tabs.length === 1) return []
   return tabs.map(({ id, name }) => ({
     id: `tab ${id}`,
@@ -106,7 +115,7 @@ function openTabEntries(): readonly MenuEntry[] {
     pressed: id === active,
     run: () => {
       show(id)
-      showManifest()
+      showManifest(page)
     },
   }))
 }

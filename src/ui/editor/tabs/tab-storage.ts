@@ -1,5 +1,7 @@
 import { isAttachUrl } from '../../base/attach-mode'
-import { browserStorage, storageName } from '../../base/browser-storage'
+import { browserStorage, storageKey } from '../../base/saved-data'
+import type { Page } from '../../session/owners/page'
+import { perPage } from '../../session/owners/stores'
 
 /** A tab's cursor and scroll position. Lines and columns are 1-based. */
 export interface Cursor {
@@ -44,8 +46,8 @@ interface StoredIndex {
   readonly active: string
 }
 
-const INDEX_KEY = `${storageName}.editor.tabs`
-const TAB_KEY_PREFIX = `${storageName}.editor.tab.`
+const indexKey = () => storageKey('editorTabs')
+const tabKey = (id: string) => storageKey('editorTab') + id
 
 /**
  * The tabs of a real cluster may hold its objects and new Secret values. They end with the browser
@@ -74,56 +76,56 @@ function read(key: string): unknown {
 }
 
 /**
- * The text that this window last read or wrote, by storage id. Used to detect writes by other
- * windows, which share the same tabs.
+ * The text that a page last read or wrote, by storage id. Used to detect writes by other windows,
+ * which share the same tabs.
  */
-const lastSyncedTexts = new Map<string, string>()
+const lastSyncedTexts = perPage(() => new Map<string, string>())
 /**
  * Maps a tab id to a new storage id after another window has written different text under the
  * original id.
  */
-const forkedStorageIds = new Map<string, string>()
+const forkedStorageIds = perPage(() => new Map<string, string>())
 
-const storageIdOf = (id: string) => forkedStorageIds.get(id) ?? id
+const storageIdOf = (page: Page, id: string) => forkedStorageIds(page).get(id) ?? id
 
 /**
  * Returns the stored text if another window has changed it since this window's last access,
  * otherwise undefined.
  */
-function textFromOtherWindow(storageId: string): string | undefined {
-  const text = parseStoredTab(read(TAB_KEY_PREFIX + storageId))[0]?.text
-  return text === lastSyncedTexts.get(storageId) ? undefined : text
+function textFromOtherWindow(page: Page, storageId: string): string | undefined {
+  const text = parseStoredTab(read(tabKey(storageId)))[0]?.text
+  return text === lastSyncedTexts(page).get(storageId) ? undefined : text
 }
 
 /**
  * Persists a tab without overwriting another window's edits: on a conflict, both versions are
  * stored. Returns false if the write fails.
  */
-export function persistTab(tab: Tab): boolean {
-  const storageId = storageIdOf(tab.id)
-  const theirs = textFromOtherWindow(storageId)
+export function persistTab(page: Page, tab: Tab): boolean {
+  const storageId = storageIdOf(page, tab.id)
+  const theirs = textFromOtherWindow(page, storageId)
   if (theirs !== undefined && theirs !== tab.text) {
-    if (tab.text === lastSyncedTexts.get(storageId)) return true
-    forkedStorageIds.set(tab.id, `${tab.id}-${Date.now().toString(36)}`)
+    if (tab.text === lastSyncedTexts(page).get(storageId)) return true
+    forkedStorageIds(page).set(tab.id, `${tab.id}-${Date.now().toString(36)}`)
   }
-  const id = storageIdOf(tab.id)
-  const isPersisted = write(TAB_KEY_PREFIX + id, { ...tab, id })
-  if (isPersisted) lastSyncedTexts.set(id, tab.text)
+  const id = storageIdOf(page, tab.id)
+  const isPersisted = write(tabKey(id), { ...tab, id })
+  if (isPersisted) lastSyncedTexts(page).set(id, tab.text)
   return isPersisted
 }
 
-export function persistTabOrder(order: readonly string[], active: string): boolean {
-  return write(INDEX_KEY, {
-    order: order.map(storageIdOf),
-    active: storageIdOf(active),
+export function persistTabOrder(page: Page, order: readonly string[], active: string): boolean {
+  return write(indexKey(), {
+    order: order.map((id) => storageIdOf(page, id)),
+    active: storageIdOf(page, active),
   } satisfies StoredIndex)
 }
 
-export function removeStoredTab(id: string): void {
-  const storageId = storageIdOf(id)
-  if (textFromOtherWindow(storageId) !== undefined) return
+export function removeStoredTab(page: Page, id: string): void {
+  const storageId = storageIdOf(page, id)
+  if (textFromOtherWindow(page, storageId) !== undefined) return
   try {
-    tabStorage().removeItem(TAB_KEY_PREFIX + storageId)
+    tabStorage().removeItem(tabKey(storageId))
   } catch {
     // Browser storage is blocked, so there is nothing to remove.
   }
@@ -133,22 +135,20 @@ export function removeStoredTab(id: string): void {
  * Loads the tabs from browser storage. Each tab has its own key, so that one oversized tab can't
  * lose the others. Tabs that another window wrote are included even if the index lacks them.
  */
-export function readTabs(): { readonly tabs: readonly Tab[]; readonly active: string } {
-  const index = (read(INDEX_KEY) ?? {}) as Partial<StoredIndex>
+export function readTabs(page: Page): { readonly tabs: readonly Tab[]; readonly active: string } {
+  const index = (read(indexKey()) ?? {}) as Partial<StoredIndex>
   const order = Array.isArray(index.order) ? index.order : []
   const unindexed = storedIds().filter((id) => !order.includes(id))
-  const tabs = [...order, ...unindexed].flatMap((id) =>
-    parseStoredTab(read(TAB_KEY_PREFIX + String(id))),
-  )
-  for (const { id, text } of tabs) lastSyncedTexts.set(id, text)
+  const tabs = [...order, ...unindexed].flatMap((id) => parseStoredTab(read(tabKey(String(id)))))
+  for (const { id, text } of tabs) lastSyncedTexts(page).set(id, text)
   return { tabs, active: String(index.active ?? '') }
 }
 
 function storedIds(): readonly string[] {
   try {
     return Object.keys(tabStorage())
-      .filter((key) => key.startsWith(TAB_KEY_PREFIX))
-      .map((key) => key.slice(TAB_KEY_PREFIX.length))
+      .filter((key) => key.startsWith(tabKey('')))
+      .map((key) => key.slice(tabKey('').length))
       .sort()
   } catch {
     return []

@@ -3,15 +3,16 @@ import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react
 import { useShallow } from 'zustand/shallow'
 import { lazyComponent } from '../../base/lazy-component'
 import { Needs } from '../../session/capabilities'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
 import { type Panel, raisePanel, showManifest } from '../../session/panel-order'
-import { useSession } from '../../session/session'
-import { useStory } from '../../session/story-state'
-import { useUi } from '../../session/ui-state'
+import { storyStore, useStory } from '../../session/story-state'
+import { notify } from '../../session/ui-state'
 import { saveChartTabs } from '../chart/charts'
 import { openGallery, requestEditorAction } from '../editor-commands'
 import { TabMenu } from './tab-menu'
 import { directoryOf, type Tab } from './tab-storage'
-import { findTab, isEdited, tabElementId, useTabs } from './tabs'
+import { findTab, isEdited, tabElementId, tabsStore, useTabs } from './tabs'
 
 const CloseDialog = lazyComponent(() => import('./close-dialog'))
 const RenameDialog = lazyComponent(() => import('./rename-dialog'))
@@ -36,13 +37,14 @@ interface Props {
  * closes, and Enter focuses the text.
  */
 export function TabStrip({ hasLesson, hasFollow, front }: Props) {
+  const page = usePage()
   const ids = useTabs(useShallow((state) => state.tabs.map(({ id }) => id)))
   const active = useTabs((state) => state.active)
   const session = useSession()
   const list = useRef<HTMLDivElement>(null)
   const [renaming, setRenaming] = useState<string>()
   const [closing, setClosing] = useState<Tab>()
-  const { close } = useTabs.getState()
+  const { close } = tabsStore(page).getState()
   const showsManifest = front === 'manifest'
   const current = showsManifest ? active : front === 'follow' ? FOLLOW_TAB_ID : LESSON_TAB_ID
 
@@ -58,14 +60,14 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
     )
   }
   const requestClose = async (id: string) => {
-    if (directoryOf(tabOf(id) ?? {})) await saveChartTabs(session)
-    const tab = tabOf(id)
+    if (directoryOf(tabOf(page, id) ?? {})) await saveChartTabs(session)
+    const tab = tabOf(page, id)
     if (tab && isEdited(tab)) setClosing(tab)
     else close(id)
   }
   const requestRename = (id: string) => {
-    if (directoryOf(tabOf(id) ?? {}))
-      useUi.getState().notify('Rename this file with mv in the terminal.')
+    if (directoryOf(tabOf(page, id) ?? {}))
+      notify(page, 'Rename this file with mv in the terminal.')
     else setRenaming(id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
@@ -77,14 +79,14 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
     const index = all.indexOf(current)
     const to = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key]
     if (to !== undefined) {
-      showTab(all.at(to % all.length)!)
+      showTab(page, all.at(to % all.length)!)
       focusActive()
     } else if (event.key === 'Delete') {
-      if (front === 'follow') useStory.getState().close()
+      if (front === 'follow') storyStore(page).getState().close()
       else if (showsManifest) void requestClose(active)
       focusActive()
     } else if (event.key === 'F2' && showsManifest) requestRename(active)
-    else if (event.key === 'Enter' && showsManifest) requestEditorAction('focus')
+    else if (event.key === 'Enter' && showsManifest) requestEditorAction(page, 'focus')
     else return
     event.preventDefault()
     event.stopPropagation()
@@ -105,7 +107,7 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
             key={id}
             id={id}
             selected={id === current}
-            onShow={() => showTab(id)}
+            onShow={() => showTab(page, id)}
             onRename={() => requestRename(id)}
             onClose={() => requestClose(id)}
           />
@@ -119,7 +121,7 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
             className="btn btn-quiet px-1.5"
             aria-label="Examples"
             title="Browse example manifests"
-            onClick={openGallery}
+            onClick={() => openGallery(page)}
             data-testid="examples"
           >
             <BookOpen size={14} aria-hidden /> <span className="examples-label">Examples</span>
@@ -152,14 +154,17 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
   )
 }
 
-const tabOf = (id: string) => useTabs.getState().tabs.find((tab) => tab.id === id)
+const tabOf = (page: Page, id: string) =>
+  tabsStore(page)
+    .getState()
+    .tabs.find((tab) => tab.id === id)
 
-function showTab(id: string): void {
-  if (id === FOLLOW_TAB_ID) raisePanel('follow')
-  else if (id === LESSON_TAB_ID) raisePanel('lesson')
+function showTab(page: Page, id: string): void {
+  if (id === FOLLOW_TAB_ID) raisePanel(page, 'follow')
+  else if (id === LESSON_TAB_ID) raisePanel(page, 'lesson')
   else {
-    useTabs.getState().show(id)
-    showManifest()
+    tabsStore(page).getState().show(id)
+    showManifest(page)
   }
 }
 
@@ -170,6 +175,7 @@ const tabClass = (selected: boolean) =>
 
 /** The Lesson tab. It is pinned: it stays in view, and only the lesson's own menu closes it. */
 function LessonTab({ selected }: { readonly selected: boolean }) {
+  const page = usePage()
   return (
     <button
       type="button"
@@ -179,7 +185,7 @@ function LessonTab({ selected }: { readonly selected: boolean }) {
       aria-controls={LESSON_PANEL_ID}
       tabIndex={selected ? 0 : -1}
       className={`sticky left-0 pr-3 ${tabClass(selected)}`}
-      onClick={() => showTab(LESSON_TAB_ID)}
+      onClick={() => showTab(page, LESSON_TAB_ID)}
       data-testid="lesson-tab"
     >
       Lesson
@@ -189,6 +195,7 @@ function LessonTab({ selected }: { readonly selected: boolean }) {
 
 /** The Follow tab. It stays in view when the manifests' tabs scroll. */
 function FollowTab({ selected }: { readonly selected: boolean }) {
+  const page = usePage()
   const isWhy = useStory((state) => state.request?.question === 'why')
   return (
     <button
@@ -199,7 +206,7 @@ function FollowTab({ selected }: { readonly selected: boolean }) {
       aria-controls={FOLLOW_PANEL_ID}
       tabIndex={selected ? 0 : -1}
       className={`sticky right-0 pr-3 ${tabClass(selected)}`}
-      onClick={() => showTab(FOLLOW_TAB_ID)}
+      onClick={() => showTab(page, FOLLOW_TAB_ID)}
       data-testid="follow-tab"
     >
       <Footprints size={14} aria-hidden className="narrow-hidden" /> {isWhy ? 'Why?' : 'Follow'}
@@ -216,16 +223,17 @@ interface TabButtonProps {
 }
 
 /** The file of a chart or an app shows its base name, and its directory too if another tab has that name. */
-function labelOf(name: string, tabs: readonly Tab[]): string {
-  if (!directoryOf(findTab(name) ?? {})) return name
+function labelOf(page: Page, name: string, tabs: readonly Tab[]): string {
+  if (!directoryOf(findTab(page, name) ?? {})) return name
   const parts = name.split('/')
   const namesakes = tabs.filter((tab) => tab.name.split('/').at(-1) === parts.at(-1))
   return parts.slice(namesakes.length > 1 ? -2 : -1).join('/')
 }
 
 function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) {
+  const page = usePage()
   const name = useTabs((state) => state.tabs.find((tab) => tab.id === id)?.name ?? '')
-  const label = useTabs(({ tabs }) => labelOf(name, tabs))
+  const label = useTabs(({ tabs }) => labelOf(page, name, tabs))
   const unkept = useTabs((state) => state.unpersisted.includes(id))
   return (
     <button

@@ -1,4 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest'
+import { pageFixture } from '../../session/session-fixture'
+import { exampleHintOf, isEdited, TABS_MAX, tabsStore } from './tabs'
 
 /** A fake `localStorage` with a quota in characters. */
 function storage(quota: number): Storage {
@@ -18,11 +20,8 @@ function storage(quota: number): Storage {
   }) as unknown as Storage
 }
 
-/** Imports a fresh copy of the tab store, as after a page reload or in a second window. */
-async function freshPage() {
-  vi.resetModules()
-  return await import('./tabs')
-}
+/** The tabs of a new page, as after a reload or in a second window. */
+const freshTabs = () => tabsStore(pageFixture())
 
 beforeEach(() => {
   vi.stubGlobal('localStorage', storage(10_000))
@@ -30,93 +29,93 @@ beforeEach(() => {
 
 const names = (tabs: readonly { readonly name: string }[]) => tabs.map(({ name }) => name)
 
-it('starts with the first example and persists text, order, cursor and the active tab', async () => {
-  const first = (await freshPage()).useTabs
+it('starts with the first example and persists text, order, cursor and the active tab', () => {
+  const first = freshTabs()
   expect(names(first.getState().tabs)).toEqual(['web.yaml'])
   first.getState().open('a.yaml', 'a: 1')
   const { active, edit, persist } = first.getState()
   edit(active, { text: 'a: 2', cursor: { line: 3, column: 4, scrollTop: 5 } })
   persist(active)
 
-  const second = (await freshPage()).useTabs.getState()
+  const second = freshTabs().getState()
   expect(names(second.tabs)).toEqual(['web.yaml', 'a.yaml'])
   expect(second.active).toBe(active)
   expect(second.tabs[1]).toMatchObject({ text: 'a: 2', cursor: { line: 3, column: 4 } })
 })
 
-it("flags a tab that doesn't fit in storage, without losing other tabs", async () => {
-  const { useTabs } = await freshPage()
-  useTabs.getState().open('large.yaml', 'x'.repeat(20_000))
-  const { active, unpersisted } = useTabs.getState()
+it("flags a tab that doesn't fit in storage, without losing other tabs", () => {
+  const store = freshTabs()
+  store.getState().open('large.yaml', 'x'.repeat(20_000))
+  const { active, unpersisted } = store.getState()
   expect(unpersisted).toEqual([active])
-  useTabs.getState().edit(active, { text: 'small' })
-  useTabs.getState().persist(active)
-  expect(useTabs.getState().unpersisted).toEqual([])
-  expect(names((await freshPage()).useTabs.getState().tabs)).toEqual(['web.yaml', 'large.yaml'])
+  store.getState().edit(active, { text: 'small' })
+  store.getState().persist(active)
+  expect(store.getState().unpersisted).toEqual([])
+  expect(names(freshTabs().getState().tabs)).toEqual(['web.yaml', 'large.yaml'])
 })
 
-it('gives tabs unique names, reuses an identical tab, and enforces the tab limit', async () => {
-  const { useTabs, TABS_MAX } = await freshPage()
-  const { open } = useTabs.getState()
+it('gives tabs unique names, reuses an identical tab, and enforces the tab limit', () => {
+  const store = freshTabs()
+  const { open } = store.getState()
   open('web.yaml', 'other')
   open('web.yaml', 'third')
-  expect(names(useTabs.getState().tabs)).toEqual(['web.yaml', 'web-2.yaml', 'web-3.yaml'])
+  expect(names(store.getState().tabs)).toEqual(['web.yaml', 'web-2.yaml', 'web-3.yaml'])
   open('web-2.yaml', 'other')
-  expect(useTabs.getState().tabs).toHaveLength(3)
+  expect(store.getState().tabs).toHaveLength(3)
   for (let i = 0; i < TABS_MAX; i += 1) open(`${i}.yaml`, String(i))
-  expect(useTabs.getState().tabs).toHaveLength(TABS_MAX)
+  expect(store.getState().tabs).toHaveLength(TABS_MAX)
   expect(open('one-more.yaml', 'x')).toBe(false)
 })
 
-it("shows an example's hint only while the first object keeps its name", async () => {
-  const { useTabs, exampleHintOf } = await freshPage()
+it("shows an example's hint only while the first object keeps its name", () => {
+  const store = freshTabs()
   const text = 'kind: Pod\nmetadata:\n  name: web\nspec: {}\n'
-  useTabs.getState().open('web.yaml', text, 'Look.')
-  const tab = useTabs.getState().tabs.at(-1)!
+  store.getState().open('web.yaml', text, 'Look.')
+  const tab = store.getState().tabs.at(-1)!
   expect(exampleHintOf({ ...tab, text: `${text}# more\n` })).toBe('Look.')
   expect(exampleHintOf({ ...tab, text: text.replace('web', 'web-0') })).toBeUndefined()
 })
 
-it('detects edited tabs and reopens closed ones', async () => {
-  const { useTabs, isEdited } = await freshPage()
-  const { open, edit, close, reopen } = useTabs.getState()
+it('detects edited tabs and reopens closed ones', () => {
+  const store = freshTabs()
+  const { open, edit, close, reopen } = store.getState()
   open('a.yaml', 'a: 1')
-  const { active, tabs } = useTabs.getState()
+  const { active, tabs } = store.getState()
   expect(isEdited(tabs[1]!)).toBe(false)
   edit(active, { text: 'a: 2' })
-  expect(isEdited(useTabs.getState().tabs[1]!)).toBe(true)
+  expect(isEdited(store.getState().tabs[1]!)).toBe(true)
   close(active)
-  close(useTabs.getState().active)
-  expect(names(useTabs.getState().tabs)).toEqual(['untitled.yaml'])
+  close(store.getState().active)
+  expect(names(store.getState().tabs)).toEqual(['untitled.yaml'])
   reopen()
   reopen()
   expect(
-    useTabs
+    store
       .getState()
       .tabs.map(({ text }) => text)
       .at(-1),
   ).toBe('a: 2')
 })
 
-it("keeps both versions when two windows edit a tab, but doesn't duplicate an unedited tab", async () => {
-  const firstWindow = (await freshPage()).useTabs
+it("keeps both versions when two windows edit a tab, but doesn't duplicate an unedited tab", () => {
+  const firstWindow = freshTabs()
   const { active } = firstWindow.getState()
-  const secondWindow = (await freshPage()).useTabs
+  const secondWindow = freshTabs()
   const write = (window: typeof firstWindow, text: string) => {
     window.getState().edit(active, { text })
     window.getState().persist(active)
   }
   write(firstWindow, 'here')
   secondWindow.getState().persist(active)
-  expect((await freshPage()).useTabs.getState().tabs).toMatchObject([{ text: 'here' }])
+  expect(freshTabs().getState().tabs).toMatchObject([{ text: 'here' }])
   write(secondWindow, 'there')
   write(firstWindow, 'here too')
   write(secondWindow, 'there too')
-  const kept = (await freshPage()).useTabs.getState().tabs
+  const kept = freshTabs().getState().tabs
   expect(kept.map(({ name, text }) => [name, text])).toEqual([
     ['web.yaml', 'here too'],
     ['web-2.yaml', 'there too'],
   ])
   secondWindow.getState().close(active)
-  expect(names((await freshPage()).useTabs.getState().tabs)).toEqual(['web.yaml'])
+  expect(names(freshTabs().getState().tabs)).toEqual(['web.yaml'])
 })

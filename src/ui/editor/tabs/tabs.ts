@@ -1,6 +1,7 @@
 import { digestOf } from '../../../lab/charts'
-import { readSetting } from '../../base/settings'
-import { pageStore } from '../../base/stores'
+import { readSetting } from '../../base/saved-data'
+import type { Page } from '../../session/owners/page'
+import { pageStore } from '../../session/owners/stores'
 import { firstExample } from '../examples/first'
 import {
   directoryOf,
@@ -18,7 +19,7 @@ export const TABS_MAX = 40
 const CLOSED_MAX = 20
 const NAME_LENGTH_MAX = 80
 
-interface TabsState {
+export interface TabsState {
   readonly tabs: readonly Tab[]
   /** The id of the active tab. At least one tab is always open. */
   readonly active: string
@@ -82,10 +83,10 @@ function uniqueName(requested: string, taken: readonly Tab[]): string {
   return `${stem}-${number}${end}`
 }
 
-function initialTabs(): Pick<TabsState, 'tabs' | 'active'> {
-  const stored = readTabs()
+function initialTabs(page: Page): Pick<TabsState, 'tabs' | 'active'> {
+  const stored = readTabs(page)
   const { yaml, watch } = firstExample
-  const savedManifest = readSetting<string | undefined>('manifest', undefined)
+  const savedManifest = readSetting('manifest')
   const first = () =>
     newTab('web.yaml', savedManifest ?? yaml, savedManifest === undefined ? watch : undefined)
   // Make tab names unique: after a write conflict between two browser windows, two stored tabs may
@@ -93,7 +94,7 @@ function initialTabs(): Pick<TabsState, 'tabs' | 'active'> {
   const tabs: Tab[] = []
   for (const tab of stored.tabs) tabs.push({ ...tab, name: uniqueName(tab.name, tabs) })
   if (tabs.length === 0) tabs.push(first())
-  if (stored.tabs.length === 0) persistTab(tabs[0]!)
+  if (stored.tabs.length === 0) persistTab(page, tabs[0]!)
   const hasActive = tabs.some(({ id }) => id === stored.active)
   return { tabs, active: hasActive ? stored.active : tabs[0]!.id }
 }
@@ -102,11 +103,12 @@ function initialTabs(): Pick<TabsState, 'tabs' | 'active'> {
  * The store of editor tabs. It lives outside React, so that the tabs survive remounts and cluster
  * restarts.
  */
-export const useTabs = pageStore<TabsState>((set, get) => {
+export const tabsStore = pageStore<TabsState>((set, get, page) => {
   const change = (changes: Partial<TabsState>) => {
     set(changes)
     const { tabs, active } = get()
     persistTabOrder(
+      page,
       tabs.map(({ id }) => id),
       active,
     )
@@ -120,7 +122,7 @@ export const useTabs = pageStore<TabsState>((set, get) => {
     get().persist(tab.id)
   }
   return {
-    ...initialTabs(),
+    ...initialTabs(page),
     closed: [],
     unpersisted: [],
     open(name, text, watch) {
@@ -145,7 +147,7 @@ export const useTabs = pageStore<TabsState>((set, get) => {
         tabs: tabs.map((tab) => (tab === existing ? fresh : tab)),
         active: active === existing.id ? fresh.id : active,
       })
-      removeStoredTab(existing.id)
+      removeStoredTab(page, existing.id)
       get().persist(fresh.id)
     },
     writeBeside(id, name, text) {
@@ -174,7 +176,7 @@ export const useTabs = pageStore<TabsState>((set, get) => {
       const rest = tabs.filter((other) => other !== tab)
       const remaining = rest.length > 0 ? rest : [newTab('untitled.yaml', '')]
       const next = active === id ? remaining[Math.min(index, remaining.length - 1)]!.id : active
-      removeStoredTab(id)
+      removeStoredTab(page, id)
       change({ tabs: remaining, active: next, closed: [...closed, tab].slice(-CLOSED_MAX) })
     },
     reopen() {
@@ -189,12 +191,13 @@ export const useTabs = pageStore<TabsState>((set, get) => {
       const { tabs, unpersisted } = get()
       const tab = tabs.find((candidate) => candidate.id === id)
       const others = unpersisted.filter((other) => other !== id)
-      const isPersisted = tab === undefined || persistTab(tab)
+      const isPersisted = tab === undefined || persistTab(page, tab)
       if (isPersisted !== !unpersisted.includes(id))
         set({ unpersisted: isPersisted ? others : [...others, id] })
     },
   }
 })
+export const useTabs = tabsStore.use
 
 /**
  * Returns the tab's example hint. Undefined if it has none, or if the user has changed the
@@ -222,8 +225,10 @@ export function hasUserContent(tab: Tab): boolean {
   return isEdited(tab) || (tab.head === undefined && tab.text.trim() !== '')
 }
 
-export const findTab = (name: string): Tab | undefined =>
-  useTabs.getState().tabs.find((tab) => tab.name === name)
+export const findTab = (page: Page, name: string): Tab | undefined =>
+  tabsStore(page)
+    .getState()
+    .tabs.find((tab) => tab.name === name)
 
 export function activeTab(state: Pick<TabsState, 'tabs' | 'active'>): Tab {
   return state.tabs.find(({ id }) => id === state.active) ?? state.tabs[0]!

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react'
-import { useEditorRequests } from '../requests'
-import { activeTab, useTabs } from '../tabs/tabs'
+import { usePage } from '../../session/owners/contexts'
+import { editorRequestsStore } from '../requests'
+import { activeTab, tabsStore } from '../tabs/tabs'
 import { createPlainEditor } from './plain-editor'
 
 const INPUT_EVENTS = ['pointerdown', 'keydown']
@@ -10,10 +11,11 @@ const INPUT_EVENTS = ['pointerdown', 'keydown']
  * cursor. If the user clicks or types elsewhere first, Monaco doesn't take the focus back.
  */
 export function InterimText() {
+  const page = usePage()
   const container = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    const { edit, persist } = useTabs.getState()
-    const tab = activeTab(useTabs.getState())
+    const { edit, persist } = tabsStore(page).getState()
+    const tab = activeTab(tabsStore(page).getState())
     const editor = createPlainEditor({
       container: container.current!,
       tab,
@@ -27,7 +29,7 @@ export function InterimText() {
     // A menu or dialog that opened the file may return the focus to its opener in this frame.
     const frame = requestAnimationFrame(editor.focus)
     const cancelFocus = ({ target }: Event) => {
-      const { request, take } = useEditorRequests.getState()
+      const { request, take } = editorRequestsStore(page).getState()
       if (request === 'focus' && !container.current?.contains(target as Node)) take()
     }
     for (const type of INPUT_EVENTS) addEventListener(type, cancelFocus, true)

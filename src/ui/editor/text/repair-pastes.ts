@@ -1,6 +1,7 @@
 import { repairPasted } from '../../commands/manifest/pasted'
-import { useUi } from '../../session/ui-state'
-import { activeTab, useTabs } from '../tabs/tabs'
+import type { Page } from '../../session/owners/page'
+import { notify } from '../../session/ui-state'
+import { activeTab, tabsStore } from '../tabs/tabs'
 import type { TextEditor } from './text-editor'
 import { textKind } from './text-kind'
 
@@ -8,12 +9,12 @@ import { textKind } from './text-kind'
  * Cleans up manifests that are pasted into the editor and notifies the user. Returns a function
  * that removes the paste listener.
  */
-export function repairPastes(container: HTMLElement, editor: TextEditor): () => void {
+export function repairPastes(page: Page, container: HTMLElement, editor: TextEditor): () => void {
   const onPaste = (event: ClipboardEvent) => {
     const pasted = event.clipboardData?.getData('text/plain').replace(/\r\n?/g, '\n')
     const context = editor.textAroundSelection()
     if (!pasted || !context) return
-    const { name, text: current, chart } = activeTab(useTabs.getState())
+    const { name, text: current, chart } = activeTab(tabsStore(page).getState())
     if (chart) return
     // A lesson's code fences and prose look like leftovers around a manifest.
     if (textKind({ name, text: current || pasted }) === 'lesson') return
@@ -24,9 +25,10 @@ export function repairPastes(container: HTMLElement, editor: TextEditor): () => 
     event.stopPropagation()
     editor.paste(pasted, text)
     const undo = isApple() ? '⌘Z' : 'Ctrl+Z'
-    useUi
-      .getState()
-      .notify(`Cleaned up what you pasted: ${joinWithAnd(repairs)}. ${undo} restores the original.`)
+    notify(
+      page,
+      `Cleaned up what you pasted: ${joinWithAnd(repairs)}. ${undo} restores the original.`,
+    )
   }
   // Listen in the capture phase, to run before the editor's own paste handler.
   container.addEventListener('paste', onPaste, true)

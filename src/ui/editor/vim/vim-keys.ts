@@ -1,6 +1,7 @@
 import type { editor } from 'monaco-editor/editor'
 import { initVimMode, StatusBar, type VimAdapterInstance, VimMode } from 'monaco-vim'
-import { useAwaited } from '../awaited/awaited'
+import type { Page } from '../../session/owners/page'
+import { awaitedStore } from '../awaited/awaited'
 import { type FileCommand, runFileCommand } from './file-commands'
 
 /** The part of CodeMirror's Vim API that is used here. monaco-vim has no types for it. */
@@ -28,9 +29,13 @@ const FILE_COMMANDS: readonly (readonly [name: string, prefix: string, FileComma
   ['wqall', 'wq', 'write and quit'],
   ['xit', 'x', 'write and quit'],
 ]
+/** The page of each editor that has Vim's keys. Vim's commands are shared by all editors. */
+const pages = new WeakMap<VimAdapterInstance, Page>()
+
 for (const [name, prefix, command] of FILE_COMMANDS) {
   Vim.defineEx(name, prefix, (vim, { argString = '' }) => {
-    const message = runFileCommand(command, argString.trim())
+    const page = pages.get(vim)!
+    const message = runFileCommand(page, command, argString.trim())
     if (message) vim.openNotification(message)
   })
 }
@@ -47,6 +52,7 @@ Vim.setOption('pcre', false)
 
 /** Turns Vim's keys on in an editor. Returns a function that turns them off. */
 export function attachVimKeys(
+  page: Page,
   monacoEditor: editor.IStandaloneCodeEditor,
   statusBar: HTMLElement,
 ): () => void {
@@ -63,6 +69,7 @@ export function attachVimKeys(
     }
   }
   const vim = initVimMode(monacoEditor, statusBar, LabeledStatusBar)
+  pages.set(vim, page)
   let isInserting = false
   vim.on('vim-mode-change', ({ mode }: { mode: string }) => {
     isInserting = mode === 'insert'
@@ -75,7 +82,7 @@ export function attachVimKeys(
     if (code === 'Tab') monacoEditor.updateOptions({ tabFocusMode: !isInserting })
   })
   // Each file opens in normal mode.
-  const unsubscribe = useAwaited.subscribe(() => Vim.handleKey(vim, '<Esc>'))
+  const unsubscribe = awaitedStore(page).subscribe(() => Vim.handleKey(vim, '<Esc>'))
   return () => {
     unsubscribe()
     tabKey.dispose()

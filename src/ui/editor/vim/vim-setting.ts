@@ -1,14 +1,16 @@
 import type { editor } from 'monaco-editor/editor'
-import { useView } from '../../session/view-settings'
+import type { Page } from '../../session/owners/page'
+import { viewStore } from '../../session/view-settings'
 
 /** Gives an editor Vim's keys whenever that setting is on. Their code loads on first use. */
 export function followVimSetting(
+  page: Page,
   monacoEditor: editor.IStandaloneCodeEditor,
   statusBar: HTMLElement,
 ): void {
   let isDisposed = false
   let detach: (() => void) | undefined
-  const isWanted = () => useView.getState().vimKeys && !isDisposed
+  const isWanted = () => viewStore(page).getState().vimKeys && !isDisposed
   async function update(): Promise<void> {
     if (!isWanted()) {
       detach?.()
@@ -16,9 +18,9 @@ export function followVimSetting(
       return
     }
     const module = await import('./vim-keys')
-    if (isWanted()) detach ??= module.attachVimKeys(monacoEditor, statusBar)
+    if (isWanted()) detach ??= module.attachVimKeys(page, monacoEditor, statusBar)
   }
-  const unsubscribe = useView.subscribe(({ vimKeys }, before) => {
+  const unsubscribe = viewStore(page).subscribe(({ vimKeys }, before) => {
     if (vimKeys !== before.vimKeys) void update()
   })
   monacoEditor.onDidDispose(() => {

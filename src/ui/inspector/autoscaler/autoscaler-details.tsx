@@ -12,7 +12,7 @@ import { targetsText } from '../../kinds/load/autoscaler-outlook'
 import { useAutoscaler } from '../../marks/autoscaler-hooks'
 import { AutoscalerPlot, loadMaxOf, replicasMaxOf } from '../../marks/autoscaler-plot'
 import { Needs, useCapability } from '../../session/capabilities'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { TrafficControls, useTraffic } from '../connection/traffic-controls'
 import { Facts } from '../parts'
 

@@ -6,8 +6,9 @@ import { graphOf } from '../../kinds/graph/source'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useCapability } from '../../session/capabilities'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
-import { type Subject, useUi } from '../../session/ui-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Subject } from '../../session/subject'
+import { select } from '../../session/ui-state'
 import { PanelFrame } from '../panel-frame'
 import { Actions, type Fact, Facts, Section, StatusSummary, SubjectLink } from '../parts'
 import { CallSource } from './call-source'
@@ -29,14 +30,14 @@ const PLANS = {
 
 /** The inspector panel for a call's wire. It closes when the graph no longer has the call. */
 export default function CallPanel({ subject }: { readonly subject: Subject }) {
+  const page = usePage()
   const { nodes, edges } = useValue(graphOf(useSession()).graph)
   const isSimulated = useCapability('xray')
-  const select = useUi((state) => state.select)
   const edge = edges.find(({ id }) => id === callEdgeId(subject.key))
   const isGone = !edge
   useEffect(() => {
-    if (isGone) select(undefined)
-  }, [isGone, select])
+    if (isGone) select(page, undefined)
+  }, [isGone])
   if (!edge) return null
   const nodeAt = (end: string) => nodes.find(({ id }) => id === end)!
   const [from, to] = [nodeAt(edge.from), nodeAt(edge.to)]

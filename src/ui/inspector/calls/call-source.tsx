@@ -2,9 +2,9 @@ import { FileCode2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { callsAnnotation, formatCalls } from '../../../lab/calls/annotation'
 import type { Call } from '../../../lab/calls/call'
-import { loadCallEditor } from '../../commands/editor-registry'
-import type { CallOrigin, GraphEdge } from '../../kinds/graph/graph'
-import { useSession } from '../../session/session'
+import type { GraphEdge } from '../../kinds/graph/graph'
+import { usePage } from '../../session/owners/contexts'
+import type { CallOrigin } from '../../session/owners/features'
 import { Hint } from '../parts'
 
 /** Shows the line that a call came from. Of a Secret, it shows only the name and the key. */
@@ -51,19 +51,17 @@ function lineOf(call: Call): string | undefined {
 
 /** Returns a function that moves the editor's cursor to a field. Undefined if no open file has it. */
 function useJump(origin: CallOrigin | undefined): (() => void) | undefined {
-  const session = useSession()
+  const { editor } = usePage().features
   const [isOpen, setIsOpen] = useState(false)
   useEffect(() => {
     if (!origin) return
     let isCurrent = true
-    void loadCallEditor()
-      .then(({ findOrigin }) => findOrigin(session, origin))
-      .then((show) => isCurrent && setIsOpen(show !== undefined))
+    void editor?.findOrigin(origin).then((show) => isCurrent && setIsOpen(show !== undefined))
     return () => {
       isCurrent = false
     }
-  }, [session, origin])
+  }, [editor, origin])
   if (!origin || !isOpen) return undefined
   // The text may have changed since the search.
-  return async () => (await (await loadCallEditor()).findOrigin(session, origin))?.()
+  return async () => (await editor?.findOrigin(origin))?.()
 }

@@ -11,7 +11,7 @@ import { templateOf } from '../../kinds/graph/workloads'
 import { supports } from '../../session/capabilities'
 import { editorLinkOf } from '../../session/editor-link'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { usePage, useSession } from '../../session/owners/contexts'
 import { ExpandableList, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 
 const ERRORS_MAX = 3
@@ -40,6 +40,7 @@ export function WorkloadCalls({ object }: Props) {
 }
 
 function CallList({ object }: Props) {
+  const page = usePage()
   const session = useSession()
   const { nodes, edges } = useValue(graphOf(session).declared)
   const drafts = useValue(editorLinkOf(session).drafts)
@@ -71,7 +72,7 @@ function CallList({ object }: Props) {
         )}
       </ExpandableList>
       {canEditCalls(session) && !node.owner && (
-        <button type="button" className="btn mt-2" onClick={() => openAddCall(id)}>
+        <button type="button" className="btn mt-2" onClick={() => openAddCall(page, id)}>
           <Cable size={14} aria-hidden /> Add a call…
         </button>
       )}

@@ -14,9 +14,10 @@ import { componentOf, usesLeaderElection } from '../../kinds/machine/components'
 import { useEtcd } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { type InspectorTab, useInspectorTab } from '../../session/inspector-tab'
-import { useSession } from '../../session/session'
-import { type Subject, useUi } from '../../session/ui-state'
+import { type InspectorTab, inspectorTabStore } from '../../session/inspector-tab'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Subject } from '../../session/subject'
+import { select } from '../../session/ui-state'
 import { useMachineInspection } from '../../session/use-inspection'
 import { type Fact, Facts, Section, SubjectLink } from '../parts'
 
@@ -143,9 +144,11 @@ interface TabLinkProps {
 
 /** A link that opens one tab of another subject's inspector. */
 function TabLink({ subject, tab, label }: TabLinkProps) {
+  const page = usePage()
+  const session = useSession()
   const open = () => {
-    useInspectorTab.getState().show(tab)
-    useUi.getState().select(subject)
+    inspectorTabStore(session).getState().show(tab)
+    select(page, subject)
   }
   return (
     <button

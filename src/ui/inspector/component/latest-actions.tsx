@@ -1,7 +1,8 @@
 import type { ComponentInspection } from '../../../lab/inspection'
 import { clockText } from '../../base/time'
 import type { ComponentRef } from '../../kinds/machine/component-catalog'
-import { useStory } from '../../session/story-state'
+import { usePage } from '../../session/owners/contexts'
+import { storyStore } from '../../session/story-state'
 import { useInspection } from '../../session/use-inspection'
 import { useView } from '../../session/view-settings'
 import { Hint, Section } from '../parts'
@@ -10,10 +11,11 @@ const LINK_CLASS = 'rounded py-0.5 font-medium text-accent underline-offset-2 ho
 
 /** A component's latest steps in the cause record, newest first, each with Why? and Follow. */
 export function LatestActions({ machine, component }: ComponentRef) {
+  const page = usePage()
   const showSystem = useView((state) => state.showSystem)
   const request = { kind: 'component', machine, component, showSystem } as const
   const actions = useInspection<ComponentInspection>(request)?.actions
-  const { askWhy, follow } = useStory.getState()
+  const { askWhy, follow } = storyStore(page).getState()
   return (
     <Section title="Latest actions">
       {actions?.length === 0 && <Hint>No recent actions</Hint>}

@@ -9,7 +9,7 @@ import { canSendRequests, sourceLabel } from '../../kinds/request-source'
 import { balancerAddresses } from '../../kinds/service/endpoints'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { useAll, useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { useView } from '../../session/view-settings'
 
 interface AddressOption {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type ClusterSpec, withoutAddOns } from '../../../lab/spec'
 import { web } from '../../../testing/page/manifests'
-import { type Page, renderPage } from '../../../testing/page/page'
+import { renderPage, type TestPage } from '../../../testing/page/page'
 
 const denyIngressPolicy = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -31,7 +31,7 @@ spec:
                   number: 80
 `
 
-let page: Page
+let page: TestPage
 
 const responseStatus = () => page.get('connection-answer').dataset.status
 const fieldValue = (testId: string) => (page.get(testId) as HTMLInputElement).value

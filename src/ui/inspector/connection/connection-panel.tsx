@@ -5,7 +5,7 @@ import { defaultSource, sourceLabel } from '../../kinds/request-source'
 import { TRAFFIC_RATES } from '../../kinds/traffic'
 import { useConnectionTest } from '../../session/connection-test'
 import { useAll } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { useSourceOptions, useTargetOptions } from './address-options'
 import { ResponseView } from './response-view'
 import { TrafficView } from './traffic-view'
@@ -19,6 +19,7 @@ const FIELD_CLASS = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised 
  * and shows each hop.
  */
 export function ConnectionPanel() {
+  const session = useSession()
   const { isFolded, result } = useConnectionTest()
   const opener = useRef(document.activeElement)
   useEffect(() => {
@@ -43,7 +44,7 @@ export function ConnectionPanel() {
           className={ICON_BUTTON_CLASS}
           aria-label="Close connection test"
           title="Close (Esc)"
-          onClick={closeConnectionTest}
+          onClick={() => closeConnectionTest(session)}
         >
           <X size={15} aria-hidden />
         </button>

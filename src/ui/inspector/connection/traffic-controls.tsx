@@ -5,7 +5,7 @@ import { setTrafficRate, stopTraffic } from '../../commands/connection-test'
 import { latencyText, TRAFFIC_RATES } from '../../kinds/traffic'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 
 const NO_TRAFFIC: readonly TrafficState[] = []
 

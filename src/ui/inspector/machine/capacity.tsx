@@ -11,7 +11,7 @@ import { useCapability } from '../../session/capabilities'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useNodeMetrics } from '../../session/metrics'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { Hint, Section } from '../parts'
 
 /** Compares the requests of a Node's pods, and the Node's usage, with its allocatable resources. */

@@ -5,7 +5,7 @@ import type { EtcdState } from '../../../lab/state'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { Explanation } from '../../marks/explanation'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { useInspections } from '../../session/use-inspection'
 import { Hint, Section, SubjectLink } from '../parts'
 

@@ -6,7 +6,8 @@ import { quorumSentence, quorumText, quorumView } from '../../kinds/machine/etcd
 import { useEtcd } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { spoilersOf } from '../../session/spoilers'
 import { Actions, Facts, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 import { EtcdMembers } from './etcd-members'
 
@@ -21,6 +22,7 @@ export function Etcd({
   readonly id: string
   readonly inspection?: EtcdInspection
 }) {
+  const page = usePage()
   const session = useSession()
   const { lab } = session
   const [closeUp] = closeUpActions(session, componentSubject(id, 'etcd'))
@@ -43,7 +45,7 @@ export function Etcd({
     >
       <StatusSummary
         tone={quorum && quorum.alive < quorum.needed ? 'tone-red' : 'tone-blue'}
-        word={<span data-testid="members">{quorumText(members, 'member')}</span>}
+        word={<span data-testid="members">{quorumText(spoilersOf(page), members, 'member')}</span>}
       >
         {quorum && quorumSentence(quorum.members, quorum.alive)}{' '}
         {quorum?.leader

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { viewsOf } from '../../kinds/cluster/views'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { Facts, Section, SubjectLink } from '../parts'
 
 const COMPONENTS = [

@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import type { LinkState, MachineState } from '../../../lab/state'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { ExpandableList, Section, SubjectLink } from '../parts'
 

@@ -8,7 +8,7 @@ import { useCapability } from '../../session/capabilities'
 import { derive } from '../../session/derive'
 import { useObject, useValue } from '../../session/hooks'
 import { subjectOfPath } from '../../session/object-path'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 

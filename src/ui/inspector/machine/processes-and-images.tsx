@@ -11,7 +11,7 @@ import {
   componentSubject,
 } from '../../kinds/machine/component-catalog'
 import { ToneIcon } from '../../marks/tone-icon'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { Breakable, ExpandableList, Hint, Section, SubjectLink } from '../parts'
 import { useNow } from '../use-now'
 

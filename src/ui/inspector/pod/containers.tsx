@@ -4,12 +4,12 @@ import { keyOf } from '../../../api/object'
 import type { PodInspection } from '../../../lab/inspection'
 import { IconButton } from '../../base/icon-button'
 import { durationText } from '../../base/time'
-import { useShell } from '../../commands/shell/shell-state'
+import { shellStore } from '../../commands/shell/shell-state'
 import { openDescribeImageDialog } from '../../commands/workloads/describe-image'
 import { amountsText, type ContainerView, containerViews } from '../../kinds/pod/container-view'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useCapability } from '../../session/capabilities'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { Breakable, type Fact, Facts, Section, timeText } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 import { Probes } from './probes'
@@ -58,6 +58,7 @@ interface CardProps {
 }
 
 function ContainerCard({ pod, view, inspection }: CardProps) {
+  const session = useSession()
   const { container, role, tone, message } = view
   const now = useNow()
   const [hasTerminal, hasXray] = [useCapability('terminal'), useCapability('xray')]
@@ -84,7 +85,11 @@ function ContainerCard({ pod, view, inspection }: CardProps) {
             label={`Open a shell in ${container.name}`}
             tip="Open a shell"
             className="ml-auto"
-            onClick={() => useShell.getState().open({ pod: keyOf(pod), container: container.name })}
+            onClick={() =>
+              shellStore(session)
+                .getState()
+                .open({ pod: keyOf(pod), container: container.name })
+            }
           />
         )}
       </div>

@@ -5,7 +5,7 @@ import type { ApiRequest, ApiResponse } from '../../../client/request'
 import { containerViews } from '../../kinds/pod/container-view'
 import { useCapability } from '../../session/capabilities'
 import { pathOf } from '../../session/object-path'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { Hint } from '../parts'
 import { streamLog } from './log-stream'
 

@@ -8,7 +8,7 @@ import { pod as kind } from '../../kinds/pod/pod'
 import { selectorText } from '../../kinds/relations'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { type Fact, Facts, Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 

@@ -6,7 +6,7 @@ import { Explanation } from '../../marks/explanation'
 import { TimeRing } from '../../marks/time-ring'
 import { useObject, useValue } from '../../session/hooks'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { Breakable, ExpandableList, Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 

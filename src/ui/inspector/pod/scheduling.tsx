@@ -11,7 +11,7 @@ import { derive } from '../../session/derive'
 import { openCloseUp, stageView, toggleTables } from '../../session/direction-state'
 import { useValue } from '../../session/hooks'
 import { targetOfObject } from '../../session/object-path'
-import { useSession } from '../../session/session'
+import { usePage, useSession } from '../../session/owners/contexts'
 import { hiddenReason, useSpoilers } from '../../session/spoilers'
 import { Breakable, ExpandableList, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 
@@ -25,12 +25,16 @@ interface Props {
  * rejection.
  */
 export function Scheduling({ pod, decision }: Props) {
+  const page = usePage()
   const reason = useSpoilers(hiddenReason)
   if (reason) return <Hint>{reason}</Hint>
   if (!decision) return <NoDecision pod={pod} />
   const open = () => {
-    if (stageView() === 'tables') toggleTables()
-    openCloseUp({ kind: 'scheduler', objects: targetOfObject({ kind: 'Pod', ...pod.metadata }) })
+    if (stageView(page) === 'tables') toggleTables(page)
+    openCloseUp(page, {
+      kind: 'scheduler',
+      objects: targetOfObject({ kind: 'Pod', ...pod.metadata }),
+    })
   }
   const isScheduled = decision.node !== undefined
   return (

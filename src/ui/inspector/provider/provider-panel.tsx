@@ -7,8 +7,8 @@ import { priceText, providerView, quotaLabels, targetsText } from '../../kinds/p
 import { useProvider } from '../../marks/provider-hooks'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
-import type { Subject } from '../../session/ui-state'
+import { useSession } from '../../session/owners/contexts'
+import type { Subject } from '../../session/subject'
 import { PanelFrame } from '../panel-frame'
 import { Actions, ExpandableList, Facts, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 

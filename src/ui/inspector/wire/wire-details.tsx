@@ -4,7 +4,7 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { wireView } from '../../kinds/wire/wire-view'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { PanelFrame } from '../panel-frame'
 import { Actions, Facts, Section, StatusSummary, SubjectLink } from '../parts'
 

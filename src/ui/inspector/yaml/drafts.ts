@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/object'
-import { sessionStore } from '../../base/stores'
+import { sessionStore } from '../../session/owners/stores'
 
 /** An unsaved YAML edit, with the version of the object that it is based on. */
 export interface Draft {
@@ -18,7 +18,7 @@ interface Drafts {
  * The store of unsaved YAML edits. A draft survives switching tabs, changing the selection and
  * deleting the object.
  */
-export const useDrafts = sessionStore<Drafts>((set, get) => ({
+export const draftsStore = sessionStore<Drafts>((set, get) => ({
   drafts: {},
   save: (key, draft) => set({ drafts: { ...get().drafts, [key]: draft } }),
   discard: (key) => {
@@ -26,3 +26,4 @@ export const useDrafts = sessionStore<Drafts>((set, get) => ({
     set({ drafts })
   },
 }))
+export const useDrafts = draftsStore.use

@@ -5,8 +5,8 @@ import { notifyApiWrite } from '../../commands/api-changes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { declinedResponse, sendAsUser } from '../../commands/requests'
 import { partsOfPath } from '../../session/object-path'
-import { useSession } from '../../session/session'
-import { type Draft, useDrafts } from './drafts'
+import { useSession } from '../../session/owners/contexts'
+import { type Draft, draftsStore } from './drafts'
 import { errorMessagesOf, kubectlName, updateBody } from './yaml-text'
 
 export type ApplyOutcome =
@@ -49,7 +49,7 @@ export function useApply(path: string, key: string): Apply {
     if (response === declinedResponse) return setOutcome({ state: 'ready' })
     if (response.status === 200 || response.status === 201) {
       const object = response.body as KubeObject
-      useDrafts.getState().discard(key)
+      draftsStore(session).getState().discard(key)
       setOutcome({ state: 'ready' })
       const name = kubectlName({ ...base, ...object }, partsOfPath(path)?.group ?? '')
       const undoes = `restore ${name}`

@@ -1,9 +1,10 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { KubeObject } from '../../../api/object'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
+import { useSession } from '../../session/owners/contexts'
 import type { LiveObjectState } from '../live-object'
 import { focusIfLost } from '../restore-focus'
-import { type Draft, useDrafts } from './drafts'
+import { type Draft, draftsStore } from './drafts'
 import { type ApplyOutcome, useApply } from './use-apply'
 import { changedFields, editableText } from './yaml-text'
 
@@ -19,7 +20,8 @@ const TEXT_AREA_CLASS =
 
 /** The inspector's YAML editor. Changes to the live object never overwrite the user's draft. */
 export function YamlEditor({ path, draftKey, draft, live }: Props) {
-  const { save, discard } = useDrafts.getState()
+  const session = useSession()
+  const { save, discard } = draftsStore(session).getState()
   const { outcome, send, clear } = useApply(path, draftKey)
   const area = useRef<HTMLTextAreaElement>(null)
   useEffect(() => focusIfLost(area.current), [])
@@ -116,6 +118,7 @@ function useConcurrentChanges(
   draft: Draft,
   liveVersion: KubeObject | undefined,
 ): readonly string[] {
+  const session = useSession()
   const isStale =
     liveVersion !== undefined &&
     liveVersion.metadata.resourceVersion !== draft.base.metadata.resourceVersion
@@ -123,8 +126,10 @@ function useConcurrentChanges(
   const canRebase = isStale && changes.length === 0
   useEffect(() => {
     if (canRebase && liveVersion)
-      useDrafts.getState().save(draftKey, { ...draft, base: liveVersion })
-  }, [canRebase, liveVersion, draftKey, draft])
+      draftsStore(session)
+        .getState()
+        .save(draftKey, { ...draft, base: liveVersion })
+  }, [session, canRebase, liveVersion, draftKey, draft])
   return changes
 }
 

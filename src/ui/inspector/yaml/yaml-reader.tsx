@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { KubeObject } from '../../../api/object'
 import { copyText } from '../../base/clipboard'
 import { openObjectText } from '../../commands/objects/object-text'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { focusIfLost } from '../restore-focus'
 import { editableText, yamlText } from './yaml-text'
 

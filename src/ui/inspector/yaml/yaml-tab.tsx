@@ -1,4 +1,4 @@
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import type { LiveObjectState } from '../live-object'
 import { Hint } from '../parts'
 import { useDrafts } from './drafts'

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Event } from '../../../api/generated/core-v1'
+import { pageFixture } from '../../session/session-fixture'
+import { spoilersOf } from '../../session/spoilers'
 import { ActivityLog } from './activity-log'
 import { caption } from './caption-fixture'
 import { itemOfCaption } from './item'
@@ -23,14 +25,14 @@ const textsOf = (log: ActivityLog) => log.all().map(({ text }) => text)
 
 describe('ActivityLog', () => {
   it('sorts an Event with a whole-second timestamp after the user action that caused it', () => {
-    const log = new ActivityLog()
+    const log = new ActivityLog(spoilersOf(pageFixture()))
     log.setCaptions([caption(1, 'web was scaled.', { time: 35.4 * SECOND, isInput: true })])
     log.addEvents([event('Scaled down replica set', 35)], at(35.6))
     expect(textsOf(log)).toEqual(['web was scaled.', 'Scaled down replica set'])
   })
 
   it('keeps Events in time order when they arrive late or recur', () => {
-    const log = new ActivityLog()
+    const log = new ActivityLog(spoilersOf(pageFixture()))
     log.addEvents([event('b', 2), event('a', 1)], at(3))
     log.addEvents([event('c', 1)], at(4))
     expect(textsOf(log)).toEqual(['a', 'c', 'b'])
@@ -39,7 +41,7 @@ describe('ActivityLog', () => {
   })
 
   it('reports neither the captions of a replay nor a revision as new', () => {
-    const log = new ActivityLog(true)
+    const log = new ActivityLog(spoilersOf(pageFixture()), true)
     const reported: string[] = []
     log.subscribeNewItems((items) => reported.push(...items.map(({ text }) => text)))
     log.setCaptions([caption(1, 'Replayed.')])
@@ -56,7 +58,7 @@ describe('ActivityLog', () => {
       caption(3, 'worker-3 was removed.', { time: 20 * SECOND, reason: 'Removed' }),
     ].map((old) => ({ ...itemOfCaption(old), step: undefined }))
     const progress = { ...stored[2], text: 'web is starting.', interim: true }
-    const log = new ActivityLog(true)
+    const log = new ActivityLog(spoilersOf(pageFixture()), true)
     log.restore(parseStoredCaptions([...stored, progress], 30 * SECOND))
     const replayed = { time: 11 * SECOND, machines, isInput: true }
     log.setCaptions([caption(1, 'worker-2 was powered off.', replayed)])

@@ -2,7 +2,7 @@ import type { Event } from '../../../api/generated/core-v1'
 import { type Caption, isNews } from '../../../lab/caption'
 import type { LabState } from '../../../lab/state'
 import { BaseSource } from '../../session/mutable-source'
-import { useSpoilers } from '../../session/spoilers'
+import type { Spoilers } from '../../session/spoilers'
 import { itemOfEvent } from './event-item'
 import { type ActivityItem, itemOfCaption } from './item'
 import { OrderedItems } from './ordered-items'
@@ -19,6 +19,7 @@ export class ActivityLog extends BaseSource {
   newsAtMs = Number.NEGATIVE_INFINITY
   readonly #events = new OrderedItems(EVENTS_MAX)
   readonly #newItemListeners = new Set<Listener>()
+  #spoilers: Spoilers
   #itemByCaption = new Map<Caption, ActivityItem>()
   /** The stored captions that have no counterpart among the engine's. */
   #stored: readonly ActivityItem[] = []
@@ -28,8 +29,9 @@ export class ActivityLog extends BaseSource {
   #lastId: number | undefined
 
   /** If `isResumed`, the first captions are those of the replay, and don't count as new. */
-  constructor(isResumed = false) {
+  constructor(spoilers: Spoilers, isResumed = false) {
     super()
+    this.#spoilers = spoilers
     this.#lastId = isResumed ? undefined : 0
   }
 
@@ -56,7 +58,7 @@ export class ActivityLog extends BaseSource {
     const lastId = this.#lastId ?? Number.POSITIVE_INFINITY
     const items = [...this.#itemByCaption.values()]
     const arrived = items.filter(({ order }) => order > lastId)
-    const newItems = shownCaptions(arrived, useSpoilers.getState())
+    const newItems = shownCaptions(arrived, this.#spoilers)
     this.#lastId = Math.max(this.#lastId ?? 0, captions.at(-1)?.id ?? 0)
     if (newItems.some(isNews)) this.newsAtMs = performance.now()
     this.restore(this.#stored)
@@ -67,13 +69,17 @@ export class ActivityLog extends BaseSource {
   restore(stored: readonly ActivityItem[]): void {
     const items = [...this.#itemByCaption.values()]
     this.#stored = stored.filter((old) => !items.some((item) => isCounterpart(old, item)))
-    this.refreshCaptions()
+    this.#selectCaptions()
   }
 
-  /** Selects the captions again, after they or the page's spoilers have changed. */
-  refreshCaptions(): void {
+  setSpoilers(spoilers: Spoilers): void {
+    this.#spoilers = spoilers
+    this.#selectCaptions()
+  }
+
+  #selectCaptions(): void {
     const items = [...this.#stored, ...this.#itemByCaption.values()].sort((a, b) => a.time - b.time)
-    this.#captions = shownCaptions(items, useSpoilers.getState())
+    this.#captions = shownCaptions(items, this.#spoilers)
     this.#invalidate()
   }
 

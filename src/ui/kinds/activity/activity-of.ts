@@ -1,10 +1,10 @@
-import { perSession } from '../../session/per-session'
-import { useSpoilers } from '../../session/spoilers'
+import { perSession } from '../../session/owners/stores'
+import { spoilersOf, spoilersStore } from '../../session/spoilers'
 import { ActivityLog } from './activity-log'
 
 /** Returns the session's ActivityLog, creating it on the first call. */
-export const activityOf = perSession(({ cluster, engine, lab, hasPast, ended }) => {
-  const log = new ActivityLog(hasPast)
+export const activityOf = perSession(({ page, cluster, engine, lab, hasPast, ended }) => {
+  const log = new ActivityLog(spoilersOf(page), hasPast)
   const pending = [...cluster.events.all()]
   const addPending = () => {
     const state = lab.get()
@@ -16,7 +16,7 @@ export const activityOf = perSession(({ cluster, engine, lab, hasPast, ended }) 
   })
   cluster.events.subscribe(addPending)
   engine.lab.subscribeCaptions((captions) => log.setCaptions(captions))
-  const unsubscribe = useSpoilers.subscribe(() => log.refreshCaptions())
+  const unsubscribe = spoilersStore(page).subscribe((spoilers) => log.setSpoilers(spoilers))
   ended.addEventListener('abort', unsubscribe)
   return log
 })

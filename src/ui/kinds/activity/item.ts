@@ -1,6 +1,6 @@
 import type { Caption } from '../../../lab/caption'
 import { kindTitle, pathOfReference, subjectOfPath } from '../../session/object-path'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 
 /** An entry of the activity log: a caption or an API Event. */
 export interface ActivityItem extends Omit<Caption, 'id' | 'step' | 'subjects' | 'isInput'> {

@@ -1,5 +1,6 @@
 // Earlier versions stored a run's captions beside it. The replay of such a run regenerates them.
-import { sameSubject } from '../../session/ui-state'
+
+import { sameSubject } from '../../session/subject'
 import type { ActivityItem } from './item'
 
 /** How far apart a stored caption and its counterpart in the replay can be, in microseconds. */

@@ -13,7 +13,7 @@ import { nodeIsReady } from '../../../testing/scenario/queries'
 import { type Scenario, scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
 import { MachineTimer } from '../../marks/machine-badges'
-import { SessionProvider } from '../../session/session'
+import { PageProvider } from '../../session/owners/page-provider'
 import { sessionFixture } from '../../session/session-fixture'
 import type { MachineView } from '../machine/state'
 import { timersOf } from './timers'
@@ -57,7 +57,7 @@ function badgeText(id: string): string | null {
   const element = document.createElement('div')
   const root = createRoot(element)
   const badge = <MachineTimer id={id} view={{ physical: 'off' } as MachineView} />
-  flushSync(() => root.render(<SessionProvider value={openSession()}>{badge}</SessionProvider>))
+  flushSync(() => root.render(<PageProvider page={openSession().page}>{badge}</PageProvider>))
   const text = element.textContent
   root.unmount()
   return text

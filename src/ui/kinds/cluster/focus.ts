@@ -9,11 +9,10 @@ import { controllerOf, type KubeObject } from '../../../api/object'
 import type { StageDirection, StageTarget } from '../../../lab/stage-direction'
 import { matchesMachine, resolveResource } from '../../../lab/stage-targets'
 import { groupBy } from '../../../std/group-by'
-import { derive } from '../../session/derive'
-import { openedTarget, useDirection } from '../../session/direction-state'
-import { MutableSource } from '../../session/mutable-source'
+import { derive, deriveAsIs } from '../../session/derive'
+import { directionStore, openedTarget } from '../../session/direction-state'
 import { customKindFor, pathOf } from '../../session/object-path'
-import { perSession } from '../../session/per-session'
+import { perSession } from '../../session/owners/stores'
 import type { Session } from '../../session/session'
 import { idOf, nameOf, nodeId, typeOf } from '../graph/node-id'
 import { concernsScript, scriptTargetOf } from '../scripts'
@@ -49,16 +48,15 @@ function targetsOf({ cluster }: Session, { focus, open }: StageDirection): reado
   ]
 }
 
-const direction = new MutableSource(useDirection.getState().shown)
-useDirection.subscribe(({ shown }) => direction.set(shown))
-
 /** Derives a session's focus. Its value is undefined while the stage shows everything. */
 export const focusOf = perSession((session) => {
   const { cluster, lab } = session
   const [tables, visitors] = [targetTables(cluster), visitorsOf(session)]
+  const directions = directionStore(session.page)
+  const direction = deriveAsIs([directions], () => directions.getState().shown)
   let previousDirection: StageDirection | undefined
   return derive<Focus | undefined>([direction, visitors, ...tables], (previous) => {
-    const { shown } = useDirection.getState()
+    const shown = direction.get()
     const targets = targetsOf(session, shown)
     if (targets.length === 0) return undefined
     const all = new Map(

@@ -1,12 +1,20 @@
-import { describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { PodInspection } from '../../../lab/inspection'
 import type { EtcdState, MachineState } from '../../../lab/state'
+import type { Page } from '../../session/owners/page'
+import { pageFixture } from '../../session/session-fixture'
+import { spoilersOf } from '../../session/spoilers'
 import { etcdMismatch, quorumSentence, quorumText } from '../machine/etcd'
 import { machineMismatch } from '../machine/mismatch'
 import type { MachineView } from '../machine/state'
 import { podMismatch } from '../pod/mismatch'
 import { serviceMismatch } from '../service/mismatch'
+
+let page: Page
+beforeEach(() => {
+  page = pageFixture()
+})
 
 const pod = {
   metadata: { name: 'web-1' },
@@ -112,7 +120,7 @@ describe('quorum descriptions', () => {
     [4, '4 members, quorum 3, tolerates 1 failure'],
     [7, '7 members, quorum 4, tolerates 3 failures'],
   ])('give the quorum and failure tolerance of %i members', (members, text) =>
-    expect(quorumText(members, 'member')).toBe(text),
+    expect(quorumText(spoilersOf(page), members, 'member')).toBe(text),
   )
 
   it('state how many more members can fail', () => {

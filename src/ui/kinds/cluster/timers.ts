@@ -5,10 +5,11 @@ import type { LabState } from '../../../lab/state'
 import { SECOND } from '../../base/time'
 import { type Derived, derive, deriveAsIs } from '../../session/derive'
 import { partsOfPath, pathOfSubject } from '../../session/object-path'
-import { perSession } from '../../session/per-session'
+import type { Page } from '../../session/owners/page'
+import { perSession } from '../../session/owners/stores'
 import type { Session } from '../../session/session'
-import { hidesExplanations, spoilers } from '../../session/spoilers'
-import { useView } from '../../session/view-settings'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
+import { viewStore } from '../../session/view-settings'
 import type { LabTimer } from '../kind'
 import { canWrite } from '../machine/etcd'
 import { offMachinesOf } from '../pod/off'
@@ -28,10 +29,10 @@ const isManagerTakeover = (deadline: Deadline): boolean =>
   deadline.type === 'leaseExpiry' && deadline.lease === 'kube-controller-manager'
 
 /** Whether a timer concerns an object in a system namespace, which the stage doesn't show. */
-function isHidden({ subject }: LabTimer): boolean {
+function isHidden(page: Page, { subject }: LabTimer): boolean {
   const path = pathOfSubject(subject)
   const namespace = path && partsOfPath(path)?.namespace
-  return isSystemNamespace(namespace) && !useView.getState().showSystem
+  return isSystemNamespace(namespace) && !viewStore(page).getState().showSystem
 }
 
 /** The session's pending timers, earliest first. Empty while the page hides explanations. */
@@ -121,11 +122,11 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
     cronJobs,
     lazyKinds,
     lab,
-    spoilers,
+    spoilersStore(session.page),
   ]
   return derive(sources, () => {
     const state = lab.get()
-    if (!state || hidesExplanations()) return []
+    if (!state || hidesExplanations(spoilersOf(session.page))) return []
     return [
       ...podTimerSource.get(),
       ...pullTimers(state, views.podsByNode.get()),
@@ -134,7 +135,7 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
       ...(!state.isInferred && canWrite(state) ? controllerTimers(state) : []),
       ...(state.isInferred ? declaredTimers(state) : []),
     ]
-      .filter((timer) => timer.latestMicros > state.time && !isHidden(timer))
+      .filter((timer) => timer.latestMicros > state.time && !isHidden(session.page, timer))
       .sort((a, b) => a.endMicros - b.endMicros || (a.id < b.id ? -1 : 1))
   })
 }

@@ -5,7 +5,8 @@ import { formatCount, formatList } from '../../base/words'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { accessTo, isComplete, type KindAccess } from '../../session/kind-access'
-import { type Session, useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
+import type { Session } from '../../session/session'
 
 const NAMED_NAMESPACES_MAX = 3
 

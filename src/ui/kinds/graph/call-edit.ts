@@ -8,18 +8,12 @@ import {
 } from '../../../lab/calls/annotation'
 import { groupBy } from '../../../std/group-by'
 import { withField } from '../../../std/plain-object'
+import type { CallEdit } from '../../session/owners/features'
 import { annotationPath, type FoundCall, searchCalls } from './calls'
 import type { AppGraph, GraphNode } from './graph'
 import { nodeId } from './node-id'
 import type { ObjectIndex } from './object-index'
 import { templateOf } from './workloads'
-
-export interface CallEdit {
-  /** The ID of the workload. */
-  readonly from: string
-  readonly to: Pick<GraphNode, 'id' | 'namespace' | 'name'>
-  readonly change: 'add' | 'optional' | 'required' | 'remove'
-}
 
 /** Returns the annotation with all of a workload's calls after an edit, or why there is none. */
 export function annotationAfter(

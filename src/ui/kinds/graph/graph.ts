@@ -1,7 +1,8 @@
 // The App view's model: the user's objects and their relations, as plain data.
 import type { Call } from '../../../lab/calls/call'
 import type { HelmRelease, HelmRevision } from '../../../lab/helm-release'
-import type { Subject } from '../../session/ui-state'
+import type { CallOrigin } from '../../session/owners/features'
+import type { Subject } from '../../session/subject'
 
 /** Structure only: pods and statuses can change without changing the graph. */
 export interface AppGraph {
@@ -90,14 +91,6 @@ export interface GraphEdge {
   readonly origin?: CallOrigin | undefined
   /** What Apply would make of a live `call`. Undefined if it would stay as it is. */
   readonly afterApply?: 'removed' | 'optional' | 'required' | undefined
-}
-
-export interface CallOrigin {
-  /** The ID of the caller, or of one of its ConfigMaps. */
-  readonly id: string
-  readonly path: Problem['path']
-  /** The field's line in the editor. Undefined if the active tab doesn't have the field. */
-  readonly line?: number | undefined
 }
 
 export interface Problem {

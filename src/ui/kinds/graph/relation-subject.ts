@@ -1,5 +1,5 @@
 import { pathOfSubject } from '../../session/object-path'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 import type { GraphEdge, GraphNode } from './graph'
 
 interface RelationEnds {

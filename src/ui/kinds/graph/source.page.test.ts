@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import shop from '../../../testing/fixtures/shop.yaml?raw'
 import { renderPage } from '../../../testing/page/page'
-import { useSpoilers } from '../../session/spoilers'
-import { useView } from '../../session/view-settings'
+import { spoilersStore } from '../../session/spoilers'
+import { viewStore } from '../../session/view-settings'
 import { graphOf } from './source'
 
 it('follows a manifest from the editor into the cluster', async () => {
@@ -65,12 +65,12 @@ it('follows a manifest from the editor into the cluster', async () => {
   await page.shows(() => expect(page.text('table')).toContain('broken, not applied'))
   await page.click(page.within('table').role('gridcell', /^broken/))
   await page.shows(() => expect(page.text('inspector')).toContain('Did you mean root-password?'))
-  useSpoilers.setState({ isDiagnosing: true })
+  spoilersStore(page.owner).setState({ isDiagnosing: true })
   await page.wait()
   expect(page.text('table')).not.toContain('broken')
 
-  useSpoilers.setState({ isDiagnosing: false })
-  useView.setState({ editorOpen: false, showSystem: true })
+  spoilersStore(page.owner).setState({ isDiagnosing: false })
+  viewStore(page.owner).setState({ editorOpen: false, showSystem: true })
   await page.wait()
   expect(idsOf('live')).toContain('Deployment kube-system/coredns')
   expect(declared.get().edges.filter(({ problem }) => problem)).toEqual([])

@@ -6,14 +6,13 @@ import type { ClusterStore } from '../../session/cluster-store'
 import { type Derived, derive, deriveAsIs } from '../../session/derive'
 import { editorLinkOf } from '../../session/editor-link'
 import { accessKeyOf, accessTo, isComplete } from '../../session/kind-access'
-import { MutableSource } from '../../session/mutable-source'
 import { typedKeyOf } from '../../session/object-path'
 import { BUILT_IN_RESOURCES, reflectOtherKinds } from '../../session/other-kinds'
-import { perSession } from '../../session/per-session'
+import { perSession } from '../../session/owners/stores'
 import type { Session } from '../../session/session'
-import { hidesExplanations, spoilers } from '../../session/spoilers'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
 import { ObjectTable } from '../../session/table'
-import { useView } from '../../session/view-settings'
+import { viewStore } from '../../session/view-settings'
 import { focusOf } from '../cluster/focus'
 import { appGraph, withCalls } from './app-graph'
 import { CallSearches } from './call-searches'
@@ -44,11 +43,10 @@ export interface GraphSource {
   objectOf(id: string): Derived<KubeObject | undefined>
 }
 
-const showSystem = new MutableSource(useView.getState().showSystem)
-useView.subscribe((state) => showSystem.set(state.showSystem))
-
 export const graphOf = perSession((session): GraphSource => {
   const { cluster } = session
+  const view = viewStore(session.page)
+  const showSystem = deriveAsIs([view], () => view.getState().showSystem)
   const { drafts, cursorLine, viewers } = editorLinkOf(session)
   const { nodes: _nodes, events: _events, volumeAttachments: _attachments, ...rest } = cluster
   const tables = Object.values<unknown>(rest).filter(
@@ -95,7 +93,7 @@ export const graphOf = perSession((session): GraphSource => {
       expired,
       searches,
       showSystem,
-      spoilers,
+      spoilersStore(session.page),
       cluster.access,
       cluster.listedKinds,
     ],
@@ -104,7 +102,7 @@ export const graphOf = perSession((session): GraphSource => {
         drafts: drafts.get().filter(({ object }) => !expired.get().includes(idOf(object))),
         showSystem: showSystem.get(),
         focused: focused.get().all,
-        hidesLooseEnds: hidesExplanations(),
+        hidesLooseEnds: hidesExplanations(spoilersOf(session.page)),
         searchCalls: !isSimulated || session.spec.calls ? searches.begin() : undefined,
         isSimulated,
         isLoaded: (type, namespace) => isLoaded(cluster, type, namespace),

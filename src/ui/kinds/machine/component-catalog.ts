@@ -1,7 +1,7 @@
 // The Kubernetes components that the stage draws on machines: their names, jobs and processes.
 import { type ComponentId, componentIds } from '../../../lab/stage-direction'
 import type { MachineState, ProcessState } from '../../../lab/state'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 
 export { type ComponentId, componentIds }
 

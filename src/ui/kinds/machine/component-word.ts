@@ -1,5 +1,6 @@
 import type { LabState } from '../../../lab/state'
 import { formatCount } from '../../base/words'
+import type { Spoilers } from '../../session/spoilers'
 import { hidesExplanations } from '../../session/spoilers'
 import { type ComponentRef, componentProcess } from './component-catalog'
 import type { ComponentStatus } from './components'
@@ -15,9 +16,9 @@ const RUNTIME_NAMES: { readonly [process: string]: string } = {
 export function componentWord(
   lab: LabState,
   ref: ComponentRef,
-  status: ComponentStatus & { readonly isBrief?: boolean },
+  status: ComponentStatus & { readonly isBrief?: boolean; readonly spoilers: Spoilers },
 ): string {
-  const { state, active, standby, deposed = false, lapsed, isBrief } = status
+  const { state, active, standby, deposed = false, lapsed, isBrief, spoilers } = status
   const machine = machinesByName(lab.machines).get(ref.machine)
   if (!machine || machine.power === 'off') return 'off'
   if (state === 'down') return machine.power === 'booting' ? 'off' : 'stopped'
@@ -25,7 +26,8 @@ export function componentWord(
   if (member) {
     const { word, isLeaderless } = etcdRoleView(member, deposed)
     const [votes, { needed }] = [reachableVotes(lab, machine.id), quorumView(lab)]
-    if (!isLeaderless || member.nonVoter || votes >= needed || hidesExplanations()) return word
+    if (!isLeaderless || member.nonVoter || votes >= needed || hidesExplanations(spoilers))
+      return word
     return isBrief ? 'no quorum' : `${formatCount(votes, 'vote')}, needs ${needed}`
   }
   if (state === 'starting') return 'not ready'

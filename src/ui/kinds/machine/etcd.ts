@@ -1,5 +1,6 @@
 import type { EtcdState, LabState, MachineState } from '../../../lab/state'
 import { capitalize, formatCount } from '../../base/words'
+import type { Spoilers } from '../../session/spoilers'
 import { hidesExplanations } from '../../session/spoilers'
 import type { Mismatch } from '../kind'
 import { machinesByName } from './lookup'
@@ -106,8 +107,8 @@ export function canWrite(state: LabState): boolean {
  * Describes the fault tolerance of a number of voting members, such as `3 masters, quorum 2,
  * tolerates 1 failure`. While the page hides explanations, it only counts them.
  */
-export function quorumText(members: number, word = 'master'): string {
-  if (hidesExplanations()) return formatCount(members, word)
+export function quorumText(spoilers: Spoilers, members: number, word = 'master'): string {
+  if (hidesExplanations(spoilers)) return formatCount(members, word)
   const quorum = Math.floor(members / 2) + 1
   const spare = members - quorum
   const loss = spare === 0 ? 'no failure' : formatCount(spare, 'failure')

@@ -1,46 +1,64 @@
 // The menu entries and buttons for use in class. The code behind them loads on first use.
 import { ClipboardCheck, Link, Save } from 'lucide-react'
 import type { MenuEntry } from '../../base/menu-button'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { notify, openDialog } from '../../session/ui-state'
 import { usePersistentStorage } from '../progress'
 import { WriteLessonButton } from '../test/write-lesson-button'
 import { FileButton } from './file-button'
 
 async function withClassFiles(
+  page: Page,
   action: (files: typeof import('./class-files')) => Promise<void>,
 ): Promise<void> {
   try {
     await action(await import('./class-files'))
   } catch (error) {
-    useUi.getState().notify(`That didn't work: ${String(error)}`, 'bad')
+    notify(page, `That didn't work: ${String(error)}`, 'bad')
   }
 }
 
-const showLinkDialog = () => useUi.getState().openDialog('lesson-link')
-const showSaveDialog = () => useUi.getState().openDialog('save-result')
-const showResults = () => void withClassFiles(({ checkResults }) => checkResults([]))
-
-export const classEntries: readonly MenuEntry[] = [
-  { id: 'copy-link', label: 'Copy link…', icon: Link, run: showLinkDialog },
-  { id: 'save-result', label: 'Save result…', icon: Save, run: showSaveDialog },
-  { id: 'check-results', label: 'Check results…', icon: ClipboardCheck, run: showResults },
-]
+export function classEntries(page: Page): readonly MenuEntry[] {
+  const showResults = () => void withClassFiles(page, ({ checkResults }) => checkResults(page, []))
+  return [
+    {
+      id: 'copy-link',
+      label: 'Copy link…',
+      icon: Link,
+      run: () => openDialog(page, 'lesson-link'),
+    },
+    {
+      id: 'save-result',
+      label: 'Save result…',
+      icon: Save,
+      run: () => openDialog(page, 'save-result'),
+    },
+    { id: 'check-results', label: 'Check results…', icon: ClipboardCheck, run: showResults },
+  ]
+}
 
 export function SaveResultButton() {
+  const page = usePage()
   return (
-    <button type="button" className="btn justify-self-start" onClick={showSaveDialog}>
+    <button
+      type="button"
+      className="btn justify-self-start"
+      onClick={() => openDialog(page, 'save-result')}
+    >
       <Save size={14} aria-hidden /> Save result…
     </button>
   )
 }
 
 function SaveProgressButton() {
+  const page = usePage()
   return (
     <button
       type="button"
       className="btn shrink-0"
       title="Save a file, to continue on another computer"
-      onClick={() => withClassFiles(({ saveProgress }) => saveProgress())}
+      onClick={() => withClassFiles(page, ({ saveProgress }) => saveProgress(page))}
     >
       Save progress
     </button>
@@ -60,12 +78,15 @@ export function EvictionNote() {
 
 /** The buttons of the Learn dialog that open a teacher's lesson, and move progress. */
 export function LearnFileButtons() {
+  const page = usePage()
   return (
     <div className="flex flex-wrap gap-1.5">
       <FileButton
         accept=".md,.markdown"
         testId="lesson-file-input"
-        onFiles={([file]) => withClassFiles(({ openLessonFile }) => openLessonFile(file!))}
+        onFiles={([file]) =>
+          withClassFiles(page, ({ openLessonFile }) => openLessonFile(page, file!))
+        }
       >
         Open lesson…
       </FileButton>
@@ -74,7 +95,7 @@ export function LearnFileButtons() {
       <FileButton
         accept=".json"
         testId="progress-file-input"
-        onFiles={([file]) => withClassFiles(({ openProgress }) => openProgress(file!))}
+        onFiles={([file]) => withClassFiles(page, ({ openProgress }) => openProgress(page, file!))}
       >
         Open progress…
       </FileButton>

@@ -1,17 +1,20 @@
-import { pageStore } from '../../base/stores'
-import { useUi } from '../../session/ui-state'
+import type { Page } from '../../session/owners/page'
+import { pageStore } from '../../session/owners/stores'
+import { openDialog } from '../../session/ui-state'
 
 /** The content of the dialog `lesson-error`. */
-export const useClassError = pageStore(() => ({ title: '', message: '' }))
+export const classErrorStore = pageStore(() => ({ title: '', message: '' }))
+export const useClassError = classErrorStore.use
 
 /** The name that a learning platform gave, which the dialog `save-result` fills in. */
-export const useStudent = pageStore(() => ({ name: '' }))
+export const studentStore = pageStore(() => ({ name: '' }))
+export const useStudent = studentStore.use
 
-export function showError(title: string, message: string): void {
-  useClassError.setState({ title, message })
-  useUi.getState().openDialog('lesson-error')
+export function showError(page: Page, title: string, message: string): void {
+  classErrorStore(page).setState({ title, message })
+  openDialog(page, 'lesson-error')
 }
 
-export function closeDialog(): void {
-  useUi.getState().openDialog(undefined)
+export function closeDialog(page: Page): void {
+  openDialog(page, undefined)
 }

@@ -1,5 +1,6 @@
 import { DialogFrame } from '../../base/dialog-frame'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { openDialog, useUi } from '../../session/ui-state'
 import { useLesson } from '../open-lesson'
 import { closeDialog, useClassError } from './class-dialog'
 import { LinkDialog } from './link-dialog'
@@ -16,13 +17,13 @@ export default function ClassDialogs() {
 }
 
 function ErrorDialog() {
+  const page = usePage()
   const { title, message } = useClassError()
-  const openDialog = useUi((state) => state.openDialog)
   return (
-    <DialogFrame title={title} onClose={closeDialog}>
+    <DialogFrame title={title} onClose={() => closeDialog(page)}>
       <div className="grid justify-items-start gap-4 text-sm" data-testid="class-error">
         <p className="wrap-anywhere">{message}</p>
-        <button type="button" className="btn" onClick={() => openDialog('learn')}>
+        <button type="button" className="btn" onClick={() => openDialog(page, 'learn')}>
           Show all lessons
         </button>
       </div>

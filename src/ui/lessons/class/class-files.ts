@@ -4,45 +4,45 @@ import { lessonLengthMax } from '../../../lessons/format/limits'
 import { parseLesson } from '../../../lessons/format/parse-lesson'
 import { encodingWarning } from '../../../std/decode-text'
 import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
-import { openText } from '../../commands/editor-registry'
-import { useUi } from '../../session/ui-state'
-import { useLesson } from '../open-lesson'
+import type { Page } from '../../session/owners/page'
+import { notify } from '../../session/ui-state'
+import { lessonStore } from '../open-lesson'
 import { openLesson } from '../opening'
 import { ownLesson } from '../sources'
 import { closeDialog, showError } from './class-dialog'
-import { addResults, showResults, useResults } from './results'
+import { addResults, resultsStore, showResults } from './results'
 
 export { openProgress, saveProgress } from './move-progress'
 
 /** Undefined if the file can't be read, which it reports. A character takes at most four bytes. */
-async function readLesson(file: ChosenFile): Promise<string | undefined> {
-  const fail = (message: string) => void showError(`Couldn't open ${file.name}`, message)
+async function readLesson(page: Page, file: ChosenFile): Promise<string | undefined> {
+  const fail = (message: string) => void showError(page, `Couldn't open ${file.name}`, message)
   if (file.size > 4 * lessonLengthMax) return fail('The file is too large to be a lesson.')
   const decoded = await readTextFile(file)
   if ('reason' in decoded) return fail(unreadableText(decoded.reason))
   const warning = encodingWarning(file.name, decoded)
-  if (warning) useUi.getState().notify(warning)
+  if (warning) notify(page, warning)
   return decoded.text
 }
 
 /** Opens a teacher's lesson. It also opens in a tab, where it can be tested and corrected. */
-export async function openLessonFile(file: ChosenFile): Promise<void> {
-  const text = await readLesson(file)
+export async function openLessonFile(page: Page, file: ChosenFile): Promise<void> {
+  const text = await readLesson(page, file)
   if (text === undefined) return
-  closeDialog()
-  openText(file.name, text)
-  await openLesson(ownLesson(text))
+  closeDialog(page)
+  page.features.editor?.open(file.name, text)
+  await openLesson(page, ownLesson(text))
 }
 
 /** Resolves when no lesson is being set up, so that results aren't judged by the previous one. */
-function waitForOpening(): Promise<void> {
+function waitForOpening(page: Page): Promise<void> {
   return new Promise((resolve) => {
     const check = () => {
-      if (useLesson.getState().opening) return
+      if (lessonStore(page).getState().opening) return
       unsubscribe()
       resolve()
     }
-    const unsubscribe = useLesson.subscribe(check)
+    const unsubscribe = lessonStore(page).subscribe(check)
     check()
   })
 }
@@ -52,19 +52,21 @@ function waitForOpening(): Promise<void> {
  * whose results are in the table.
  */
 export async function checkResults(
+  page: Page,
   files: readonly ChosenFile[],
   lessonFile?: ChosenFile,
 ): Promise<void> {
-  await waitForOpening()
-  const source = useLesson.getState().open?.source ?? useResults.getState().copy
-  const text = lessonFile ? await readLesson(lessonFile) : source?.text
+  await waitForOpening(page)
+  const source = lessonStore(page).getState().open?.source ?? resultsStore(page).getState().copy
+  const text = lessonFile ? await readLesson(page, lessonFile) : source?.text
   const parsed = text === undefined ? undefined : parseLesson(text)
   if (text !== undefined && parsed?.ok) {
-    showResults({ text, lesson: parsed.lesson })
-    addResults(files)
-  } else if (lessonFile) await openLessonFile(lessonFile)
+    showResults(page, { text, lesson: parsed.lesson })
+    addResults(page, files)
+  } else if (lessonFile) await openLessonFile(page, lessonFile)
   else
     showError(
+      page,
       'Open the lesson first',
       'Your copy of the lesson has the checks that judge a result.',
     )

@@ -9,7 +9,8 @@ import { RadioButtons } from '../../base/fields'
 import { LoopbackWarning } from '../../base/loopback-warning'
 import { Toggle } from '../../base/toggle'
 import { UncopiedText } from '../../base/uncopied-text'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { notify } from '../../session/ui-state'
 import type { OpenLesson } from '../open-lesson'
 import { closeDialog } from './class-dialog'
 import { fileNameOf } from './file-name'
@@ -17,13 +18,13 @@ import { encodeLessonHash } from './lesson-link'
 
 /** The dialog that copies a link or embed code for the open lesson or step. */
 export function LinkDialog({ open: { source, lesson, status } }: { readonly open: OpenLesson }) {
+  const page = usePage()
   const [target, setTarget] = useState<'lesson' | 'step'>('lesson')
   const isHomework = lesson.steps.some(({ solutions }) => solutions[0]?.length === 0)
   const [hidesSolutions, setHidesSolutions] = useState(isHomework)
   const [uncopied, setUncopied] = useState<string>()
   const isBuiltIn = findLesson(source.id) !== undefined
   const copy = async (form: 'link' | 'frame') => {
-    const { notify } = useUi.getState()
     const step = target === 'step' ? status.step : undefined
     const text = hidesSolutions ? withoutSolutions(source.text, step) : source.text
     const hash = encodeLessonHash(
@@ -36,17 +37,20 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
       fileAdvice: "Send the lesson's file instead.",
     })
     if (outcome.type === 'refused') return setUncopied(outcome.text)
-    closeDialog()
-    if (outcome.type === 'copied') return notify(outcome.notice, 'good')
+    closeDialog(page)
+    if (outcome.type === 'copied') return notify(page, outcome.notice, 'good')
     downloadText(fileNameOf([lesson.title], 'md'), text, 'text/markdown')
-    notify('This lesson is too long for a link, so it was saved as a file. Share the file instead.')
+    notify(
+      page,
+      'This lesson is too long for a link, so it was saved as a file. Share the file instead.',
+    )
   }
   const targets = [
     { value: 'lesson', label: 'The lesson' },
     { value: 'step', label: `Step ${status.step + 1}` },
   ] as const
   return (
-    <DialogFrame title="Share this lesson" onClose={closeDialog}>
+    <DialogFrame title="Share this lesson" onClose={() => closeDialog(page)}>
       <div className="grid gap-4 text-sm" data-testid="lesson-link">
         <p className="text-muted">
           Each student gets their own cluster. Nothing is uploaded

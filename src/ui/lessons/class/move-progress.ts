@@ -5,13 +5,14 @@ import { downloadText } from '../../base/download'
 import { randomUuid } from '../../base/random-uuid'
 import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
 import { formatCount } from '../../base/words'
+import type { Page } from '../../session/owners/page'
 import { flushRun } from '../../session/runs/persist-run'
 import { setRunName } from '../../session/runs/storage'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
-import { useUi } from '../../session/ui-state'
+import { notify } from '../../session/ui-state'
 import { addProofs, loadProofs, migratedProofs } from '../earned-steps'
-import { useLesson } from '../open-lesson'
-import { progressIn, updateLessonProgress, updateProgress, useProgress } from '../progress'
+import { lessonStore } from '../open-lesson'
+import { progressIn, progressStore, updateLessonProgress, updateProgress } from '../progress'
 import { type AttemptRun, betterScore, hasBegun, type LessonProgress } from '../progress-format'
 import { loadRunFile, storeRunFile } from '../stored-run-file'
 import { hasFinishedRevision } from '../suggestions'
@@ -21,15 +22,17 @@ import { isAhead, mergeSteps, parseProgressFile, serializeProgress } from './pro
 
 const PROGRESS_BYTES_MAX = 128 * 1024 * 1024
 
-export async function saveProgress(): Promise<void> {
-  await flushRun()
-  const progress = useProgress.getState()
+export async function saveProgress(page: Page): Promise<void> {
+  await flushRun(page)
+  const progress = progressStore(page).getState()
   const runs = new Map<string, RunFile>()
   for (const { id } of Object.values(progress.lessons).flatMap(({ runs }) => Object.values(runs))) {
     const run = await loadRunFile(id)
     if (run) runs.set(id, run)
   }
-  const proofs = (await Promise.all(Object.keys(progress.lessons).map(loadProofs))).flat()
+  const proofs = (
+    await Promise.all(Object.keys(progress.lessons).map((lessonId) => loadProofs(page, lessonId)))
+  ).flat()
   downloadText('kubarium-progress.json', serializeProgress({ progress, runs, proofs }))
 }
 
@@ -41,21 +44,21 @@ async function readProgress(file: ChosenFile) {
   return parseProgressFile(decoded.text, ENGINE_VERSION)
 }
 
-export async function openProgress(file: ChosenFile): Promise<void> {
+export async function openProgress(page: Page, file: ChosenFile): Promise<void> {
   const parsed = await readProgress(file)
-  if (typeof parsed === 'string') return showError(`Couldn't open ${file.name}`, parsed)
+  if (typeof parsed === 'string') return showError(page, `Couldn't open ${file.name}`, parsed)
   const lessons = Object.entries(parsed.progress.lessons)
-  await flushRun()
-  updateProgress((local) => ({ ...local, variant: parsed.progress.variant ?? local.variant }))
+  await flushRun(page)
+  updateProgress(page, (local) => ({ ...local, variant: parsed.progress.variant ?? local.variant }))
   for (const [id, added] of lessons) {
-    await loadProofs(id)
+    await loadProofs(page, id)
     await addProofs(parsed.proofs.filter(({ lessonId }) => lessonId === id))
     await addProofs(await migratedProofs(id, added, async (run) => parsed.runs.get(run)))
     // Without IndexedDB, the lesson continues from the proofs in memory.
-    const runs = await storeRunsAhead(id, added, parsed.runs).catch(() => ({}))
+    const runs = await storeRunsAhead(page, id, added, parsed.runs).catch(() => ({}))
     const isAdopted = Object.keys(runs).length > 0
-    if (isAdopted && useLesson.getState().open?.source.id === id) leaveLesson()
-    updateLessonProgress(id, (local) => ({
+    if (isAdopted && lessonStore(page).getState().open?.source.id === id) leaveLesson(page)
+    updateLessonProgress(page, id, (local) => ({
       revision: hasFinishedRevision(id, local) ? local.revision : added.revision,
       variant: isAdopted || !hasBegun(local) ? added.variant : local.variant,
       steps: mergeSteps(local, added),
@@ -65,7 +68,7 @@ export async function openProgress(file: ChosenFile): Promise<void> {
       latestStep: isAdopted ? added.latestStep : local.latestStep,
     }))
   }
-  useUi.getState().notify(`Added the progress in ${formatCount(lessons.length, 'lesson')}.`, 'good')
+  notify(page, `Added the progress in ${formatCount(lessons.length, 'lesson')}.`, 'good')
 }
 
 /**
@@ -73,11 +76,12 @@ export async function openProgress(file: ChosenFile): Promise<void> {
  * runs that they replace stay in the Runs dialog.
  */
 async function storeRunsAhead(
+  page: Page,
   lessonId: string,
   added: LessonProgress,
   runs: ReadonlyMap<string, RunFile>,
 ): Promise<LessonProgress['runs']> {
-  const local = progressIn(lessonId)
+  const local = progressIn(page, lessonId)
   const name = `${findLesson(lessonId)?.title ?? 'A lesson'}, from a file`
   const copies: { [step: number]: AttemptRun } = {}
   for (const [key, { id, revision, variant }] of Object.entries(added.runs)) {

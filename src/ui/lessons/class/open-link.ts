@@ -1,4 +1,5 @@
 import { type CatalogLesson, findLesson } from '../../../lessons/catalog'
+import type { Page } from '../../session/owners/page'
 import { openLesson } from '../opening'
 import { OpeningTask } from '../switch-run'
 import { closeDialog, showError } from './class-dialog'
@@ -6,19 +7,19 @@ import { decodeLessonHash } from './lesson-link'
 import { resolveLessonLink } from './resolve-link'
 
 /** Opens the lesson and the step that a URL fragment names, or shows why it can't. */
-export async function openLessonLink(hash: string): Promise<void> {
+export async function openLessonLink(page: Page, hash: string): Promise<void> {
   const builtIn = await findLinkedLesson(hash)
-  const task = builtIn && new OpeningTask(builtIn.title)
-  if (task) closeDialog()
+  const task = builtIn && new OpeningTask(page, builtIn.title)
+  if (task) closeDialog(page)
   const resolved = resolveLessonLink(hash)
   const link = await (task?.waitForDownload(resolved) ?? resolved)
   if (link === undefined) return
   if (typeof link === 'string') {
     task?.finish()
-    return showError("This link doesn't work", link)
+    return showError(page, "This link doesn't work", link)
   }
-  closeDialog()
-  await openLesson(link.source, link.step)
+  closeDialog(page)
+  await openLesson(page, link.source, link.step)
 }
 
 /** Undefined unless the link names a built-in lesson. No other link needs a download. */

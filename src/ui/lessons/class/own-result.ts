@@ -26,7 +26,7 @@ export async function collectResult(open: OpenLesson): Promise<Omit<Result, 'nam
   const { source, lesson } = open
   const revision = revisionOf(lesson)
   const head = { ...THIS_BUILD, lesson: lesson.title, lessonId: source.id, revision }
-  await loadProofs(source.id)
+  await loadProofs(open.session.page, source.id)
   if (lesson.exam) return { ...head, steps: [], ...(await collectExam(open)) }
   const current = await recordEarnedSteps(open)
   const attempts = [
@@ -43,7 +43,7 @@ export async function collectResult(open: OpenLesson): Promise<Omit<Result, 'nam
     (run.time <= SHORT_RUN_TIME_MAX || proven.length === 0) &&
     stepsBegunIn(run).some((step) => !findProof(source.id, step))
   const unfinished = attempts.flatMap((run) => (run && isWanted(run) ? { ...run, revision } : []))
-  const reports = progressIn(source.id).steps
+  const reports = progressIn(open.session.page, source.id).steps
   const steps = lesson.steps.map((_, step) => {
     const { prediction, predictedIn, hintsUsed, isSolutionShown } = reports[step] ?? noStepProgress
     return { prediction, predictedIn, hintsUsed, isSolutionShown }
@@ -54,8 +54,11 @@ export async function collectResult(open: OpenLesson): Promise<Omit<Result, 'nam
 }
 
 /** The attempts at this revision's other `Start`s. An entry is undefined if its run is gone. */
-function loadOtherAttempts({ source, lesson, status }: OpenLesson) {
-  const { [originOf(lesson, status.step).firstStep]: _, ...others } = progressIn(source.id).runs
+function loadOtherAttempts({ session, source, lesson, status }: OpenLesson) {
+  const { [originOf(lesson, status.step).firstStep]: _, ...others } = progressIn(
+    session.page,
+    source.id,
+  ).runs
   const current = Object.values(others).filter(({ revision }) => revision === revisionOf(lesson))
   return Promise.all(
     current.map(({ id, variant }) => loadRunFile(id).then((run) => run && { ...run, variant })),

@@ -4,6 +4,7 @@ import { resultRows, resultsCsv } from '../../../lessons/results/result-rows'
 import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
 import { formatCount } from '../../base/words'
+import { usePage } from '../../session/owners/contexts'
 import { closeDialog } from './class-dialog'
 import { FileButton } from './file-button'
 import { fileNameOf } from './file-name'
@@ -14,6 +15,7 @@ const byName = new Intl.Collator(undefined, { numeric: true }).compare
 
 /** The dialog in which a teacher verifies the results that students handed in. */
 export function ResultsDialog() {
+  const page = usePage()
   const { copy, checked, pending } = useResults()
   const rows = useMemo(
     () =>
@@ -28,7 +30,7 @@ export function ResultsDialog() {
     downloadText(fileNameOf([lesson.title, 'results'], 'csv'), resultsCsv(lesson, rows), 'text/csv')
   const verified = rows.filter(({ scores }) => scores).length
   return (
-    <DialogFrame title={`Results: ${lesson.title}`} wide="full" onClose={closeDialog}>
+    <DialogFrame title={`Results: ${lesson.title}`} wide="full" onClose={() => closeDialog(page)}>
       <div className="grid grid-cols-[minmax(0,1fr)] gap-4 text-sm" data-testid="results">
         <p className="text-muted">
           Drop the result files here. Each is replayed and judged by the checks in your copy of the
@@ -40,7 +42,7 @@ export function ResultsDialog() {
             testId="result-files"
             className="btn btn-primary"
             isMultiple
-            onFiles={addResults}
+            onFiles={(files) => addResults(page, files)}
           >
             Add results…
           </FileButton>
@@ -54,7 +56,7 @@ export function ResultsDialog() {
               >
                 <Download size={15} aria-hidden /> Export CSV
               </button>
-              <button type="button" className="btn" onClick={clearResults}>
+              <button type="button" className="btn" onClick={() => clearResults(page)}>
                 Clear
               </button>
             </>
@@ -74,6 +76,7 @@ export function ResultsDialog() {
 }
 
 function ReplayProgress({ done, left }: { readonly done: number; readonly left: number }) {
+  const page = usePage()
   return (
     <>
       <span className="text-muted tabular-nums">Replaying, {formatCount(left, 'file')} left</span>
@@ -86,7 +89,7 @@ function ReplayProgress({ done, left }: { readonly done: number; readonly left: 
       >
         <div className="h-full bg-accent" style={{ width: `${(done / (done + left)) * 100}%` }} />
       </div>
-      <button type="button" className="btn" onClick={cancelReplays}>
+      <button type="button" className="btn" onClick={() => cancelReplays(page)}>
         Cancel
       </button>
     </>

@@ -6,6 +6,7 @@ import { formatScore, percentOf } from '../../../lessons/exam/score'
 import type { VerifiedExam } from '../../../lessons/exam/verify-exam'
 import type { ResultRow, Scores } from '../../../lessons/results/result-rows'
 import { isEarned } from '../../../lessons/results/verify-run'
+import { usePage } from '../../session/owners/contexts'
 import { OUTCOME_WORDS, OutcomeIcon } from './step-outcome'
 import { openStudentRun } from './student-run'
 
@@ -46,6 +47,7 @@ export function ResultsTable({ rows }: { readonly rows: readonly ResultRow[] }) 
 }
 
 function Row({ row }: { readonly row: ResultRow }) {
+  const page = usePage()
   const { name, fileName, status, reason, scores, notes, runs } = row
   const { Icon, color } = STATUS_MARKS[status]
   return (
@@ -75,7 +77,7 @@ function Row({ row }: { readonly row: ResultRow }) {
                 type="button"
                 className="btn flex whitespace-nowrap"
                 aria-label={`${label}: ${name || fileName}`}
-                onClick={() => openStudentRun(name || fileName, run)}
+                onClick={() => openStudentRun(page, name || fileName, run)}
               >
                 {label}
               </button>

@@ -2,11 +2,12 @@
 import type { Lesson } from '../../../lessons/format/lesson'
 import { RESULT_BYTES_MAX, tooLargeError } from '../../../lessons/results/result-file'
 import { type CheckedFile, checkFile, rejectedFile } from '../../../lessons/results/result-rows'
-import { announce } from '../../base/announce'
-import { pageStore } from '../../base/stores'
 import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
 import { formatCount } from '../../base/words'
-import { useUi } from '../../session/ui-state'
+import type { Page } from '../../session/owners/page'
+import { pageStore, perPage } from '../../session/owners/stores'
+import { openDialog } from '../../session/ui-state'
+import { announce } from '../../session/view/announce'
 import { pageVerifier } from './page-verifier'
 
 /** The teacher's copy of a lesson. */
@@ -24,48 +25,49 @@ interface Results {
 }
 
 /** The table outlives the lesson, which closes when the teacher opens a student's run. */
-export const useResults = pageStore<Results>(() => ({ checked: [], pending: [] }))
+export const resultsStore = pageStore<Results>(() => ({ checked: [], pending: [] }))
+export const useResults = resultsStore.use
 
 /** Replays leave one core to the page, and each needs the memory of a cluster. */
 const REPLAYS_MAX = Math.max(1, Math.min(4, (navigator.hardwareConcurrency ?? 2) - 1))
 
 /** The files that are being replayed, with the controller that cancels each. */
-const replaying = new Map<ChosenFile, AbortController>()
+const replaysOf = perPage(() => new Map<ChosenFile, AbortController>())
 
 /** Shows the table. It is emptied if it was for another lesson, or another version of this one. */
-export function showResults(copy?: CheckedLesson): void {
-  if (copy && copy.text !== useResults.getState().copy?.text) {
-    clearResults()
-    useResults.setState({ copy })
+export function showResults(page: Page, copy?: CheckedLesson): void {
+  if (copy && copy.text !== resultsStore(page).getState().copy?.text) {
+    clearResults(page)
+    resultsStore(page).setState({ copy })
   }
-  useUi.getState().openDialog('results')
+  openDialog(page, 'results')
 }
 
-export function addResults(files: readonly ChosenFile[]): void {
-  useResults.setState(({ pending }) => ({ pending: [...pending, ...files] }))
-  startReplays()
+export function addResults(page: Page, files: readonly ChosenFile[]): void {
+  resultsStore(page).setState(({ pending }) => ({ pending: [...pending, ...files] }))
+  startReplays(page)
 }
 
-export function cancelReplays(): void {
-  for (const controller of replaying.values()) controller.abort()
-  replaying.clear()
-  useResults.setState({ pending: [] })
+export function cancelReplays(page: Page): void {
+  for (const controller of replaysOf(page).values()) controller.abort()
+  replaysOf(page).clear()
+  resultsStore(page).setState({ pending: [] })
 }
 
-export function clearResults(): void {
-  cancelReplays()
-  useResults.setState({ checked: [] })
+export function clearResults(page: Page): void {
+  cancelReplays(page)
+  resultsStore(page).setState({ checked: [] })
 }
 
-function startReplays(): void {
-  const { copy, pending } = useResults.getState()
+function startReplays(page: Page): void {
+  const { copy, pending } = resultsStore(page).getState()
   for (const file of pending) {
-    if (!copy || replaying.size >= REPLAYS_MAX) return
-    if (replaying.has(file)) continue
+    if (!copy || replaysOf(page).size >= REPLAYS_MAX) return
+    if (replaysOf(page).has(file)) continue
     const controller = new AbortController()
-    replaying.set(file, controller)
+    replaysOf(page).set(file, controller)
     void check(file, copy.lesson, controller.signal).then((checked) => {
-      if (!controller.signal.aborted) finish(file, checked)
+      if (!controller.signal.aborted) finish(page, file, checked)
     })
   }
 }
@@ -82,15 +84,15 @@ async function check(file: ChosenFile, lesson: Lesson, signal: AbortSignal): Pro
 }
 
 /** Adds a file's row. It replaces the row of the same file, if that was added before. */
-function finish(file: ChosenFile, added: CheckedFile): void {
-  replaying.delete(file)
+function finish(page: Page, file: ChosenFile, added: CheckedFile): void {
+  replaysOf(page).delete(file)
   const isSameFile = ({ fileName, claims }: CheckedFile) =>
     fileName === added.fileName && claims?.name === added.claims?.name
-  useResults.setState(({ checked, pending }) => ({
+  resultsStore(page).setState(({ checked, pending }) => ({
     checked: [...checked.filter((row) => !isSameFile(row)), added],
     pending: pending.filter((other) => other !== file),
   }))
-  const { checked, pending } = useResults.getState()
-  if (pending.length === 0) announce(`${formatCount(checked.length, 'result')} checked.`)
-  startReplays()
+  const { checked, pending } = resultsStore(page).getState()
+  if (pending.length === 0) announce(page, `${formatCount(checked.length, 'result')} checked.`)
+  startReplays(page)
 }

@@ -7,10 +7,11 @@ import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
 import { TextField } from '../../base/fields'
 import { packagedLesson } from '../../base/scorm-mode'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { notify } from '../../session/ui-state'
 import type { OpenLesson } from '../open-lesson'
 import { probePackage } from '../scorm/probe-package'
-import { closeDialog, useStudent } from './class-dialog'
+import { closeDialog, studentStore } from './class-dialog'
 import { fileNameOf } from './file-name'
 import { collectResult } from './own-result'
 import { pageVerifier } from './page-verifier'
@@ -50,18 +51,19 @@ function usePreview(current: OpenLesson): Preview {
 
 /** The dialog in which a student saves the file to hand in. */
 export function SaveResultDialog({ open }: { readonly open: OpenLesson }) {
+  const page = usePage()
   const preview = usePreview(open)
-  const [name, setName] = useState(useStudent.getState().name)
+  const [name, setName] = useState(studentStore(page).getState().name)
   const [error, setError] = useState<string>()
   const save = async () => {
     if (name.trim() === '') return setError('Enter your name.')
     const result = { ...(preview.result ?? (await collectResult(open))), name: name.trim() }
     downloadText(fileNameOf([result.name, result.lesson], 'result.json'), serializeResult(result))
-    closeDialog()
-    useUi.getState().notify('Result saved. Send the file to your teacher.', 'good')
+    closeDialog(page)
+    notify(page, 'Result saved. Send the file to your teacher.', 'good')
   }
   return (
-    <DialogFrame title="Save your result" onClose={closeDialog}>
+    <DialogFrame title="Save your result" onClose={() => closeDialog(page)}>
       <form
         className="grid gap-4 text-sm"
         data-testid="save-result"

@@ -1,10 +1,11 @@
 import { Timer, TriangleAlert } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { formatCount } from '../../../lab/words'
-import { announce } from '../../base/announce'
-import { useActionDialog } from '../../commands/dialog-state'
+import { setDialog } from '../../commands/dialog-state'
 import { NoticeText } from '../../commands/notice-line'
-import { useShell } from '../../commands/shell/shell-state'
+import { shellStore, useShell } from '../../commands/shell/shell-state'
+import { usePage } from '../../session/owners/contexts'
+import { announce } from '../../session/view/announce'
 import { setSpeed } from '../lesson-actions'
 import type { OpenLesson } from '../open-lesson'
 import type { Sitting } from '../progress-format'
@@ -26,8 +27,8 @@ export function ExamDesk({ open, sitting, terminal, editor }: SittingProps & Exa
   const hasShell = useShell(({ isOpen }) => isOpen)
   useEffect(() => void setSpeed(session, 1), [session])
   useEffect(() => {
-    if (!hasShell) useShell.getState().open()
-  }, [hasShell])
+    if (!hasShell) shellStore(session).getState().open()
+  }, [session, hasShell])
   return (
     <>
       <header className="enlarged flex min-h-11 shrink-0 items-center gap-3 border-b border-line bg-surface px-4">
@@ -51,6 +52,7 @@ export function ExamDesk({ open, sitting, terminal, editor }: SittingProps & Exa
 
 /** Counts the wall time down, and ends the exam at zero. */
 function TimeLeft({ open, sitting }: SittingProps) {
+  const page = usePage()
   const [left, setLeft] = useState(() => secondsLeft(open.lesson, sitting))
   const isShort = left <= WARNING_SECONDS
   useEffect(() => {
@@ -61,7 +63,7 @@ function TimeLeft({ open, sitting }: SittingProps) {
     if (left === 0) updateSitting(open, { isOver: true })
   }, [open, left])
   useEffect(() => {
-    if (isShort) announce('Less than five minutes are left.')
+    if (isShort) announce(page, 'Less than five minutes are left.')
   }, [isShort])
   const Icon = isShort ? TriangleAlert : Timer
   const tone = isShort ? 'text-red' : ''
@@ -76,7 +78,7 @@ function TimeLeft({ open, sitting }: SittingProps) {
 function confirmFinish(open: OpenLesson, { flagged }: Sitting): void {
   const flags =
     flagged.length > 0 ? `You have ${formatCount(flagged.length, 'flagged task')}. ` : ''
-  useActionDialog.getState().setDialog({
+  setDialog(open.session.page, {
     kind: 'confirm',
     title: 'Finish the exam?',
     text: `${flags}Running commands stop, and unsaved edits are lost. This can't be undone.`,

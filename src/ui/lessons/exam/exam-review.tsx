@@ -9,7 +9,7 @@ import {
 } from '../../../lessons/exam/score'
 import type { Step } from '../../../lessons/format/lesson'
 import { withoutMoves } from '../../../lessons/format/moves'
-import { useActionDialog } from '../../commands/dialog-state'
+import { setDialog } from '../../commands/dialog-state'
 import { SaveResultButton } from '../class/class-controls'
 import { LessonHeader } from '../lesson-header'
 import { InlineText, LessonText } from '../lesson-text'
@@ -19,7 +19,7 @@ import { Revealed } from '../revealed'
 import { useSitting } from './sitting'
 
 function confirmRetry(open: OpenLesson): void {
-  useActionDialog.getState().setDialog({
+  setDialog(open.session.page, {
     kind: 'confirm',
     title: 'Try the exam again?',
     text: "This cluster and its result are removed, so save the result first if you need it. Your best score stays. This can't be undone.",

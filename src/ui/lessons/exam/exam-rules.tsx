@@ -2,6 +2,8 @@ import { durationText, formatCount } from '../../../lab/words'
 import { pointsOf } from '../../../lessons/exam/score'
 import { MenuButton } from '../../base/menu-button'
 import { NoticeText } from '../../commands/notice-line'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
 import { classEntries } from '../class/class-controls'
 import { LessonText } from '../lesson-text'
 import { exitLesson } from '../menu-entries'
@@ -9,10 +11,11 @@ import type { OpenLesson } from '../open-lesson'
 import { Revealed } from '../revealed'
 import { startSitting } from './sitting'
 
-const teacherEntries = classEntries.filter(({ id }) => id !== 'save-result')
+const teacherEntries = (page: Page) => classEntries(page).filter(({ id }) => id !== 'save-result')
 
 /** The page before an exam. The cluster is set up and paused behind it. */
 export function ExamRules({ open }: { readonly open: OpenLesson }) {
+  const page = usePage()
   const { title, intro, steps, exam } = open.lesson
   const points = steps.reduce((sum, task) => sum + pointsOf(task), 0)
   return (
@@ -40,13 +43,13 @@ export function ExamRules({ open }: { readonly open: OpenLesson }) {
         </button>
         <MenuButton
           label="For teachers"
-          groups={() => [teacherEntries]}
+          groups={() => [teacherEntries(page)]}
           className="btn btn-quiet"
           testId="lesson-menu"
         >
           For teachers
         </MenuButton>
-        <button type="button" className="btn btn-quiet" onClick={exitLesson}>
+        <button type="button" className="btn btn-quiet" onClick={() => exitLesson(page)}>
           Exit
         </button>
       </div>

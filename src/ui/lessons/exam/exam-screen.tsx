@@ -1,8 +1,9 @@
 import '../lesson-panel.css'
 import { type ReactNode, useEffect, useState } from 'react'
 import { finishExam } from '../../../lessons/play/exam'
-import { useActionDialog } from '../../commands/dialog-state'
-import { useShell } from '../../commands/shell/shell-state'
+import { setDialog } from '../../commands/dialog-state'
+import { shellStore } from '../../commands/shell/shell-state'
+import { usePage } from '../../session/owners/contexts'
 import { setSpeed } from '../lesson-actions'
 import { type OpenLesson, useLesson } from '../open-lesson'
 import { OpeningFailureView, OpeningView } from '../opening-view'
@@ -41,11 +42,12 @@ function Card({ children }: { readonly children: ReactNode }) {
 
 /** Ends the exam in the engine. The terminal has been unmounted by then, which closes its shells. */
 function Judging({ open: { session } }: { readonly open: OpenLesson }) {
+  const page = usePage()
   const [error, setError] = useState<string>()
   useEffect(() => {
-    useShell.setState({ tabs: [], isOpen: false })
-    useActionDialog.getState().setDialog(undefined)
-    showLessonTab()
+    shellStore(session).setState({ tabs: [], isOpen: false })
+    setDialog(page, undefined)
+    showLessonTab(page)
     setSpeed(session, 1)
       .then(() => finishExam(session.engine.lab))
       .catch((failure) => setError(`Couldn't judge the exam. Reload the page. ${failure}`))

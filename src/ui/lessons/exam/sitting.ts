@@ -4,6 +4,7 @@ import { scoreExam } from '../../../lessons/exam/score'
 import type { Lesson } from '../../../lessons/format/lesson'
 import { revisionOf } from '../../../lessons/format/revision'
 import type { Result } from '../../../lessons/results/result-file'
+import type { Page } from '../../session/owners/page'
 import { deleteProofs, findProof, proofsOf, putProof } from '../../session/runs/proofs'
 import { continues } from '../earned-steps'
 import type { OpenLesson } from '../open-lesson'
@@ -16,13 +17,13 @@ export function useSitting({ source }: OpenLesson): Sitting | undefined {
   return useProgress((progress) => lessonProgressOf(progress, source.id).sitting)
 }
 
-export function startSitting({ source }: OpenLesson, isTimed: boolean): void {
+export function startSitting({ session, source }: OpenLesson, isTimed: boolean): void {
   const sitting = { startedAtMs: Date.now(), isTimed, isOver: false, task: 0, flagged: [] }
-  updateLessonProgress(source.id, () => ({ sitting }))
+  updateLessonProgress(session.page, source.id, () => ({ sitting }))
 }
 
-export function updateSitting({ source }: OpenLesson, changes: Partial<Sitting>): void {
-  updateLessonProgress(source.id, ({ sitting }) => ({
+export function updateSitting({ session, source }: OpenLesson, changes: Partial<Sitting>): void {
+  updateLessonProgress(session.page, source.id, ({ sitting }) => ({
     sitting: sitting && { ...sitting, ...changes },
   }))
 }
@@ -37,10 +38,12 @@ export function secondsLeft({ exam }: Lesson, { startedAtMs, isTimed }: Sitting)
 export async function recordExam({ source, lesson, status, session }: OpenLesson): Promise<void> {
   if (!status.tasks) return
   const { points, pointsMax } = scoreExam(lesson.steps, status.tasks)
-  const isTimed = progressIn(source.id).sitting?.isTimed ?? false
+  const isTimed = progressIn(session.page, source.id).sitting?.isTimed ?? false
   const latest = { points, pointsMax, isTimed }
-  updateLessonProgress(source.id, ({ score }) => ({ score: betterScore(score, latest) }))
-  void requestPersistence()
+  updateLessonProgress(session.page, source.id, ({ score }) => ({
+    score: betterScore(score, latest),
+  }))
+  void requestPersistence(session.page)
   const run = await runFileOf(session).catch(() => undefined)
   const old = findProof(source.id, 0)
   if (!run || (old && continues(run, old.run))) return
@@ -54,7 +57,7 @@ export async function recordExam({ source, lesson, status, session }: OpenLesson
 export async function collectExam(open: OpenLesson): Promise<Pick<Result, 'runs' | 'sitting'>> {
   const { source, lesson, status } = open
   await recordExam(open)
-  const isTimed = progressIn(source.id).sitting?.isTimed ?? false
+  const isTimed = progressIn(open.session.page, source.id).sitting?.isTimed ?? false
   return {
     sitting: status.tasks && { isTimed, points: scoreExam(lesson.steps, status.tasks).points },
     runs: proofsOf(source.id).map(({ run, revision, variant }) => ({ ...run, revision, variant })),
@@ -62,7 +65,7 @@ export async function collectExam(open: OpenLesson): Promise<Pick<Result, 'runs'
 }
 
 /** Removes the previous attempt, except for its score. */
-export async function clearSitting(id: string): Promise<void> {
-  updateLessonProgress(id, () => ({ sitting: undefined }))
+export async function clearSitting(page: Page, id: string): Promise<void> {
+  updateLessonProgress(page, id, () => ({ sitting: undefined }))
   await deleteProofs(proofsOf(id))
 }

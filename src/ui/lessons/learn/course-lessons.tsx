@@ -1,23 +1,26 @@
 import { Circle, CircleCheck, CircleDot, Zap } from 'lucide-react'
 import type { CatalogLesson } from '../../../lessons/catalog'
 import { percentOf } from '../../../lessons/exam/score'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
 import { closeDialog } from '../class/class-dialog'
 import { type Course, openBuiltInLesson, openRandomChallenge } from '../courses'
 import { useProgress } from '../progress'
 import { countStepsDone, isFinished } from '../suggestions'
 
-export function chooseLesson(lesson: CatalogLesson): void {
-  closeDialog()
-  void openBuiltInLesson(lesson)
+export function chooseLesson(page: Page, lesson: CatalogLesson): void {
+  closeDialog(page)
+  void openBuiltInLesson(page, lesson)
 }
 
-function breakSomething(): void {
-  closeDialog()
-  openRandomChallenge()
+function breakSomething(page: Page): void {
+  closeDialog(page)
+  openRandomChallenge(page)
 }
 
 /** One course's lessons: beside the list of courses, or in a narrow window below their course. */
 export function CourseLessons({ course }: { readonly course: Course }) {
+  const page = usePage()
   return (
     <section aria-label={course.title} className="learn-lessons">
       <div className="mb-1 flex items-center justify-between px-2 min-[720px]:h-9">
@@ -27,7 +30,7 @@ export function CourseLessons({ course }: { readonly course: Course }) {
             type="button"
             className="btn"
             title="Open a random challenge"
-            onClick={breakSomething}
+            onClick={() => breakSomething(page)}
           >
             <Zap size={14} aria-hidden /> Break something
           </button>
@@ -51,6 +54,7 @@ function LessonRow({
   readonly lesson: CatalogLesson
   readonly number: number
 }) {
+  const page = usePage()
   const { id, title } = lesson
   const progress = useProgress()
   const done = countStepsDone(lesson, progress)
@@ -65,7 +69,7 @@ function LessonRow({
       data-testid="learn-lesson"
       data-id={id}
       data-done={isDone}
-      onClick={() => chooseLesson(lesson)}
+      onClick={() => chooseLesson(page, lesson)}
     >
       <Icon size={15} aria-hidden className={`h-[18px] shrink-0 ${tone}`} />
       <span className="w-4 shrink-0 text-right text-muted tabular-nums" aria-hidden>

@@ -5,6 +5,7 @@ import { flushSync } from 'react-dom'
 import type { CatalogLesson } from '../../../lessons/catalog'
 import { DialogFrame } from '../../base/dialog-frame'
 import { small } from '../../base/window-width'
+import { usePage } from '../../session/owners/contexts'
 import { LearnFileButtons } from '../class/class-controls'
 import { closeDialog } from '../class/class-dialog'
 import { type Course, coursePositionOf, courses, lessonsOf } from '../courses'
@@ -20,6 +21,7 @@ const groups = {
 
 /** The path through the courses, with the user's progress. Every lesson can be opened. */
 export default function LearnDialog() {
+  const page = usePage()
   const progress = useProgress()
   const openId = useLesson((state) => state.open?.source.id)
   const suggested =
@@ -32,7 +34,7 @@ export default function LearnDialog() {
   const toggle = (course: Course) =>
     setChosen(small.matches() && course === chosen ? undefined : course)
   return (
-    <DialogFrame title="Learn" wide onClose={closeDialog}>
+    <DialogFrame title="Learn" wide onClose={() => closeDialog(page)}>
       <div className="-mt-2 -mb-1" data-testid="learn-dialog">
         <div className="learn-path">
           {suggested && <Suggestion lesson={suggested} />}
@@ -75,6 +77,7 @@ export default function LearnDialog() {
 }
 
 function Suggestion({ lesson }: { readonly lesson: CatalogLesson }) {
+  const page = usePage()
   const isBegun = useProgress(({ lessons }) => Object.hasOwn(lessons, lesson.id))
   return (
     <button
@@ -83,7 +86,7 @@ function Suggestion({ lesson }: { readonly lesson: CatalogLesson }) {
       data-testid="learn-suggestion"
       // biome-ignore lint/a11y/noAutofocus: a dialog moves the focus to its main action
       autoFocus
-      onClick={() => chooseLesson(lesson)}
+      onClick={() => chooseLesson(page, lesson)}
     >
       <span className="truncate">
         {isBegun ? 'Continue' : 'Start'}: {lesson.title}

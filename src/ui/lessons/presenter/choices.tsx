@@ -3,12 +3,21 @@
 import { Check, X } from 'lucide-react'
 import type { CheckedItem } from '../../../lessons/format/lesson'
 import { choiceLetter, trueChoices } from '../../../lessons/predictions/solution'
+import { usePage } from '../../session/owners/contexts'
 import { answerQuestion } from '../lesson-actions'
 import { InlineText } from '../lesson-text'
 import type { OpenLesson } from '../open-lesson'
 import { Unjudged } from '../unjudged'
 import { hidesWhy, useVerdict } from '../verdict'
-import { type Counts, isSplit, NO_VOTES, parseCount, percentOf, useVotes } from './votes'
+import {
+  type Counts,
+  isSplit,
+  NO_VOTES,
+  parseCount,
+  percentOf,
+  useVotes,
+  votesStore,
+} from './votes'
 
 interface Props {
   readonly open: OpenLesson
@@ -18,13 +27,14 @@ interface Props {
 const questionOf = ({ source, status }: OpenLesson): string => `${source.id} ${status.step}`
 
 export function OpenChoices({ open, choices }: Props) {
+  const page = usePage()
   const question = questionOf(open)
   const votes = useVotes((all) => all[question] ?? NO_VOTES)
   const setCount = (choice: number, text: string) => {
     const counts = choices.map((_, other) =>
       other === choice ? parseCount(text) : votes.counts[other],
     )
-    useVotes.setState({ [question]: { ...votes, counts } })
+    votesStore(page).setState({ [question]: { ...votes, counts } })
   }
   return (
     <ol className="slide-choices">
@@ -33,7 +43,7 @@ export function OpenChoices({ open, choices }: Props) {
           <button
             type="button"
             className="slide-choice-text"
-            onClick={() => answerQuestion(choice)}
+            onClick={() => answerQuestion(page, choice)}
           >
             <b className="text-accent">{choiceLetter(choice)}</b>{' '}
             <span>
@@ -57,9 +67,10 @@ export function OpenChoices({ open, choices }: Props) {
 
 /** Suggests a discussion after a split first vote. The second vote starts with empty fields. */
 export function VoteAdvice({ open }: Pick<Props, 'open'>) {
+  const page = usePage()
   const question = questionOf(open)
   const { counts, earlier } = useVotes((all) => all[question] ?? NO_VOTES)
-  const voteAgain = () => useVotes.setState({ [question]: { counts: [], earlier: counts } })
+  const voteAgain = () => votesStore(page).setState({ [question]: { counts: [], earlier: counts } })
   const suggestsDiscussion = !earlier && isSplit(counts)
   return (
     <>

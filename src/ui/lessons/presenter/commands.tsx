@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { solutionMoves } from '../../../lessons/format/moves'
-import { useShell } from '../../commands/shell/shell-state'
+import { shellStore } from '../../commands/shell/shell-state'
+import { usePage } from '../../session/owners/contexts'
 import { type OpenLesson, stepOf } from '../open-lesson'
 import { useScriptQueue } from '../script-queue'
 import { ScriptTranscript } from '../script-transcript'
@@ -13,6 +14,7 @@ const OVERFLOW_FACTOR_MAX = 1.7
  * opens only if the commands have finished with much more output than the slide can show.
  */
 export function Commands({ open }: { readonly open: OpenLesson }) {
+  const page = usePage()
   const box = useRef<HTMLElement>(null)
   const scripts = solutionMoves(stepOf(open)).filter((move) => move.type === 'script')
   const hasFinished = useScriptQueue(
@@ -20,7 +22,7 @@ export function Commands({ open }: { readonly open: OpenLesson }) {
   )
   useEffect(() => {
     const { scrollHeight = 0, clientHeight = 0 } = box.current ?? {}
-    const { current, tabs, showWithoutFocus } = useShell.getState()
+    const { current, tabs, showWithoutFocus } = shellStore(page.shown).getState()
     const isTooLong = scrollHeight > clientHeight * OVERFLOW_FACTOR_MAX
     if (hasFinished && isTooLong && tabs.length > 0) showWithoutFocus(current)
   }, [hasFinished])

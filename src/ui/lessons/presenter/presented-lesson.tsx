@@ -2,13 +2,15 @@ import '../lesson-panel.css'
 import './presented-lesson.css'
 import { ChevronLeft } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { announce } from '../../base/announce'
 import { IconButton } from '../../base/icon-button'
 import { isInOverlay } from '../../base/shortcut-handler'
 import { NoticeText } from '../../commands/notice-line'
-import { useStory } from '../../session/story-state'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { storyStore, useStory } from '../../session/story-state'
+import { announce } from '../../session/view/announce'
 import { showHint } from '../lesson-actions'
-import { type OpenLesson, stepOf, useLesson } from '../open-lesson'
+import { lessonStore, type OpenLesson, stepOf, useLesson } from '../open-lesson'
 import { OpeningFailureView, OpeningView } from '../opening-view'
 import { FollowButton } from '../step-result'
 import { useComparisons } from '../verdict'
@@ -16,7 +18,7 @@ import { VoteAdvice } from './choices'
 import { useIsSkipping } from './skip-wait'
 import { performMove } from './slide-actions'
 import { SlideContent } from './slide-content'
-import { useSlideRequests } from './slide-requests'
+import { slideRequestsStore, useSlideRequests } from './slide-requests'
 import { backwardMove, factsOf, forwardMove, type Slide, slideOf } from './slides'
 
 const MOVES = { PageDown: forwardMove, PageUp: backwardMove }
@@ -35,12 +37,14 @@ const SLIDE_NAMES: { readonly [slide in Slide]: string } = {
  * Follow is open, and the other slides replace them.
  */
 export default function PresentedLesson({ captions }: { readonly captions: ReactNode }) {
+  const page = usePage()
   const { open, opening, failure } = useLesson()
   const requests = useSlideRequests()
   const isFollowing = useStory((state) => state.request !== undefined)
   useEffect(() => {
-    addEventListener('keydown', handlePageKey, { capture: true })
-    return () => removeEventListener('keydown', handlePageKey, { capture: true })
+    addEventListener('keydown', (event) => handlePageKey(page, event), { capture: true })
+    return () =>
+      removeEventListener('keydown', (event) => handlePageKey(page, event), { capture: true })
   }, [])
   if (opening || failure) {
     return (
@@ -69,19 +73,19 @@ export default function PresentedLesson({ captions }: { readonly captions: React
  * Handles the keys of a clicker, even in a vote's field or the terminal. Follow, the editor and
  * dialogs keep these keys.
  */
-function handlePageKey(event: KeyboardEvent): void {
+function handlePageKey(page: Page, event: KeyboardEvent): void {
   const { key, target, ctrlKey, metaKey, shiftKey, altKey } = event
   if ((key !== 'PageDown' && key !== 'PageUp') || ctrlKey || metaKey || shiftKey || altKey) return
   const isInEditor = target instanceof Element && target.closest('.monaco-editor') !== null
-  if (isInEditor || isInOverlay(target) || useStory.getState().request) return
+  if (isInEditor || isInOverlay(target) || storyStore(page).getState().request) return
   event.preventDefault()
   event.stopPropagation()
-  if (!event.repeat) move(key)
+  if (!event.repeat) move(page, key)
 }
 
-function move(key: keyof typeof MOVES): void {
-  const { open, opening } = useLesson.getState()
-  const chosen = open && !opening && MOVES[key](factsOf(open), useSlideRequests.getState())
+function move(page: Page, key: keyof typeof MOVES): void {
+  const { open, opening } = lessonStore(page).getState()
+  const chosen = open && !opening && MOVES[key](factsOf(open), slideRequestsStore(page).getState())
   if (chosen) void performMove(open, chosen.move)
 }
 
@@ -91,6 +95,7 @@ interface SlideProps {
 }
 
 function SlideHeader({ open, slide }: SlideProps) {
+  const page = usePage()
   const requests = useSlideRequests()
   const isSkipping = useIsSkipping()
   useComparisons()
@@ -107,7 +112,7 @@ function SlideHeader({ open, slide }: SlideProps) {
       </h2>
       {slide === 'question' && <VoteAdvice open={open} />}
       {slide === 'task' && open.hintsShown < stepOf(open).hints.length && (
-        <button type="button" className="btn" onClick={showHint}>
+        <button type="button" className="btn" onClick={() => showHint(page)}>
           Hint
         </button>
       )}
@@ -117,7 +122,7 @@ function SlideHeader({ open, slide }: SlideProps) {
         label={back?.label ?? 'Back'}
         keys="Page Up"
         disabled={!back}
-        onClick={() => move('PageUp')}
+        onClick={() => move(page, 'PageUp')}
       />
       {forward ? (
         <button
@@ -125,7 +130,7 @@ function SlideHeader({ open, slide }: SlideProps) {
           className="btn btn-primary"
           aria-keyshortcuts="PageDown"
           data-testid="slide-forward"
-          onClick={() => move('PageDown')}
+          onClick={() => move(page, 'PageDown')}
         >
           {isSkipping && facts.phase !== 'done' ? 'Skipping…' : forward.label}
           <kbd>Page Down</kbd>
@@ -140,9 +145,10 @@ function SlideHeader({ open, slide }: SlideProps) {
 }
 
 function SlideBody({ open, slide }: SlideProps) {
+  const page = usePage()
   const body = useRef<HTMLDivElement>(null)
   // biome-ignore lint/performance/useDomNodeTextContent: `textContent` has no breaks between choices
-  useEffect(() => announce(body.current?.innerText ?? ''), [])
+  useEffect(() => announce(page, body.current?.innerText ?? ''), [])
   return (
     <div ref={body} className="slide-body">
       <SlideContent open={open} slide={slide} />

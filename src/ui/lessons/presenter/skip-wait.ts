@@ -1,23 +1,25 @@
 // Speeds the clock up until the open step is done, so that a class doesn't wait for a timeout.
-import { pageStore } from '../../base/stores'
 import { durationText } from '../../base/time'
+import { pageStore } from '../../session/owners/stores'
 import { timeOf } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { notify } from '../../session/ui-state'
 import { resumeClock, setSpeed } from '../lesson-actions'
-import { type OpenLesson, phaseOf, useLesson } from '../open-lesson'
+import { lessonStore, type OpenLesson, phaseOf } from '../open-lesson'
 
 /** The clock runs at 10× at first, so that the stage shows a short wait, and then at 60×. */
 const SHORT_WAIT_MICROS = 30_000_000
 /** The lesson bot requires that a solution finishes its step in this time. */
 const WAIT_MICROS_MAX = 600_000_000
 
-export const useIsSkipping = pageStore<boolean>(() => false)
+const skipStore = pageStore<boolean>(() => false)
+export const useIsSkipping = skipStore.use
 
 /** Resolves when the step is done or closed, the user pauses the clock, or the wait is too long. */
 export async function skipWait(open: OpenLesson): Promise<void> {
-  if (useIsSkipping.getState()) return
-  useIsSkipping.setState(true)
-  await resumeClock()
+  const { page } = open.session
+  if (skipStore(page).getState()) return
+  skipStore(page).setState(true)
+  await resumeClock(page)
   const { session } = open
   const start = timeOf(session)
   let end = await runUntil(open, 10, start + SHORT_WAIT_MICROS)
@@ -25,9 +27,9 @@ export async function skipWait(open: OpenLesson): Promise<void> {
   if (end !== 'interrupted') await setSpeed(session, 1)
   if (end === 'timeout') {
     const limit = durationText(WAIT_MICROS_MAX)
-    useUi.getState().notify(`The step isn't done after ${limit}. Page Up restarts it.`, 'bad')
+    notify(page, `The step isn't done after ${limit}. Page Up restarts it.`, 'bad')
   }
-  useIsSkipping.setState(false)
+  skipStore(session.page).setState(false)
 }
 
 type End = 'done' | 'timeout' | 'interrupted'
@@ -41,7 +43,7 @@ async function runUntil(
   // The page's copy of the lab state reports the new speed a moment after the command's result.
   let hasSpeed = false
   const endOf = (): End | undefined => {
-    const { open } = useLesson.getState()
+    const { open } = lessonStore(session.page).getState()
     if (open?.session !== session || open.status.step !== status.step) return 'interrupted'
     if (session.lab.get()?.speed === speed) hasSpeed = true
     else if (hasSpeed) return 'interrupted'
@@ -55,7 +57,7 @@ async function runUntil(
       for (const unsubscribe of subscriptions) unsubscribe()
       resolve(end)
     }
-    const subscriptions = [session.lab.subscribe(check), useLesson.subscribe(check)]
+    const subscriptions = [session.lab.subscribe(check), lessonStore(session.page).subscribe(check)]
     check()
   })
 }

@@ -1,5 +1,5 @@
 // The counts of a show of hands, which the teacher may type in. They aren't stored.
-import { pageStore } from '../../base/stores'
+import { pageStore } from '../../session/owners/stores'
 
 /** The number of votes for each choice. Undefined for a choice whose field is empty. */
 export type Counts = readonly (number | undefined)[]
@@ -18,7 +18,8 @@ const SPLIT_PERCENT_MAX = 70
 export const NO_VOTES: Votes = { counts: [] }
 
 /** The votes of each question, keyed by the lesson's id and the step. */
-export const useVotes = pageStore<{ readonly [question: string]: Votes }>(() => ({}))
+export const votesStore = pageStore<{ readonly [question: string]: Votes }>(() => ({}))
+export const useVotes = votesStore.use
 
 /** Reads a typed count, ignoring everything but digits. Undefined if there are none. */
 export function parseCount(text: string): number | undefined {

@@ -1,5 +1,7 @@
 // Commits values to an LMS whose `LMSCommit` can't be trusted. Moodle returns "true" when its request
 // fails on the network. It also marks a value as sent before the request, and sends only changes.
+
+import { storageKey } from '../../base/saved-data'
 import type { CmiValues, Lms } from './lms'
 import { probePackage } from './probe-package'
 
@@ -21,7 +23,7 @@ const isReachable = async () => (await probePackage()) !== 'unreachable'
  */
 export function createConfirmedCommit(lms: Lms): (values: CmiValues) => Promise<boolean> {
   const elements = Object.keys(substitutes)
-  const key = `kubarium.confirmed.${lms.attemptId}`
+  const key = storageKey('confirmed') + lms.attemptId
   // The LMS's API object outlives a reload of the frame, and still has the values that it lost.
   let confirmed = readConfirmed(key) ?? valuesOf(elements, lms.get)
   writeConfirmed(key, confirmed)

@@ -1,5 +1,6 @@
 import { createRoot } from 'react-dom/client'
-import { pageStore } from '../../base/stores'
+import { usePage } from '../../session/owners/contexts'
+import { pageStore } from '../../session/owners/stores'
 import { useStudent } from '../class/class-dialog'
 import { useLesson } from '../open-lesson'
 import { openLesson } from '../opening'
@@ -7,7 +8,8 @@ import type { Subject } from '../switch-run'
 import type { Lms } from './lms'
 
 /** The outcome of the latest commit. `score` is empty until a commit has confirmed one. */
-export const useReport = pageStore(() => ({ isSaved: true, score: '' }))
+export const reportStore = pageStore(() => ({ isSaved: true, score: '' }))
+const useReport = reportStore.use
 
 const UNREPORTED =
   "Your progress isn't reported yet. Keep this page open, or open it again later in this browser."
@@ -24,6 +26,7 @@ export function renderLmsBar(props: Props): void {
 }
 
 function LmsBar({ source, lesson, lms }: Props) {
+  const page = usePage()
   const { isSaved, score } = useReport()
   const { name } = useStudent()
   const isAway = useLesson(({ open, opening }) => !opening && open?.source.id !== source.id)
@@ -43,7 +46,11 @@ function LmsBar({ source, lesson, lms }: Props) {
     <div role="status" className={`border-b border-line px-3 py-0.5 text-xs ${tone}`}>
       <span data-testid="lms-status">{message()}</span>{' '}
       {isAway && (
-        <button type="button" className="text-accent underline" onClick={() => openLesson(source)}>
+        <button
+          type="button"
+          className="text-accent underline"
+          onClick={() => openLesson(page, source)}
+        >
           Open assignment
         </button>
       )}

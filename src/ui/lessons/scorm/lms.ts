@@ -1,6 +1,7 @@
 // The SCORM 1.2 run-time API, which a learning management system (LMS) puts in one of its windows.
-import { scopeStorage } from '../../base/browser-storage'
+
 import { randomUuid } from '../../base/random-uuid'
+import { scopeStorage } from '../../base/saved-data'
 
 type Method = `LMS${'Initialize' | 'GetValue' | 'SetValue' | 'Commit' | 'Finish'}`
 type Api = { readonly [name in Method]: (...args: readonly string[]) => unknown }

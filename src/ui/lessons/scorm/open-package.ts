@@ -2,13 +2,14 @@
 import { parseLesson } from '../../../lessons/format/parse-lesson'
 import { variantFor } from '../../../lessons/format/variant-number'
 import type { PackagedLesson } from '../../../lessons/packaged-lesson'
+import type { Page } from '../../session/owners/page'
 import { proofsOf } from '../../session/runs/proofs'
-import { useStudent } from '../class/class-dialog'
+import { studentStore } from '../class/class-dialog'
 import { mergeSteps } from '../class/progress-file'
 import { addProofs, loadProofs } from '../earned-steps'
 import type { LessonSource } from '../open-lesson'
 import { openLesson } from '../opening'
-import { progressIn, updateLessonProgress, updateProgress, useProgress } from '../progress'
+import { progressIn, progressStore, updateLessonProgress, updateProgress } from '../progress'
 import { betterScore, noLessonProgress, noProgress } from '../progress-format'
 import { ownLesson } from '../sources'
 import type { Subject } from '../switch-run'
@@ -16,37 +17,41 @@ import { leaveLesson } from '../track-lesson'
 import { createConfirmedCommit } from './confirmed-commit'
 import { gradeOf } from './grade'
 import type { Lms } from './lms'
-import { renderLmsBar, useReport } from './lms-bar'
+import { renderLmsBar, reportStore } from './lms-bar'
 import { decodeSuspendData, encodeSuspendData } from './suspend-data'
 
 const RETRY_INTERVAL_MS = 15_000
 
-export async function openPackage({ id, text }: PackagedLesson, lms?: Lms): Promise<void> {
+export async function openPackage(
+  page: Page,
+  { id, text }: PackagedLesson,
+  lms?: Lms,
+): Promise<void> {
   const source = id === undefined ? ownLesson(text) : { id, text }
   const parsed = parseLesson(text)
   // The browser tab may have had another student's lesson open.
-  leaveLesson()
-  if (lms) await restoreProgress(lms, source)
+  leaveLesson(page)
+  if (lms) await restoreProgress(page, lms, source)
   if (parsed.ok) {
-    if (lms) startReporting(lms, { source, lesson: parsed.lesson })
+    if (lms) startReporting(page, lms, { source, lesson: parsed.lesson })
     renderLmsBar({ source, lesson: parsed.lesson, lms })
   }
-  await openLesson(source)
+  await openLesson(page, source)
   // Save result must still open after the activity has closed, when the LMS withholds the files.
   void Promise.allSettled([import('../../base/menu-list'), import('../class/class-dialogs')])
 }
 
 /** Merges the LMS's progress into the browser's, whose clusters continue unless they are behind. */
-async function restoreProgress(lms: Lms, { id, text }: LessonSource): Promise<void> {
+async function restoreProgress(page: Page, lms: Lms, { id, text }: LessonSource): Promise<void> {
   const name = lms.get('cmi.core.student_name').trim() || lms.get('cmi.core.student_id')
-  useStudent.setState({ name })
-  updateProgress((progress) => ({ ...progress, variant: variantFor(name) }))
+  studentStore(page).setState({ name })
+  updateProgress(page, (progress) => ({ ...progress, variant: variantFor(name) }))
   const { progress, proofs } = decodeSuspendData(lms.get('cmi.suspend_data'), text)
-  await loadProofs(id)
+  await loadProofs(page, id)
   await addProofs(proofs)
   const saved = progress.lessons[id]
   if (!saved) return
-  updateLessonProgress(id, (local) => {
+  updateLessonProgress(page, id, (local) => {
     const isBehind = Object.entries(saved.steps).some(
       ([step, { isDone }]) => isDone && !local.steps[Number(step)]?.isDone,
     )
@@ -61,11 +66,11 @@ async function restoreProgress(lms: Lms, { id, text }: LessonSource): Promise<vo
 }
 
 /** Commits each change at once, because browsers may block an LMS's requests while a page unloads. */
-function startReporting(lms: Lms, { source: { id, text }, lesson }: Subject): void {
+function startReporting(page: Page, lms: Lms, { source: { id, text }, lesson }: Subject): void {
   const commit = createConfirmedCommit(lms)
   let reported = ''
   const report = (isForced: boolean) => {
-    const progress = { ...noProgress, lessons: { [id]: { ...progressIn(id), runs: {} } } }
+    const progress = { ...noProgress, lessons: { [id]: { ...progressIn(page, id), runs: {} } } }
     const proofs = proofsOf(id)
     const key = JSON.stringify([progress, proofs.length])
     if (key === reported && !isForced) return
@@ -74,14 +79,14 @@ function startReporting(lms: Lms, { source: { id, text }, lesson }: Subject): vo
       'cmi.suspend_data': encodeSuspendData(lms.attemptId, { progress, proofs }, text),
       'cmi.core.exit': 'suspend',
       'cmi.core.session_time': new Date(performance.now()).toISOString().slice(11, 19),
-      ...gradeOf(lesson, progressIn(id), lms.get),
+      ...gradeOf(lesson, progressIn(page, id), lms.get),
     })
     const score = lms.get('cmi.core.score.raw')
-    void committed.then((isSaved) => useReport.setState({ isSaved, score }))
+    void committed.then((isSaved) => reportStore(page).setState({ isSaved, score }))
   }
   report(true)
-  useProgress.subscribe(() => report(false))
-  const retry = () => report(!useReport.getState().isSaved)
+  progressStore(page).subscribe(() => report(false))
+  const retry = () => report(!reportStore(page).getState().isSaved)
   setInterval(retry, RETRY_INTERVAL_MS)
   addEventListener('online', retry)
   addEventListener('pagehide', () => {

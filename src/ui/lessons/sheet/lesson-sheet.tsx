@@ -9,6 +9,7 @@ import {
   useState,
 } from 'react'
 import { useShell } from '../../commands/shell/shell-state'
+import { usePage } from '../../session/owners/contexts'
 import LessonPanel from '../lesson-panel'
 import { InlineText } from '../lesson-text'
 import { type OpenLesson, phaseOf, stepOf, useLesson } from '../open-lesson'
@@ -20,6 +21,7 @@ const DRAG_DISTANCE_MIN = 8
 
 /** The lesson in a small window: a bar with the current goal, which pulls up to half the screen. */
 export default function LessonSheet() {
+  const page = usePage()
   const isUp = useIsSheetUp()
   const open = useLesson((state) => state.open)
   const needsReading = useLesson(({ open, opening, failure }) => {
@@ -27,9 +29,9 @@ export default function LessonSheet() {
     return open && `${open.status.step} ${phaseOf(open)}`
   })
   useEffect(() => {
-    if (needsReading) setSheetUp(true)
+    if (needsReading) setSheetUp(page, true)
   }, [needsReading])
-  useEffect(keepOnePanel, [])
+  useEffect(() => keepOnePanel(page), [])
   const { height, handlers } = useDrag(isUp)
   const Chevron = isUp ? ChevronDown : ChevronUp
   return (
@@ -115,6 +117,7 @@ function TerminalButton() {
  * pixels, and undefined unless the user is dragging.
  */
 function useDrag(isUp: boolean) {
+  const page = usePage()
   const start = useRef<{ readonly y: number; readonly height: number }>(undefined)
   const [height, setHeight] = useState<number>()
   const hasDragged = useRef(false)
@@ -135,13 +138,13 @@ function useDrag(isUp: boolean) {
       if (hasDragged.current) setHeight(from.height + from.y - clientY)
     },
     onPointerUp({ clientY }: PointerEvent) {
-      if (start.current && hasDragged.current) setSheetUp(clientY < start.current.y)
+      if (start.current && hasDragged.current) setSheetUp(page, clientY < start.current.y)
       end()
     },
     onPointerCancel: end,
     onClick({ detail: clickCount }: MouseEvent) {
       // A mouse's drag ends in a click, too. The keyboard's click has no count.
-      if (clickCount === 0 || !hasDragged.current) setSheetUp(!isUp)
+      if (clickCount === 0 || !hasDragged.current) setSheetUp(page, !isUp)
     },
   }
   return { height, handlers }

@@ -1,33 +1,40 @@
 // In a small window, the lesson's sheet and the panels take turns in the place below the stage.
 import { closeConnectionTest } from '../../commands/connection-test'
-import { useShell } from '../../commands/shell/shell-state'
-import { type Panel, raisePanel, removePanel, usePanelOrder } from '../../session/panel-order'
-import { useStory } from '../../session/story-state'
-import { useUi } from '../../session/ui-state'
-import { useView } from '../../session/view-settings'
+import { shellStore } from '../../commands/shell/shell-state'
+import type { Page } from '../../session/owners/page'
+import {
+  type Panel,
+  panelOrderStore,
+  raisePanel,
+  removePanel,
+  usePanelOrder,
+} from '../../session/panel-order'
+import { storyStore } from '../../session/story-state'
+import { select } from '../../session/ui-state'
+import { viewStore } from '../../session/view-settings'
 
 export function useIsSheetUp(): boolean {
   return usePanelOrder(({ order }) => order.at(-1) === 'lesson')
 }
 
-export function setSheetUp(isUp: boolean): void {
-  if (isUp) raisePanel('lesson')
-  else removePanel('lesson')
+export function setSheetUp(page: Page, isUp: boolean): void {
+  if (isUp) raisePanel(page, 'lesson')
+  else removePanel(page, 'lesson')
 }
 
 /** Closes the other panels whenever one comes to the front. Returns the function that stops this. */
-export function keepOnePanel(): () => void {
-  closePanelsExcept(usePanelOrder.getState().order.at(-1))
-  return usePanelOrder.subscribe(({ order }) => closePanelsExcept(order.at(-1)))
+export function keepOnePanel(page: Page): () => void {
+  closePanelsExcept(page, panelOrderStore(page).getState().order.at(-1))
+  return panelOrderStore(page).subscribe(({ order }) => closePanelsExcept(page, order.at(-1)))
 }
 
-function closePanelsExcept(front: Panel | undefined): void {
-  useView.setState({ feedOpen: false })
-  if (front !== 'terminal') useShell.getState().hide()
-  if (front !== 'manifest') useView.setState({ editorOpen: false })
-  if (front !== 'follow') useStory.getState().close()
+function closePanelsExcept(page: Page, front: Panel | undefined): void {
+  viewStore(page).setState({ feedOpen: false })
+  if (front !== 'terminal') shellStore(page.shown).getState().hide()
+  if (front !== 'manifest') viewStore(page).setState({ editorOpen: false })
+  if (front !== 'follow') storyStore(page).getState().close()
   if (front !== 'inspector') {
-    useUi.getState().select(undefined)
-    closeConnectionTest()
+    select(page, undefined)
+    closeConnectionTest(page.shown)
   }
 }

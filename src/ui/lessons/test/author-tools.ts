@@ -2,11 +2,12 @@
 import { startEngine } from '../../../hosts/engine/client'
 import { testLesson } from '../../../lessons/bot/test-lesson'
 import { parseLesson } from '../../../lessons/format/parse-lesson'
-import type { LessonAuthorTools } from '../../commands/lesson-authoring'
+import type { LessonAuthorTools } from '../../session/owners/features'
+import type { Page } from '../../session/owners/page'
 import { openLesson } from '../opening'
 import { ownLesson } from '../sources'
 
-export const authorTools: LessonAuthorTools = {
+export const authorTools = (page: Page): LessonAuthorTools => ({
   test: (text, signal, onProgress) =>
     testLesson(text, {
       // Each play has a worker of its own, so the user's cluster isn't touched.
@@ -17,7 +18,7 @@ export const authorTools: LessonAuthorTools = {
   open(text) {
     const parsed = parseLesson(text)
     if (!parsed.ok) return parsed.problems
-    void openLesson(ownLesson(text), 0)
+    void openLesson(page, ownLesson(text), 0)
     return []
   },
-}
+})

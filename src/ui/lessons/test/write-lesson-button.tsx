@@ -1,16 +1,18 @@
-import { openText } from '../../commands/editor-registry'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { openDialog } from '../../session/ui-state'
 import template from './template.md?raw'
 
-function openTemplate(): void {
-  useUi.getState().openDialog(undefined)
-  openText('lesson.md', template)
+function openTemplate(page: Page): void {
+  openDialog(page, undefined)
+  page.features.editor?.open('lesson.md', template)
 }
 
 /** Opens a tab with a short lesson that uses every section. */
 export function WriteLessonButton() {
+  const page = usePage()
   return (
-    <button type="button" className="btn" onClick={openTemplate}>
+    <button type="button" className="btn" onClick={() => openTemplate(page)}>
       Write a lesson
     </button>
   )

@@ -1,16 +1,17 @@
 import { useEffect, useState } from 'react'
 import { DialogFrame } from '../../base/dialog-frame'
 import { clockText } from '../../base/time'
-import { useVisit } from '../../session/runs/visit'
-import { type Session, useSession } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { usePage, useRun, useSession } from '../../session/owners/contexts'
+import type { Session } from '../../session/session'
+import { openDialog } from '../../session/ui-state'
 import { ChangeRow } from './change-row'
 import { type Change, type Changes, changesBetween, type Moment } from './changes'
 
 /** The dialog that lists what changed between the earlier moment being visited and the present. */
 export default function CompareDialog() {
+  const page = usePage()
   const session = useSession()
-  const present = useVisit((state) => state.present)
+  const present = useRun((run) => (run.isVisit ? run.present : undefined))
   const [compared, setCompared] = useState<Compared>()
   useEffect(() => {
     let isCurrent = true
@@ -27,11 +28,7 @@ export default function CompareDialog() {
   }, [session, present])
   if (!present) return null
   return (
-    <DialogFrame
-      title="Compare with the present"
-      wide
-      onClose={() => useUi.getState().openDialog(undefined)}
-    >
+    <DialogFrame title="Compare with the present" wide onClose={() => openDialog(page, undefined)}>
       <div className="grid gap-4 text-sm" data-testid="comparison-with-present">
         {compared ? <Comparison {...compared} /> : <p className="text-muted">Comparing…</p>}
       </div>

@@ -8,7 +8,7 @@ import type { AttachedClient } from '../../../hosts/engine/attached-client'
 import { liveObject } from '../../inspector/live-object'
 import { accessTo, type GroupKind } from '../kind-access'
 import '../lazy-reflectors'
-import type { Session } from '../session'
+import { sessionWith } from '../session-fixture'
 import { openConnection } from './connection'
 import { EAGER_DEFINITIONS_MAX } from './custom-kinds'
 import { FALLBACK_NAMESPACES_MAX } from './discovery'
@@ -141,7 +141,7 @@ describe('access', () => {
     const pods = '/api/v1/namespaces/shop/pods'
     const page = await start(limitedTo(['shop']), ['shop'])
     const session = { ...page, engine: page, lab: { get() {} }, capabilities: new Set() }
-    const live = liveObject(session as unknown as Session, `${pods}/web`)
+    const live = liveObject(sessionWith(session), `${pods}/web`)
     const states = [live.get().state]
     const unsubscribe = live.subscribe(() => states.push(live.get().state))
     page.server.script = limitedTo([])

@@ -2,7 +2,8 @@
 import type { AttachedClient } from '../../../hosts/engine/attached-client'
 import type { Attachment } from '../../../lab/attachment'
 import { openLabStore } from '../lab-store'
-import type { Session } from '../session'
+import type { Page } from '../owners/page'
+import { Session } from '../session'
 import { apiProbeOf, type ClusterConnection, openConnection } from './connection'
 import { withoutDirectWrites } from './direct-writes'
 import { attachedSpec, openAttachedLab } from './lab'
@@ -13,7 +14,7 @@ export interface AttachedSession extends Session {
   readonly connection: ClusterConnection
 }
 
-export function openAttachedSession(client: AttachedClient): AttachedSession {
+export function openAttachedSession(page: Page, client: AttachedClient): AttachedSession {
   const connection = openConnection(client)
   const { cluster, transport, clockOffsetMs } = connection
   const end = new AbortController()
@@ -21,15 +22,13 @@ export function openAttachedSession(client: AttachedClient): AttachedSession {
   const narration = openNarration({ cluster, nowMs, ended: end.signal })
   const channel = openAttachedLab({ cluster, nowMs, narration })
   const lab = openLabStore(channel)
-  return {
-    // A page has only one attached session in its lifetime.
-    id: 0,
+  const session = new Session({
+    page,
     spec: attachedSpec,
     // The objects of the first lists existed before the page opened.
     hasPast: true,
     attachment: client.attachment,
     capabilities: new Set(),
-    connection,
     // No engine can fail here. The banner shows the connection's failures.
     engine: {
       transport: withoutDirectWrites(transport),
@@ -40,11 +39,7 @@ export function openAttachedSession(client: AttachedClient): AttachedSession {
     cluster,
     lab,
     api: apiProbeOf(connection, lab),
-    ended: end.signal,
-    close() {
-      end.abort()
-      lab.close()
-      connection.close()
-    },
-  }
+  })
+  session.onClose(() => end.abort())
+  return Object.assign(session, { attachment: client.attachment, connection })
 }

@@ -1,4 +1,4 @@
-import { perSession } from '../per-session'
+import { perSession } from '../owners/stores'
 import type { Session } from '../session'
 
 interface ConsentState {

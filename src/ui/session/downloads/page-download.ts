@@ -4,6 +4,7 @@ import { type DownloadRoute, routeDownload } from '../../../hosts/engine/downloa
 import { type DownloadResult, fetchLimitOf, tooLarge } from '../../../lab/download'
 import { fromByteArray } from '../../../std/bytes'
 import { anySignal } from '../../base/any-signal'
+import { perPage } from '../owners/stores'
 import type { Session } from '../session'
 import { allowedSites, allowSite } from './allowed-sites'
 import { announcedMirrors, browserFetch } from './browser-fetch'
@@ -12,8 +13,8 @@ import {
   type Answer,
   ask,
   type ConsentQuestion,
+  downloadPromptsStore,
   type FileQuestion,
-  useDownloadPrompts,
 } from './prompts'
 
 export interface PageDownload {
@@ -34,7 +35,7 @@ export interface PageDownload {
 const QUIET_MS = 10_000
 
 /** The allowed sites of a page that has no storage, such as an embedded one. */
-const unsavedSites = new Set<string>()
+const unsavedSites = perPage(() => new Set<string>())
 
 export async function downloadInPage(
   session: Session,
@@ -61,18 +62,19 @@ async function obtainConsent(
   download: PageDownload,
   route: DownloadRoute,
 ): Promise<boolean> {
+  const { page } = session
   const { url, isEntered = false, isLinked = false } = download
   const { hasTyped, confirmedSites } = consentStateOf(session)
   const site = new URL(url).host
   const isUserInitiated = isEntered || (hasTyped && !isLinked)
-  const isRemembered = allowedSites().includes(site) || unsavedSites.has(site)
+  const isRemembered = allowedSites().includes(site) || unsavedSites(page).has(site)
   if (isRemembered && (isUserInitiated || confirmedSites.has(site))) return true
   const server = route.isMirrored ? undefined : route.url.host
   const question = { kind: 'consent', url, site, server, isUserInitiated, isLinked } as const
   if (!(await askUnlessQuiet(session, download, question))) return false
   confirmedSites.add(site)
-  if (!allowSite(site)) unsavedSites.add(site)
-  for (const other of useDownloadPrompts.getState().prompts) {
+  if (!allowSite(site)) unsavedSites(page).add(site)
+  for (const other of downloadPromptsStore(page).getState().prompts) {
     if (other.kind === 'consent' && other.site === site) other.answer(true)
   }
   return true
@@ -86,7 +88,7 @@ async function askUnlessQuiet(
   const state = consentStateOf(session)
   const { canceledAtMs = Number.NEGATIVE_INFINITY } = state
   if (!isEntered && !isLinked && performance.now() - canceledAtMs < QUIET_MS) return false
-  const answer = await ask(question, signal)
+  const answer = await ask(session.page, question, signal)
   if (answer === false && !signal.aborted) state.canceledAtMs = performance.now()
   return answer
 }

@@ -1,5 +1,7 @@
 // The questions that downloads ask the user. `DownloadDialog` shows the first one.
-import { pageStore } from '../../base/stores'
+
+import type { Page } from '../owners/page'
+import { pageStore } from '../owners/stores'
 
 export interface ConsentQuestion {
   readonly kind: 'consent'
@@ -28,14 +30,16 @@ export type Prompt = (ConsentQuestion | FileQuestion) & {
   answer(answer: Answer): void
 }
 
-export const useDownloadPrompts = pageStore<{ readonly prompts: readonly Prompt[] }>(() => ({
+export const downloadPromptsStore = pageStore<{ readonly prompts: readonly Prompt[] }>(() => ({
   prompts: [],
 }))
+export const useDownloadPrompts = downloadPromptsStore.use
 
 let lastId = 0
 
 /** Queues a question. Resolves to false if `signal` aborts first. */
 export function ask(
+  page: Page,
   question: ConsentQuestion | FileQuestion,
   signal: AbortSignal,
 ): Promise<Answer> {
@@ -43,21 +47,24 @@ export function ask(
   return new Promise((resolve) => {
     const id = ++lastId
     const answer = (value: Answer) => {
-      useDownloadPrompts.setState(({ prompts }) => ({
+      downloadPromptsStore(page).setState(({ prompts }) => ({
         prompts: prompts.filter((prompt) => prompt.id !== id),
       }))
       resolve(value)
     }
     signal.addEventListener('abort', () => answer(false))
-    useDownloadPrompts.setState(({ prompts }) => ({
+    downloadPromptsStore(page).setState(({ prompts }) => ({
       prompts: [...prompts, { ...question, id, answer }],
     }))
   })
 }
 
 /** Answers the open question for a file with a dropped one. Returns false if none is open. */
-export function supplyDroppedFile([file]: readonly Exclude<Answer, boolean>[]): boolean {
-  const [prompt] = useDownloadPrompts.getState().prompts
+export function supplyDroppedFile(
+  page: Page,
+  [file]: readonly Exclude<Answer, boolean>[],
+): boolean {
+  const [prompt] = downloadPromptsStore(page).getState().prompts
   if (!file || prompt?.kind !== 'file') return false
   prompt.answer(file)
   return true

@@ -1,9 +1,10 @@
 import type { EngineClient } from '../../../hosts/engine/client'
 import { WaitingClient } from '../../../hosts/engine/waiting-client'
 import type { Moment } from '../../../lab/moment'
-import { announce } from '../../base/announce'
 import { MutableSource } from '../mutable-source'
+import type { Page } from '../owners/page'
 import type { Session } from '../session'
+import { announce } from '../view/announce'
 import { openWaitingSession } from './waiting-session'
 
 const LOADING = 'Loading the simulator…'
@@ -13,16 +14,16 @@ const INPUT_QUEUED = 'Loading the simulator. Your action runs next.'
  * Opens a session that shows `moment` until its engine, which boots the same spec, has reached it.
  * The user's inputs take effect then.
  */
-export function openBootSession(booting: EngineClient, moment: Moment): Session {
+export function openBootSession(page: Page, booting: EngineClient, moment: Moment): Session {
   // The moment was recorded with a paused clock, but a new cluster's clock runs.
   const state = { ...moment.state, speed: 1, activity: 'playing' } as const
   const engine = new WaitingClient({ ...moment, state }, () => booting)
   const loadingStatus = new MutableSource<string | undefined>(LOADING)
   engine.onWait = () => {
-    announce(INPUT_QUEUED)
+    announce(page, INPUT_QUEUED)
     loadingStatus.set(INPUT_QUEUED)
   }
   const clearStatus = () => loadingStatus.set(undefined)
   engine.whenLive.then(clearStatus, clearStatus)
-  return { ...openWaitingSession(engine, false), loadingStatus }
+  return openWaitingSession(page, engine, { hasPast: false, loadingStatus })
 }

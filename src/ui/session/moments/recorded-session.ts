@@ -1,9 +1,9 @@
-import type { StartEngine } from '../../../hosts/engine/client'
 import { WaitingClient } from '../../../hosts/engine/waiting-client'
 import type { Moment } from '../../../lab/moment'
 import { reflectOtherKinds } from '../other-kinds'
+import type { Page } from '../owners/page'
 import type { Session } from '../session'
-import { useUi } from '../ui-state'
+import { notify, uiStore } from '../ui-state'
 import { openWaitingSession } from './waiting-session'
 
 export interface RecordedSession extends Session {
@@ -17,19 +17,22 @@ export async function recordMoment({ engine }: Session): Promise<Moment> {
 }
 
 /** Opens a paused session at a recorded moment, with full tables. Its engine starts on demand. */
-export async function openMoment(moment: Moment, startEngine: StartEngine) {
+export async function openMoment(page: Page, moment: Moment, startEngine = page.startEngine) {
   const { spec, past } = moment
   const engine = new WaitingClient(moment, () => startEngine(spec, { past, speed: 0 }))
-  engine.onWait = () => notifyWhileReplaying(engine.whenLive)
-  const session = Object.assign(openWaitingSession(engine, true), { recording: engine })
+  engine.onWait = () => notifyWhileReplaying(page, engine.whenLive)
+  const session = Object.assign(openWaitingSession(page, engine, { hasPast: true }), {
+    recording: engine,
+  })
   reflectOtherKinds(session)
   await session.cluster.flush()
   return session
 }
 
-function notifyWhileReplaying(replay: Promise<unknown>): void {
-  useUi.getState().notify('Replaying the run up to this moment…')
-  const { notice } = useUi.getState()
-  const clear = () => useUi.getState().notice === notice && useUi.setState({ notice: undefined })
+function notifyWhileReplaying(page: Page, replay: Promise<unknown>): void {
+  notify(page, 'Replaying the run up to this moment…')
+  const ui = uiStore(page.run)
+  const { notice } = ui.getState()
+  const clear = () => ui.getState().notice === notice && ui.setState({ notice: undefined })
   replay.then(clear, clear)
 }

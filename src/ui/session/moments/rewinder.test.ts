@@ -2,7 +2,9 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import type { StartEngine } from '../../../hosts/engine/client'
 import { Engine } from '../../../hosts/engine/engine'
 import { defaultSpec } from '../../../lab/spec'
+import { Run } from '../owners/run'
 import { openSession, timeOf } from '../session'
+import { pageFixture } from '../session-fixture'
 import { Rewinder } from './rewinder'
 
 it('steps through captions without an engine, and continues from a moment that gets an input', async () => {
@@ -13,10 +15,12 @@ it('steps through captions without an engine, and continues from a moment that g
     return { lab, transport: lab.transport, onFailure: vi.fn(), close: () => lab.close() }
   }
   const spec = { ...defaultSpec, masters: 1, workers: 3 }
-  const present = openSession(startEngine(spec), spec)
-  const rewinder = new Rewinder(present, startEngine)
-  onTestFinished(() => rewinder.close())
-  const shown = () => rewinder.get().session
+  const page = pageFixture({ startEngine })
+  const present = openSession(page, startEngine(spec), { spec })
+  page.run = new Run({ spec, id: undefined }, present)
+  const rewinder = new Rewinder(page.run)
+  onTestFinished(() => page.close())
+  const shown = () => page.shown
   const powerOff = (machine: string) => shown().engine.lab.command([{ type: 'powerOff', machine }])
   const offMachines = () =>
     shown()

@@ -8,10 +8,15 @@ import {
   simulatorReflectors,
 } from '../cluster-store'
 import { openLabStore } from '../lab-store'
-import { createSession, type Session } from '../session'
+import type { Page } from '../owners/page'
+import { Session, type SessionParts } from '../session'
 
 /** Opens a session whose tables have the recorded objects, until its engine is live. */
-export function openWaitingSession(engine: WaitingClient, hasPast: boolean): Session {
+export function openWaitingSession(
+  page: Page,
+  engine: WaitingClient,
+  parts: Pick<SessionParts, 'hasPast' | 'loadingStatus'>,
+): Session {
   const { spec, objects, kinds } = engine.moment
   const lab = openLabStore(engine.lab)
   const live = simulatorReflectors(engine, lab)
@@ -22,7 +27,7 @@ export function openWaitingSession(engine: WaitingClient, hasPast: boolean): Ses
   }
   // The build records none of the lazy tables' kinds, so their code waits for the engine.
   const cluster = createClusterStore({ access: live.access, reflect }, kinds && engine.whenLive)
-  return createSession({ engine, lab, cluster, spec, hasPast })
+  return new Session({ ...parts, page, engine, lab, cluster, spec })
 }
 
 /** Gives a reflector's sink those of the recorded objects that its list would return. */

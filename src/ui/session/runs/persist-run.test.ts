@@ -4,8 +4,9 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { KubeObject } from '../../../api/object'
 import { Engine } from '../../../hosts/engine/engine'
 import { defaultSpec } from '../../../lab/spec'
-import { openLabStore } from '../lab-store'
-import type { Session } from '../session'
+import { Run } from '../owners/run'
+import { openSession } from '../session'
+import { pageFixture } from '../session-fixture'
 import { LocksFixture } from './locks-fixture'
 import { persistRun } from './persist-run'
 import { findRun, outcomeOf, pastOf } from './storage'
@@ -29,16 +30,16 @@ async function startPersistedCluster(id: string): Promise<Engine> {
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
   const engine = new Engine({ spec, speed: 0, onFailure: expect.fail })
   await engine.booted
-  const lab = openLabStore(engine)
-  const ended = new AbortController()
-  const session = { spec, lab, engine: { lab: engine }, ended: ended.signal } as unknown as Session
-  const stop = persistRun(session, id)
-  cleanups.push(() => {
-    stop()
-    ended.abort()
-    lab.close()
-    engine.close()
-  })
+  const client = {
+    lab: engine,
+    transport: engine.transport,
+    onFailure() {},
+    close: () => engine.close(),
+  }
+  const page = pageFixture()
+  page.run = new Run({ spec, id }, openSession(page, client, { spec }))
+  persistRun(page.run)
+  cleanups.push(() => page.close())
   return engine
 }
 

@@ -1,16 +1,17 @@
 import type { Outcome } from '../../../lab/outcome'
-import { canWriteSettings } from '../../base/settings'
-import { pageStore } from '../../base/stores'
+import { canWriteSettings } from '../../base/saved-data'
 import { isUp } from '../lab-store'
+import type { Page } from '../owners/page'
+import type { Run } from '../owners/run'
+import { pageStore, perRun } from '../owners/stores'
 import type { Session } from '../session'
-import { useSpoilers } from '../spoilers'
+import { spoilersOf } from '../spoilers'
 import { shareStructure } from '../structural-sharing'
-import { useUi } from '../ui-state'
-import { useCopyRecord } from './copy-record'
+import { uiStore } from '../ui-state'
 import { setReliableInterval } from './reliable-interval'
 import { findRun, putRun, type StoredRun } from './storage'
 import { pruneOldRuns, releaseOtherRuns, setTabRunId } from './tab-run'
-import { useTask } from './task'
+import { taskStore } from './task'
 import { THIS_BUILD } from './this-build'
 
 /**
@@ -22,40 +23,38 @@ const PERSIST_INTERVAL_MS = 400
 const FLUSH_TIMEOUT_MS = 500
 
 /** The error of the latest attempt to persist the run. `failure` is undefined if it succeeded. */
-export const usePersistenceStatus = pageStore<{ readonly failure?: string | undefined }>(() => ({}))
+export const persistenceStatusStore = pageStore<{ readonly failure?: string | undefined }>(
+  () => ({}),
+)
+export const usePersistenceStatus = persistenceStatusStore.use
 
 /**
  * The tail of the write queue. Writes are serialized, so that a tab that takes over a run finds all
  * of them complete.
  */
 let writeQueue: Promise<void> = Promise.resolve()
-let current: RunPersister | undefined
 
-/**
- * Persists the session's run to IndexedDB periodically, so that it survives a reload. Returns the
- * function that stops it.
- */
-export function persistRun(session: Session, id: string | undefined): () => void {
-  const persister = new RunPersister(session, id)
+/** A run's `persister` is undefined until `persistRun`, and so always in the player. */
+const persistenceOf = perRun<{ persister?: RunPersister }>(() => ({}))
+
+/** Persists a run's present to IndexedDB periodically until it closes, so that it survives a reload. */
+export function persistRun(run: Run): void {
+  const { present } = run
+  const persister = new RunPersister(run)
   const write = () => persister.write()
-  const stop = setReliableInterval(session, PERSIST_INTERVAL_MS, write)
+  persistenceOf(run).persister = persister
+  present.onClose(setReliableInterval(present, PERSIST_INTERVAL_MS, write))
   // Persist the run when the tab is hidden, because the browser may discard a background tab
   // without any further event.
-  document.addEventListener('visibilitychange', write)
-  current = persister
-  return () => {
-    current = undefined
-    stop()
-    document.removeEventListener('visibilitychange', write)
-  }
+  document.addEventListener('visibilitychange', write, { signal: present.ended })
 }
 
 /**
  * Persists the run's latest inputs now. Await it before leaving the cluster, temporarily or
  * permanently.
  */
-export function flushRun(): Promise<void> {
-  current?.write()
+export function flushRun(page: Page): Promise<void> {
+  persistenceOf(page.run).persister?.write()
   return Promise.race([
     writeQueue,
     new Promise<void>((resolve) => {
@@ -65,6 +64,7 @@ export function flushRun(): Promise<void> {
 }
 
 class RunPersister {
+  readonly #run: Run
   readonly #session: Session
   readonly #id: string | undefined
   readonly #hasSettings = canWriteSettings()
@@ -72,8 +72,10 @@ class RunPersister {
   #outcome: Outcome | undefined
   #isQueued = false
 
-  constructor(session: Session, id: string | undefined) {
-    this.#session = session
+  constructor(run: Run) {
+    const { id } = run.start
+    this.#run = run
+    this.#session = run.present
     this.#id = id
     if (id !== undefined) writeQueue = writeQueue.then(() => releaseOtherRuns(id))
   }
@@ -92,9 +94,10 @@ class RunPersister {
         if (this.#last && isNew) await pruneOldRuns()
         if (!isTabRun) throw new Error('sessionStorage is blocked or full')
         if (!this.#hasSettings) throw new Error('localStorage is blocked or full')
-        usePersistenceStatus.setState({ failure: undefined })
+        persistenceStatusStore(this.#session.page).setState({ failure: undefined })
       } catch (error) {
-        if (!this.#session.ended.aborted) usePersistenceStatus.setState({ failure: String(error) })
+        if (!this.#session.ended.aborted)
+          persistenceStatusStore(this.#session.page).setState({ failure: String(error) })
       }
     })
   }
@@ -109,9 +112,9 @@ class RunPersister {
     if (!isUp(lab.get())) return
     const { inputs, time, traceHash, objects, state } = await client.lab.run(before?.inputs ?? 0)
     const outcome = shareStructure(this.#outcome, { objects, state })
-    const { selection } = useUi.getState()
-    const note = useTask.getState().note || undefined
-    const { isExercise, startEndedAt } = useSpoilers.getState()
+    const { selection } = uiStore(this.#run).getState()
+    const note = taskStore(this.#run).getState().note || undefined
+    const { isExercise, startEndedAt } = spoilersOf(this.#session.page)
     const exerciseFrom = isExercise ? startEndedAt : undefined
     const isSame = before && inputs.length === 0 && before.time === time
     const isSameTask = before?.note === note && before?.exerciseFrom === exerciseFrom
@@ -131,7 +134,7 @@ class RunPersister {
     }
     await putRun(run, {
       inputs,
-      copy: before ? undefined : useCopyRecord.getState().copy,
+      copy: before ? undefined : this.#run.start.copy,
       ...(outcome.objects === this.#outcome?.objects ? {} : { objects }),
       ...(outcome.state === this.#outcome?.state ? {} : { state }),
     })

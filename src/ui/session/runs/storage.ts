@@ -5,9 +5,9 @@ import type { Build } from '../../../lab/build'
 import type { FinalState, Outcome } from '../../../lab/outcome'
 import type { Input, RunHistory } from '../../../lab/run'
 import type { ClusterSpec } from '../../../lab/spec'
-import { storageName } from '../../base/browser-storage'
 import { isEmbedded } from '../../base/embedded'
-import type { Subject } from '../ui-state'
+import { storageKey, storageName } from '../../base/saved-data'
+import type { Subject } from '../subject'
 import type { CopyRecord } from './copy-record'
 
 /**
@@ -48,7 +48,7 @@ export function store(): UseStore {
   return (mode, callback) =>
     new Promise((resolve, reject) => {
       if (isEmbedded) throw new Error('an embedded page keeps nothing')
-      const request = createStore(storageName, 'runs')(mode, callback)
+      const request = createStore(storageName, storageKey('runs'))(mode, callback)
       const timer = setTimeout(reject, STORAGE_TIMEOUT_MS, new Error("IndexedDB doesn't respond"))
       request.then(resolve, reject).finally(() => clearTimeout(timer))
     })

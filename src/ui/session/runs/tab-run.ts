@@ -6,10 +6,10 @@ import { type RunHistory, withoutHistory } from '../../../lab/run'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/spec'
 import { isEmbedded } from '../../base/embedded'
 import { randomUuid } from '../../base/random-uuid'
-import { readSetting } from '../../base/settings'
+import { readSetting, storageKey } from '../../base/saved-data'
 import type { Arrangement } from '../arrangement-state'
 import { hasStoredLesson } from '../lesson-tab'
-import type { Subject } from '../ui-state'
+import type { Subject } from '../subject'
 import type { CopyRecord } from './copy-record'
 import { lockManager } from './locks'
 import {
@@ -57,10 +57,9 @@ export interface RunStart {
   readonly bootMoment?: Moment | undefined
 }
 
-/** The `sessionStorage` key for the id of this tab's run. Also the prefix of lock names. */
-const RUN_ID_KEY = 'kubarium.run'
-/** The `sessionStorage` key for the id of this tab's run, followed by its worker's name. */
-const ENGINE_NAME_KEY = 'kubarium.engine'
+/** Also the prefix of lock names. */
+const RUN_ID_KEY = storageKey('run')
+const ENGINE_NAME_KEY = storageKey('engine')
 /** How long a reloaded page waits for the previous page to release the run's lock. */
 const RELOAD_LOCK_TIMEOUT_MS = 3000
 /** How many unnamed runs are retained, across all tabs. */
@@ -70,7 +69,7 @@ export const ENGINE_VERSION = THIS_BUILD.engine
 
 const savedSpec = (): ClusterSpec => ({
   ...defaultSpec,
-  ...readSetting<Partial<ClusterSpec>>('spec', newClusterDefaults),
+  ...(readSetting('spec') ?? newClusterDefaults),
   calls: true,
 })
 

@@ -1,4 +1,4 @@
-import { sessionStore } from '../../base/stores'
+import { runStore } from '../owners/stores'
 
 interface Task {
   /** The task or note that the author of a shared link left for its readers. Empty if there is none. */
@@ -7,4 +7,5 @@ interface Task {
   readonly action?: { readonly label: string; run(): void }
 }
 
-export const useTask = sessionStore<Task>(() => ({ note: '' }))
+export const taskStore = runStore<Task>((_set, _get, { start }) => ({ note: start.note ?? '' }))
+export const useTask = taskStore.use

@@ -4,9 +4,10 @@ import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import { clear, createStore } from 'idb-keyval'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import type { Input } from '../../../lab/run'
-import { defaultSpec } from '../../../lab/spec'
+import type { LabState } from '../../../lab/state'
 import { type Random, randomStream } from '../../../sim/random'
-import type { Session } from '../session'
+import { Run } from '../owners/run'
+import { pageFixture, sessionFixture } from '../session-fixture'
 import { LocksFixture } from './locks-fixture'
 import { allRuns, pastOf } from './storage'
 import type { RunStart } from './tab-run'
@@ -15,14 +16,14 @@ const ROUNDS = 100
 const ACTIONS_PER_TAB = 14
 
 /** One simulated page load, with its own fakes of the browser's globals. */
-interface Page {
+interface PageLoad {
   readonly memory: Map<string, string>
   readonly id: object
   /** Runs the simulated page's `setInterval` callback. */
   tick(): void
 }
 
-const pages = new AsyncLocalStorage<Page>()
+const pages = new AsyncLocalStorage<PageLoad>()
 const page = () => pages.getStore()!
 const turns = async (count: number) => {
   for (let n = 0; n < count; n++) await new Promise((resolve) => setImmediate(resolve))
@@ -61,24 +62,22 @@ afterAll(() => {
 const noteOf = (input: Input) =>
   'request' in input ? [(input.request.body as { metadata: { name: string } }).metadata.name] : []
 
-/** A fake cluster that only records its inputs. */
+/** A fake cluster that only records its inputs, and the page that persists it. */
 class Cluster {
   readonly inputs: Input[]
-  readonly #end = new AbortController()
-  readonly session: Session
+  readonly page = pageFixture()
 
-  constructor({ past }: RunStart) {
-    this.inputs = [...(past?.inputs ?? [])]
+  constructor(start: RunStart) {
+    this.inputs = [...(start.past?.inputs ?? [])]
     const run = async (from: number) => {
       await turns(1)
       // Never resolve once the browser tab is closed, since a closed tab receives no response.
-      if (this.#end.signal.aborted) await new Promise(() => {})
+      if (this.page.ended.aborted) await new Promise(() => {})
       return { inputs: this.inputs.slice(from), time: this.inputs.length }
     }
-    const lab = { get: () => ({ activity: 'playing' }), subscribe: () => () => {} }
-    const engine = { lab: { run } }
-    const session = { spec: defaultSpec, lab, engine, ended: this.#end.signal }
-    this.session = session as unknown as Session
+    const state = { activity: 'playing' } as LabState
+    const engine = { lab: { run }, close() {} }
+    this.page.run = new Run(start, sessionFixture(state, { page: this.page, engine }).session)
   }
 
   note(name: string): void {
@@ -87,7 +86,7 @@ class Cluster {
   }
 
   end(): void {
-    this.#end.abort()
+    this.page.close()
   }
 }
 
@@ -121,7 +120,7 @@ async function simulateTab(
       const code = await loadPage()
       let start = await code.resolveRunStart()
       let cluster = new Cluster(start)
-      let stop = code.persistRun(cluster.session, start.id)
+      code.persistRun(cluster.page.run)
       unflushed = []
       for (let n = 0; actionCount < ACTIONS_PER_TAB; n++, actionCount++) {
         await turns(random.below(6))
@@ -129,20 +128,19 @@ async function simulateTab(
         // The tab crashes and is reloaded.
         if (choice === 0) break
         if (choice === 1) {
-          await code.flushRun()
+          await code.flushRun(cluster.page)
           flushed.push(...unflushed.splice(0))
         } else if (choice === 2) {
           const locked = await code.lockedRunIds()
           const run = (await allRuns()).find(({ id }) => !locked.has(id))
           const next = run && (await code.claimStoredRun(run.id))
           if (!next) continue
-          await code.flushRun()
+          await code.flushRun(cluster.page)
           flushed.push(...unflushed.splice(0))
           cluster.end()
-          stop()
           start = next
           cluster = new Cluster(start)
-          stop = code.persistRun(cluster.session, start.id)
+          code.persistRun(cluster.page.run)
         } else if (choice < 5) page().tick()
         else {
           const note = `${name}-${load}-${n}`
@@ -151,7 +149,6 @@ async function simulateTab(
         }
       }
       cluster.end()
-      stop()
       code.releaseOtherRuns('')
     })
   }

@@ -1,46 +1,113 @@
-import type { StartEngine } from '../../../hosts/engine/client'
+// A visit shows an earlier moment of a run in a second session, while the present one is paused.
 import type { RecordingPlan } from '../../../lab/moment'
 import { type Input, isSpeed, type RunHistory } from '../../../lab/run'
-import { pageStore } from '../../base/stores'
+import type { Speed } from '../clock-mode'
+import { restoreDirection } from '../direction-state'
+import type { Run } from '../owners/run'
+import { runStore } from '../owners/stores'
 import type { Session } from '../session'
+import { openSession, timeOf } from '../session'
+import { spoilersStore } from '../spoilers'
+import { storyStore } from '../story-state'
+import { notify } from '../ui-state'
+import { flushRun } from './persist-run'
+import { claimNewRunId } from './tab-run'
+import { waitForReplay } from './wait-for-replay'
 
-/**
- * A visit shows an earlier moment of the run in a second session, while the present one is paused.
- * The app shell supplies the methods.
- */
 interface VisitState {
-  /**
-   * The earlier virtual time that the user went back to. Undefined while the page shows the
-   * present.
-   */
+  /** The virtual time that the user went back to. Undefined while the page shows the present. */
   readonly moment?: number | undefined
-  /**
-   * The original session, which is paused while the user views an earlier moment. Undefined at
-   * other times.
-   */
-  readonly present?: Session | undefined
-  /** Shows the cluster as it was at `time`, in virtual microseconds. */
-  goBack?(time: number): void
-  /**
-   * Replays a history of this run in the background. The caller shows or closes the session. Undefined
-   * if the replay was cancelled or failed, or another one is running.
-   */
-  replay?(past: RunHistory, plan?: RecordingPlan): Promise<Session | undefined>
-  /** Shows a paused session at an earlier moment of this run, and closes it when the visit ends. */
-  show?(session: Session): Promise<void>
-  readonly startEngine?: StartEngine
-  /** Cancels the replay that is running, if any. */
-  cancelReplay?(): void
-  /** Closes the view of the earlier moment and resumes the paused session. */
-  returnToPresent?(): Promise<void>
-  /**
-   * Starts a new run from the earlier moment that the user is viewing. The original run remains
-   * stored.
-   */
-  continueFromHere?(): void
+  /** The speed at which the present resumes. */
+  readonly speed: Speed
+  /** The session that replays the run in the background, and its end. Undefined if there is none. */
+  readonly replay?: { readonly session: Session; readonly until: number } | undefined
 }
 
-export const useVisit = pageStore<VisitState>(() => ({}))
+export const visitStore = runStore<VisitState>(() => ({ speed: 0 }))
+export const useVisit = visitStore.use
+
+/** Shows the cluster as it was at `time`, in virtual microseconds. */
+export async function goBack(run: Run, time: number): Promise<void> {
+  const { shown } = run
+  // A crash of the engine is reported by its `onFailure`.
+  const recorded = await shown.engine.lab.run().catch(() => undefined)
+  const until = Math.max(time, spoilersStore(run.page).getState().startEndedAt)
+  if (!recorded || !Number.isFinite(until) || shown.ended.aborted) return
+  const speed = shown.lab.get()?.speed ?? 1
+  const next = await replayHistory(run, historyUntil(recorded.inputs, until))
+  if (next) visit(run, next, speed)
+  else if (speed !== 0 && !visitStore(run).getState().replay) await sendSpeed(shown, speed)
+}
+
+/**
+ * Replays a history of this run in the background. The caller shows or closes the session. Undefined
+ * if the replay was cancelled or failed, or another one is running.
+ */
+export async function replayHistory(
+  run: Run,
+  past: RunHistory,
+  plan?: RecordingPlan,
+): Promise<Session | undefined> {
+  const {
+    page,
+    shown,
+    start: { spec },
+  } = run
+  const store = visitStore(run)
+  if (store.getState().replay || run.ended.aborted) return undefined
+  const session = openSession(page, page.startEngine(spec, { past, speed: 0 }), { spec, past })
+  const { ended, engine } = session
+  engine.lab.record(plan)
+  store.setState({ replay: { session, until: past.time } })
+  shown.ended.addEventListener('abort', () => cancelReplay(run), { signal: ended })
+  engine.onFailure((message) => {
+    if (store.getState().replay?.session !== session) return
+    notify(page, `Couldn't go back. The replay failed: ${message}`, 'bad')
+    cancelReplay(run)
+  })
+  await Promise.all([sendSpeed(shown, 0), waitForReplay(session)])
+  if (ended.aborted) return undefined
+  store.setState({ replay: undefined })
+  return session
+}
+
+export function cancelReplay(run: Run): void {
+  visitStore(run).getState().replay?.session.close()
+  visitStore(run).setState({ replay: undefined })
+}
+
+/** Shows a paused session at an earlier moment. The run closes it when the visit ends. */
+export function visit(run: Run, session: Session, resumeSpeed: Speed = 0): void {
+  if (!run.isVisit) {
+    void flushRun(run.page)
+    visitStore(run).setState({ speed: resumeSpeed })
+  }
+  visitStore(run).setState({ moment: timeOf(session) })
+  run.shown = session
+}
+
+export function endVisit(run: Run): void {
+  if (!run.isVisit) return
+  visitStore(run).setState({ moment: undefined })
+  run.shown = run.present
+  void sendSpeed(run.present, visitStore(run).getState().speed)
+}
+
+/** Continues from the moment that the user is visiting. What came after it remains a stored run. */
+export async function continueFromVisit(run: Run): Promise<void> {
+  const { page } = run
+  cancelReplay(run)
+  const id = await claimNewRunId()
+  if (!run.isVisit || run.ended.aborted) return
+  visitStore(run).setState({ moment: undefined })
+  run.continueFromShown(id)
+  storyStore(page).getState().close()
+  restoreDirection(page)
+}
+
+async function sendSpeed({ engine }: Session, speed: Speed): Promise<void> {
+  await engine.lab.command([{ type: 'speed', speed }]).catch(() => [])
+}
 
 /**
  * Returns the history up to `requestedTime`. It never ends before the end of the cluster's boot, which is

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { withoutAddOns } from '../../../lab/spec'
 import { web } from '../../../testing/page/manifests'
-import { type Page, renderPage } from '../../../testing/page/page'
+import { renderPage, type TestPage } from '../../../testing/page/page'
 
 const brokenRoutes = `apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -37,7 +37,7 @@ kind: Service
 metadata: { name: ${name} }
 spec: { selector: { app: ${name} }, ports: [{ port: 80 }] }`
 
-let page: Page
+let page: TestPage
 
 const card = (object: string) => page.get('app-card', { object })
 const textOf = (object: string) => page.text('app-card', { object })

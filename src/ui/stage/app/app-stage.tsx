@@ -2,21 +2,22 @@ import './app.css'
 import { useCallback, useMemo } from 'react'
 import { PODS } from '../../../api/resources'
 import { isEmbedded } from '../../base/embedded'
-import { useTypeScale } from '../../base/presenter-mode'
 import { formatCount } from '../../base/words'
 import { useGap } from '../../kinds/cluster/visibility'
 import { graphOf } from '../../kinds/graph/source'
 import { useDirection } from '../../session/direction-state'
 import { isFiltering, useFilter } from '../../session/filter-state'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
-import { type Subject, sameSubject } from '../../session/ui-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Subject } from '../../session/subject'
+import { sameSubject } from '../../session/subject'
+import { useTypeScale } from '../../session/view/presenter-mode'
 import { Surface, SurfaceFrame } from '../surface/surface'
 import type { FrameSize } from '../surface/surface-geometry'
 import { appFlow } from './app-flow'
 import { appGeometry, stageEdges } from './app-geometry'
 import type { DrawnMap } from './app-map'
-import { useOpenGroups } from './groups'
+import { openGroupsStore } from './groups'
 import { STALE_NOTE_HEIGHT, StaleNote } from './stale-note'
 import { useAppMap } from './use-app-map'
 import { useScene } from './use-scene'
@@ -33,6 +34,7 @@ export default function AppStage() {
 }
 
 function App({ frameSize }: { readonly frameSize: FrameSize }) {
+  const page = usePage()
   const source = graphOf(useSession())
   const { map, groups } = useAppMap()
   const hasFocus = useDirection(({ shown }) => shown.focus.length > 0)
@@ -54,7 +56,8 @@ function App({ frameSize }: { readonly frameSize: FrameSize }) {
       const group = groups.find(({ nodes }) =>
         nodes.some((node) => node.id === workload || sameSubject(node.subject, subject)),
       )
-      if (group && !useOpenGroups.getState()[group.id]) useOpenGroups.setState({ [group.id]: true })
+      if (group && !openGroupsStore(page.run).getState()[group.id])
+        openGroupsStore(page.run).setState({ [group.id]: true })
       return group !== undefined
     },
     [source, groups],

@@ -6,7 +6,7 @@ import { type GraphNode, objectAttribute } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
 import { useHue } from '../../kinds/hues'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import type { ObjectCard } from './app-map'
 
 export const TITLE_FONT_SIZE = 13

@@ -5,10 +5,9 @@ import { kindOf } from '../../kinds/built-in-kinds'
 import { graphOf } from '../../kinds/graph/source'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
-import { stageCommands } from '../../session/stage-commands'
+import { usePage, useSession } from '../../session/owners/contexts'
 import { StageButton } from '../stage-item'
-import { type Group, isWorkload, useOpenGroups } from './groups'
+import { type Group, isWorkload, openGroupsStore, useOpenGroups } from './groups'
 
 interface Props {
   readonly group: Group
@@ -18,6 +17,7 @@ interface Props {
 
 /** The button that shows or hides a group's objects, with a summary of their health. */
 export function GroupCard({ group: { id, namespace, app, nodes }, reveals }: Props) {
+  const page = usePage()
   const source = graphOf(useSession())
   const isOpen = useOpenGroups((open) => open[id] === true)
   const workloads = useMemo(() => nodes.filter(isWorkload), [nodes])
@@ -46,8 +46,8 @@ export function GroupCard({ group: { id, namespace, app, nodes }, reveals }: Pro
   ]
   const Icon = isOpen ? ChevronDown : ChevronRight
   const toggle = () => {
-    if (reveals && !isOpen) stageCommands.reveal((workloads[0] ?? nodes[0]!).subject)
-    useOpenGroups.setState({ [id]: !isOpen })
+    if (reveals && !isOpen) page.stage?.reveal((workloads[0] ?? nodes[0]!).subject)
+    openGroupsStore(page.run).setState({ [id]: !isOpen })
   }
   return (
     <StageButton

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../std/group-by'
-import { runStore } from '../../base/stores'
 import type { AppGraph, GraphNode } from '../../kinds/graph/graph'
+import { runStore } from '../../session/owners/stores'
 import { endsOf, neighborsIn } from './layout/order'
 
 /** A graph with more workloads than this starts folded. */
@@ -16,7 +16,8 @@ export interface Group {
 }
 
 /** The open groups, by id. */
-export const useOpenGroups = runStore<{ readonly [id: string]: boolean }>(() => ({}))
+export const openGroupsStore = runStore<{ readonly [id: string]: boolean }>(() => ({}))
+export const useOpenGroups = openGroupsStore.use
 
 export const isWorkload = ({ role }: GraphNode): boolean => role === 'workload'
 

@@ -3,8 +3,9 @@ import { quorumView } from '../../kinds/machine/etcd'
 import { supports } from '../../session/capabilities'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { type Session, useSession } from '../../session/session'
-import { hidesExplanations, spoilers } from '../../session/spoilers'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Session } from '../../session/session'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
 
 export const STALE_NOTE_HEIGHT = 24
 
@@ -12,7 +13,11 @@ export const STALE_NOTE_HEIGHT = 24
 function outageOf(session: Session) {
   if (session.api.get().state !== 'silent') return undefined
   const state = session.lab.get()
-  const quorum = state && supports(session, 'xray') && !hidesExplanations() && quorumView(state)
+  const quorum =
+    state &&
+    supports(session, 'xray') &&
+    !hidesExplanations(spoilersOf(session.page)) &&
+    quorumView(state)
   const cause =
     quorum && quorum.alive < quorum.needed
       ? `etcd has no quorum (${quorum.alive} of ${quorum.members}), so the Kubernetes API is down.`
@@ -22,9 +27,13 @@ function outageOf(session: Session) {
 
 /** Explains that the cards can't update while the API is silent, although requests still flow. */
 export function StaleNote() {
+  const page = usePage()
   const session = useSession()
   const outage = useValue(
-    useMemo(() => derive([session.api, session.lab, spoilers], () => outageOf(session)), [session]),
+    useMemo(
+      () => derive([session.api, session.lab, spoilersStore(page)], () => outageOf(session)),
+      [session],
+    ),
   )
   if (!outage) return null
   return (

@@ -7,8 +7,8 @@ import { canEditCalls, editCall, openAddCall } from '../../commands/workloads/ca
 import { callableServices } from '../../kinds/graph/call-edit'
 import type { AppGraph, GraphNode } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
-import { useSession } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { notify } from '../../session/ui-state'
 
 /** A press that moves less than this is a click. */
 const DRAG_MIN_PX = 6
@@ -26,6 +26,7 @@ interface Drag {
  * keyboard reaches in the card's menu. Mount it beside the card, in its React Flow node.
  */
 export function CallHandle({ node }: { readonly node: GraphNode }) {
+  const page = usePage()
   const session = useSession()
   const [drag, setDrag] = useState<Drag>()
   const press = useRef<Point>(undefined)
@@ -46,9 +47,9 @@ export function CallHandle({ node }: { readonly node: GraphNode }) {
   }
   const onDrop = () => {
     const [to, other] = drag?.target?.services ?? []
-    if (other) openAddCall(node.id, to?.id)
+    if (other) openAddCall(page, node.id, to?.id)
     else if (to) void editCall(session, { from: node.id, to, change: 'add' })
-    else if (drag) useUi.getState().notify(NO_TARGET)
+    else if (drag) notify(page, NO_TARGET)
     end()
   }
   return (
@@ -71,7 +72,7 @@ export function CallHandle({ node }: { readonly node: GraphNode }) {
         onPointerCancel={end}
         onClick={(event) => {
           event.stopPropagation()
-          if (!hasMoved.current) openAddCall(node.id)
+          if (!hasMoved.current) openAddCall(page, node.id)
         }}
       >
         <Plus size={12} strokeWidth={3} aria-hidden />

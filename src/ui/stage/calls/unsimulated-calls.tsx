@@ -4,7 +4,7 @@ import { unsimulatedCalls } from '../../kinds/graph/calls'
 import { graphOf } from '../../kinds/graph/source'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 
 /** The Visitors card's note on the gray calls of the workloads that a traffic stream reaches. */
 export default function UnsimulatedCalls({ stream }: { readonly stream: string }) {

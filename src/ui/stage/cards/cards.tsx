@@ -1,5 +1,5 @@
 import './cards.css'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { DiskCards } from '../disks/disk-cards'
 import { FoldedTiers } from '../focus/folded-tiers'
 import { FOLDED_SERVICES } from '../layout/service-row'

@@ -9,8 +9,8 @@ import {
 } from '../../kinds/machine/component-catalog'
 import { componentWord } from '../../kinds/machine/component-word'
 import type { ComponentStatus } from '../../kinds/machine/components'
-import { useSession } from '../../session/session'
-import { hidesExplanations, useSpoilers } from '../../session/spoilers'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { hidesExplanations, spoilersOf, useSpoilers } from '../../session/spoilers'
 import { tierOf, WORDED_WIDTH } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
@@ -77,9 +77,14 @@ function useNotice(machine: string, component: ComponentId): string | undefined 
 }
 
 function StateWord({ machine, id, status, isBrief }: Props & { readonly isBrief: boolean }) {
+  const page = usePage()
   const { lab } = useSession()
   const word = useSyncExternalStore(lab.subscribe, () =>
-    componentWord(lab.get()!, { machine, component: id }, { ...status, isBrief }),
+    componentWord(
+      lab.get()!,
+      { machine, component: id },
+      { ...status, isBrief, spoilers: spoilersOf(page) },
+    ),
   )
   return (
     <span className="component-word">

@@ -4,7 +4,8 @@ import { Cloud } from 'lucide-react'
 import { centre, type Rect } from '../../base/rect'
 import { providerSubject } from '../../kinds/provider'
 import { useProvider } from '../../marks/provider-hooks'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { select } from '../../session/ui-state'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import { VisitorsCard } from '../requests/visitors-card'
 import { useStageContext } from '../stage-context'
@@ -15,6 +16,7 @@ import { Magnified } from './magnified'
 
 /** The cards of the traffic plane that are outside the cluster: Visitors and cloud load balancers. */
 export default function EntryCards() {
+  const page = usePage()
   const { trafficCards, tiers } = useStageContext().layout
   const balancers = useProvider()?.balancers ?? []
   const isOverview = useZoomLevel() === 'overview'
@@ -37,7 +39,7 @@ export default function EntryCards() {
                 id={balancerKey(service)}
                 className="service-pill gate-pill"
                 title={`Cloud load balancer ${ip} for Service ${service}. ${healthy} pass its health check.`}
-                onClick={() => useUi.getState().select(providerSubject)}
+                onClick={() => select(page, providerSubject)}
                 data-testid="cloud-balancer"
               >
                 <Cloud size={14} aria-hidden />

@@ -5,7 +5,7 @@ import { etcdRoleView, isEtcdSteady } from '../../kinds/machine/etcd'
 import { useDeposed } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { useXray } from '../../session/xray-state'
 

@@ -8,7 +8,7 @@ import { quorumView } from '../../kinds/machine/etcd'
 import { useCurtain } from '../../session/curtain-state'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 

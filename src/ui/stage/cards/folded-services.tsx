@@ -3,7 +3,8 @@ import { splitKey } from '../../../api/object'
 import { formatCount } from '../../base/words'
 import { KindIcon } from '../../marks/kind-icon'
 import { useValue } from '../../session/hooks'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { openMenu } from '../../session/ui-state'
 import { FOLDED_SERVICES } from '../layout/service-row'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
@@ -11,6 +12,7 @@ import { Card } from './card'
 
 /** The card for the Services that have none of their own. Its menu selects one, which unfolds it. */
 export function FoldedServices() {
+  const page = usePage()
   const { views, model, layout } = useStageContext()
   const { unready } = useValue(views.notableServices)
   const folded = model.services.filter((key) => !layout.services.has(key))
@@ -30,7 +32,7 @@ export function FoldedServices() {
         data-state={unreadyCount > 0 ? 'empty' : 'ready'}
         onClick={({ currentTarget: opener }) => {
           const { left, bottom } = opener.getBoundingClientRect()
-          useUi.getState().openMenu({ choices, x: left, y: bottom, opener })
+          openMenu(page, { choices, x: left, y: bottom, opener })
         }}
       >
         <KindIcon kind="Service" />

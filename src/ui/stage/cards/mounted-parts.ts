@@ -3,7 +3,10 @@
 import { type ReactFlowState, useStoreApi } from '@xyflow/react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Rect } from '../../base/rect'
-import { runStore } from '../../base/stores'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { runStore } from '../../session/owners/stores'
+import { typeScale } from '../../session/view/presenter-mode'
 import { useStageContext } from '../stage-context'
 import type { StageModel } from '../stage-model'
 import { detailFactorOf, useDetailFactor, zoomLevelOf } from '../surface/zoom-level'
@@ -46,7 +49,8 @@ interface MountProgress {
 const FULLY_MOUNTED: MountProgress = { hasBaseParts: true, complete: true, canUnmount: true }
 
 /** The store that publishes how much of the overview canvas is covered by mounted cards. */
-export const useMountProgress = runStore<MountProgress>(() => FULLY_MOUNTED)
+export const mountProgressStore = runStore<MountProgress>(() => FULLY_MOUNTED)
+export const useMountProgress = mountProgressStore.use
 
 interface MountState extends MountProgress {
   readonly mounted: MountedParts
@@ -103,6 +107,7 @@ export function mountsAllCards({
  * the overview canvas stands in for the rest.
  */
 export function useMountedParts(): MountedParts {
+  const page = usePage()
   const { model } = useStageContext()
   const mountsAll = mountsAllCards(model)
   const detail = useDetailFactor()
@@ -117,13 +122,14 @@ export function useMountedParts(): MountedParts {
   const incremental = useIncrementalMount(!mountsAll)
   const { mounted, hasBaseParts, complete, canUnmount } = mountsAll ? all : incremental
   useEffect(
-    () => useMountProgress.setState({ hasBaseParts, complete, canUnmount }),
+    () => mountProgressStore(page.run).setState({ hasBaseParts, complete, canUnmount }),
     [hasBaseParts, complete, canUnmount],
   )
   return mounted
 }
 
 function useIncrementalMount(enabled: boolean): MountState {
+  const page = usePage()
   const store = useStoreApi()
   const { layout, model } = useStageContext()
   const [state, setState] = useState<MountState>(NOTHING_MOUNTED)
@@ -165,7 +171,7 @@ function useIncrementalMount(enabled: boolean): MountState {
         frame = requestAnimationFrame(onFrame)
         return
       }
-      const next = nextMountedParts(mounted, rects, masters, state)
+      const next = nextMountedParts(page, mounted, rects, masters, state)
       if (!next) {
         setComplete(true)
         return
@@ -202,6 +208,7 @@ function useIncrementalMount(enabled: boolean): MountState {
  * mount or unmount.
  */
 function nextMountedParts(
+  page: Page,
   mounted: MountedParts,
   rects: ReadonlyMap<string, Rect>,
   masters: ReadonlySet<string>,
@@ -209,7 +216,7 @@ function nextMountedParts(
 ): MountedParts | undefined {
   const part = missingPart(mounted)
   if (part) return new Map(mounted).set(part, 1)
-  const detail = detailFactorOf(transform[2])
+  const detail = detailFactorOf(transform[2], typeScale(page))
   const view = visibleRect({ transform, width, height })
   const pending: { readonly id: string; readonly detail: number; readonly away: number }[] = []
   const next = new Map(MOUNTED_BASE_PARTS)

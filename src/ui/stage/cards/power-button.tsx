@@ -2,7 +2,7 @@ import { Power } from 'lucide-react'
 import type { MachineState } from '../../../lab/state'
 import { powerOff, powerOn } from '../../commands/machines/machine-commands'
 import { supports } from '../../session/capabilities'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { powerButtonId } from '../layout/component-slots'
 import { StageButton } from '../stage-item'
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { renderPage } from '../../../testing/page/page'
 import { direct } from '../../session/direction-state'
-import { useSpoilers } from '../../session/spoilers'
-import { useUi } from '../../session/ui-state'
+import { spoilersStore } from '../../session/spoilers'
+import { uiStore } from '../../session/ui-state'
 
 const manifest = `
 apiVersion: v1
@@ -69,16 +69,16 @@ it("draws the engine's state in the close-ups of a Service and a pod", async () 
   ])
   expect(page.text('close-up')).toContain('Failed requests: 1')
 
-  useSpoilers.setState({ isDiagnosing: true })
+  spoilersStore(page.owner).setState({ isDiagnosing: true })
   await page.wait()
   expect(page.text('close-up')).not.toMatch(/stale|kube-proxy|wbe/)
-  useSpoilers.setState({ isDiagnosing: false })
+  spoilersStore(page.owner).setState({ isDiagnosing: false })
   await page.press('{Escape}')
   expect(page.has('close-up')).toBe(false)
   const card = page.get('service', { name: 'web' })
   expect(document.activeElement).toBe(card)
 
-  direct('lesson', {
+  direct(page.owner, 'lesson', {
     focus: [],
     open: { kind: 'pod', objects: { type: 'objects', resource: 'pods' } },
   })
@@ -102,5 +102,5 @@ it("draws the engine's state in the close-ups of a Service and a pod", async () 
   page.machine('worker-1').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }))
   await page.wait()
   expect(page.text('close-up')).toContain(ip)
-  expect(useUi.getState().selection).toBeUndefined()
+  expect(uiStore(page.owner.run).getState().selection).toBeUndefined()
 })

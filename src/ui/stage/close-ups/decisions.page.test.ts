@@ -13,7 +13,7 @@ async function start(kind: CloseUp['kind']) {
     await page.advance(duration)
   }
   const open = async (resource: string, name: string, text: string) => {
-    openCloseUp({ kind, objects: { type: 'objects', resource, name } })
+    openCloseUp(page.owner, { kind, objects: { type: 'objects', resource, name } })
     await page.shows(() => expect(page.text('close-up')).toContain(text))
   }
   return { page, run, open }

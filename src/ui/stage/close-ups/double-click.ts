@@ -3,25 +3,29 @@
 import { useEffect } from 'react'
 import { distance } from '../../base/rect'
 import { closeUpActions } from '../../commands/close-up-actions'
-import { useSession } from '../../session/session'
-import { type Subject, useUi } from '../../session/ui-state'
+import { useSession } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { perPage } from '../../session/owners/stores'
+import type { Subject } from '../../session/subject'
+import { select } from '../../session/ui-state'
 
 /** Browsers count a mouse's clicks in `detail`, but not all of them count taps. */
 const DOUBLE_TAP_MS = 400
 const DOUBLE_TAP_PIXELS = 24
 
 /** The card that the latest click selected. Undefined if it selected none. */
-let clickedCard: Subject | undefined
+const lastClickOf = perPage<{ card?: Subject | undefined }>(() => ({}))
 
 /** Selects a card from its click handler, so that a second click opens its close-up. */
-export function selectByClick(card: Subject | undefined): void {
-  clickedCard = card
-  useUi.getState().select(card)
+export function selectByClick(page: Page, card: Subject | undefined): void {
+  lastClickOf(page).card = card
+  select(page, card)
 }
 
 export function useDoubleClick(): void {
   const session = useSession()
   useEffect(() => {
+    const lastClick = lastClickOf(session.page)
     let lastTouch: PointerEvent | undefined
     let isDoubleTap = false
     const onPointerDown = (event: PointerEvent) => {
@@ -33,8 +37,8 @@ export function useDoubleClick(): void {
     }
     /** Keeps the second click from the element under the pointer, and returns the card's action. */
     const intercept = (event: MouseEvent) => {
-      if (!clickedCard || !(event.detail === 2 || isDoubleTap)) return undefined
-      const [action] = closeUpActions(session, clickedCard)
+      if (!lastClick.card || !(event.detail === 2 || isDoubleTap)) return undefined
+      const [action] = closeUpActions(session, lastClick.card)
       if (!action) return undefined
       event.preventDefault()
       event.stopPropagation()
@@ -42,7 +46,7 @@ export function useDoubleClick(): void {
     }
     const onClick = (event: MouseEvent) => {
       intercept(event)?.run()
-      clickedCard = undefined
+      lastClick.card = undefined
     }
     addEventListener('pointerdown', onPointerDown, true)
     addEventListener('mousedown', intercept, true)

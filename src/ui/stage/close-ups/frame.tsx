@@ -14,6 +14,7 @@ import { ErrorBoundary } from '../../base/error-boundary'
 import { centre } from '../../base/rect'
 import { useCloseUpOpener } from '../../commands/close-up-actions'
 import { OPENED_COMPONENTS, openCloseUp } from '../../session/direction-state'
+import { usePage } from '../../session/owners/contexts'
 import { subjectId } from '../surface/surface-geometry'
 import { type CloseUpProps, closeUpBodies } from './bodies'
 import { Cone, findCard } from './cone'
@@ -51,6 +52,7 @@ function cardSelectors(
 
 /** The band of the stage that holds a close-up: its title line, Close, and the cone to its card. */
 export default function CloseUpFrame({ closeUp }: CloseUpProps) {
+  const page = usePage()
   const { kind } = closeUp
   const frame = useRef<HTMLElement>(null)
   const [slot, setSlot] = useState<HTMLElement | null>(null)
@@ -82,7 +84,7 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
         onKeyDown={(event) => {
           if (event.key !== 'Escape') return
           event.stopPropagation()
-          openCloseUp(undefined)
+          openCloseUp(page, undefined)
         }}
       >
         <div className="close-up-head">
@@ -94,7 +96,7 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
             className="btn btn-quiet close-up-close"
             aria-label="Close the close-up"
             title="Close (Esc)"
-            onClick={() => openCloseUp(undefined)}
+            onClick={() => openCloseUp(page, undefined)}
           >
             <X aria-hidden />
           </button>

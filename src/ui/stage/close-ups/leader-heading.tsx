@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../api/object'
 import type { CloseUp } from '../../../lab/stage-direction'
 import { openCloseUp } from '../../session/direction-state'
 import { targetOfObject } from '../../session/object-path'
-import { useSession } from '../../session/session'
+import { usePage, useSession } from '../../session/owners/contexts'
 import { Chooser, Status } from './parts'
 
 interface Props {
@@ -19,9 +19,10 @@ function labelOf({ kind, metadata: { name, namespace = 'default' } }: KubeObject
 
 /** Names a close-up's object, and reopens the close-up on the one that the user chooses. */
 export function ObjectChooser({ closeUp, shown, objects }: Props) {
+  const page = usePage()
   const choose = (label: string) => {
     const { kind, metadata } = objects.find((object) => labelOf(object) === label)!
-    openCloseUp({ ...closeUp, objects: targetOfObject({ kind, ...metadata }) })
+    openCloseUp(page, { ...closeUp, objects: targetOfObject({ kind, ...metadata }) })
   }
   return (
     <Chooser

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../api/object'
 import type { ObjectsTarget } from '../../../lab/stage-direction'
 import { openCloseUp } from '../../session/direction-state'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { usePage, useSession } from '../../session/owners/contexts'
 import { Chooser, Empty, Status } from './parts'
 
 interface Props {
@@ -14,12 +14,13 @@ interface Props {
 
 /** The name of a pod or a Service, as a menu of the others in its namespace. */
 export function ObjectChooser({ kind, chosen, objects }: Props) {
+  const page = usePage()
   const { namespace } = chosen.metadata
   const options = objects
     .filter(({ metadata }) => metadata.namespace === namespace)
     .map(({ metadata }) => ({ value: metadata.name, label: metadata.name }))
   const open = (name: string) =>
-    openCloseUp({ kind, objects: { type: 'objects', resource: `${kind}s`, namespace, name } })
+    openCloseUp(page, { kind, objects: { type: 'objects', resource: `${kind}s`, namespace, name } })
   return (
     <Chooser
       label={`Choose a ${kind}`}

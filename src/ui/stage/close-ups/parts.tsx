@@ -4,7 +4,7 @@ import { type ComponentProps, createContext, type ReactNode, use, useLayoutEffec
 import { createPortal } from 'react-dom'
 import type { Tone } from '../../kinds/kind'
 import { ToneIcon } from '../../marks/tone-icon'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 import { subjectId } from '../surface/surface-geometry'
 
 export interface FrameLook {

@@ -10,9 +10,9 @@ import { derive } from '../../session/derive'
 import { useFilter } from '../../session/filter-state'
 import { useValue } from '../../session/hooks'
 import { subjectOfPath } from '../../session/object-path'
-import { useSession } from '../../session/session'
-import { hidesExplanations, spoilers, useSpoilers } from '../../session/spoilers'
-import { useUi } from '../../session/ui-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { hidesExplanations, spoilersOf, spoilersStore, useSpoilers } from '../../session/spoilers'
+import { openMenu, useUi } from '../../session/ui-state'
 import { Card } from '../cards/card'
 import { Magnified } from '../cards/magnified'
 import type { MountedParts } from '../cards/mounted-parts'
@@ -63,11 +63,12 @@ function shorten(brief: string): string {
 
 /** Returns the parts of a disk's card that depend on the machines and the time. */
 function useLabFacts(disk: Disk) {
+  const page = usePage()
   const { lab } = useSession()
   const source = useMemo(
     () =>
-      derive([lab, spoilers], () => {
-        if (hidesExplanations()) return {}
+      derive([lab, spoilersStore(page)], () => {
+        if (hidesExplanations(spoilersOf(page))) return {}
         const state = lab.get()
         const left = (disk.forcedDetachAt ?? 0) - (state?.time ?? 0)
         const countdown = left > 0 ? countdownText(left) : undefined
@@ -130,7 +131,7 @@ const DiskCard = memo(function DiskCard({ disk, isBelowWorker }: Props) {
 
 /** The button whose menu lists the disks that don't fit. Its icon shows the worst state among them. */
 function MoreDisks({ card, id }: { readonly card: PlacedDisk; readonly id: string }) {
-  const openMenu = useUi((state) => state.openMenu)
+  const page = usePage()
   const { disks, worker } = card
   const { tone } = disks[0]!
   return (
@@ -150,7 +151,7 @@ function MoreDisks({ card, id }: { readonly card: PlacedDisk; readonly id: strin
           subject: subjectOfPath(disk.path),
           label: labelOf(disk),
         }))
-        openMenu({ choices, x: left, y: bottom, opener: currentTarget })
+        openMenu(page, { choices, x: left, y: bottom, opener: currentTarget })
       }}
     >
       <span>+{disks.length}</span>

@@ -1,18 +1,21 @@
 import { Expand, Focus } from 'lucide-react'
 import { Tip } from '../../base/tip'
+import type { DirectionState } from '../../session/direction-state'
 import { restoreDirection, showEverything, useDirection } from '../../session/direction-state'
+import { usePage } from '../../session/owners/contexts'
 
 const LEAVE = { label: 'Show everything', Icon: Expand, run: showEverything }
 const RETURN = { label: 'Focus on this step', Icon: Focus, run: restoreDirection }
 
 /** Returns the action that leaves a step's picture or returns to it. Undefined if it has none. */
-export function focusToggle({ lesson, follow, shown } = useDirection.getState()) {
+export function focusToggle({ lesson, follow, shown }: DirectionState) {
   const step = follow ?? lesson
   if (shown.focus.length > 0 || (step?.open && shown.open)) return LEAVE
   return step?.focus.length || step?.open ? RETURN : undefined
 }
 
 export function FocusButton() {
+  const page = usePage()
   const toggle = useDirection(focusToggle)
   if (!toggle) return null
   const { label, Icon, run } = toggle
@@ -23,7 +26,7 @@ export function FocusButton() {
         className="btn focus-button"
         aria-label={label}
         data-testid="focus-toggle"
-        onClick={run}
+        onClick={() => run(page)}
       >
         <Icon size={14} aria-hidden />
         <span>{label}</span>

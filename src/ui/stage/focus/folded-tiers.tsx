@@ -1,12 +1,14 @@
 import { ChevronDown, CircleCheck } from 'lucide-react'
 import { formatCount } from '../../base/words'
 import { widenFocus } from '../../session/direction-state'
+import { usePage } from '../../session/owners/contexts'
 import { Card } from '../cards/card'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 
 /** The lines that stand for healthy machines with nothing in focus. A click unfolds one. */
 export function FoldedTiers() {
+  const page = usePage()
   return useStageContext().layout.tiers?.map(({ role, ids, folded, line }) => {
     const noun = `${folded.length < ids.length ? 'more ' : ''}${role === 'etcd' ? 'etcd machine' : role}`
     return (
@@ -16,7 +18,7 @@ export function FoldedTiers() {
           className="entrance folded-tier nopan"
           aria-expanded={false}
           data-testid="folded-tier"
-          onClick={() => widenFocus({ type: 'machines', role })}
+          onClick={() => widenFocus(page, { type: 'machines', role })}
         >
           <CircleCheck size={13} aria-hidden />
           {formatCount(folded.length, noun)}, healthy

@@ -4,8 +4,8 @@ import { nodeComponentStatus } from '../../kinds/machine/components'
 import { isEtcdSteady } from '../../kinds/machine/etcd'
 import { componentsOn } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
-import { perSession } from '../../session/per-session'
-import { hidesMachineFaults, spoilers } from '../../session/spoilers'
+import { perSession } from '../../session/owners/stores'
+import { hidesMachineFaults, spoilersOf, spoilersStore } from '../../session/spoilers'
 import { WORKER_COMPONENTS } from '../layout/component-slots'
 import type { Faults } from './focus-input'
 
@@ -18,9 +18,10 @@ export const faultsOf = perSession((session) => {
     const names = machine.role === 'worker' ? WORKER_COMPONENTS : []
     return names.map((name) => ({ name, ...nodeComponentStatus(machine, name) }))
   }
-  return derive<Faults>([lab, cluster.nodes, components, spoilers], () => {
+  return derive<Faults>([lab, cluster.nodes, components, spoilersStore(session.page)], () => {
     const { machines = [], etcd = [], split } = lab.get() ?? {}
-    if (hidesMachineFaults()) return Object.fromEntries(machines.map(({ id }) => [id, []]))
+    if (hidesMachineFaults(spoilersOf(session.page)))
+      return Object.fromEntries(machines.map(({ id }) => [id, []]))
     const unsteady = isEtcdSteady(lab.get()) ? [] : etcd.map(({ machine }) => machine)
     const entries = machines.flatMap((machine) => {
       const { id, role, power, links, processes } = machine

@@ -6,8 +6,8 @@ import { AutoscalerPlot, loadMaxOf, replicasMaxOf } from '../../marks/autoscaler
 import { ToneIcon } from '../../marks/tone-icon'
 import { useCapability } from '../../session/capabilities'
 import { useObject } from '../../session/hooks'
-import { useSession } from '../../session/session'
-import type { Subject } from '../../session/ui-state'
+import { useSession } from '../../session/owners/contexts'
+import type { Subject } from '../../session/subject'
 import { StageItem } from '../stage-item'
 
 interface Props {

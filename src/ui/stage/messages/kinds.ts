@@ -1,5 +1,5 @@
 import type { MessageKind } from '../../../lab/inspection'
-import type { Palette } from '../../base/theme/palette'
+import type { Palette } from '../../session/view/palette'
 import { CIRCLE } from '../surface/dot-canvas'
 
 export interface MessageKindStyle {

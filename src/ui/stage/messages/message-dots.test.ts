@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { LinkMessage } from '../../../lab/inspection'
 import { contains, inflate } from '../../base/rect'
-import type { Palette } from '../../base/theme/palette'
+import type { Palette } from '../../session/view/palette'
 import { layOutStage } from '../layout/stage-layout'
 import type { StageModel } from '../stage-model'
 import { messageDots } from './message-dots'

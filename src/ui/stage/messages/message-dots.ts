@@ -1,5 +1,5 @@
 import type { LinkMessage } from '../../../lab/inspection'
-import type { Palette } from '../../base/theme/palette'
+import type { Palette } from '../../session/view/palette'
 import { pointAt } from '../layout/polyline'
 import type { StageContextValue } from '../stage-context'
 import type { Dot, DotFrame } from '../surface/dot-canvas'

@@ -1,5 +1,5 @@
 import type { MessageKind } from '../../../lab/inspection'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { MESSAGE_KIND_STYLES, type MessageKindStyle } from './kinds'
 
 interface Props {

@@ -5,9 +5,9 @@ import { lazyComponent } from '../../base/lazy-component'
 import { useFastForward } from '../../commands/clock'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { useStory } from '../../session/story-state'
-import { useSlowMode } from './slow-mode'
+import { slowModeStore } from './slow-mode'
 
 const SlowMessages = lazyComponent(() => import('./slow-messages'))
 
@@ -39,14 +39,15 @@ export function useIsSlow(): boolean {
 
 /** Animates the messages between machines while the simulation is slow or stepped. */
 export function Messages() {
+  const session = useSession()
   const slow = useIsSlow()
   const { lab } = useSession()
   const source = useMemo(() => derive([lab], () => lab.get()?.speed !== 0), [lab])
   const isRunning = useValue(source)
   const isStepping = useFastForward(({ active }) => active?.isStep === true)
   useEffect(() => {
-    if (!slow) useSlowMode.setState({ on: false })
-    else if (isRunning || isStepping) useSlowMode.setState({ on: true })
-  }, [slow, isRunning, isStepping])
+    if (!slow) slowModeStore(session).setState({ on: false })
+    else if (isRunning || isStepping) slowModeStore(session).setState({ on: true })
+  }, [session, slow, isRunning, isStepping])
   return <Suspense>{slow && <SlowMessages />}</Suspense>
 }

@@ -7,7 +7,7 @@ import { shownMachineView } from '../../kinds/symptoms'
 import { componentsOn } from '../../marks/machine-hooks'
 import { type Derived, derive } from '../../session/derive'
 import type { Session } from '../../session/session'
-import { spoilers } from '../../session/spoilers'
+import { spoilersStore } from '../../session/spoilers'
 import { shareStructure } from '../../session/structural-sharing'
 
 /** The state of a machine that the overview displays. */
@@ -34,6 +34,7 @@ export function machineSummaries(session: Session): Derived<ReadonlyMap<string, 
   }
   const summaryCache = new Map<string, CacheEntry>()
   let leaders: ReadonlySet<string> = new Set()
+  const spoilers = spoilersStore(session.page)
   let spoilersVersion = spoilers.version
   return derive([lab, cluster.nodes, spoilers, views.components, views.holders], (before) => {
     if (spoilers.version !== spoilersVersion) summaryCache.clear()
@@ -53,7 +54,7 @@ export function machineSummaries(session: Session): Derived<ReadonlyMap<string, 
       const components =
         role === 'master' ? shareStructure(previous, componentsOn(session, machine)) : NO_COMPONENTS
       if (same && last.summary.leads === leads && previous === components) continue
-      const view = shownMachineView(machine, node, machines)
+      const view = shownMachineView(spoilers.getState(), machine, node, machines)
       const summary = { id, role, view, leads, components }
       summaryCache.set(id, { machine, node, summary })
       changed = true

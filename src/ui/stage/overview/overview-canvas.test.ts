@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import type { Palette } from '../../base/theme/palette'
+import type { Palette } from '../../session/view/palette'
 import { layOutStage } from '../layout/stage-layout'
 import { CellAllocator } from '../pods/cell-allocator'
 import type { PodIndex } from '../pods/pod-index'

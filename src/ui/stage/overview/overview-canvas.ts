@@ -1,4 +1,4 @@
-import type { Palette } from '../../base/theme/palette'
+import type { Palette } from '../../session/view/palette'
 import type { OverviewScene } from './overview-scene'
 import { paintDisks, paintOverview, repaintOverview, servingKey } from './paint-overview'
 import type { CanvasView, PaintTarget } from './paint-target'

@@ -1,6 +1,6 @@
 import { useReactFlow, useStoreApi } from '@xyflow/react'
 import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react'
-import { usePalette } from '../../base/theme/palette'
+import { usePalette } from '../../session/view/palette'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { OverviewCanvas } from './overview-canvas'
 import { useOverviewScene } from './use-overview-scene'

@@ -1,5 +1,5 @@
 import type { Rect } from '../../base/rect'
-import type { Palette } from '../../base/theme/palette'
+import type { Palette } from '../../session/view/palette'
 import { mountsAllCards } from '../cards/mounted-parts'
 import { canvasRatio } from '../picture/picture-state'
 import { OverviewCanvas } from './overview-canvas'
@@ -178,7 +178,7 @@ export class OverviewRenderer {
     const overview = this.#main
     const painted = overview.view
     const usable =
-      this.#mainRatio === canvasRatio() &&
+      this.#mainRatio === canvasRatio(this.#main.canvas) &&
       isCurrent(overview, scene, palette) &&
       covers(painted!, view, occupiedRect(scene, view)) &&
       view.zoom / painted!.zoom <= STRETCH_MAX
@@ -196,7 +196,7 @@ export class OverviewRenderer {
       const { x, y, zoom, width, height } = view
       const [left, top] = [Math.round(width * MARGIN), Math.round(height * MARGIN)]
       const size = { width: width + 2 * left, height: height + 2 * top }
-      this.#mainRatio = canvasRatio()
+      this.#mainRatio = canvasRatio(this.#main.canvas)
       overview.paint(scene, palette, { x: x + left, y: y + top, zoom, ...size }, this.#mainRatio)
     }
     this.#mainPaintedAt = performance.now()

@@ -10,14 +10,16 @@ import {
   useRef,
   useState,
 } from 'react'
-import { announce } from '../../base/announce'
-import { usePalette } from '../../base/theme/palette'
-import { type Subject, useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import type { Subject } from '../../session/subject'
+import { openMenu, useUi } from '../../session/ui-state'
+import { announce } from '../../session/view/announce'
+import { usePalette } from '../../session/view/palette'
 import { selectByClick } from '../close-ups/double-click'
 import { podSubject } from '../pods/pod-cell'
 import { opensMenu } from '../stage-item'
 import type { PaintedStage } from '../surface/painted-stage'
-import { focusTarget, useRoving } from '../surface/roving-focus'
+import { focusTarget, rovingStore, useRoving } from '../surface/roving-focus'
 import { subjectId } from '../surface/surface-geometry'
 import { type Marks, OverviewRenderer, type OverviewRole } from './overview-renderer'
 import {
@@ -45,12 +47,13 @@ interface Props {
  * like those on the cards.
  */
 export default function Overview({ ref, role }: Props) {
+  const page = usePage()
   const scene = useOverviewScene()
   const frame = useRef<HTMLDivElement>(null)
   const [hovered, setHovered] = useState<string>()
   const has = (id: string) => overviewRect(scene, id) !== undefined
   const current = useRoving((state) => focusTarget(state, has))
-  const { moveTo } = useRoving.getState()
+  const { moveTo } = rovingStore(page.run).getState()
   const [focused, setFocused] = useState(false)
   const [tooltip, setTooltip] = useState<Tooltip>()
   const selection = useUi((state) => state.selection)
@@ -73,8 +76,8 @@ export default function Overview({ ref, role }: Props) {
       (event.clientY - box.top - y) / zoom,
     )
   }
-  const openMenu = (id: string, x: number, y: number) => {
-    useUi.getState().openMenu({ subject: subjectOf(id), x, y, opener: frame.current })
+  const openMenuOf = (id: string, x: number, y: number) => {
+    openMenu(page, { subject: subjectOf(id), x, y, opener: frame.current })
   }
   useImperativeHandle(ref, () => ({
     isShown: isStage,
@@ -82,11 +85,11 @@ export default function Overview({ ref, role }: Props) {
     focus(id) {
       moveTo(id)
       frame.current?.focus({ preventScroll: true })
-      announce(describeOverviewItem(scene, id))
+      announce(page, describeOverviewItem(scene, id))
     },
     click(event) {
       const id = idAtPointer(event)
-      selectByClick(id === undefined ? undefined : subjectOf(id))
+      selectByClick(page, id === undefined ? undefined : subjectOf(id))
       if (id !== undefined) moveTo(id)
       frame.current?.focus({ preventScroll: true })
     },
@@ -96,7 +99,7 @@ export default function Overview({ ref, role }: Props) {
       const id = idAtPointer(event)
       if (id === undefined) return
       moveTo(id)
-      openMenu(id, event.clientX, event.clientY)
+      openMenuOf(id, event.clientX, event.clientY)
     },
     move(event) {
       if (!isStage) return
@@ -118,7 +121,7 @@ export default function Overview({ ref, role }: Props) {
     const box = frame.current?.getBoundingClientRect()
     const { x, y, zoom } = getView()
     if (rect && box) {
-      openMenu(
+      openMenuOf(
         focusId,
         box.left + x + rect.x * zoom + 6,
         box.top + y + (rect.y + rect.height) * zoom,

@@ -2,9 +2,9 @@
 import { groupBy } from '../../../std/group-by'
 import { inflate, type Point, type Rect } from '../../base/rect'
 import { FONT, widthOf } from '../../base/text-width'
-import { hueColors, type Palette } from '../../base/theme/palette'
 import type { PodState } from '../../kinds/pod/state'
 import { POD_TONES } from '../../marks/pod-icon'
+import { hueColors, type Palette } from '../../session/view/palette'
 import type { StagePod } from '../pods/pod-index'
 
 interface CellShape {

@@ -1,7 +1,7 @@
 import type { Rect } from '../../base/rect'
-import type { Palette } from '../../base/theme/palette'
 import { isLongName } from '../../kinds/machine/names'
 import { isFaultless } from '../../kinds/machine/state'
+import type { Palette } from '../../session/view/palette'
 import { type ComponentSlots, masterSlots } from '../layout/component-slots'
 import { SPACING } from '../layout/sizes'
 import type { MachineSummary } from './machine-summaries'

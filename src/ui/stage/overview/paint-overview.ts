@@ -1,6 +1,6 @@
 import { overlaps, type Rect } from '../../base/rect'
-import { hueColors, type Palette } from '../../base/theme/palette'
 import { nameParts } from '../../kinds/pod/names'
+import { hueColors, type Palette } from '../../session/view/palette'
 import type { PlacedDisks } from '../layout/disk-row'
 import { entranceWire, etcdWire } from '../layout/wires'
 import { LANE_HEAD } from '../layout/worker-area'

@@ -1,5 +1,5 @@
 import type { Rect } from '../../base/rect'
-import type { Palette } from '../../base/theme/palette'
+import type { Palette } from '../../session/view/palette'
 
 /**
  * The transform from stage pixels to screen pixels (`x`, `y`, `zoom`), and the size of the visible

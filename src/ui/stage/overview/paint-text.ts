@@ -1,7 +1,7 @@
 // Paints single lines of text on the overview canvas.
 import type { Rect } from '../../base/rect'
 import { FONT, widthOf } from '../../base/text-width'
-import type { Palette } from '../../base/theme/palette'
+import type { Palette } from '../../session/view/palette'
 
 const TEXT_MIN = 8.5
 const TEXT_MAX = 13

@@ -3,23 +3,24 @@ import { copyPendingText } from '../../base/clipboard'
 import { downloadText } from '../../base/download'
 import { stageView } from '../../session/direction-state'
 import type { Session } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { notify } from '../../session/ui-state'
 
 /** The entries of the palette and the menu that export the stage. Their code loads on first use. */
 export function pictureActions(session: Session) {
-  const showsApp = stageView() === 'app'
+  const { page } = session
+  const showsApp = stageView(page) === 'app'
   const notifyFailure = (what: string) => (error: Error) =>
-    useUi.getState().notify(`Couldn't ${what}. ${error.message}`, 'bad')
+    notify(page, `Couldn't ${what}. ${error.message}`, 'bad')
   return [
     {
       id: 'save-picture',
       label: 'Save as picture',
       keywords: 'png image screenshot export',
       icon: ImageDown,
-      disabled: stageView() === 'tables' ? 'Only in Machines and App' : undefined,
+      disabled: stageView(page) === 'tables' ? 'Only in Machines and App' : undefined,
       run: () =>
         void import('./save-picture')
-          .then(({ savePicture }) => savePicture())
+          .then(({ savePicture }) => savePicture(page))
           .catch(notifyFailure('save the picture')),
     },
     {
@@ -34,11 +35,11 @@ export function pictureActions(session: Session) {
 }
 
 async function copyMermaid(session: Session): Promise<void> {
-  const { notify } = useUi.getState()
   const text = mermaidOf(session)
-  if (await copyPendingText(text)) return notify('Copied the app as a Mermaid flowchart.')
+  if (await copyPendingText(text))
+    return notify(session.page, 'Copied the app as a Mermaid flowchart.')
   downloadText('app.mmd', await text, 'text/plain')
-  notify('The browser blocked copying, so the flowchart was saved as a file.')
+  notify(session.page, 'The browser blocked copying, so the flowchart was saved as a file.')
 }
 
 async function mermaidOf(session: Session): Promise<string> {

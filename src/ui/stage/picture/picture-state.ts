@@ -1,6 +1,7 @@
 import { type ReactFlowInstance, useReactFlow } from '@xyflow/react'
 import { type RefObject, useEffect } from 'react'
-import { pageStore } from '../../base/stores'
+import { usePage } from '../../session/owners/contexts'
+import { pageStore } from '../../session/owners/stores'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 
 /** Picture pixels per screen pixel. */
@@ -14,25 +15,27 @@ export interface PictureSubject extends Pick<SurfaceGeometry, 'width' | 'height'
 interface PictureState {
   /** Undefined while no stage is mounted. */
   readonly subject?: PictureSubject
-  readonly isCapturing: boolean
 }
 
-export const usePicture = pageStore<PictureState>(() => ({ isCapturing: false }))
+export const pictureStore = pageStore<PictureState>(() => ({}))
 
 /** Registers a surface as the one that Save as picture captures. */
 export function usePictureSubject(
   surface: RefObject<HTMLElement | null>,
   { width, height, scale }: SurfaceGeometry,
 ): void {
+  const page = usePage()
   const flow = useReactFlow()
   useEffect(() => {
     if (!surface.current) return
-    usePicture.setState({ subject: { element: surface.current, flow, width, height, scale } })
-    return () => usePicture.setState({ subject: undefined })
+    pictureStore(page).setState({
+      subject: { element: surface.current, flow, width, height, scale },
+    })
+    return () => pictureStore(page).setState({ subject: undefined })
   }, [surface, flow, width, height, scale])
 }
 
 /** Returns the canvas pixels per screen pixel at which the stage paints. */
-export function canvasRatio(): number {
-  return usePicture.getState().isCapturing ? PICTURE_RATIO : Math.min(2, devicePixelRatio || 1)
+export function canvasRatio(canvas: Element): number {
+  return canvas.closest('[data-capturing]') ? PICTURE_RATIO : Math.min(2, devicePixelRatio || 1)
 }

@@ -1,9 +1,10 @@
 import './picture.css'
 import { domToCanvas } from 'modern-screenshot'
 import { downloadBlob } from '../../base/download'
-import { useUi } from '../../session/ui-state'
-import { useMountProgress } from '../cards/mounted-parts'
-import { PICTURE_RATIO, type PictureSubject, usePicture } from './picture-state'
+import type { Page } from '../../session/owners/page'
+import { notify } from '../../session/ui-state'
+import { mountProgressStore } from '../cards/mounted-parts'
+import { PICTURE_RATIO, type PictureSubject, pictureStore } from './picture-state'
 import { captureWithCloseUp } from './with-close-up'
 
 /** The limits of a picture in pixels. Safari on iOS allows no canvas with a larger area. */
@@ -23,16 +24,15 @@ const CONTROLS =
   '.close-up-cone, .close-up-close, .cu-chooser > :not(b), .stage-tools, .scroll-bar, .message-legend, .overview-tip, .react-flow__attribution, [role="dialog"]'
 
 /** Downloads the whole stage as a PNG, wherever the user has panned or zoomed. */
-export async function savePicture(): Promise<void> {
-  const { subject, isCapturing } = usePicture.getState()
-  if (!subject || isCapturing) return
+export async function savePicture(page: Page): Promise<void> {
+  const { subject } = pictureStore(page).getState()
+  if (!subject || subject.element.closest('[data-capturing]')) return
   const { element, flow } = subject
   const stage = element.parentElement!
   const viewport = flow.getViewport()
-  usePicture.setState({ isCapturing: true })
   stage.toggleAttribute('data-capturing', true)
   try {
-    await showWhole(subject)
+    await showWhole(page, subject)
     if (element.querySelectorAll('*').length > ELEMENTS_MAX) {
       throw new Error('The stage has too many objects. Filter them, then retry.')
     }
@@ -53,9 +53,8 @@ export async function savePicture(): Promise<void> {
     if (!blob) throw new Error('The picture is too large. Filter the objects, then retry.')
     const name = `kubarium-${element.dataset.arrangement}.png`
     downloadBlob(name, blob)
-    useUi.getState().notify(`Saved ${name}.`)
+    notify(page, `Saved ${name}.`)
   } finally {
-    usePicture.setState({ isCapturing: false })
     Object.assign(element.style, { width: '', height: '' })
     stage.toggleAttribute('data-capturing', false)
     void flow.setViewport(viewport)
@@ -66,7 +65,7 @@ export async function savePicture(): Promise<void> {
  * Resizes the surface to its whole content, because the stage renders only what is in view. The
  * layout depends on the frame around the surface, so it doesn't change.
  */
-async function showWhole(subject: PictureSubject): Promise<void> {
+async function showWhole(page: Page, subject: PictureSubject): Promise<void> {
   const { element, flow, width, scale } = subject
   const height = subject.height + 2 * MARGIN
   const limit = Math.min(Math.sqrt(AREA_MAX / (width * height)), SIDE_MAX / Math.max(width, height))
@@ -77,7 +76,8 @@ async function showWhole(subject: PictureSubject): Promise<void> {
   let stillFrames = 0
   for (let frame = 0; frame < FRAMES_MAX && stillFrames < FRAMES_MIN; frame += 1) {
     await new Promise(requestAnimationFrame)
-    const isMounted = element.dataset.level === 'overview' || useMountProgress.getState().complete
+    const isMounted =
+      element.dataset.level === 'overview' || mountProgressStore(page.run).getState().complete
     stillFrames = isMounted && !element.dataset.moving ? stillFrames + 1 : 0
   }
   // Pods that were just mounted are still fading in.

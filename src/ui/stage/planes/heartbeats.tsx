@@ -11,9 +11,9 @@ import {
 import { type MachineFacts, useMachine } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { perSession } from '../../session/per-session'
-import { useSession } from '../../session/session'
-import { hidesExplanations, spoilers, useSpoilers } from '../../session/spoilers'
+import { useSession } from '../../session/owners/contexts'
+import { perSession } from '../../session/owners/stores'
+import { hidesExplanations, spoilersOf, spoilersStore, useSpoilers } from '../../session/spoilers'
 import { tierOf } from '../layout/component-slots'
 import { heartbeatPath } from '../layout/heartbeat-path'
 import { roundedPath } from '../layout/polyline'
@@ -21,10 +21,10 @@ import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
 import { useStageContext } from '../stage-context'
 
 /** Undefined for a real cluster, and while the page hides explanations. */
-const heartbeatFactsOf = perSession(({ lab }) =>
-  derive<HeartbeatFacts | undefined>([lab, spoilers], () => {
+const heartbeatFactsOf = perSession(({ page, lab }) =>
+  derive<HeartbeatFacts | undefined>([lab, spoilersStore(page)], () => {
     const state = lab.get()
-    if (!state || state.isInferred || hidesExplanations()) return undefined
+    if (!state || state.isInferred || hidesExplanations(spoilersOf(page))) return undefined
     const overdue = state.deadlines?.filter(({ type }) => type === 'nodeNotReady') ?? []
     return { isStored: storesHeartbeats(state), overdue: overdue.map(({ machine }) => machine) }
   }),

@@ -1,8 +1,8 @@
 import type { Rect } from '../../base/rect'
 import { quorumView } from '../../kinds/machine/etcd'
 import { derive } from '../../session/derive'
-import { perSession } from '../../session/per-session'
-import { hidesExplanations, spoilers } from '../../session/spoilers'
+import { perSession } from '../../session/owners/stores'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
 import { MARGIN, PHONE_WIDTH, PLANE_LABEL } from '../layout/sizes'
 import type { StageLayout } from '../layout/stage-layout'
 
@@ -19,10 +19,11 @@ export interface PlaneLabels {
 }
 
 /** The labels of the two planes. The upper one reports the loss of etcd's quorum. */
-export const planeLabelsOf = perSession(({ lab, api }) =>
-  derive<PlaneLabels>([lab, api, spoilers], () => {
+export const planeLabelsOf = perSession(({ page, lab, api }) =>
+  derive<PlaneLabels>([lab, api, spoilersStore(page)], () => {
     const name = 'Control plane'
-    if (hidesExplanations()) return { control: { name }, traffic: { name: 'Traffic' } }
+    if (hidesExplanations(spoilersOf(page)))
+      return { control: { name }, traffic: { name: 'Traffic' } }
     const traffic = { name: 'Traffic', note: "doesn't need the masters" }
     const state = lab.get()
     const quorum = state && !state.isInferred && api.get().state !== 'starting' && quorumView(state)

@@ -6,7 +6,7 @@ import type { PodView } from '../../kinds/pod/state'
 import { shownPodView } from '../../kinds/symptoms'
 import { derive } from '../../session/derive'
 import { useObject, useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { useSpoilers } from '../../session/spoilers'
 
 /**
@@ -31,11 +31,10 @@ export function usePodView(key: string): { readonly pod: Pod; readonly view: Pod
   const nodeReady = useValue(ready)
   const off = offMachinesOf(session)
   const isOff = useSyncExternalStore(off.subscribe, () => off.get().includes(node ?? ''))
-  const hidden = useSpoilers()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `shownPodView` reads the spoilers
+  const spoilers = useSpoilers()
   return useMemo(() => {
     if (!pod) return undefined
-    const view = shownPodView(pod, { nodeReady })
+    const view = shownPodView(spoilers, pod, { nodeReady })
     return { pod, view: isOff ? offView(view) : view }
-  }, [pod, nodeReady, isOff, hidden])
+  }, [pod, nodeReady, isOff, spoilers])
 }

@@ -18,10 +18,11 @@ import { offMachinesOf, offView } from '../../kinds/pod/off'
 import type { PodView, VolumeWaitView } from '../../kinds/pod/state'
 import { shownPodView } from '../../kinds/symptoms'
 import type { Derived, Source } from '../../session/derive'
-import { useFilter } from '../../session/filter-state'
+import type { FilterValues } from '../../session/filter-state'
+import { filterStore } from '../../session/filter-state'
 import type { Session } from '../../session/session'
-import { hidesExplanations, useSpoilers } from '../../session/spoilers'
-import { useXray } from '../../session/xray-state'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
+import { xrayStore } from '../../session/xray-state'
 import { Slots } from '../layout/slots'
 import { machineOnlyPod, physicalView } from './physical-view'
 import { type RevisionMark, type RevisionMarks, revisionMarks, templateOf } from './pod-revisions'
@@ -122,9 +123,9 @@ export function podIndexSource(session: Session, showSystem: boolean): PodIndexS
         volumeWaits.subscribe(listener),
         lab.subscribe(listener),
         focusOf(session).subscribe(listener),
-        useFilter.subscribe(listener),
-        useXray.subscribe(listener),
-        useSpoilers.subscribe(listener),
+        filterStore(session).subscribe(listener),
+        xrayStore(session).subscribe(listener),
+        spoilersStore(session.page).subscribe(listener),
       ]
       return () => {
         for (const unsubscribe of unsubscribers) unsubscribe()
@@ -150,13 +151,15 @@ class PodIndexer {
   #offMachines: readonly string[] = []
   #focus: Focus | undefined
   #hues: HueMap = {}
-  #filter = useFilter.getState()
-  #matches = podMatcher(this.#filter)
+  #filter: FilterValues
+  #matches: ReturnType<typeof podMatcher>
   #revisions: RevisionMarks = new Map()
   #physical: ReadonlyMap<string, readonly PhysicalPod[]> | undefined
 
   constructor(session: Session, showSystem: boolean, volumeWaits: Derived<VolumeWaits>) {
     this.#session = session
+    this.#filter = filterStore(session).getState()
+    this.#matches = podMatcher(this.#filter)
     this.#volumeWaitSource = volumeWaits
     this.#showSystem = showSystem
     this.#index = this.#indexOf(new Map())
@@ -199,8 +202,9 @@ class PodIndexer {
   }
 
   #syncSpoilers(): void {
-    if (hidesExplanations() === this.#hidesExplanations) return
-    this.#hidesExplanations = hidesExplanations()
+    const isHidden = hidesExplanations(spoilersOf(this.#session.page))
+    if (isHidden === this.#hidesExplanations) return
+    this.#hidesExplanations = isHidden
     this.#podsVersion = -1
   }
 
@@ -264,7 +268,7 @@ class PodIndexer {
   }
 
   #syncFilter(): void {
-    const filter = useFilter.getState()
+    const filter = filterStore(this.#session).getState()
     if (filter === this.#filter) return
     this.#filter = filter
     this.#matches = podMatcher(filter)
@@ -279,7 +283,9 @@ class PodIndexer {
    * pod list has changed.
    */
   #syncPhysical(): void {
-    const machines = useXray.getState().on ? this.#session.lab.get()?.machines : undefined
+    const machines = xrayStore(this.#session).getState().on
+      ? this.#session.lab.get()?.machines
+      : undefined
     const before = this.#physical
     if (!machines) {
       if (!before) return
@@ -328,7 +334,10 @@ class PodIndexer {
     const nodes = this.#ready
     const node = pod.spec?.nodeName ?? ''
     const nodeReady = Object.keys(nodes).length > 0 ? nodes[node] : 'True'
-    const view = shownPodView(pod, { nodeReady, volumeWait: this.#volumeWaits[key] })
+    const view = shownPodView(spoilersOf(this.#session.page), pod, {
+      nodeReady,
+      volumeWait: this.#volumeWaits[key],
+    })
     const actualPods = this.#physical?.get(location)
     const isOff = this.#offMachines.includes(location)
     if (!actualPods || isOff) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import type { Session } from '../../session/session'
+import { sessionWith } from '../../session/session-fixture'
 import { ObjectTable } from '../../session/table'
 import { revisionMarks, templateOf } from './pod-revisions'
 
@@ -41,7 +41,7 @@ function replicaSet(uid: string, revision: number): KubeObject {
 function cluster() {
   const table = () => new ObjectTable(() => undefined)
   const cluster = { pods: table(), replicaSets: table(), statefulSets: table() }
-  const marks = revisionMarks({ cluster } as unknown as Session)
+  const marks = revisionMarks(sessionWith({ cluster }))
   return { ...cluster, textOf: (pod: Pod) => marks.get().get(templateOf(pod)) }
 }
 

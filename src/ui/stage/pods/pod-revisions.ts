@@ -2,7 +2,7 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { revisionOf } from '../../kinds/revisions'
 import { type Derived, derive } from '../../session/derive'
-import { perSession } from '../../session/per-session'
+import { perSession } from '../../session/owners/stores'
 import type { Session } from '../../session/session'
 
 /** The badge that shows a pod's revision during a rollout. */

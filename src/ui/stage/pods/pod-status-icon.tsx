@@ -6,7 +6,7 @@ import { CountdownRing, TimerRing } from '../../marks/countdown'
 import { PodIcon, ProgressRing } from '../../marks/pod-icon'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import type { ShownPod } from './pod-index'
 
 interface Props {

@@ -1,7 +1,8 @@
 // Places the crosses and captions of failed requests.
 import { overlaps, type Point, type Rect } from '../../base/rect'
 import { widthOf } from '../../base/text-width'
-import { type Subject, sameSubject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
+import { sameSubject } from '../../session/subject'
 import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
 import type { StageEdge } from '../surface/surface-geometry'
 import { type Flows, failurePlace, isBroken, perSecondText, UNANSWERED } from './flows'

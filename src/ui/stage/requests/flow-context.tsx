@@ -1,12 +1,11 @@
 import { createContext, type ReactNode, useContext, useMemo, useSyncExternalStore } from 'react'
 import type { RequestCount, RequestRoute } from '../../../lab/requests'
-import { useConnectionTest } from '../../session/connection-test'
+import { connectionTestStore } from '../../session/connection-test'
 import { type Derived, derive, deriveAsIs } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { MutableSource } from '../../session/mutable-source'
-import { perSession } from '../../session/per-session'
-import { useSession } from '../../session/session'
-import { hidesExplanations, spoilers } from '../../session/spoilers'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { perSession } from '../../session/owners/stores'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { type Flows, legPath, sumFlows } from './flows'
 
@@ -18,10 +17,13 @@ export const requestCounts = perSession(({ lab }) =>
 )
 
 /** The legs of the connection test's latest request. */
-export const tracedLegs = new MutableSource<readonly RequestRoute[]>([])
-useConnectionTest.subscribe(({ isOpen, result }) =>
-  tracedLegs.set((isOpen && result?.response.legs) || []),
-)
+export const tracedLegs = perSession((session) => {
+  const test = connectionTestStore(session)
+  return derive([test], (): readonly RequestRoute[] => {
+    const { isOpen, result } = test.getState()
+    return (isOpen && result?.response.legs) || []
+  })
+})
 
 /** Returns a geometry's edges, and re-renders when they change. Undefined if it has no wires. */
 export function useEdges(geometry: SurfaceGeometry) {
@@ -39,11 +41,14 @@ interface Props {
 
 /** Provides the flows on the edges of a geometry. */
 export function FlowProvider({ geometry, children }: Props) {
+  const page = usePage()
   const counts = requestCounts(useSession())
   const flows = useMemo(
     () =>
-      derive([counts, spoilers, ...(geometry.edgeSources ?? [])], () =>
-        sumFlows(counts.get(), (leg) => legPath(leg, geometry, hidesExplanations())),
+      derive([counts, spoilersStore(page), ...(geometry.edgeSources ?? [])], () =>
+        sumFlows(counts.get(), (leg) =>
+          legPath(leg, geometry, hidesExplanations(spoilersOf(page))),
+        ),
       ),
     [counts, geometry],
   )

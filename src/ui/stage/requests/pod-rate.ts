@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react'
 import { deriveAsIs } from '../../session/derive'
-import { perSession } from '../../session/per-session'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
+import { perSession } from '../../session/owners/stores'
 import { requestCounts } from './flow-context'
 import { perSecondText, sumPodRates } from './flows'
 

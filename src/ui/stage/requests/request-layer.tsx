@@ -1,6 +1,6 @@
 import { Suspense, useSyncExternalStore } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { requestCounts } from './flow-context'
 

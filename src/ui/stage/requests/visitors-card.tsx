@@ -17,7 +17,7 @@ import { sourceLabel } from '../../kinds/request-source'
 import { addressText, isAtAnyWorker, visitorsOf, visitSummary } from '../../kinds/visitors'
 import { deriveAsIs } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 
 const UnsimulatedCalls = lazyComponent(() => import('../calls/unsimulated-calls'))
 

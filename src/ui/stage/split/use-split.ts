@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { NetworkGroups } from '../../../lab/commands'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 
 /** Returns the two groups of the network split. Undefined if the network isn't split, or the page hides that. */

@@ -1,7 +1,8 @@
 import { type MouseEvent, useLayoutEffect, useRef } from 'react'
 import { contains, type Rect } from '../../base/rect'
-import { usePalette } from '../../base/theme/palette'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { openMenu, useUi } from '../../session/ui-state'
+import { usePalette } from '../../session/view/palette'
 import { selectByClick } from '../close-ups/double-click'
 import { type FineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
@@ -30,6 +31,7 @@ const RATIO = 2
  * list.
  */
 export function StackCanvas({ pods, squares, width, height }: Props) {
+  const page = usePage()
   const canvas = useRef<HTMLCanvasElement>(null)
   const slots = useRef(new Slots())
   const palette = usePalette()
@@ -70,7 +72,7 @@ export function StackCanvas({ pods, squares, width, height }: Props) {
         const pod = podAtPointer(event)
         if (!pod) return
         event.stopPropagation()
-        selectByClick(podSubject(pod.key))
+        selectByClick(page, podSubject(pod.key))
       }}
       onContextMenu={(event) => {
         const pod = podAtPointer(event)
@@ -79,7 +81,7 @@ export function StackCanvas({ pods, squares, width, height }: Props) {
         event.stopPropagation()
         const opener = event.currentTarget.closest('button')
         const { clientX: x, clientY: y } = event
-        useUi.getState().openMenu({ subject: podSubject(pod.key), x, y, opener })
+        openMenu(page, { subject: podSubject(pod.key), x, y, opener })
       }}
     />
   )

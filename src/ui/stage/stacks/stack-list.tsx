@@ -2,7 +2,8 @@ import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { openMenu, select } from '../../session/ui-state'
 import type { Cell } from '../pods/cell-allocator'
 import { podSubject } from '../pods/pod-cell'
 import { PodLabel, podTitle } from '../pods/pod-label'
@@ -39,10 +40,9 @@ function findCell(locations: Iterable<{ readonly cells: readonly Cell[] }>, id: 
 }
 
 function List({ cell }: { readonly cell: Cell }) {
+  const page = usePage()
   const frame = useRef<HTMLDivElement>(null)
   const { open, show } = useStacks()
-  const select = useUi((state) => state.select)
-  const openMenu = useUi((state) => state.openMenu)
   const close = () => {
     show(undefined)
     open?.opener.focus({ preventScroll: true })
@@ -107,11 +107,11 @@ function List({ cell }: { readonly cell: Cell }) {
               data-hue={entry.hue}
               title={podTitle(entry)}
               aria-description={`Pod ${entry.pod.metadata.name}, ${entry.view.word}`}
-              onClick={() => select(podSubject(entry.key))}
+              onClick={() => select(page, podSubject(entry.key))}
               onContextMenu={(event) => {
                 event.preventDefault()
                 const { clientX: x, clientY: y, currentTarget: opener } = event
-                openMenu({ subject: podSubject(entry.key), x, y, opener })
+                openMenu(page, { subject: podSubject(entry.key), x, y, opener })
               }}
             >
               <PodLabel entry={entry} size="slim" width={ROW_WIDTH} />

@@ -1,5 +1,5 @@
 import type { MouseEvent } from 'react'
-import { runStore } from '../../base/stores'
+import { runStore } from '../../session/owners/stores'
 import type { Cell } from '../pods/cell-allocator'
 
 /** The stack whose pod list is open. */
@@ -15,9 +15,10 @@ interface StackState {
   show(open: OpenStack | undefined): void
 }
 
-export const useStacks = runStore<StackState>((set) => ({
+const stacksStore = runStore<StackState>((set) => ({
   show: (open) => set({ open }),
 }))
+export const useStacks = stacksStore.use
 
 /** Returns the props that make a stack's cell focusable and open its pod list on click. */
 export function useStackProps({ id }: Cell) {

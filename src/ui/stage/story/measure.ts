@@ -1,6 +1,6 @@
 // Reads the positions of the stage's items and text from the DOM and the layout.
 import { inflate, type Rect } from '../../base/rect'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
 import type { Obstacle } from './route'
 

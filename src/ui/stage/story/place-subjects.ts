@@ -1,7 +1,7 @@
 import type { Place } from '../../../lab/story'
 import type { ClusterStore } from '../../session/cluster-store'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 
 type StoryObject = Extract<Place, { type: 'object' }>['object']
 type Tables = Pick<ClusterStore, 'pods' | 'replicaSets' | 'jobs' | 'endpointSlices'>

@@ -3,8 +3,7 @@ import { useViewport } from '@xyflow/react'
 import { useEffect, useRef, useState } from 'react'
 import type { Place } from '../../../lab/story'
 import { centre, contains, inflate, overlaps, type Point, type Rect } from '../../base/rect'
-import { useSession } from '../../session/session'
-import { stageCommands } from '../../session/stage-commands'
+import { usePage, useSession } from '../../session/owners/contexts'
 import { useStory } from '../../session/story-state'
 import { roundedPath, toward } from '../layout/polyline'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
@@ -33,6 +32,7 @@ interface Marks {
 
 /** Outlines the current row's actor, labels it with the row's number, and draws the row's arrow. */
 export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeometry }) {
+  const page = usePage()
   const { cluster } = useSession()
   const arrow = useStory((state) => state.arrow)
   const { x, y, zoom } = useViewport()
@@ -63,7 +63,7 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
       if (!from) return setMarks(undefined)
       const middle = centre(from.rect)
       if (revealed.current !== arrow && !contains(measure.visible, middle.x, middle.y)) {
-        stageCommands.reveal(from.subject)
+        page.stage?.reveal(from.subject)
       }
       revealed.current = arrow
       const actor = inflate(from.rect, GAP)

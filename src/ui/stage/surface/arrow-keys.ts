@@ -2,8 +2,9 @@ import { useReactFlow } from '@xyflow/react'
 import { type RefObject, useEffect } from 'react'
 import type { Rect } from '../../base/rect'
 import { isShortcutAllowed } from '../../base/shortcut-handler'
+import { usePage } from '../../session/owners/contexts'
 import type { PaintedStage } from './painted-stage'
-import { focusTarget, useRoving } from './roving-focus'
+import { focusTarget, rovingStore } from './roving-focus'
 import { type Direction, type FrameSize, neighbor, type SurfaceGeometry } from './surface-geometry'
 import { type SurfaceView, shiftInto } from './viewport'
 
@@ -40,6 +41,7 @@ export function useArrowKeys({
   frameSize,
   show,
 }: ArrowKeysOptions): void {
+  const page = usePage()
   const { getViewport } = useReactFlow()
   useEffect(() => {
     let attempt = 0
@@ -66,7 +68,7 @@ export function useArrowKeys({
       const overview = painted?.current?.isShown ? painted.current : undefined
       const rects = overview?.rects() ?? geometry.rects()
       const has = (id: string) => rects.has(id)
-      const from = [idOf(target), focusTarget(useRoving.getState(), has)].find(has)
+      const from = [idOf(target), focusTarget(rovingStore(page.run).getState(), has)].find(has)
       const next =
         isOnStage && from !== undefined
           ? neighbor(rects, from, direction)

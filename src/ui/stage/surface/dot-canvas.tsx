@@ -2,8 +2,8 @@
 import { useStoreApi } from '@xyflow/react'
 import { useEffect, useRef } from 'react'
 import type { Point, Rect } from '../../base/rect'
-import { usePalette } from '../../base/theme/palette'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
+import { usePalette } from '../../session/view/palette'
 import { canvasRatio } from '../picture/picture-state'
 
 /** The longest time step of one frame, so that dots don't jump after a stall. */
@@ -80,8 +80,8 @@ export function DotCanvas({ nextFrame }: Props) {
 
 /** Gives the canvas the stage's size, and returns its empty context, which measures in screen pixels. */
 function clearCanvas(canvas: HTMLCanvasElement, width: number, height: number) {
-  const pixelWidth = Math.max(1, Math.round(width * canvasRatio()))
-  const pixelHeight = Math.max(1, Math.round(height * canvasRatio()))
+  const pixelWidth = Math.max(1, Math.round(width * canvasRatio(canvas)))
+  const pixelHeight = Math.max(1, Math.round(height * canvasRatio(canvas)))
   if (canvas.width !== pixelWidth || canvas.height !== pixelHeight) {
     canvas.width = pixelWidth
     canvas.height = pixelHeight

@@ -1,5 +1,6 @@
 import { useStoreApi } from '@xyflow/react'
 import { type RefObject, useEffect } from 'react'
+import { usePage } from '../../session/owners/contexts'
 import { setInteracting } from '../../session/refresh-rate'
 import { setSettledZoom } from './zoom-level'
 
@@ -11,11 +12,12 @@ const IDLE_MS = 140
  * gesture once it ends.
  */
 export function useMovingAttribute(view: RefObject<HTMLElement | null>): void {
+  const page = usePage()
   const store = useStoreApi()
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
     let before = store.getState().transform
-    setSettledZoom(before[2])
+    setSettledZoom(page, before[2])
     const unsubscribe = store.subscribe(({ transform }) => {
       // Ignore an unchanged transform: React Flow also notifies subscribers when it is set to its
       // current value.
@@ -25,14 +27,14 @@ export function useMovingAttribute(view: RefObject<HTMLElement | null>): void {
       if (timer === undefined) {
         view.current?.setAttribute('data-moving', 'true')
         setInteracting(true)
-        setSettledZoom(transform[2])
+        setSettledZoom(page, transform[2])
       }
       clearTimeout(timer)
       timer = setTimeout(() => {
         timer = undefined
         view.current?.removeAttribute('data-moving')
         setInteracting(false)
-        setSettledZoom(before[2])
+        setSettledZoom(page, before[2])
       }, IDLE_MS)
     })
     return () => {

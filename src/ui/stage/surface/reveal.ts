@@ -1,7 +1,7 @@
 import { useReactFlow } from '@xyflow/react'
 import { useCallback, useEffect, useRef } from 'react'
 import { centre, type Rect } from '../../base/rect'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 import { prefersReducedMotion } from './reduced-motion'
 import { type FrameSize, type SurfaceGeometry, subjectId } from './surface-geometry'
 import type { SurfaceView } from './viewport'

@@ -1,5 +1,7 @@
 import { type FocusEvent, useEffect } from 'react'
-import { runStore } from '../../base/stores'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { runStore } from '../../session/owners/stores'
 
 /**
  * The roving tabindex state of the stage. One item is the tab stop, and the arrow keys change
@@ -18,15 +20,16 @@ interface RovingState {
   moveTo(id: string): void
 }
 
-export const useRoving = runStore<RovingState>((set) => ({
+export const rovingStore = runStore<RovingState>((set) => ({
   at: '',
   last: '',
   home: '',
   moveTo: (at) => set({ at, last: '' }),
 }))
+export const useRoving = rovingStore.use
 
-export function setFocusHome(home: string): void {
-  useRoving.setState({ home })
+export function setFocusHome(page: Page, home: string): void {
+  rovingStore(page.run).setState({ home })
 }
 
 /**
@@ -42,10 +45,12 @@ export function focusTarget({ at, last, home }: RovingState, has: (id: string) =
  * arrow keys.
  */
 export function useRovingProps(id: string) {
+  const page = usePage()
   const isTabStop = useRoving(({ at, home }) => (at === '' ? home : at) === id)
   useEffect(
     () => () => {
-      if (useRoving.getState().at === id) useRoving.setState({ at: '', last: id })
+      if (rovingStore(page.run).getState().at === id)
+        rovingStore(page.run).setState({ at: '', last: id })
     },
     [id],
   )
@@ -53,7 +58,7 @@ export function useRovingProps(id: string) {
     'data-subject': id,
     tabIndex: isTabStop ? 0 : -1,
     onFocus: ({ target, currentTarget }: FocusEvent) => {
-      if (target === currentTarget) useRoving.getState().moveTo(id)
+      if (target === currentTarget) rovingStore(page.run).getState().moveTo(id)
     },
   }
 }

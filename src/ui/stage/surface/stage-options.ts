@@ -1,5 +1,4 @@
-import { readSetting } from '../../base/settings'
-import { savedStore } from '../../base/stores'
+import { savedStore } from '../../session/owners/stores'
 
 /** The user's viewing preferences for the stage, persisted as settings. */
 interface StageOptions {
@@ -9,11 +8,7 @@ interface StageOptions {
   toggle(option: 'minimap' | 'follow'): void
 }
 
-export const useStageOptions = savedStore<StageOptions>(
-  ({ minimap, follow }) => ({ minimap, follow }),
-  (set, get) => ({
-    minimap: readSetting('minimap', true),
-    follow: readSetting('follow', false),
-    toggle: (option) => set({ [option]: !get()[option] }),
-  }),
-)
+export const stageOptionsStore = savedStore<StageOptions>(['minimap', 'follow'], (set, get) => ({
+  toggle: (option) => set({ [option]: !get()[option] }),
+}))
+export const useStageOptions = stageOptionsStore.use

@@ -1,7 +1,7 @@
 import type { RequestOutcome, RequestRoute } from '../../../lab/requests'
 import { centre, type Point, type Rect } from '../../base/rect'
 import type { Source } from '../../session/derive'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 
 /** The size and item positions that an arrangement passes to the surface, in stage pixels. */
 export interface SurfaceGeometry {

@@ -11,14 +11,13 @@ import {
   useMemo,
   useRef,
 } from 'react'
-import { tinykeys } from 'tinykeys'
-import { useTypeScale } from '../../base/presenter-mode'
-import { shortcutHandler } from '../../base/shortcut-handler'
+import { bindKeys, shortcutHandler } from '../../commands/keys'
 import type { Arrangement } from '../../session/arrangement-state'
 import { useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
-import { registerStageCommands } from '../../session/stage-commands'
-import { type Subject, useUi } from '../../session/ui-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Subject } from '../../session/subject'
+import { select, useUi } from '../../session/ui-state'
+import { useTypeScale } from '../../session/view/presenter-mode'
 import { usePictureSubject } from '../picture/picture-state'
 import { FlowProvider } from '../requests/flow-context'
 import { RequestLayer } from '../requests/request-layer'
@@ -111,13 +110,14 @@ interface SurfaceProps {
  * subject.
  */
 export function Surface(props: SurfaceProps) {
+  const page = usePage()
   const { arrangement, frameSize, geometry, home, painted, scrolls = false, expandTo } = props
   const { api } = useSession()
   const health = useValue(api)
   const frame = useRef<HTMLDivElement>(null)
   const view = useSurfaceView(geometry, frameSize, scrolls)
   const { show } = view
-  useEffect(() => setFocusHome(home), [home])
+  useEffect(() => setFocusHome(page, home), [home])
   useMovingAttribute(frame)
   usePictureSubject(frame, geometry)
   useBringIntoView(frame, show)
@@ -197,6 +197,7 @@ interface PaneProps {
  * selection.
  */
 const Pane = memo(function Pane({ flow, painted, onMoved, width, height, children }: PaneProps) {
+  const page = usePage()
   const scrolls = width !== undefined && height !== undefined
   const extent = useMemo(
     () =>
@@ -226,7 +227,7 @@ const Pane = memo(function Pane({ flow, painted, onMoved, width, height, childre
       panActivationKeyCode={null}
       onPaneClick={(event) => {
         if (painted?.current) painted.current.click(event)
-        else useUi.getState().select(undefined)
+        else select(page, undefined)
       }}
       onPaneContextMenu={(event) => painted?.current?.menu(event as React.MouseEvent)}
       onPaneMouseMove={(event) => painted?.current?.move(event)}
@@ -243,6 +244,7 @@ const Pane = memo(function Pane({ flow, painted, onMoved, width, height, childre
  * the follow option is on.
  */
 function useCommands({ zoomBy, fitAll }: SurfaceView, reveal: (subject: Subject) => void): void {
+  const page = usePage()
   const { follow, toggle } = useStageOptions()
   const selection = useUi((state) => state.selection)
   useEffect(() => {
@@ -250,24 +252,18 @@ function useCommands({ zoomBy, fitAll }: SurfaceView, reveal: (subject: Subject)
     const zoomOut = () => zoomBy(1 / ZOOM_STEP)
     const toggleFollow = () => toggle('follow')
     const toggleMinimap = () => toggle('minimap')
-    const unregister = registerStageCommands({
-      fit: fitAll,
-      zoomIn,
-      zoomOut,
-      reveal,
-      toggleMinimap,
-      toggleFollow,
-    })
-    const unbind = tinykeys(window, {
-      '+': shortcutHandler(zoomIn),
-      'Shift++': shortcutHandler(zoomIn),
-      '=': shortcutHandler(zoomIn),
-      '-': shortcutHandler(zoomOut),
-      '0': shortcutHandler(fitAll),
-      f: shortcutHandler(toggleFollow),
+    const commands = { fit: fitAll, zoomIn, zoomOut, reveal, toggleMinimap, toggleFollow }
+    page.stage = commands
+    const unbind = bindKeys(page, {
+      '+': shortcutHandler(page, zoomIn),
+      'Shift++': shortcutHandler(page, zoomIn),
+      '=': shortcutHandler(page, zoomIn),
+      '-': shortcutHandler(page, zoomOut),
+      '0': shortcutHandler(page, fitAll),
+      f: shortcutHandler(page, toggleFollow),
     })
     return () => {
-      unregister()
+      if (page.stage === commands) page.stage = undefined
       unbind()
     }
   }, [zoomBy, fitAll, reveal, toggle])

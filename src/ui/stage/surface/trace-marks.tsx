@@ -2,9 +2,9 @@ import './trace-marks.css'
 import type { Rect } from '../../base/rect'
 import { type TraceStop, useConnectionTest } from '../../session/connection-test'
 import { useAll, useValue } from '../../session/hooks'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { hidesExplanations, useSpoilers } from '../../session/spoilers'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 import { roundedPath } from '../layout/polyline'
 import { tracedLegs, useEdges } from '../requests/flow-context'
 import { type SurfaceGeometry, subjectId } from './surface-geometry'
@@ -35,8 +35,9 @@ export function TraceMarks({ geometry }: { readonly geometry: SurfaceGeometry })
 }
 
 function TracePath({ geometry }: { readonly geometry: SurfaceGeometry }) {
+  const session = useSession()
   const edges = useEdges(geometry)
-  const path = useValue(tracedLegs)
+  const path = useValue(tracedLegs(session))
     .flatMap((route) => geometry.edgesOf?.(route) ?? [])
     .map((id) => roundedPath(edges?.get(id)?.points ?? []))
     .join('')

@@ -2,7 +2,9 @@ import './wire.css'
 import type { KeyboardEvent } from 'react'
 import { isEmbedded } from '../../base/embedded'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
-import { type Subject, useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import type { Subject } from '../../session/subject'
+import { openMenu, select } from '../../session/ui-state'
 
 interface HitProps {
   readonly path: string
@@ -15,7 +17,7 @@ interface HitProps {
  * wire, so that the hover style applies.
  */
 export function WireHit({ path, subject, title }: HitProps) {
-  const select = useUi((state) => state.select)
+  const page = usePage()
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the items at its ends offer keyboard access
     <path
@@ -24,16 +26,16 @@ export function WireHit({ path, subject, title }: HitProps) {
       data-wire={subject.key}
       onClick={(event) => {
         event.stopPropagation()
-        select(subject)
+        select(page, subject)
       }}
       onContextMenu={(event) => {
         if (isEmbedded || !callEdgeId(subject.key)) return
         event.preventDefault()
         event.stopPropagation()
-        useUi.getState().openMenu({ subject, x: event.clientX, y: event.clientY, opener: null })
+        openMenu(page, { subject, x: event.clientX, y: event.clientY, opener: null })
       }}
       onKeyDown={(event: KeyboardEvent) => {
-        if (event.key === 'Enter') select(subject)
+        if (event.key === 'Enter') select(page, subject)
       }}
     >
       {title && <title>{title}</title>}

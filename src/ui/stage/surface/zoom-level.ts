@@ -1,6 +1,8 @@
 import { useRef } from 'react'
-import { typeScale } from '../../base/presenter-mode'
-import { runStore } from '../../base/stores'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { runStore } from '../../session/owners/stores'
+import { typeScale } from '../../session/view/presenter-mode'
 
 /**
  * The stage's level of detail, chosen by zoom.
@@ -26,25 +28,30 @@ const PRESENTER_BASE_SCALE = 1.5
  */
 const HYSTERESIS = 0.03
 
-function detailFrom(): number {
-  return DETAIL_FROM * Math.max(1, typeScale() / PRESENTER_BASE_SCALE)
+function detailFrom(typeScale: number): number {
+  return DETAIL_FROM * Math.max(1, typeScale / PRESENTER_BASE_SCALE)
 }
 
-export function zoomLevelOf(zoom: number, previous: ZoomLevel | undefined): ZoomLevel {
+export function zoomLevelOf(
+  zoom: number,
+  previous: ZoomLevel | undefined,
+  typeScale = 1,
+): ZoomLevel {
   const cards = CARDS_FROM * (previous === 'overview' ? 1 + HYSTERESIS : 1 - HYSTERESIS)
-  const detail = detailFrom() * (previous === 'detail' ? 1 - HYSTERESIS : 1 + HYSTERESIS)
+  const detail = detailFrom(typeScale) * (previous === 'detail' ? 1 - HYSTERESIS : 1 + HYSTERESIS)
   if (zoom < cards) return 'overview'
   return zoom < detail ? 'cards' : 'detail'
 }
 
-const useSettledZoom = runStore<{ readonly zoom: number }>(() => ({ zoom: 1 }))
+const settledZoomStore = runStore<{ readonly zoom: number }>(() => ({ zoom: 1 }))
+const useSettledZoom = settledZoomStore.use
 
 /**
  * Records the zoom from which the zoom level is derived. Called when a pan or zoom starts and when
  * it ends.
  */
-export function setSettledZoom(zoom: number): void {
-  useSettledZoom.setState({ zoom })
+export function setSettledZoom(page: Page, zoom: number): void {
+  settledZoomStore(page.run).setState({ zoom })
 }
 
 /**
@@ -52,9 +59,10 @@ export function setSettledZoom(zoom: number): void {
  * back in re-renders nothing.
  */
 export function useZoomLevel(): ZoomLevel {
+  const page = usePage()
   const previous = useRef<ZoomLevel>(undefined)
   return useSettledZoom(({ zoom }) => {
-    previous.current = zoomLevelOf(zoom, previous.current)
+    previous.current = zoomLevelOf(zoom, previous.current, typeScale(page))
     return previous.current
   })
 }
@@ -64,9 +72,10 @@ export function useZoomLevel(): ZoomLevel {
  * zoom. It grows in steps of √2, and is 1 below the detail level.
  */
 export function useDetailFactor(): number {
-  return useSettledZoom(({ zoom }) => detailFactorOf(zoom))
+  const page = usePage()
+  return useSettledZoom(({ zoom }) => detailFactorOf(zoom, typeScale(page)))
 }
 
-export function detailFactorOf(zoom: number): number {
-  return zoom < detailFrom() ? 1 : 2 ** (Math.floor(Math.log2(zoom) * 2) / 2)
+export function detailFactorOf(zoom: number, typeScale: number): number {
+  return zoom < detailFrom(typeScale) ? 1 : 2 ** (Math.floor(Math.log2(zoom) * 2) / 2)
 }

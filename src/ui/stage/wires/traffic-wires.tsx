@@ -2,11 +2,13 @@ import './wires.css'
 import { memo, type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react'
 import { useVisitors } from '../../kinds/visitors'
 import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/owners/contexts'
 import { isInteracting, subscribeInteracting } from '../../session/refresh-rate'
-import { useSession } from '../../session/session'
 import { hidesExplanations, useSpoilers } from '../../session/spoilers'
 import { shareStructure } from '../../session/structural-sharing'
-import { type Subject, sameSubject, useUi } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
+import { sameSubject } from '../../session/subject'
+import { useUi } from '../../session/ui-state'
 import { type MountedParts, podsPartId } from '../cards/mounted-parts'
 import { roundedPath } from '../layout/polyline'
 import type { StageLayout } from '../layout/stage-layout'
@@ -40,7 +42,7 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
       .join(' '),
   ).split(' ')
   const hidesTrace = useSpoilers(hidesExplanations)
-  const isTracing = useValue(tracedLegs).length > 0 && !hidesTrace
+  const isTracing = useValue(tracedLegs(session)).length > 0 && !hidesTrace
   const isInView = (machine: string) => mounted.has(podsPartId(machine))
   // Working wires are drawn last, so that a shared trunk is red only where none of them runs.
   const layerOf = ({ edge, kind, isReady, isOff }: TrafficWire) =>

@@ -1,7 +1,7 @@
 // Chooses the wires that the traffic plane draws.
 import type { ServiceEndpoint } from '../../kinds/service/endpoints'
 import type { Entrance } from '../../kinds/visitors'
-import type { Subject } from '../../session/ui-state'
+import type { Subject } from '../../session/subject'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import { hasAddress, podStop } from './route-stops'
 import { SINGLE_WIRES_MAX, type TrafficEdge, type Wiring } from './wiring'

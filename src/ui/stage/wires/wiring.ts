@@ -5,7 +5,7 @@ import { type HueMap, huesOf } from '../../kinds/hues'
 import type { ServiceEndpoint } from '../../kinds/service/endpoints'
 import { derive, deriveAsIs } from '../../session/derive'
 import type { Session } from '../../session/session'
-import { hidesExplanations, spoilers } from '../../session/spoilers'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
 import { FOLDED_SERVICES, VISITORS } from '../layout/service-row'
 import type { StageLayout } from '../layout/stage-layout'
 import { trafficWire, type WireEnd } from '../layout/traffic-wires'
@@ -135,13 +135,16 @@ function wiringSources(session: Session, stage: StageContextValue) {
         balancers: balancers.get(),
       }),
   )
-  const legs = derive([counts, spoilers], () =>
-    counts
-      .get()
-      .map(({ route, outcome }) => ({ route, outcome: hidesExplanations() ? undefined : outcome })),
+  const legs = derive([counts, spoilersStore(session.page)], () =>
+    counts.get().map(({ route, outcome }) => ({
+      route,
+      outcome: hidesExplanations(spoilersOf(session.page)) ? undefined : outcome,
+    })),
   )
-  const used = deriveAsIs([wiring, legs, tracedLegs], () => {
-    const traced = tracedLegs.get().flatMap((route) => wiring.get().ofRoute(route))
+  const used = deriveAsIs([wiring, legs, tracedLegs(session)], () => {
+    const traced = tracedLegs(session)
+      .get()
+      .flatMap((route) => wiring.get().ofRoute(route))
     const edges = new Map(traced.map((edge) => [edge.id, edge]))
     for (const { route, outcome } of legs.get()) {
       if (edges.size >= USED_WIRES_MAX) break

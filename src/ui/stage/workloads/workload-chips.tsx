@@ -8,7 +8,8 @@ import { KindIcon } from '../../marks/kind-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useValue } from '../../session/hooks'
-import { useUi } from '../../session/ui-state'
+import { usePage } from '../../session/owners/contexts'
+import { openMenu } from '../../session/ui-state'
 import { Card } from '../cards/card'
 import { Magnified } from '../cards/magnified'
 import { ARROW_WIDTH, MORE_BUTTON } from '../layout/workload-row'
@@ -124,7 +125,7 @@ function labelOf({ kind, name, text }: Chip): string {
 
 /** The button whose menu lists the chains that don't fit, newest first. */
 function MoreButton({ chains, rect }: { readonly chains: readonly Chain[]; readonly rect: Rect }) {
-  const openMenu = useUi((state) => state.openMenu)
+  const page = usePage()
   const choices = chains.map(({ root }) => ({ subject: root.subject, label: labelOf(root) }))
   return (
     <Card rect={rect}>
@@ -138,7 +139,12 @@ function MoreButton({ chains, rect }: { readonly chains: readonly Chain[]; reado
           data-testid="more-deployments"
           onClick={({ currentTarget }) => {
             const { left, bottom } = currentTarget.getBoundingClientRect()
-            openMenu({ choices: choices.toReversed(), x: left, y: bottom, opener: currentTarget })
+            openMenu(page, {
+              choices: choices.toReversed(),
+              x: left,
+              y: bottom,
+              opener: currentTarget,
+            })
           }}
         >
           +{chains.length}

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 import { useXray } from '../../session/xray-state'
 import { useIsSlow } from '../messages/messages'
 

@@ -1,8 +1,9 @@
 import { applyCopy } from '../../../hosts/engine/apply-copy'
 import type { CopyProgress } from '../../../transfer/copy/plan'
-import { useCurrentRun } from '../../session/runs/current-run'
+import type { Page } from '../../session/owners/page'
+import { openRunSession, switchRun } from '../../session/runs/switch-run'
 import { claimNewRunId } from '../../session/runs/tab-run'
-import { useUi } from '../../session/ui-state'
+import { openDialog } from '../../session/ui-state'
 import type { PlannedCopy } from './copy-state'
 
 interface BuildOptions {
@@ -15,12 +16,13 @@ interface BuildOptions {
  * cancelled or fails, the current run continues.
  */
 export async function buildCopy(
+  page: Page,
   { plan, source }: PlannedCopy,
   options: BuildOptions,
 ): Promise<void> {
   const { signal } = options
   const start = { spec: plan.spec, id: await claimNewRunId() }
-  const session = signal.aborted ? undefined : useCurrentRun.getState().run?.open(start)
+  const session = signal.aborted ? undefined : openRunSession(page, start)
   if (!session) return
   const stopped = new Promise<undefined>((resolve, reject) => {
     signal.addEventListener('abort', () => resolve(undefined))
@@ -33,6 +35,6 @@ export async function buildCopy(
     },
   )
   if (!result) return session.close()
-  await useCurrentRun.getState().run?.switchRun({ ...start, copy: { ...result, source } }, session)
-  useUi.getState().openDialog('copy-report')
+  await switchRun(session.page.run, { ...start, copy: { ...result, source } }, session)
+  openDialog(page, 'copy-report')
 }

@@ -1,11 +1,13 @@
 import { useEffect, useState } from 'react'
 import type { CopyProgress } from '../../../transfer/copy/plan'
 import { DialogFrame } from '../../base/dialog-frame'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
 import { ErrorNote } from '../error-note'
 import { Progress, type ProgressState } from '../progress'
 import { messageOf } from '../transfer-client'
 import { buildCopy } from './build-copy'
-import { type BuildRequest, useCopyBuild } from './copy-state'
+import { type BuildRequest, copyBuildStore } from './copy-state'
 import { receiveCopy } from './handoff'
 
 /** Each phase fills half of the progress bar. */
@@ -17,10 +19,11 @@ function progressOf({ phase, done, total }: CopyProgress): ProgressState {
     : { label: `Starting workloads: ${counts}`, fraction: 0.5 + half }
 }
 
-const close = () => useCopyBuild.setState({ request: undefined })
+const close = (page: Page) => copyBuildStore(page.shown).setState({ request: undefined })
 
 /** Builds a copy and shows its progress. Closing the dialog cancels the copy. */
 export default function BuildDialog({ request }: { readonly request: BuildRequest }) {
+  const page = usePage()
   const [progress, setProgress] = useState<ProgressState>({ label: 'Reading…' })
   const [error, setError] = useState<string>()
   useEffect(() => {
@@ -28,7 +31,7 @@ export default function BuildDialog({ request }: { readonly request: BuildReques
     const build = async () => {
       const copy = 'plan' in request ? request : await receiveCopy(request.handoffId)
       setProgress({ label: 'Starting the nodes…' })
-      await buildCopy(copy, {
+      await buildCopy(page, copy, {
         signal: closed.signal,
         onProgress: (next) => setProgress(progressOf(next)),
       })
@@ -37,10 +40,10 @@ export default function BuildDialog({ request }: { readonly request: BuildReques
     return () => closed.abort()
   }, [request])
   return (
-    <DialogFrame title="Building the copy" ignoresOutsideClick onClose={close}>
+    <DialogFrame title="Building the copy" ignoresOutsideClick onClose={() => close(page)}>
       <div className="grid gap-4 text-sm" data-testid="copy-build">
         {error ? <ErrorNote text={error} /> : <Progress {...progress} />}
-        <button type="button" className="btn justify-self-start" onClick={close}>
+        <button type="button" className="btn justify-self-start" onClick={() => close(page)}>
           {error ? 'Close' : 'Cancel'}
         </button>
       </div>

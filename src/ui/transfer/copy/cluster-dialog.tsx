@@ -3,8 +3,10 @@ import { useEffect, useState } from 'react'
 import type { CopyPlan } from '../../../transfer/copy/plan'
 import { DialogFrame } from '../../base/dialog-frame'
 import { randomUuid } from '../../base/random-uuid'
-import { type Session, useSession } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import type { Session } from '../../session/session'
+import { notify, openDialog } from '../../session/ui-state'
 import { messageOf } from '../transfer-client'
 import { CopyForm, type SourceReader } from './copy-form'
 import { handoffUrl, offerCopy } from './handoff'
@@ -41,22 +43,23 @@ function labelOf({ objects, retrySeconds }: ReadProgress): string {
   return `Reading objects: ${objects.toLocaleString('en-US')}`
 }
 
-const close = () => useUi.getState().openDialog(undefined)
+const close = (page: Page) => openDialog(page, undefined)
 
 /** The dialog that copies the attached cluster into a simulator in a new tab. */
 export default function ClusterCopyDialog() {
+  const page = usePage()
   const session = useSession()
   const context = session.attachment?.context ?? ''
   const [read, setRead] = useState(() => clusterReader(session))
   return (
-    <DialogFrame title="Copy into the simulator" wide onClose={close}>
+    <DialogFrame title="Copy into the simulator" wide onClose={() => close(page)}>
       <div className="grid gap-4 text-sm" data-testid="copy-dialog">
         <p className="text-muted wrap-anywhere">
           A simulated copy of <strong>{context}</strong> opens in a new tab. Nothing that you do
           there affects the real cluster.
         </p>
         <CopyForm read={read} renderStart={(plan) => <OpenLink plan={plan} source={context} />}>
-          <button type="button" className="btn" onClick={close}>
+          <button type="button" className="btn" onClick={() => close(page)}>
             Cancel
           </button>
           <button
@@ -75,11 +78,12 @@ export default function ClusterCopyDialog() {
 
 /** A link rather than `window.open`, which a popup blocker could stop. */
 function OpenLink({ plan, source }: { readonly plan: CopyPlan | undefined; source: string }) {
+  const page = usePage()
   const [id] = useState(randomUuid)
   useEffect(() => {
     const onSent = () => {
-      close()
-      useUi.getState().notify('The copy opened in a new tab', 'good')
+      close(page)
+      notify(page, 'The copy opened in a new tab', 'good')
     }
     return plan && offerCopy(id, { plan, source }, onSent)
   }, [id, plan, source])

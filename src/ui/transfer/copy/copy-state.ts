@@ -1,5 +1,5 @@
 import type { CopyPlan } from '../../../transfer/copy/plan'
-import { sessionStore } from '../../base/stores'
+import { sessionStore } from '../../session/owners/stores'
 
 /** The start of the URL fragment with which an attached page opens the simulator for a copy. */
 export const COPY_FRAGMENT_PREFIX = '#copy='
@@ -14,9 +14,10 @@ export interface PlannedCopy {
 export type BuildRequest = PlannedCopy | { readonly handoffId: string }
 
 /** `request` is undefined unless a copy is being built. */
-export const useCopyBuild = sessionStore<{ readonly request?: BuildRequest | undefined }>(
+export const copyBuildStore = sessionStore<{ readonly request?: BuildRequest | undefined }>(
   () => ({}),
 )
+export const useCopyBuild = copyBuildStore.use
 
 /** The part of the browser's `File` that a copy needs. */
 export interface SourceFile {
@@ -34,4 +35,5 @@ interface ChosenFiles {
 }
 
 /** The files in the Copy dialog. */
-export const useChosenFiles = sessionStore<ChosenFiles>(() => ({}))
+export const chosenFilesStore = sessionStore<ChosenFiles>(() => ({}))
+export const useChosenFiles = chosenFilesStore.use

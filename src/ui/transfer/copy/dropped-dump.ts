@@ -1,7 +1,8 @@
 // Recognizes a dump, the output of `kubectl get -o yaml` or `-o json`, among dropped files.
 import { readHead } from '../../base/text-file'
-import { useUi } from '../../session/ui-state'
-import { type SourceFile, useChosenFiles } from './copy-state'
+import type { Page } from '../../session/owners/page'
+import { openDialog, uiStore } from '../../session/ui-state'
+import { chosenFilesStore, type SourceFile } from './copy-state'
 
 /** How much of a file is searched. A ConfigMap's metadata can follow a megabyte of its data. */
 const HEAD_BYTES = 2.5 * 1024 * 1024
@@ -24,16 +25,17 @@ export function isDump(heads: readonly string[]): boolean {
  * files. Resolves to false if the files are for the editor.
  */
 export async function openDroppedDump(
+  page: Page,
   dropped: readonly SourceFile[],
   openInEditor: () => void,
 ): Promise<boolean> {
-  const { dialog, openDialog } = useUi.getState()
+  const { dialog } = uiStore(page.run).getState()
   const named = dropped.filter(({ name }) => /\.(ya?ml|json)$/i.test(name))
   const files = named.length > 0 ? named : dropped
   const headOf = (file: SourceFile) => readHead(file, HEAD_BYTES)
   const isForDialog = dialog === 'copy' || isDump(await Promise.all(files.map(headOf)))
   if (!isForDialog || files.length === 0) return false
-  useChosenFiles.setState({ files, openInEditor })
-  openDialog('copy')
+  chosenFilesStore(page.shown).setState({ files, openInEditor })
+  openDialog(page, 'copy')
   return true
 }

@@ -4,10 +4,12 @@ import type { CopyPlan } from '../../../transfer/copy/plan'
 import { dumpCommand } from '../../../transfer/copy/sources'
 import { ClipboardButton } from '../../base/clipboard-button'
 import { DialogFrame } from '../../base/dialog-frame'
-import { useUi } from '../../session/ui-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { openDialog } from '../../session/ui-state'
 import { messageOf } from '../transfer-client'
 import { CopyForm, type SourceReader } from './copy-form'
-import { type SourceFile, useChosenFiles, useCopyBuild } from './copy-state'
+import { chosenFilesStore, copyBuildStore, type SourceFile, useChosenFiles } from './copy-state'
 
 /** The limit for all files together. A browser's strings can't be much longer. */
 const SOURCE_MEGABYTES_MAX = 400
@@ -43,13 +45,15 @@ function namesOf(files: readonly SourceFile[]): string {
   return files.map(({ name }) => name).join(', ')
 }
 
-function close(): void {
-  useChosenFiles.setState({}, true)
-  useUi.getState().openDialog(undefined)
+function close(page: Page): void {
+  chosenFilesStore(page.shown).setState({}, true)
+  openDialog(page, undefined)
 }
 
 /** The dialog that copies a real cluster from the files that kubectl saved. */
 export default function FileCopyDialog() {
+  const page = usePage()
+  const session = useSession()
   const { files, openInEditor } = useChosenFiles()
   const read = useMemo(() => files && fileReader(files), [files])
   const source = namesOf(files ?? [])
@@ -60,15 +64,15 @@ export default function FileCopyDialog() {
       data-testid="copy-start"
       disabled={!plan}
       onClick={() => {
-        close()
-        useCopyBuild.setState({ request: plan && { plan, source } })
+        close(page)
+        copyBuildStore(session).setState({ request: plan && { plan, source } })
       }}
     >
       Start copy
     </button>
   )
   return (
-    <DialogFrame title="Copy a real cluster" wide onClose={close}>
+    <DialogFrame title="Copy a real cluster" wide onClose={() => close(page)}>
       <div className="grid gap-4 text-sm" data-testid="copy-dialog">
         {read ? (
           <>
@@ -77,7 +81,7 @@ export default function FileCopyDialog() {
               under Runs.
             </p>
             <CopyForm read={read} renderStart={renderStart}>
-              <button type="button" className="btn mr-auto" onClick={close}>
+              <button type="button" className="btn mr-auto" onClick={() => close(page)}>
                 Cancel
               </button>
               {openInEditor && (
@@ -85,7 +89,7 @@ export default function FileCopyDialog() {
                   type="button"
                   className="btn"
                   onClick={() => {
-                    close()
+                    close(page)
                     openInEditor()
                   }}
                 >
@@ -135,6 +139,7 @@ function Instructions() {
 }
 
 function FilePicker({ className }: { readonly className: string }) {
+  const session = useSession()
   const input = useRef<HTMLInputElement>(null)
   return (
     <>
@@ -151,7 +156,7 @@ function FilePicker({ className }: { readonly className: string }) {
           const files = [...(target.files ?? [])]
           // Clear the input, so that choosing the same file again reads it again.
           target.value = ''
-          if (files.length > 0) useChosenFiles.setState({ files }, true)
+          if (files.length > 0) chosenFilesStore(session).setState({ files }, true)
         }}
       />
     </>

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { compareNaturally } from '../../../std/natural-order'
 import { confirmAndDrain } from '../../commands/machines/confirm-drain'
 import { setZonePower } from '../../commands/machines/zone-power'
-import { useSession } from '../../session/session'
+import { useSession } from '../../session/owners/contexts'
 
 /** The two experiments that a copy is made for. `onStart` is called before either begins. */
 export function NextSteps({ onStart }: { onStart(): void }) {

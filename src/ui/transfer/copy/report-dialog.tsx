@@ -3,8 +3,9 @@ import { useState } from 'react'
 import type { ReplicaComparison } from '../../../transfer/copy/plan'
 import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
-import { useCopyRecord } from '../../session/runs/copy-record'
-import { useUi } from '../../session/ui-state'
+import { usePage, useRun } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { openDialog } from '../../session/ui-state'
 import { NextSteps } from './next-steps'
 import { ReportSections } from './report-sections'
 import { replicaCells, replicaSummary, reportMarkdown } from './report-text'
@@ -12,16 +13,17 @@ import { replicaCells, replicaSummary, reportMarkdown } from './report-text'
 /** How many workloads are shown until the user asks for the rest. */
 const SHOWN_WORKLOADS_MAX = 5
 
-const close = () => useUi.getState().openDialog(undefined)
+const close = (page: Page) => openDialog(page, undefined)
 
 /** The report on the copy that this run began as, and what to try with it. */
 export default function ReportDialog() {
-  const copy = useCopyRecord((state) => state.copy)
+  const page = usePage()
+  const copy = useRun((run) => run.start.copy)
   if (!copy) return null
   const isSame = copy.replicas.every((workload) => workload.isSame)
   const Icon = isSame ? Check : TriangleAlert
   return (
-    <DialogFrame title="Copy report" wide onClose={close}>
+    <DialogFrame title="Copy report" wide onClose={() => close(page)}>
       <div className="grid gap-4 text-sm" data-testid="copy-report" data-same={isSame}>
         <div
           className={`flex gap-2.5 rounded-lg p-3 ${isSame ? 'bg-green-soft' : 'bg-amber-soft'}`}
@@ -42,7 +44,7 @@ export default function ReportDialog() {
           <ReportSections report={copy.report} />
         </section>
         <div className="flex flex-wrap items-end gap-x-5 gap-y-2">
-          <NextSteps onStart={close} />
+          <NextSteps onStart={() => close(page)} />
           <button
             type="button"
             className="btn ml-auto"

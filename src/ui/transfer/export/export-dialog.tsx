@@ -10,9 +10,9 @@ import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
 import { formatCount } from '../../base/words'
 import { YamlText } from '../../marks/yaml-text'
-import { useCopyRecord } from '../../session/runs/copy-record'
-import { type Session, useSession } from '../../session/session'
-import { useUi } from '../../session/ui-state'
+import { usePage, useRun, useSession } from '../../session/owners/contexts'
+import type { Session } from '../../session/session'
+import { openDialog } from '../../session/ui-state'
 import { ErrorNote } from '../error-note'
 import { NamespacePicker } from '../namespace-picker'
 import { NoteList } from '../note-list'
@@ -41,6 +41,7 @@ async function computeExport({ engine }: Session, signal: AbortSignal): Promise<
 
 /** The dialog that writes the user's objects as manifests for a real cluster. */
 export default function ExportDialog() {
+  const page = usePage()
   const session = useSession()
   const [result, setResult] = useState<Export | string>()
   useEffect(() => {
@@ -48,7 +49,7 @@ export default function ExportDialog() {
     computeExport(session, closed.signal).then(setResult, (error) => setResult(messageOf(error)))
     return () => closed.abort()
   }, [session])
-  const close = () => useUi.getState().openDialog(undefined)
+  const close = () => openDialog(page, undefined)
   const hasObjects = typeof result === 'object' && result.documents.length > 0
   return (
     <DialogFrame title="Export manifests" wide onClose={close}>
@@ -84,7 +85,7 @@ function ExportForm({ documents, changed, ownImages }: Export) {
   const [selected, setSelected] = useState<readonly string[]>(choices.map(({ name }) => name))
   const included = documents.filter(({ manifest }) => selected.includes(scopeOf(manifest)))
   const manifests = included.map(({ manifest }) => manifest)
-  const isCopy = useCopyRecord((state) => state.copy !== undefined)
+  const isCopy = useRun((run) => run.start.copy !== undefined)
   const notes = [...(isCopy ? [COPY_NOTE] : []), ...exportNotes(manifests, { changed, ownImages })]
   const text = included.map(({ yaml }) => yaml).join('---\n')
   return (

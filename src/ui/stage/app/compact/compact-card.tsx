@@ -5,7 +5,9 @@ import { formatCount } from '../../../base/words'
 import type { CardState } from '../../../kinds/graph/card-state'
 import { KindIcon } from '../../../marks/kind-icon'
 import { toneTextClass } from '../../../marks/tone-icon'
-import { sameSubject, useUi } from '../../../session/ui-state'
+import { usePage } from '../../../session/owners/contexts'
+import { sameSubject } from '../../../session/subject'
+import { select, useUi } from '../../../session/ui-state'
 import { StageButton, StageItem } from '../../stage-item'
 import type { Mark, ObjectCard } from '../app-map'
 import { linkAttributes } from '../app-wire'
@@ -119,6 +121,7 @@ interface MarkProps {
 
 /** An object's icon, which opens to its name and detail while it is selected or focused. */
 function FoldedMark({ host, mark, rect }: MarkProps) {
+  const page = usePage()
   const { node, title } = mark.card
   const { subject, ...attributes } = useCardAttributes(node)
   const { detail, warning } = useDetail(mark.card)
@@ -153,7 +156,7 @@ function FoldedMark({ host, mark, rect }: MarkProps) {
       aria-pressed={isSelected}
       onClick={(event) => {
         event.stopPropagation()
-        useUi.getState().select(subject)
+        select(page, subject)
       }}
     >
       {content}

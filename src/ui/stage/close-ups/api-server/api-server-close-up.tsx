@@ -9,7 +9,7 @@ import {
 } from '../../../../lab/store-inspection'
 import { componentSubject } from '../../../kinds/machine/component-catalog'
 import { useValue } from '../../../session/hooks'
-import { useSession } from '../../../session/session'
+import { useSession } from '../../../session/owners/contexts'
 import { hidesMachineFaults, useSpoilers } from '../../../session/spoilers'
 import { useInspection } from '../../../session/use-inspection'
 import { Heading, Status } from '../parts'

@@ -7,7 +7,7 @@ import { viewsOf } from '../../../kinds/cluster/views'
 import { podView } from '../../../kinds/pod/state'
 import { PodIcon, podToneClass } from '../../../marks/pod-icon'
 import { useValue } from '../../../session/hooks'
-import { useSession } from '../../../session/session'
+import { useSession } from '../../../session/owners/contexts'
 import { Box, Status } from '../parts'
 import type { Loop } from './loops'
 

@@ -6,7 +6,7 @@ import type { RaftInspection, RaftMember } from '../../../../lab/store-inspectio
 import { formatCount } from '../../../base/words'
 import { derive } from '../../../session/derive'
 import { useValue } from '../../../session/hooks'
-import { useSession } from '../../../session/session'
+import { useSession } from '../../../session/owners/contexts'
 import { hidesMachineFaults, useSpoilers } from '../../../session/spoilers'
 import { useInspection } from '../../../session/use-inspection'
 import { Box, Heading, Status } from '../parts'

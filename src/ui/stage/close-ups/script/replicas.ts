@@ -13,8 +13,8 @@ import { runsScript, scriptTargetOf } from '../../../kinds/scripts'
 import { derive } from '../../../session/derive'
 import { useValue } from '../../../session/hooks'
 import { subjectOf } from '../../../session/object-path'
-import { useSession } from '../../../session/session'
-import type { Subject } from '../../../session/ui-state'
+import { useSession } from '../../../session/owners/contexts'
+import type { Subject } from '../../../session/subject'
 import { useInspections } from '../../../session/use-inspection'
 
 export interface Replica {

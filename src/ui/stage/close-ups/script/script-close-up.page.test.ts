@@ -52,7 +52,7 @@ it('shows a script as it starts, fails over, throws, loops and stops', async () 
   )
   await apply(deployment)
   await page.advance('15s')
-  openCloseUp({
+  openCloseUp(page.owner, {
     kind: 'controller',
     objects: { type: 'objects', resource: 'website', name: 'blog' },
   })

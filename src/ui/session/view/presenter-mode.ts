@@ -1,6 +1,8 @@
 import { useEffect, useSyncExternalStore } from 'react'
-import { pageStore } from './stores'
-import { onResize } from './window-width'
+import { onResize } from '../../base/window-width'
+import { usePage } from '../owners/contexts'
+import type { Page } from '../owners/page'
+import { pageStore } from '../owners/stores'
 
 /**
  * Presenter mode shows the stage, the captions and one panel at a time, in large type. The mode does
@@ -11,10 +13,11 @@ export interface PresenterState {
   toggle(): void
 }
 
-export const usePresenter = pageStore<PresenterState>((set) => ({
+export const presenterStore = pageStore<PresenterState>((set) => ({
   on: false,
   toggle: () => set((state) => ({ on: !state.on })),
 }))
+export const usePresenter = presenterStore.use
 
 export const TYPE_SCALE_MIN = 1.5
 const TYPE_SCALE_MAX = 4
@@ -32,13 +35,14 @@ export function presenterTypeScale(width: number, height: number): number {
  * The current text enlargement, for components that compute their own pixel layout, such as the
  * stage. 1 outside presenter mode.
  */
-export function typeScale(): number {
-  return usePresenter.getState().on ? presenterTypeScale(innerWidth, innerHeight) : 1
+export function typeScale(page: Page): number {
+  return presenterStore(page).getState().on ? presenterTypeScale(innerWidth, innerHeight) : 1
 }
 
 export function useTypeScale(): number {
+  const page = usePage()
   usePresenter((state) => state.on)
-  return useSyncExternalStore(onResize, typeScale)
+  return useSyncExternalStore(onResize, () => typeScale(page))
 }
 
 /** Sets `data-presenter` and the type scale `--type` on the root element, for the style sheets. */

@@ -1,0 +1,139 @@
+// The table of what the page saves in the browser, and access to the settings among it.
+import type { ClusterSpec } from '../../lab/spec'
+import { isEmbedded } from './embedded'
+
+interface Saved {
+  /** `sessionStorage` ends with the browser tab. All tabs share the other two. */
+  readonly in: 'localStorage' | 'sessionStorage' | 'IndexedDB'
+  /** What follows `kubarium.` in the key. The default is the row's name. Never change a released key. */
+  readonly key?: string
+}
+
+/** A JSON value in `localStorage`. */
+const setting = <T>(initial: T, key?: string) => ({ in: 'localStorage', key, initial }) as const
+
+/** `docs/develop/stored-formats.md` has the formats. */
+const SAVED = {
+  showSystem: setting(false),
+  editorOpen: setting(true),
+  feedOpen: setting(false),
+  /** Whether the timeline, with its latest captions, is shown at the bottom. */
+  timelineOpen: setting(true),
+  /** Whether the tree and tables replace the stage. */
+  tablesOpen: setting(false, 'twinOpen'),
+  tablesTab: setting('tree', 'twinTab'),
+  /** Whether changes in the cluster are announced to screen readers. */
+  announces: setting(true),
+  vimKeys: setting(false),
+  /** Whether a printable key without Ctrl or Cmd can be a shortcut (WCAG 2.1.4). */
+  singleKeys: setting(true),
+  theme: setting<'system' | 'light' | 'dark'>('system'),
+  arrangement: setting('machines'),
+  minimap: setting(true),
+  /** Whether the stage pans to each newly selected item. */
+  follow: setting(false),
+  manifestWidth: setting<number | undefined>(undefined, 'size.manifest'),
+  inspectorWidth: setting<number | undefined>(undefined, 'size.inspector'),
+  recentCommands: setting<readonly string[]>([], 'palette.recent'),
+  welcome: setting<{ readonly seen?: boolean }>({}, 'tour'),
+  /** The shell's history, oldest first. */
+  typedLines: setting<readonly string[]>([]),
+  downloadSites: setting<unknown>([]),
+  /** The cluster that a new browser tab starts. */
+  spec: setting<Partial<ClusterSpec> | undefined>(undefined),
+  progress: setting<unknown>(undefined, 'lessons'),
+  /** The only manifest of versions without tabs. It is never written. */
+  manifest: setting<string | undefined>(undefined),
+
+  /** On a real cluster, these two are in `sessionStorage`. A tab's id follows the second key. */
+  editorTabs: { in: 'localStorage', key: 'editor.tabs' },
+  editorTab: { in: 'localStorage', key: 'editor.tab.' },
+
+  /** The id of the run that a reload resumes. */
+  run: { in: 'sessionStorage' },
+  /** That id, followed by the name of the run's worker. */
+  engine: { in: 'sessionStorage' },
+  /** The lesson that a reload continues. */
+  lesson: { in: 'sessionStorage' },
+  /** The token of `kubarium attach`. */
+  attach: { in: 'sessionStorage' },
+  /** The values that have reached a learning platform. The attempt's id follows the key. */
+  confirmed: { in: 'sessionStorage', key: 'confirmed.' },
+
+  /** Runs and the proofs of a lesson's steps, in an object store of this name. */
+  runs: { in: 'IndexedDB' },
+} as const satisfies { readonly [name: string]: Saved & { readonly initial?: unknown } }
+
+type Table = typeof SAVED
+
+export type Settings = {
+  readonly [Name in keyof Table as Table[Name] extends { readonly initial: unknown }
+    ? Name
+    : never]: Table[Name] extends { readonly initial: infer T } ? T : never
+}
+export type SettingName = keyof Settings
+
+/** The name of the IndexedDB database, and the first part of each key in `localStorage`. */
+export let storageName = 'kubarium'
+
+/** Gives the document stored data of its own. Call it before a page is created. */
+export function scopeStorage(scope: string): void {
+  storageName = `kubarium-${scope}`
+}
+
+export function storageKey(name: keyof Table): string {
+  const { in: storage, key = name }: Saved = SAVED[name]
+  if (storage === 'IndexedDB') return key
+  return `${storage === 'localStorage' ? storageName : 'kubarium'}.${key}`
+}
+
+/** Returns `localStorage`. Throws if the browser denies access to it, and always in an embedded page. */
+export function browserStorage(): Storage {
+  if (isEmbedded) throw new Error('an embedded page keeps nothing')
+  return localStorage
+}
+
+export const initialSetting = <Name extends SettingName>(name: Name): Settings[Name] =>
+  SAVED[name].initial as Settings[Name]
+
+/** Returns the initial value if the setting is missing or storage is unavailable. */
+export function readSetting<Name extends SettingName>(name: Name): Settings[Name] {
+  try {
+    const text = browserStorage().getItem(storageKey(name))
+    return text === null ? initialSetting(name) : JSON.parse(text)
+  } catch {
+    return initialSetting(name)
+  }
+}
+
+/** Returns false if storage is full or unavailable. */
+export function writeSetting<Name extends SettingName>(name: Name, value: Settings[Name]): boolean {
+  try {
+    browserStorage().setItem(storageKey(name), JSON.stringify(value))
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** False if `localStorage` is full or unavailable. */
+export function canWriteSettings(): boolean {
+  try {
+    browserStorage().setItem(`${storageName}.`, '')
+    browserStorage().removeItem(`${storageName}.`)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Removes every setting from `localStorage`. Values that were already read stay in effect. */
+export function clearSettings(): void {
+  try {
+    const storage = browserStorage()
+    const names = Object.keys(storage).filter((name) => name.startsWith(`${storageName}.`))
+    for (const name of names) storage.removeItem(name)
+  } catch {
+    // Storage is unavailable, so there is nothing to clear.
+  }
+}

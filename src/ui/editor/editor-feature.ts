@@ -1,0 +1,33 @@
+import type { Editor } from '../session/owners/features'
+import type { Page } from '../session/owners/page'
+import { fileTabs, showAwaited, userFileTabs, writeFileTab } from './awaited/awaited'
+import { saveChartTabs } from './chart/charts'
+import { openInEditor } from './editor-commands'
+import {
+  closeStarter,
+  provideFile,
+  restoreStarter,
+  showFile,
+  withdrawFile,
+} from './tabs/lesson-files'
+
+const loadCallEditor = () => import('./calls/call-editor')
+
+/** Returns what other features can do with a page's editor. */
+export function createEditor(page: Page): Editor {
+  return {
+    open: (name, text) => openInEditor(page, name, text),
+    openAwaited: (requested) => showAwaited(page, requested),
+    files: () => fileTabs(page),
+    userFiles: () => userFileTabs(page),
+    writeFile: (name, text) => writeFileTab(page, name, text),
+    saveChartTabs: () => saveChartTabs(page.shown),
+    provideFile: (name, text) => provideFile(page, name, text),
+    withdrawFile: (name, text) => withdrawFile(page, name, text),
+    showFile: (name) => showFile(page, name),
+    closeStarter: () => closeStarter(page),
+    restoreStarter: () => restoreStarter(page),
+    editCall: async (edit) => (await loadCallEditor()).editCall(page.shown, edit),
+    findOrigin: async (origin) => (await loadCallEditor()).findOrigin(page.shown, origin),
+  }
+}

@@ -1,0 +1,101 @@
+// What features offer to each other. They can't import each other, so they get it from their page.
+import type { Problem } from '../../../lessons/format/lesson'
+import type { Subject } from '../subject'
+
+/** `app/create-page.ts` supplies these. */
+export interface Features {
+  readonly editor?: Editor
+  loadAuthorTools?(): Promise<LessonAuthorTools>
+  /** Opens the text of a run file, or reports why it can't. */
+  openRunFile?(name: string, text: string): void
+}
+
+interface NamedText {
+  readonly name: string
+  readonly text: string
+}
+
+export interface Editor {
+  /** Opens text in a tab of its own. */
+  open(name: string, text: string): void
+  /**
+   * Opens text for a waiting program. Returns the function to call when the program stops waiting.
+   */
+  openAwaited(text: AwaitedText): () => void
+
+  /** The tabs that appear as files on the user's computer. */
+  files(): readonly (NamedText & { readonly chart?: string; readonly app?: string })[]
+  /** Those of `files` that hold the user's own content: no empty tabs or unchanged examples. */
+  userFiles(): readonly NamedText[]
+  writeFile(name: string, text: string): void
+  /** Writes the edited tabs that have a `chart` or an `app` to their files. Undefined if there are none. */
+  saveChartTabs(): Promise<unknown> | undefined
+
+  /** Puts a lesson's file in a tab. Returns false if there is no room for another tab. */
+  provideFile(name: string, text: string): boolean
+  withdrawFile(name: string, text: string): void
+  showFile(name: string): void
+  closeStarter(): void
+  restoreStarter(): void
+
+  /** Writes a workload's calls into its manifest, or else shows the text to add. */
+  editCall(edit: CallEdit): Promise<void>
+  /** Returns a function that moves the cursor to a field. Undefined if no open file has it. */
+  findOrigin(origin: CallOrigin): Promise<(() => unknown) | undefined>
+}
+
+/** Text that a program in a terminal has opened in the editor, and waits for the user to save. */
+export interface AwaitedText extends NamedText {
+  /**
+   * Whether the file being edited is also a regular editor tab. That tab stays open after the
+   * terminal command resumes.
+   */
+  readonly isFile: boolean
+  /** The command that opened the editor: `kubectl edit deployment web`. */
+  readonly command: string
+  /** The 1-based line on which to place the cursor. */
+  readonly line?: number | undefined
+  /** The error from the previous attempt to save the text. */
+  readonly problem?: string | undefined
+  /** Called with the saved text, or with undefined if the user discarded it. */
+  onEnd(text: string | undefined): void
+}
+
+export interface CallEdit {
+  /** The ID of the workload. */
+  readonly from: string
+  readonly to: { readonly id: string; readonly namespace?: string; readonly name: string }
+  readonly change: 'add' | 'optional' | 'required' | 'remove'
+}
+
+/** The field of a manifest in which a call was found. */
+export interface CallOrigin {
+  /** The ID of the caller, or of one of its ConfigMaps. */
+  readonly id: string
+  readonly path: readonly (string | number)[]
+  /** The field's line in the editor. Undefined if the active tab doesn't have the field. */
+  readonly line?: number | undefined
+}
+
+export interface LessonAuthorTools {
+  /** Plays a lesson with the bot. Rejects if `signal` aborts. */
+  test(
+    text: string,
+    signal: AbortSignal,
+    onProgress: (playsDone: number, playsTotal: number) => void,
+  ): Promise<readonly Problem[]>
+  /** Opens a lesson at its first step, unless the parser finds problems. */
+  open(text: string): readonly Problem[]
+}
+
+export interface StageCommands {
+  /** Zooms the stage so that everything is visible. */
+  fit(): void
+  zoomIn(): void
+  zoomOut(): void
+  /** Pans the stage until the subject is visible. Does nothing if the subject is not on the stage. */
+  reveal(subject: Subject): void
+  toggleMinimap(): void
+  /** Toggles whether the stage pans to each new selection. */
+  toggleFollow(): void
+}

@@ -1,0 +1,57 @@
+import type { StartEngine } from '../../../hosts/engine/client'
+import type { Session } from '../session'
+import type { Features, StageCommands } from './features'
+import { Owner } from './owner'
+import type { Run } from './run'
+
+export interface PageOptions {
+  readonly startEngine: StartEngine
+  /** Creates the features that other features use. The player has none. */
+  createFeatures?(page: Page): Features
+  /** Whether this is the player for other web pages, which has no editor and no timeline. */
+  readonly isPlayer?: boolean
+  /** The element in which the page's shortcuts work. The default is the whole window. */
+  readonly keyScope?: HTMLElement | undefined
+}
+
+/**
+ * One app or player. It owns the state that outlives a run, such as the settings, the editor's tabs
+ * and the open lesson. It notifies its listeners when `run`, or a field of that run, changes.
+ */
+export class Page extends Owner {
+  readonly startEngine: StartEngine
+  readonly features: Features
+  readonly isPlayer: boolean
+  readonly keyScope: HTMLElement | undefined
+  /** Undefined while no stage is mounted. */
+  stage: StageCommands | undefined
+  #run: Run | undefined
+  #unsubscribe: (() => void) | undefined
+
+  constructor({ startEngine, createFeatures, isPlayer = false, keyScope }: PageOptions) {
+    super()
+    this.startEngine = startEngine
+    this.isPlayer = isPlayer
+    this.keyScope = keyScope
+    this.features = createFeatures?.(this) ?? {}
+    this.onClose(() => this.#run?.close())
+  }
+
+  /** The run that the page shows. Assigning another leaves this one open, with all its state. */
+  get run(): Run {
+    if (!this.#run) throw new Error('the page has no run yet')
+    return this.#run
+  }
+
+  set run(run: Run) {
+    this.#unsubscribe?.()
+    this.#unsubscribe = run.subscribe(() => this.notify())
+    this.#run = run
+    this.notify()
+  }
+
+  /** The session on the stage. */
+  get shown(): Session {
+    return this.run.shown
+  }
+}

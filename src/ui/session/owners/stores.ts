@@ -1,0 +1,97 @@
+// Defines the state of a page, a run or a session. A definition holds nothing: it is a function that
+// returns its owner's own value.
+import { createStore, type StoreApi, useStore } from 'zustand'
+import { jsonEqual } from '../../../std/json-equal'
+import { readSetting, type SettingName, type Settings, writeSetting } from '../../base/saved-data'
+import type { Source } from '../derive'
+import type { Session } from '../session'
+import { usePage, useRun, useSession } from './contexts'
+import type { Definition, Owner } from './owner'
+import type { Page } from './page'
+import type { Run } from './run'
+
+/** A zustand store, which is also a source for `derive`. */
+export type Store<T> = StoreApi<T> & Source
+
+export interface StoreOf<O, T> {
+  (owner: O): Store<T>
+  /** A hook that reads the store of the component's owner. */
+  readonly use: { (): T; <U>(select: (state: T) => U): U }
+}
+
+type Init<O, T, Initial = T> = (set: Store<T>['setState'], get: () => T, owner: O) => Initial
+/** Starts a store's effects. One on anything that outlives the owner must end with the owner. */
+type Start<O, T> = (store: Store<T>, owner: O) => void
+
+function defineValue<O extends Owner, T>(definition: Definition<O, T>): (owner: O) => T {
+  return (owner) => owner.own(definition)
+}
+
+/** Defines a value that isn't a store, such as a queue or an effect, once for each page. */
+export const perPage = <T>(create: (page: Page) => T): ((page: Page) => T) =>
+  defineValue({ create })
+
+export const perRun = <T>(create: (run: Run) => T): ((run: Run) => T) => defineValue({ create })
+
+export const perSession = <T>(create: (session: Session) => T): ((session: Session) => T) =>
+  defineValue({ create })
+
+function defineStore<O extends Owner, T>(
+  useOwner: () => O,
+  init: Init<O, T>,
+  start?: Start<O, T>,
+): StoreOf<O, T> {
+  const create = (owner: O): Store<T> => {
+    const store = Object.assign(
+      createStore<T>()((set, get) => init(set, get, owner)),
+      { version: 0 },
+    )
+    store.subscribe(() => store.version++)
+    return store
+  }
+  const storeOf = defineValue({ create, start })
+  // biome-ignore lint/correctness/noComponentHookFactories: a store is defined once, at the top of its module
+  const useOwnStore = <U>(select = (state: T) => state as T | U) =>
+    useStore(storeOf(useOwner()), select)
+  return Object.assign(storeOf, { use: useOwnStore as StoreOf<O, T>['use'] })
+}
+
+/** Defines state that lasts as long as the page. */
+export function pageStore<T>(init: Init<Page, T>, start?: Start<Page, T>): StoreOf<Page, T> {
+  return defineStore(usePage, init, start)
+}
+
+const useWholeRun = () => useRun((run) => run)
+
+/** Defines state that ends with the run, but stays during a visit to an earlier moment. */
+export function runStore<T>(init: Init<Run, T>, start?: Start<Run, T>): StoreOf<Run, T> {
+  return defineStore(useWholeRun, init, start)
+}
+
+/** Defines state about one cluster. An earlier moment has its own. */
+export function sessionStore<T>(
+  init: Init<Session, T>,
+  start?: Start<Session, T>,
+): StoreOf<Session, T> {
+  return defineStore(useSession, init, start)
+}
+
+/** Defines a page's state whose fields `names` are the settings of those names, so they survive a reload. */
+export function savedStore<T extends Partial<Settings>>(
+  names: readonly (keyof T & SettingName)[],
+  init: Init<Page, T, Omit<T, SettingName> & Partial<T>>,
+  start?: Start<Page, T>,
+): StoreOf<Page, T> {
+  const load = () => Object.fromEntries(names.map((name) => [name, readSetting(name)]))
+  return pageStore<T>(
+    (set, get, page) => ({ ...load(), ...init(set, get, page) }) as T,
+    (store, page) => {
+      store.subscribe((state, before) => {
+        for (const name of names) {
+          if (!jsonEqual(state[name], before[name])) writeSetting<SettingName>(name, state[name])
+        }
+      })
+      start?.(store, page)
+    },
+  )
+}

@@ -1,0 +1,15 @@
+import { pageStore } from '../owners/stores'
+import type { Session } from '../session'
+import type { RunStart } from './tab-run'
+
+/** All are undefined unless the page has started from a lesson link whose outcome is still open. */
+interface PostponedRun {
+  /** The session of the tab's own run, which is neither started nor stored yet. */
+  readonly session?: Session
+  /** Starts the engine of that run. */
+  readonly startOwnRun?: () => void
+  /** Replaces `openRunSession`, and takes the engine that is already booting if it fits. */
+  readonly openFirstRun?: (start: RunStart) => Session
+}
+
+export const postponedRunStore = pageStore<PostponedRun>(() => ({}))

@@ -1,0 +1,46 @@
+// Replaces a page's run with another.
+
+import type { ClusterSpec } from '../../../lab/spec'
+import { restoreDirection } from '../direction-state'
+import type { Page } from '../owners/page'
+import { Run } from '../owners/run'
+import type { Session } from '../session'
+import { openSession } from '../session'
+import { setExercise } from '../spoilers'
+import { storyStore } from '../story-state'
+import { flushRun } from './persist-run'
+import type { RunStart } from './tab-run'
+import { claimNewRunId, engineNameFor, withHistorySkipped } from './tab-run'
+
+/** Starts a run's engine in the background. The caller closes the session, or passes it to `switchRun`. */
+export function openRunSession(page: Page, start: RunStart): Session {
+  const engine = page.startEngine(start.spec, { ...start, name: engineNameFor(start.id) })
+  return openSession(page, engine, start)
+}
+
+/** Shows a page's first run, or the next one. */
+export function showRun(start: RunStart, session: Session): void {
+  const { page } = session
+  storyStore(page).getState().close()
+  setExercise(page, start.exerciseFrom)
+  page.run = new Run(start, session)
+  restoreDirection(page)
+}
+
+/** Stores and closes `run`, and shows the next. Of two requests to leave one run, only the first counts. */
+export async function switchRun(run: Run, next: RunStart, opened?: Session): Promise<void> {
+  const { page } = run
+  await flushRun(page)
+  if (run.ended.aborted) return opened?.close()
+  run.close()
+  showRun(next, opened ?? openRunSession(page, next))
+}
+
+export async function restartRun(run: Run, spec: ClusterSpec): Promise<void> {
+  await switchRun(run, { spec: { ...spec, calls: true }, id: await claimNewRunId() })
+}
+
+/** Restores only the final state of a recorded run. */
+export async function skipHistory(run: Run): Promise<void> {
+  await switchRun(run, withHistorySkipped({ ...run.start, id: await claimNewRunId() }))
+}
