@@ -13,7 +13,7 @@ const BAR_CLASS = 'flex items-center gap-2 px-4 py-1 text-[13px] leading-[17px]'
 /** Appears above the stage while the page acts as another user, or its own user is locked out. */
 export function AccessBar() {
   const session = useSession()
-  const isLockedOut = useValue(useSession().api).state === 'forbidden'
+  const isLockedOut = useValue(session.api).state === 'forbidden'
   const actingAs = useActingUser((state) => state.actingAs)
   if (isLockedOut) return <LockedOut />
   if (!actingAs) return null

@@ -29,7 +29,7 @@ export function pageActions(session: Session): readonly PageAction[] {
     ...transferActions(session),
     ...viewActions(page),
     ...needing('lessons', learnActions(page)),
-    { ...welcomeAction(session.page), group: 'View', keywords: 'tour demo' },
+    { ...welcomeAction(page), group: 'View', keywords: 'tour demo' },
     ...stageActions(session),
     ...filterActions(session),
   ])

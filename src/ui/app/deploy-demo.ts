@@ -18,15 +18,16 @@ const VISITORS_PER_SECOND = 9
 
 /** Applies the demo app, waits for its pods, and starts its visitors. Rejects with a message for the user. */
 export async function deployDemo(session: Session): Promise<void> {
+  const { page } = session
   if (!session.spec.ingress) {
     throw new Error('The app needs an ingress controller. Create a new cluster that has one.')
   }
   const { yaml, watch } = parseExample(twoTiers)
-  if (!tabsStore(session.page).getState().open('two-tiers.yaml', yaml, watch)) {
+  if (!tabsStore(page).getState().open('two-tiers.yaml', yaml, watch)) {
     throw new Error(`${TABS_MAX} tabs are open. Close one of them, then try again.`)
   }
-  const { name, text } = activeTab(tabsStore(session.page).getState())
-  chooseView(session.page, 'machines')
+  const { name, text } = activeTab(tabsStore(page).getState())
+  chooseView(page, 'machines')
   await new Promise<void>((resolve) => whenUp(session, resolve))
 
   const { deployments, services, configMaps, ingresses } = session.cluster

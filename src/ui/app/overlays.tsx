@@ -47,7 +47,8 @@ export default function Overlays() {
   useEffect(() => void typingGuardOf(page), [])
   useEffect(() => (isExam ? undefined : bindApplyShortcut(page)), [isExam])
   useEffect(() => (supports(session, 'terminal') ? watchCharts(session) : undefined), [session])
-  useOpenLinks(() => postponeWelcome(page))
+  const hideWelcome = useCallback(() => postponeWelcome(page), [])
+  useOpenLinks(hideWelcome)
   useEffect(
     () =>
       chartsStore(page.run).subscribe(
@@ -77,7 +78,7 @@ export default function Overlays() {
           <Palette actions={actions} moreActions={moreActions} />
         </Suspense>
       )}
-      <TransferDialogs onCopy={() => postponeWelcome(page)} />
+      <TransferDialogs onCopy={hideWelcome} />
       <Suspense>{dialog === 'open-url' && <OpenUrlDialog />}</Suspense>
       <Suspense>{opening && !downloadPrompt && <OpeningDialog {...opening} />}</Suspense>
       <Suspense>

@@ -26,8 +26,9 @@ import { useView, viewStore } from '../session/view-settings'
  */
 function openPanels(page: Page): readonly Panel[] {
   const { order } = panelOrderStore(page).getState()
-  const isManifestWanted = !presenterStore(page).getState().on || order.includes('manifest')
-  const hasSlides = presenterStore(page).getState().on && !lessonTabStore(page).getState().examView
+  const isPresenting = presenterStore(page).getState().on
+  const isManifestWanted = !isPresenting || order.includes('manifest')
+  const hasSlides = isPresenting && !lessonTabStore(page).getState().examView
   const isOpen: { readonly [panel in Panel]: boolean } = {
     manifest: viewStore(page).getState().editorOpen && isManifestWanted,
     // Presenter mode and a small window show the lesson at the bottom of the page instead.

@@ -37,22 +37,23 @@ export function clockActions(session: Session): readonly PageAction[] {
 
 /** The keys of a presentation remote. Without a clock, they only step through Follow. */
 function pagingActions(session: Session): readonly TimeAction[] {
+  const { page } = session
   const next = { id: 'next', keys: 'Page Down', binding: 'PageDown' }
   const back = { id: 'back', keys: 'Page Up', binding: 'PageUp' }
   if (!supports(session, 'clock')) {
-    const disabled = storyStore(session.page).getState().request ? undefined : "Follow isn't open"
+    const disabled = storyStore(page).getState().request ? undefined : "Follow isn't open"
     return [
       {
         ...next,
         label: 'Next step in Follow',
         disabled,
-        run: () => stepFollow(session.page, 'next'),
+        run: () => stepFollow(page, 'next'),
       },
       {
         ...back,
         label: 'Previous step in Follow',
         disabled,
-        run: () => stepFollow(session.page, 'back'),
+        run: () => stepFollow(page, 'back'),
       },
     ]
   }

@@ -38,7 +38,7 @@ export async function toNextTimer(session: Session): Promise<void> {
   const { page } = session
   const timer = timersOf(session).get()[0]
   if (!timer) {
-    notify(page, hiddenReason(spoilersOf(session.page)) ?? 'No timers pending.')
+    notify(page, hiddenReason(spoilersOf(page)) ?? 'No timers pending.')
     return
   }
   const to = Math.ceil(timer.latestMicros)

@@ -25,7 +25,7 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
   useUserChanges()
   const actions = subject
     ? foldMenu(actionsFor(session, subject))
-    : choices.map((value) => inspectChoice(page, value))
+    : choices.map((choice) => inspectChoice(page, choice))
   const label = subject ? `Actions for ${kindTitle(subject)}` : 'More'
   const close = () => {
     openMenu(page, undefined)

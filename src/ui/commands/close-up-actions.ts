@@ -66,7 +66,7 @@ export function closeUpActions(session: Session, card: Subject): readonly Object
       if (stageView(page) === 'tables') toggleTables(page)
       openCloseUp(page, closeUp)
       closeUpOpenerStore(session).setState({
-        closeUp: directionStore(session.page).getState().shown.open,
+        closeUp: directionStore(page).getState().shown.open,
         card,
       })
     },

@@ -4,16 +4,14 @@ import { fastForward, stopClock, stoppedText } from './clock'
 
 /** Pauses the clock, then runs it to the next caption. Shows a notice if none comes. */
 export async function runToNextCaption(session: Session): Promise<void> {
+  const { page } = session
   await stopClock(session)
   const command = { type: 'step', to: 'caption' } as const
   const result = await fastForward(session, command, { label: 'Next caption' })
   if (!result) return
   // The new caption takes the place of an earlier notice.
-  if (result.ok) uiStore(session.page.run).setState({ notice: undefined })
-  else if (result.error === 'cancelled') notify(session.page, stoppedText(result.time))
+  if (result.ok) uiStore(page.run).setState({ notice: undefined })
+  else if (result.error === 'cancelled') notify(page, stoppedText(result.time))
   else
-    notify(
-      session.page,
-      `The clock ran on, but ${result.error}. Apply a manifest or power off a machine.`,
-    )
+    notify(page, `The clock ran on, but ${result.error}. Apply a manifest or power off a machine.`)
 }

@@ -1,5 +1,6 @@
 import type { StoryRequest } from '../../lab/story'
 import { storyControlStore } from '../commands/story'
+import type { Store } from '../session/owners/stores'
 import type { Session } from '../session/session'
 import { storyStore } from '../session/story-state'
 import { announce } from '../session/view/announce'
@@ -16,6 +17,9 @@ const COOLDOWN_FACTOR = 10
 export class LiveStoryPlayer implements Player {
   readonly #request: StoryRequest
   readonly #session: Session
+  readonly #playback: Store<Playback>
+  readonly #control: ReturnType<typeof storyControlStore>
+  readonly #story: ReturnType<typeof storyStore>
   /** Undefined unless the player is open. */
   #unsubscribe: (() => void) | undefined
   /** The earliest time of the next load, as `performance.now()`. */
@@ -24,18 +28,21 @@ export class LiveStoryPlayer implements Player {
   constructor(request: StoryRequest, session: Session) {
     this.#request = request
     this.#session = session
+    this.#playback = playbackStore(session.page)
+    this.#control = storyControlStore(session.page)
+    this.#story = storyStore(session.page)
   }
 
   /** Loads the story, and starts in the present, after the last row. */
   open(): Promise<void> {
-    const stop = () => playbackStore(this.#session.page).setState({ isPlaying: false })
+    const stop = () => this.#playback.setState({ isPlaying: false })
     const initial = {
-      ...playbackStore(this.#session.page).getInitialState(),
+      ...this.#playback.getInitialState(),
       request: this.#request,
     }
-    playbackStore(this.#session.page).setState({ ...initial, source: this.#session, stop }, true)
-    storyControlStore(this.#session.page).setState({ moves: [] })
-    this.#unsubscribe = storyControlStore(this.#session.page).subscribe(() => this.#takeMoves())
+    this.#playback.setState({ ...initial, source: this.#session, stop }, true)
+    this.#control.setState({ moves: [] })
+    this.#unsubscribe = this.#control.subscribe(() => this.#takeMoves())
     return this.#load()
   }
 
@@ -45,7 +52,7 @@ export class LiveStoryPlayer implements Player {
   }
 
   sync(): void {
-    const { isLoaded, story } = playbackStore(this.#session.page).getState()
+    const { isLoaded, story } = this.#playback.getState()
     const isDue = isLoaded && performance.now() >= this.#nextLoadMs
     if (isDue && (this.#request.question === 'follow' || !story)) void this.#load()
   }
@@ -56,14 +63,14 @@ export class LiveStoryPlayer implements Player {
     const loaded = await this.#session.engine.lab.story(this.#request)
     this.#nextLoadMs = startedMs + COOLDOWN_FACTOR * (performance.now() - startedMs)
     if (!this.#unsubscribe) return
-    const before = playbackStore(this.#session.page).getState()
+    const before = this.#playback.getState()
     const story = loaded ?? before.story
     const rows = story?.rows ?? []
     const currentKey = before.story?.rows[before.position]?.key
     const index = rows.findIndex(({ key }) => key === currentKey)
     const position = index < 0 ? rows.length : index
     const end: Playback['end'] = story?.isFull ? 'full' : 'live'
-    playbackStore(this.#session.page).setState({
+    this.#playback.setState({
       story,
       isLoaded: true,
       listedCount: rows.length,
@@ -74,29 +81,29 @@ export class LiveStoryPlayer implements Player {
   }
 
   #takeMoves(): void {
-    const { moves } = storyControlStore(this.#session.page).getState()
+    const { moves } = this.#control.getState()
     if (moves.length === 0) return
-    storyControlStore(this.#session.page).setState({ moves: [] })
-    const { story, isPlaying, end, ...playback } = playbackStore(this.#session.page).getState()
+    this.#control.setState({ moves: [] })
+    const { story, isPlaying, end, ...playback } = this.#playback.getState()
     const rows = story?.rows ?? []
     let { position } = playback
     for (const move of moves)
       position = Math.max(0, Math.min(rows.length, targetOf(move, position)))
     const row = rows[position]
-    playbackStore(this.#session.page).setState({
+    this.#playback.setState({
       position,
       isPlaying: isPlaying && row !== undefined,
     })
-    storyStore(this.#session.page).setState({ ownsMoment: true })
+    this.#story.setState({ ownsMoment: true })
     this.#markRow()
     if (row) announce(this.#session.page, `Step ${position + 1}. ${row.actor} ${row.text}`)
     else announce(this.#session.page, endText(this.#request.question, end))
   }
 
   #markRow(): void {
-    const { story, position } = playbackStore(this.#session.page).getState()
+    const { story, position } = this.#playback.getState()
     const row = story?.rows[position]
-    storyStore(this.#session.page).setState({
+    this.#story.setState({
       arrow: row && { from: row.from, to: row.to, number: position + 1 },
     })
   }

@@ -43,10 +43,11 @@ export default function StoryDriver(): null {
 
 /** Returns to the session in which the panel was opened, and to its speed at that time. */
 async function resume(session: Session): Promise<void> {
-  const { resumeSpeed: speed } = storyControlStore(session.page).getState()
-  storyControlStore(session.page).setState({ resumeSpeed: undefined })
+  const { page } = session
+  const { resumeSpeed: speed } = storyControlStore(page).getState()
+  storyControlStore(page).setState({ resumeSpeed: undefined })
   if (session.ended.aborted) return
-  const { run } = session.page
+  const { run } = page
   if (run.present === session) endVisit(run)
   if (speed === undefined || session.lab.get()?.speed !== 0) return
   await session.engine.lab.command([{ type: 'speed', speed }]).catch(() => [])

@@ -6,6 +6,7 @@ import { pauseForStory, storyControlStore } from '../commands/story'
 import { openMoment } from '../session/moments/recorded-session'
 import type { Page } from '../session/owners/page'
 import type { Run } from '../session/owners/run'
+import type { Store } from '../session/owners/stores'
 import { cancelReplay, endVisit, historyUntil, replayHistory, visit } from '../session/runs/visit'
 import type { Session } from '../session/session'
 import { type StoryArrow, storyStore } from '../session/story-state'
@@ -23,6 +24,8 @@ const REFRESH_INTERVAL_MS = 300
 export class StoryPlayer implements Player {
   readonly #page: Page
   readonly #run: Run
+  readonly #playback: Store<Playback>
+  readonly #control: ReturnType<typeof storyControlStore>
   readonly #request: StoryRequest
   readonly #closed = new AbortController()
   #source: Session
@@ -47,6 +50,8 @@ export class StoryPlayer implements Player {
   constructor(request: StoryRequest, session: Session) {
     this.#page = session.page
     this.#run = session.page.run
+    this.#playback = playbackStore(session.page)
+    this.#control = storyControlStore(session.page)
     this.#request = request
     this.#source = session
     this.#shown = session
@@ -54,11 +59,11 @@ export class StoryPlayer implements Player {
 
   /** Loads the story. Follow then goes to its first row, while Why stays in the present. */
   open(): Promise<void> {
-    const initial = { ...playbackStore(this.#page).getInitialState(), request: this.#request }
-    playbackStore(this.#page).setState({ ...initial, stop: () => this.stop() }, true)
+    const initial = { ...this.#playback.getInitialState(), request: this.#request }
+    this.#playback.setState({ ...initial, stop: () => this.stop() }, true)
     this.#setSource(this.#source)
-    storyControlStore(this.#page).setState({ moves: [] })
-    const unsubscribe = storyControlStore(this.#page).subscribe(() => void this.#drainMoves())
+    this.#control.setState({ moves: [] })
+    const unsubscribe = this.#control.subscribe(() => void this.#drainMoves())
     this.#closed.signal.addEventListener('abort', unsubscribe)
     return this.#drainMoves(async () => {
       const { question, anchor } = this.#request
@@ -81,7 +86,7 @@ export class StoryPlayer implements Player {
   /** Cancels the current move and the queued ones. */
   stop(): void {
     this.#publish({ isPlaying: false })
-    storyControlStore(this.#page).setState({ moves: [] })
+    this.#control.setState({ moves: [] })
     if (!this.#isBusy) return
     this.#isCancelled = true
     this.#shown.engine.lab.cancel()
@@ -112,7 +117,7 @@ export class StoryPlayer implements Player {
   }
 
   get #rows(): readonly StoryRow[] {
-    return playbackStore(this.#page).getState().story?.rows ?? []
+    return this.#playback.getState().story?.rows ?? []
   }
 
   /** Runs `job` and then the queued moves. Does nothing while an earlier call is still running. */
@@ -121,10 +126,7 @@ export class StoryPlayer implements Player {
     this.#isBusy = true
     try {
       await job?.()
-      while (
-        storyControlStore(this.#page).getState().moves.length > 0 &&
-        !this.#closed.signal.aborted
-      ) {
+      while (this.#control.getState().moves.length > 0 && !this.#closed.signal.aborted) {
         await this.#goTo(this.#takeMoves())
       }
     } catch (error) {
@@ -138,30 +140,27 @@ export class StoryPlayer implements Player {
 
   /** Takes the queued moves within the known rows, so that only the last is shown. Returns the target. */
   #takeMoves(): number {
-    const moves = [...storyControlStore(this.#page).getState().moves]
+    const moves = [...this.#control.getState().moves]
     const count = this.#rows.length
-    let target = playbackStore(this.#page).getState().position
+    let target = this.#playback.getState().position
     do target = Math.max(0, Math.min(count, targetOf(moves.shift()!, target)))
     while (moves.length > 0 && target < count)
-    storyControlStore(this.#page).setState({ moves })
+    this.#control.setState({ moves })
     return target
   }
 
   async #refresh(): Promise<void> {
-    if (
-      this.#shown !== this.#source ||
-      playbackStore(this.#page).getState().position < this.#rows.length
-    )
+    if (this.#shown !== this.#source || this.#playback.getState().position < this.#rows.length)
       return
     const story = await this.#source.engine.lab.story(this.#request)
     if (!story) return
     const count = story.rows.length
-    const end = count > this.#rows.length ? undefined : playbackStore(this.#page).getState().end
+    const end = count > this.#rows.length ? undefined : this.#playback.getState().end
     this.#publish({ story, position: count, listedCount: count, end })
   }
 
   async #goTo(index: number): Promise<void> {
-    const before = playbackStore(this.#page).getState()
+    const before = this.#playback.getState()
     this.#isCancelled = false
     this.#publish({ position: index, isMoving: true })
     this.#publishToStage({ ownsMoment: true })
@@ -177,7 +176,7 @@ export class StoryPlayer implements Player {
     const listedCount = Math.max(before.listedCount, Math.min(index + 1, this.#rows.length))
     this.#publish({ earlierRows, listedCount, isMoving: false })
     this.#publishToStage({ arrow: row && { from: row.from, to: row.to, number: index + 1 } })
-    const { end } = playbackStore(this.#page).getState()
+    const { end } = this.#playback.getState()
     if (row) announce(this.#page, `Step ${index + 1}. ${row.actor} ${row.text}`)
     else announce(this.#page, endText(this.#request.question, end))
   }
@@ -222,9 +221,9 @@ export class StoryPlayer implements Player {
   /** Moves the cluster to the present, where Follow waits for another row. */
   async #showEnd(): Promise<boolean> {
     if (!(await this.#showSource())) return false
-    const { end } = playbackStore(this.#page).getState()
+    const { end } = this.#playback.getState()
     if (!hasLastRow(this.#request.question, end)) await this.#advance(this.#rows.length)
-    if (playbackStore(this.#page).getState().position >= this.#rows.length) this.stop()
+    if (this.#playback.getState().position >= this.#rows.length) this.stop()
     return true
   }
 
@@ -307,7 +306,7 @@ export class StoryPlayer implements Player {
   }
 
   #publish(changes: Partial<Playback>): void {
-    if (!this.#closed.signal.aborted) playbackStore(this.#page).setState(changes)
+    if (!this.#closed.signal.aborted) this.#playback.setState(changes)
   }
 
   #publishToStage(changes: { arrow?: StoryArrow | undefined; ownsMoment?: boolean }): void {

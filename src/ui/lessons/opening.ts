@@ -69,32 +69,27 @@ export async function openLesson(page: Page, source: LessonSource, step?: number
   // An exam that hasn't started gets a new cluster, because the user may have changed the old one.
   const resumes = lesson.exam ? progressIn(page, source.id).sitting : step === undefined
   const first = lesson.exam ? 0 : wanted
-  await (resumes ? resume(page, task, subject, first) : beginAt(page, task, subject, first))
+  await (resumes ? resume(task, subject, first) : beginAt(task, subject, first))
 }
 
 /** Continues the attempt in a step's cluster. If its run is gone, the step's proof takes its place. */
-async function resume(
-  page: Page,
-  task: OpeningTask,
-  subject: Subject,
-  step: number,
-): Promise<void> {
+async function resume(task: OpeningTask, subject: Subject, step: number): Promise<void> {
+  const { page } = task
   const { source, lesson } = subject
   const first = originOf(lesson, step).firstStep
   const { id, revision, variant } = progressIn(page, source.id).runs[first] ?? {}
-  if (conflictsWithPresenter(page, variant) && !lesson.exam)
-    return beginAt(page, task, subject, step)
-  const viewOf = await loadStoredViews(page, task, subject)
+  if (conflictsWithPresenter(page, variant) && !lesson.exam) return beginAt(task, subject, step)
+  const viewOf = await loadStoredViews(task, subject)
   if (!viewOf) return
   const isCurrent = id !== undefined && id === page.run.start.id
   const canAdopt = isCurrent && revision === revisionOf(lesson)
-  if (canAdopt && (await adoptCurrentRun(page, task, withVariant(subject, variant), viewOf))) return
+  if (canAdopt && (await adoptCurrentRun(task, withVariant(subject, variant), viewOf))) return
   const run = await loadRunFile(id)
   const recording = run ? { run, revision, variant } : findProof(source.id, step)
-  if (!recording) return beginAt(page, task, subject, step)
+  if (!recording) return beginAt(task, subject, step)
   const recorded = withVariant(subject, recording.variant)
   const setup = await resumedRun(recorded.lesson, recording, run && !isCurrent ? id : undefined)
-  const isRepeated = await switchToRecording(page, task, { ...recorded, setup, viewOf }, step)
+  const isRepeated = await switchToRecording(task, { ...recorded, setup, viewOf }, step)
   if (isRepeated) await dropRefutedProof(page, subject, recording.run)
 }
 
@@ -102,13 +97,14 @@ async function resume(
  * Shows the user's earlier work, and returns whether all of it was repeated. If its replay fails, `step`
  * begins in a new cluster, so that the lesson still opens.
  */
-async function switchToRecording(page: Page, task: OpeningTask, target: Target, step: number) {
-  const played = await switchToLessonRun(page, task, target)
+async function switchToRecording(task: OpeningTask, target: Target, step: number) {
+  const { page } = task
+  const played = await switchToLessonRun(task, target)
   const cause = played?.problem?.message ?? played?.divergence
   if (!played || cause === undefined) return played !== undefined
   if (
     !played.problem ||
-    (await beginInNewCluster(page, new OpeningTask(page, target.lesson.title), target, step))
+    (await beginInNewCluster(new OpeningTask(page, target.lesson.title), target, step))
   ) {
     showError(
       page,
@@ -151,30 +147,27 @@ async function dropRefutedProof(
 }
 
 /** Begins a step in another cluster. A proof leads past the earlier steps that have no solution. */
-async function beginAt(
-  page: Page,
-  task: OpeningTask,
-  subject: Subject,
-  wanted: number,
-): Promise<void> {
+async function beginAt(task: OpeningTask, subject: Subject, wanted: number): Promise<void> {
+  const { page } = task
   const { lesson } = subject
   const proof = proofOnTheWay(subject, originOf(lesson, wanted).firstStep, wanted)
-  if (!proof) return void (await beginInNewCluster(page, task, subject, wanted))
+  if (!proof) return void (await beginInNewCluster(task, subject, wanted))
   const recorded = withVariant(subject, proof.variant)
   const setup = await runAfterProof(
     recorded.lesson,
     proof,
     lastReachableStep(page, lesson, proof.step + 1, wanted),
   )
-  await switchToRecording(page, task, { ...recorded, setup, viewOf: () => newStepView }, wanted)
+  await switchToRecording(task, { ...recorded, setup, viewOf: () => newStepView }, wanted)
 }
 
 /** False if the setup failed or was cancelled. */
-async function beginInNewCluster(page: Page, task: OpeningTask, subject: Subject, wanted: number) {
+async function beginInNewCluster(task: OpeningTask, subject: Subject, wanted: number) {
+  const { page } = task
   const { lesson } = subject
   const step = lastReachableStep(page, lesson, originOf(lesson, wanted).firstStep, wanted)
   const setup = await newCluster(lesson, step)
-  const played = await switchToLessonRun(page, task, {
+  const played = await switchToLessonRun(task, {
     ...subject,
     setup,
     viewOf: () => newStepView,
@@ -195,7 +188,6 @@ export async function restartLesson(open: OpenLesson): Promise<void> {
   const { page } = open.session
   const { source, lesson } = withVariant(open, variantForNewAttempt(page, open.source.id))
   const isOpen = await beginInNewCluster(
-    page,
     new OpeningTask(open.session.page, lesson.title),
     { source, lesson },
     0,
@@ -218,12 +210,7 @@ async function presentFirstValues(page: Page): Promise<void> {
   const { inputs } = await open.session.engine.lab.run().catch(() => ({ inputs: [] }))
   if (inputs.slice(inputs.findIndex(stepBegunBy) + 1).every(isSpeed)) {
     const subject = withVariant(open, firstVariant)
-    await beginInNewCluster(
-      page,
-      new OpeningTask(page, subject.lesson.title),
-      subject,
-      open.status.step,
-    )
+    await beginInNewCluster(new OpeningTask(page, subject.lesson.title), subject, open.status.step)
   } else notify(page, 'This attempt has your own values. Restart it for the first ones.')
 }
 
@@ -245,7 +232,7 @@ export async function openStep(page: Page, wanted: number): Promise<void> {
   if (to === firstUndone && to > status.step) return beginNextStep(open)
   const task = new OpeningTask(page, lesson.title)
   const setup = await rewoundRun(open, { from: Math.min(to, firstUndone), to })
-  await switchToLessonRun(page, task, { source, lesson, setup, viewOf: () => newStepView })
+  await switchToLessonRun(task, { source, lesson, setup, viewOf: () => newStepView })
 }
 
 /** An experiment that differed is retried in a new cluster, because an earlier step may be the cause. */
@@ -293,21 +280,21 @@ export async function continueAfterReload(page: Page): Promise<void> {
   const { source, step, view } = stored
   const task = new OpeningTask(page, parsed.lesson.title)
   const subject = { source, lesson: parsed.lesson }
-  const storedViewOf = await loadStoredViews(page, task, subject)
+  const storedViewOf = await loadStoredViews(task, subject)
   if (!storedViewOf) return
   const viewOf = (at: number) => (at === step ? view : storedViewOf(at))
   await loadProofs(page, source.id)
-  if (await adoptCurrentRun(page, task, subject, viewOf)) return
-  if (!task.signal.aborted) await resume(page, task, subject, step)
+  if (await adoptCurrentRun(task, subject, viewOf)) return
+  if (!task.signal.aborted) await resume(task, subject, step)
 }
 
 /** Opens the lesson on the run that the tab already holds. False if that is no run of the lesson. */
 async function adoptCurrentRun(
-  page: Page,
   task: OpeningTask,
   subject: Subject,
   viewOf: (step: number) => StepView,
 ): Promise<boolean> {
+  const { page } = task
   postponedRunStore(page).getState().startOwnRun?.()
   const session = page.run.present
   await waitUntilUp(session, () => {})
@@ -322,10 +309,10 @@ async function adoptCurrentRun(
 
 /** Undefined if the task ends first: a prediction from an earlier revision needs a download. */
 async function loadStoredViews(
-  page: Page,
   task: OpeningTask,
   { source, lesson }: Subject,
 ): Promise<Target['viewOf'] | undefined> {
+  const { page } = task
   const choices = predictedChoices(lesson, progressIn(page, source.id).steps)
   const answers = await task.waitForDownload(choices)
   if (!answers) return undefined

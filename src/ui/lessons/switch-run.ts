@@ -24,12 +24,12 @@ const BOOT_FRACTION = 0.15
 
 /** The state of the one lesson or step that is opening. Creating it cancels the previous one. */
 export class OpeningTask {
-  readonly #page: Page
+  readonly page: Page
   readonly #title: string
   readonly #cancelled = new AbortController()
 
   constructor(page: Page, title: string) {
-    this.#page = page
+    this.page = page
     trackLesson(page)
     this.#title = title
     const previous = lessonStore(page).getState().opening
@@ -50,7 +50,7 @@ export class OpeningTask {
   setProgress(fraction: number): void {
     if (this.signal.aborted) return
     const opening = { title: this.#title, fraction, cancel: this.cancel }
-    lessonStore(this.#page).setState({ opening, failure: undefined })
+    lessonStore(this.page).setState({ opening, failure: undefined })
   }
 
   /** Undefined if the task is cancelled meanwhile. */
@@ -61,7 +61,7 @@ export class OpeningTask {
 
   fail(problems: readonly Problem[]): void {
     if (this.signal.aborted) return
-    lessonStore(this.#page).setState({
+    lessonStore(this.page).setState({
       opening: undefined,
       failure: { title: this.#title, problems },
     })
@@ -69,8 +69,8 @@ export class OpeningTask {
   }
 
   finish(): void {
-    if (lessonStore(this.#page).getState().opening?.cancel === this.cancel) {
-      lessonStore(this.#page).setState({ opening: undefined })
+    if (lessonStore(this.page).getState().opening?.cancel === this.cancel) {
+      lessonStore(this.page).setState({ opening: undefined })
     }
   }
 }
@@ -88,10 +88,10 @@ export interface Target extends Subject {
  * as it is.
  */
 export async function switchToLessonRun(
-  page: Page,
   task: OpeningTask,
   target: Target,
 ): Promise<Played | undefined> {
+  const { page } = task
   const { source, lesson, setup, viewOf } = target
   if (task.signal.aborted) return undefined
   const start = { ...setup.run, speed: 0 }

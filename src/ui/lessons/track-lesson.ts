@@ -150,10 +150,10 @@ function readStatus(session: Session): void {
 /** The lesson moves along to a run that continues from an earlier moment, and ends with any other. */
 function handleRunSwitch(session: Session, shownBefore: Session): void {
   const { page } = session
-  const { open } = lessonStore(session.page).getState()
+  const { open } = lessonStore(page).getState()
   if (session === open?.session) {
     // The switch has ended any exercise, which shares these settings.
-    spoilersStore(session.page).setState(lessonSpoilers(page, open))
+    spoilersStore(page).setState(lessonSpoilers(page, open))
     return
   }
   // An exam can't be continued from a moment before its end.

@@ -154,7 +154,7 @@ function bindPlayerKeys(session: Session, back: () => void): () => void {
     ...Object.fromEntries(delayed),
     a: shortcutHandler(page, () => nextArrangement(page)),
     t: shortcutHandler(page, () => toggleTables(page)),
-    p: shortcutHandler(page, presenterStore(session.page).getState().toggle),
+    p: shortcutHandler(page, presenterStore(page).getState().toggle),
     '$mod+KeyZ': shortcutHandler(page, () => undoLatest(session)),
   })
 }

@@ -8,7 +8,7 @@ import { saveRun } from './save-run'
 /** The page actions that apply to the whole run: go back, compare, save, share and open. */
 export function runActions(session: Session): readonly PageAction[] {
   const { page } = session
-  const isVisit = session.page.run.isVisit
+  const isVisit = page.run.isVisit
   const { past, actions } = undoHistoryStore(session).getState()
   const disabledReason =
     actions.length > 0 ? 'You can undo your last action' : 'Nothing to go back to'

@@ -150,7 +150,7 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
           <TableBody
             renderEmptyState={() => <p className="p-6 text-center text-muted">{emptyText}</p>}
           >
-            <Collection items={loadedRows}>{(value) => renderRow(page, value)}</Collection>
+            <Collection items={loadedRows}>{(row) => renderRow(page, row)}</Collection>
             <TableLoadMoreItem
               isLoading={false}
               onLoadMore={() => {

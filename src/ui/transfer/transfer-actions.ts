@@ -32,7 +32,7 @@ export function transferEntries(session: Session): readonly Entry[] {
       keywords: 'import clone dump kubectl get yaml',
       run: () => openDialog(page, 'copy'),
     },
-    ...(session.page.run.start.copy ? [report] : []),
+    ...(page.run.start.copy ? [report] : []),
   ]
 }
 

@@ -33,6 +33,7 @@ export async function openApp(
   files: readonly NamedFile[],
   progress: Progress,
 ): Promise<boolean> {
+  const { page } = session
   const hasArchive = files.some(isArchive)
   const isLoose = !hasArchive && files.every(({ name }) => !name.includes('/'))
   if (isLoose && (files.length === 1 || files.some(isBuildOrScript))) return false
@@ -50,11 +51,11 @@ export async function openApp(
   const leftOut = leftOutFiles(set, classes, chosen)
   const opened = supports(session, 'terminal')
     ? await copyToHome(session, directory, { leftOut, signal: progress.signal })
-    : openAsOneTab(session.page, chosen, directory)
+    : openAsOneTab(page, chosen, directory)
   const rest = leftOut.length > 0 ? ` Left out ${formatCount(leftOut.length, 'other file')}.` : ''
-  notify(session.page, `Opened ${formatCount(chosen.files.length, 'file')} in ${opened}.${rest}`)
-  arrangementStore(session.page).getState().set('app')
-  showManifest(session.page)
+  notify(page, `Opened ${formatCount(chosen.files.length, 'file')} in ${opened}.${rest}`)
+  arrangementStore(page).getState().set('app')
+  showManifest(page)
   return true
 }
 

@@ -46,7 +46,7 @@ export function findOrigin(session: Session, { id, path }: CallOrigin) {
 
 async function writeCall(session: Session, edit: CallEdit): Promise<void> {
   const { page } = session
-  const { client } = queueOf(session.page)
+  const { client } = queueOf(page)
   const { declared, objects } = graphOf(session)
   const node = declared.get().nodes.find(({ id }) => id === edit.from)
   const found = node?.release ? undefined : await findManifest(session, client, edit.from)
@@ -64,8 +64,7 @@ async function writeCall(session: Session, edit: CallEdit): Promise<void> {
   const after = manifest && (await client.setField(manifest.file.text, field, value))
   if (!manifest || after === undefined) {
     const isChart =
-      node?.release ||
-      (node?.presence === 'draft' && activeTab(tabsStore(session.page).getState()).chart)
+      node?.release || (node?.presence === 'draft' && activeTab(tabsStore(page).getState()).chart)
     const advice = manifest ? ADVICE.shared : isChart ? ADVICE.chart : ADVICE.other
     const keys = path.map((key, depth) => `${'  '.repeat(depth)}${key}:`)
     const text = `${keys.join('\n')} ${JSON.stringify(value)}\n`
@@ -75,7 +74,7 @@ async function writeCall(session: Session, edit: CallEdit): Promise<void> {
   const { path: file, text: before } = manifest.file
   if (!(await replaceText(session, file, [before, after]))) return
   const undo = async () => {
-    if (!(await enqueue(session.page, () => replaceText(session, file, [after, before])))) return
+    if (!(await enqueue(page, () => replaceText(session, file, [after, before])))) return
     notify(page, `Restored ${callsAnnotation} in ${file}.`)
   }
   const effect = node?.presence === 'live' ? effectOf(workload) : 'It takes effect at Apply.'
@@ -105,15 +104,16 @@ async function replaceText(
   file: string,
   [before, after]: readonly [string, string],
 ): Promise<boolean> {
+  const { page } = session
   const editor = await showFile(session, file)
   if (!editor) return false
   if (withLf(editor.text()) !== withLf(before)) {
-    notify(session.page, `${file} has changed meanwhile, so its annotation stays as it is.`, 'bad')
+    notify(page, `${file} has changed meanwhile, so its annotation stays as it is.`, 'bad')
     return false
   }
   editor.replace(after)
   // The editor has turned any CRLF into LF.
-  tabsStore(session.page).getState().edit(findTab(session.page, file)!.id, { text: after })
+  tabsStore(page).getState().edit(findTab(page, file)!.id, { text: after })
   const lines = before.split('\n')
   const line = after.split('\n').findIndex((text, at) => text !== lines[at]) + 1
   if (line > 0) editor.reveal({ first: line, last: line })

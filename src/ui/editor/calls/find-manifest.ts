@@ -75,7 +75,7 @@ async function filesOf({ page, engine }: Session, unit: Tab | string): Promise<r
 export async function showFile(session: Session, path: string): Promise<TextEditor | undefined> {
   const { page } = session
   if (!findTab(page, path))
-    await openChartFile(session, chartsStore(session.page.run).getState().charts ?? [], path)
+    await openChartFile(session, chartsStore(page.run).getState().charts ?? [], path)
   const tab = findTab(page, path)
   return tab && editorAt(page, tab.id)
 }

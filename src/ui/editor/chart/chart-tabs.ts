@@ -14,12 +14,11 @@ export async function syncChartTabs(
   charts: readonly HomeChart[],
   before: readonly HomeChart[],
 ): Promise<void> {
-  const { tabs, link, close, write } = tabsStore(session.page).getState()
+  const { page } = session
+  const { tabs, link, close, write } = tabsStore(page).getState()
   const followsFile = (name: string) => {
-    const tab = findTab(session.page, name)
-    return (
-      tab && directoryOf(tab) !== undefined && !isUnsaved(tab) && !awaitedIn(session.page, tab.id)
-    )
+    const tab = findTab(page, name)
+    return tab && directoryOf(tab) !== undefined && !isUnsaved(tab) && !awaitedIn(page, tab.id)
   }
   for (const { id, name, origin, chart, app } of tabs) {
     const file = findFile(charts, name)
@@ -61,11 +60,11 @@ export async function openChartFile(
     notify(page, `${path} is binary or too large for the editor.`)
     return false
   }
-  const { open, link } = tabsStore(session.page).getState()
+  const { open, link } = tabsStore(page).getState()
   const isNew = !findTab(page, path)
   const isOpen = open(path, text)
   if (!isOpen) notifyTabLimit(page, path)
   else if (isNew)
-    link(tabsStore(session.page).getState().active, findFile(charts, path) ?? {}, digestOf(text))
+    link(tabsStore(page).getState().active, findFile(charts, path) ?? {}, digestOf(text))
   return isOpen
 }

@@ -49,12 +49,13 @@ export function openPicked(session: Session, files: readonly File[]): Promise<vo
 }
 
 async function openChosen(session: Session, files: readonly NamedFile[]): Promise<void> {
-  const isApp = await withProgress(session.page, subjectOf(files), (progress) =>
+  const { page } = session
+  const isApp = await withProgress(page, subjectOf(files), (progress) =>
     openApp(session, files, progress),
   )
   if (isApp !== false) return
-  showManifest(session.page)
-  await openFiles(session.page, files.filter(isVisible))
+  showManifest(page)
+  await openFiles(page, files.filter(isVisible))
 }
 
 const isVisible = ({ name }: NamedFile): boolean => !name.includes('/.')

@@ -239,14 +239,15 @@ function uncoverStage(page: Page): void {
  * if the story has no rows, because no write reached the API server.
  */
 async function reportFollowedApply(session: Session, messages: readonly Message[]): Promise<void> {
-  const { request, close } = storyStore(session.page).getState()
+  const { page } = session
+  const { request, close } = storyStore(page).getState()
   const story = request && (await session.engine.lab.story(request).catch(() => undefined))
   const rows = story?.rows ?? []
   const error = messages.find(({ tone }) => tone === 'bad')
-  if (error && !rows.some(({ isRefused }) => isRefused)) notify(session.page, error.text, 'bad')
+  if (error && !rows.some(({ isRefused }) => isRefused)) notify(page, error.text, 'bad')
   if (!request || rows.length > 0) return
   if (!error)
-    notify(session.page, "Nothing changed, so there's nothing to follow. Edit the manifest first.")
+    notify(page, "Nothing changed, so there's nothing to follow. Edit the manifest first.")
   close()
 }
 

@@ -55,7 +55,7 @@ function timersOfAll(objects: readonly KubeObject[], state: LabState): readonly 
 }
 
 function openTimers(session: Session): Derived<readonly LabTimer[]> {
-  const { cluster, lab } = session
+  const { page, cluster, lab } = session
   const views = viewsOf(session)
   const { pods, nodes, deployments, jobs, cronJobs } = cluster
   const epochMs = () => lab.get()?.epochMs ?? 0
@@ -122,11 +122,11 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
     cronJobs,
     lazyKinds,
     lab,
-    spoilersStore(session.page),
+    spoilersStore(page),
   ]
   return derive(sources, () => {
     const state = lab.get()
-    if (!state || hidesExplanations(spoilersOf(session.page))) return []
+    if (!state || hidesExplanations(spoilersOf(page))) return []
     return [
       ...podTimerSource.get(),
       ...pullTimers(state, views.podsByNode.get()),
@@ -135,7 +135,7 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
       ...(!state.isInferred && canWrite(state) ? controllerTimers(state) : []),
       ...(state.isInferred ? declaredTimers(state) : []),
     ]
-      .filter((timer) => timer.latestMicros > state.time && !isHidden(session.page, timer))
+      .filter((timer) => timer.latestMicros > state.time && !isHidden(page, timer))
       .sort((a, b) => a.endMicros - b.endMicros || (a.id < b.id ? -1 : 1))
   })
 }

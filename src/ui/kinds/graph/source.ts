@@ -44,8 +44,8 @@ export interface GraphSource {
 }
 
 export const graphOf = perSession((session): GraphSource => {
-  const { cluster } = session
-  const view = viewStore(session.page)
+  const { page, cluster } = session
+  const view = viewStore(page)
   const showSystem = deriveAsIs([view], () => view.getState().showSystem)
   const { drafts, cursorLine, viewers } = editorLinkOf(session)
   const { nodes: _nodes, events: _events, volumeAttachments: _attachments, ...rest } = cluster
@@ -93,7 +93,7 @@ export const graphOf = perSession((session): GraphSource => {
       expired,
       searches,
       showSystem,
-      spoilersStore(session.page),
+      spoilersStore(page),
       cluster.access,
       cluster.listedKinds,
     ],
@@ -102,7 +102,7 @@ export const graphOf = perSession((session): GraphSource => {
         drafts: drafts.get().filter(({ object }) => !expired.get().includes(idOf(object))),
         showSystem: showSystem.get(),
         focused: focused.get().all,
-        hidesLooseEnds: hidesExplanations(spoilersOf(session.page)),
+        hidesLooseEnds: hidesExplanations(spoilersOf(page)),
         searchCalls: !isSimulated || session.spec.calls ? searches.begin() : undefined,
         isSimulated,
         isLoaded: (type, namespace) => isLoaded(cluster, type, namespace),

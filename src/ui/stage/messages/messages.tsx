@@ -41,7 +41,7 @@ export function useIsSlow(): boolean {
 export function Messages() {
   const session = useSession()
   const slow = useIsSlow()
-  const { lab } = useSession()
+  const { lab } = session
   const source = useMemo(() => derive([lab], () => lab.get()?.speed !== 0), [lab])
   const isRunning = useValue(source)
   const isStepping = useFastForward(({ active }) => active?.isStep === true)
