@@ -14,7 +14,7 @@ interface Hunk {
 /** One `##` section. Its paths are relative to the repository. */
 export interface HowTo {
   readonly title: string
-  /** The `ts` blocks whose first line is `// PATH`, without that line. */
+  /** The `ts` and `tsx` blocks whose first line is `// PATH`, without that line. */
   readonly newFiles: readonly { readonly file: string; readonly text: string }[]
   /** From the `diff` blocks, in which `--- PATH` begins a file and `@@` its next hunk. */
   readonly hunks: readonly Hunk[]
@@ -32,21 +32,21 @@ export function readHowTos(): readonly HowTo[] {
 }
 
 function parseHowTo(title: string, section: string): HowTo {
-  const parts = (language: string, marker: RegExp) =>
+  const parts = (language: RegExp, marker: RegExp) =>
     splitAt(/^```/m, section).flatMap(([info, code]) =>
-      info === language ? splitAt(marker, code) : [],
+      language.test(info) ? splitAt(marker, code) : [],
     )
   return {
     title,
-    newFiles: parts('ts', /^\/\/ (?=src\/)/).map(([file, text]) => ({ file, text })),
-    hunks: parts('diff', /^--- /m).flatMap(([file, diff]) =>
+    newFiles: parts(/^tsx?$/, /^\/\/ (?=src\/)/).map(([file, text]) => ({ file, text })),
+    hunks: parts(/^diff$/, /^--- /m).flatMap(([file, diff]) =>
       diff.split(/^@@\n/m).map((hunk) => ({
         file,
         before: hunk.replace(/^(\+.*\n|.)/gm, ''),
         after: hunk.replace(/^(-.*\n|.)/gm, ''),
       })),
     ),
-    commands: parts('console', /^\$ /m).map(([line, output]) => ({ line, output })),
+    commands: parts(/^console$/, /^\$ /m).map(([line, output]) => ({ line, output })),
   }
 }
 

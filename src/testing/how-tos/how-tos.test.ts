@@ -2,7 +2,9 @@
 // result. `examples` has the same code as files, so that the type check and the linter cover it.
 import fs from 'node:fs'
 import path from 'node:path'
+import type { FunctionComponent } from 'react'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { builtinEnvironments } from 'vitest/runtime'
 import { defaultSpec } from '../../lab/spec'
 import { changedFiles, readHowTos, relocate, root } from './how-to'
 import { loadProduct } from './load-product'
@@ -29,12 +31,13 @@ it('the pages have the same code as the examples', () => {
     .map((file) => normalize(file, fs.readFileSync(file, 'utf8')))
   const inPages = howTos
     .flatMap(({ newFiles }) => newFiles)
-    .filter(({ file }) => !file.endsWith('.test.ts'))
+    // A component reads a setting that exists only once its how-to is applied.
+    .filter(({ file }) => !/\.(test\.ts|tsx)$/.test(file))
     .map(({ file, text }) => normalize(path.join(root, file), text))
   expect(new Set(inPages)).toEqual(new Set(examples))
 })
 
-it.each(howTos.filter(({ title }) => title !== 'Adding an action'))(
+it.each(howTos.filter(({ title }) => !/^Adding (an action|a panel)$/.test(title)))(
   '$title: the commands print what the page shows',
   ({ commands }) => {
     expect(commands).not.toEqual([])
@@ -70,4 +73,30 @@ it("Adding an action: a pod's menu has it, and Undo reverts it", async () => {
 
   undoLatest(session)
   await until(() => expect(labels()).not.toHaveProperty('track'))
+})
+
+it('Adding a panel: it shows the count, and stays folded after a reload', async () => {
+  const browser = await builtinEnvironments.jsdom.setup(globalThis, {})
+  const { createElement, createRoot, flushSync, PageProvider, pageFixture } = product
+  const { PodCount } = product as unknown as { readonly PodCount: FunctionComponent }
+  const roots: { unmount(): void }[] = []
+  const loadPage = () => {
+    const element = document.createElement('div')
+    const root = createRoot(element)
+    const props = { page: pageFixture(), children: createElement(PodCount) }
+    flushSync(() => root.render(createElement(PageProvider, props)))
+    roots.push(root)
+    return element
+  }
+  onTestFinished(async () => {
+    for (const root of roots) root.unmount()
+    // React's scheduler reads `window` in the task that follows.
+    await new Promise(setImmediate)
+    await browser.teardown(globalThis)
+  })
+
+  const first = loadPage()
+  expect(first.textContent).toBe('Pods0 in all namespaces')
+  flushSync(() => first.querySelector('button')!.click())
+  expect([first.textContent, loadPage().textContent]).toEqual(['Pods', 'Pods'])
 })
