@@ -5,23 +5,14 @@ import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
+import { placedAt } from './cards/card'
 import { useStageContext } from './stage-context'
 
 /** Draws one labeled lane per zone, behind that zone's workers. */
 export function Lanes() {
   const { lanes } = useStageContext().layout
   return lanes.map(({ zone, rect }) => (
-    <div
-      key={zone}
-      className="lane"
-      data-testid="lane"
-      data-zone={zone}
-      style={{
-        transform: `translate(${rect.x}px, ${rect.y}px)`,
-        width: rect.width,
-        height: rect.height,
-      }}
-    >
+    <div key={zone} className="lane" data-testid="lane" data-zone={zone} style={placedAt(rect)}>
       {zone === '' ? 'no zone' : `zone ${zone}`}
       {zone !== '' && (
         <Needs capability="faults">

@@ -121,20 +121,15 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
  */
 function OverviewLayer({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
   const isOverview = useZoomLevel() === 'overview'
-  const { hasBaseParts, complete } = useMountProgress()
-  const role = isOverview || !hasBaseParts ? 'stage' : complete ? 'nothing' : 'ground'
+  const { complete } = useMountProgress()
+  const role = isOverview ? 'stage' : complete ? 'nothing' : 'ground'
   const isNeeded = useIsEngineLoaded() || role !== 'nothing'
   return <Suspense>{isNeeded && <Overview ref={painted} role={role} />}</Suspense>
 }
 
-/**
- * Renders cards, pods and wires. At the overview zoom level, renders nothing once the last card is
- * unmounted.
- */
+/** Renders cards, pods and wires, except at the overview zoom level. */
 function CardLayer() {
-  const isOverview = useZoomLevel() === 'overview'
-  const gone = useMountProgress((state) => state.canUnmount)
-  return isOverview && gone ? null : <CardsAndWires />
+  return useZoomLevel() === 'overview' ? null : <CardsAndWires />
 }
 
 function CardsAndWires() {
@@ -146,11 +141,11 @@ function CardsAndWires() {
       {!tiers && <Planes />}
       <Lanes />
       <HeartbeatLines />
-      {mounted.has('wires') && <EntranceWires />}
-      {mounted.has('wires') && <TrafficWires mounted={mounted} />}
+      <EntranceWires />
+      <TrafficWires mounted={mounted} />
       <Cards mounted={mounted} />
-      {mounted.has('wires') && <FaultWires />}
-      {mounted.has('waiting') && <PodLayer mounted={mounted} />}
+      <FaultWires />
+      <PodLayer mounted={mounted} />
     </>
   )
 }

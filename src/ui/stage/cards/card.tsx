@@ -1,13 +1,27 @@
 import './cards.css'
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import type { Rect } from '../../base/rect'
+import { useStageContext } from '../stage-context'
+
+/** Returns the style that places an element on a rectangle, with its content enlarged by `scale`. */
+export function placedAt({ x, y, width, height }: Rect, scale = 1): CSSProperties {
+  const transform = `translate(${x}px, ${y}px) scale(${scale})`
+  return { transform, width: width / scale, height: height / scale }
+}
+
+interface Props {
+  readonly rect: Rect | undefined
+  /** Whether the content grows by the layout's magnification, as it does outside the workers' area. */
+  readonly isMagnified?: boolean
+  readonly children: ReactNode
+}
 
 /** Positions a card on the stage. Renders nothing if the layout has no rectangle for it. */
-export function Card({ rect, children }: { readonly rect?: Rect; readonly children: ReactNode }) {
+export function Card({ rect, isMagnified, children }: Props) {
+  const { magnification } = useStageContext().layout
   if (!rect) return null
-  const { x, y, width, height } = rect
   return (
-    <div className="stage-card" style={{ transform: `translate(${x}px, ${y}px)`, width, height }}>
+    <div className="stage-card" style={placedAt(rect, isMagnified ? magnification : 1)}>
       {children}
     </div>
   )

@@ -1,4 +1,5 @@
 import './cards.css'
+import type { ComponentType } from 'react'
 import { useSession } from '../../session/owners/contexts'
 import { DiskCards } from '../disks/disk-cards'
 import { FoldedTiers } from '../focus/folded-tiers'
@@ -29,80 +30,51 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
   const { model, layout } = useStageContext()
   const { spec } = useSession()
   const { machines, services } = layout
+  const cardsOf = (ids: readonly string[], Content: ComponentType<{ readonly id: string }>) =>
+    ids.map((id) => (
+      <Card key={id} rect={machines.get(id)} isMagnified>
+        <Content id={id} />
+      </Card>
+    ))
+  const isMounted = (id: string) => mounted.has(id)
   return (
     <>
-      {mounted.has('entrance') && <Entrance />}
-      {mounted.has('entrance') && (
-        <Card rect={layout.provider}>
-          <ProviderCard />
-        </Card>
-      )}
-      {mounted.has('entrance') && (
-        <Card rect={layout.curtain}>{spec.hosted ? <CurtainCard /> : <FoldedMasters />}</Card>
-      )}
+      {cardsOf(model.clients, ClientCard)}
+      <Card rect={layout.controlPlane} isMagnified>
+        <ControlPlaneCard />
+      </Card>
+      {cardsOf(model.balancers, BalancerCard)}
+      <Card rect={layout.provider} isMagnified>
+        <ProviderCard />
+      </Card>
+      <Card rect={layout.curtain} isMagnified={spec.hosted}>
+        {spec.hosted ? <CurtainCard /> : <FoldedMasters />}
+      </Card>
       <FoldedTiers />
-      {model.masters.map((id) =>
-        mounted.has(id) ? (
-          <Card key={id} rect={machines.get(id)}>
-            <MasterCard id={id} />
-          </Card>
-        ) : null,
-      )}
-      {model.etcd.map((id) =>
-        mounted.has(id) ? (
-          <Card key={id} rect={machines.get(id)}>
-            <EtcdCard id={id} />
-          </Card>
-        ) : null,
-      )}
-      {mounted.has('workloads') && <WorkloadChips />}
-      {mounted.has('waiting') && layout.waiting.height > 0 && (
-        <Card rect={layout.waiting}>
+      {cardsOf(model.masters.filter(isMounted), MasterCard)}
+      {cardsOf(model.etcd.filter(isMounted), EtcdCard)}
+      <WorkloadChips />
+      {layout.waiting.height > 0 && (
+        <Card rect={layout.waiting} isMagnified>
           <WaitingCard />
         </Card>
       )}
-      {model.workers.map((id) =>
-        mounted.has(id) ? (
-          <Card key={id} rect={machines.get(id)}>
-            <WorkerCard id={id} detail={mounted.get(id) ?? 1} />
-          </Card>
-        ) : null,
-      )}
-      <DiskCards mounted={mounted} />
-      {layout.trafficCards.has(FOLDED_SERVICES) && <FoldedServices />}
-      {[...services].map(([key, rect]) =>
-        mounted.has(`service:${key}`) ? (
-          <Card key={`service:${key}`} rect={rect}>
-            {key.startsWith('/') ? (
-              <GateCard path={key} />
-            ) : key === model.dns ? (
-              <DnsCard id={key} />
-            ) : (
-              <ServiceCard id={key} />
-            )}
-          </Card>
-        ) : null,
-      )}
-    </>
-  )
-}
-
-/** Renders the cards of the client, and of the load balancers or a real cluster's control plane. */
-function Entrance() {
-  const { model, layout } = useStageContext()
-  return (
-    <>
-      {model.clients.map((id) => (
-        <Card key={id} rect={layout.machines.get(id)}>
-          <ClientCard id={id} />
+      {model.workers.filter(isMounted).map((id) => (
+        <Card key={id} rect={machines.get(id)}>
+          <WorkerCard id={id} detail={mounted.get(id)!} />
         </Card>
       ))}
-      <Card rect={layout.controlPlane}>
-        <ControlPlaneCard />
-      </Card>
-      {model.balancers.map((id) => (
-        <Card key={id} rect={layout.machines.get(id)}>
-          <BalancerCard id={id} />
+      <DiskCards mounted={mounted} />
+      {layout.trafficCards.has(FOLDED_SERVICES) && <FoldedServices />}
+      {[...services.keys()].filter(isMounted).map((key) => (
+        <Card key={key} rect={services.get(key)} isMagnified>
+          {key.startsWith('/') ? (
+            <GateCard path={key} />
+          ) : key === model.dns ? (
+            <DnsCard id={key} />
+          ) : (
+            <ServiceCard id={key} />
+          )}
         </Card>
       ))}
     </>

@@ -6,7 +6,6 @@ import { formatCount } from '../../base/words'
 import { useGap } from '../../kinds/cluster/visibility'
 import { shortMachineName } from '../../kinds/machine/names'
 import { useStageContext } from '../stage-context'
-import { Magnified } from './magnified'
 
 /** Returns what the page can see of a real cluster's control plane. */
 export function useControlPlaneText(): string {
@@ -25,13 +24,11 @@ export function useControlPlaneText(): string {
 export const ControlPlaneCard = memo(function ControlPlaneCard() {
   const text = useControlPlaneText()
   return (
-    <Magnified rect={useStageContext().layout.controlPlane}>
-      <div className="entrance" data-testid="control-plane" title={`The control plane ${text}`}>
-        <ServerCog size={15} aria-hidden className="text-accent" />
-        <span className="client-name truncate text-muted">
-          <b className="font-semibold text-ink">Control plane</b> {text}
-        </span>
-      </div>
-    </Magnified>
+    <div className="entrance" data-testid="control-plane" title={`The control plane ${text}`}>
+      <ServerCog size={15} aria-hidden className="text-accent" />
+      <span className="client-name truncate text-muted">
+        <b className="font-semibold text-ink">Control plane</b> {text}
+      </span>
+    </div>
   )
 })

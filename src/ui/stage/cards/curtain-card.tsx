@@ -5,9 +5,7 @@ import { managedOf } from '../../../lab/spec'
 import { managerName } from '../../kinds/provider'
 import { useCurtain } from '../../session/curtain-state'
 import { useSession } from '../../session/owners/contexts'
-import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
-import { Magnified } from './magnified'
 
 /**
  * The card that represents a provider-hosted control plane, with a button that shows or hides its
@@ -15,22 +13,19 @@ import { Magnified } from './magnified'
  */
 export const CurtainCard = memo(function CurtainCard() {
   const managed = managedOf(useSession().spec)
-  const { layout } = useStageContext()
   const { isOpen, toggle } = useCurtain()
   const Icon = isOpen ? EyeOff : Eye
   return (
-    <Magnified rect={layout.curtain}>
-      <div className="entrance curtain" data-testid="curtain" data-open={isOpen}>
-        <CloudCog size={15} aria-hidden className="text-accent" />
-        <span className="font-semibold">Control plane</span>
-        <span className="truncate text-xs text-muted">
-          {managed === 'plain' ? 'run by' : 'run and repaired by'} {managerName(managed)}
-        </span>
-        <StageButton id="curtain" className="btn ml-auto h-5 px-2 text-xs" onClick={toggle}>
-          <Icon size={13} aria-hidden />
-          {isOpen ? 'Hide the masters' : 'Look behind the curtain'}
-        </StageButton>
-      </div>
-    </Magnified>
+    <div className="entrance curtain" data-testid="curtain" data-open={isOpen}>
+      <CloudCog size={15} aria-hidden className="text-accent" />
+      <span className="font-semibold">Control plane</span>
+      <span className="truncate text-xs text-muted">
+        {managed === 'plain' ? 'run by' : 'run and repaired by'} {managerName(managed)}
+      </span>
+      <StageButton id="curtain" className="btn ml-auto h-5 px-2 text-xs" onClick={toggle}>
+        <Icon size={13} aria-hidden />
+        {isOpen ? 'Hide the masters' : 'Look behind the curtain'}
+      </StageButton>
+    </div>
   )
 })

@@ -6,14 +6,11 @@ import { offMachinesOf } from '../../kinds/pod/off'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
-import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
-import { Magnified } from './magnified'
 
 /** The card of the cluster DNS Service, which pods use to resolve Service names. */
 export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string }) {
   const session = useSession()
-  const rect = useStageContext().layout.services.get(key)
   const source = useMemo(() => {
     const [{ endpoints }, offMachines] = [viewsOf(session), offMachinesOf(session)]
     return derive([endpoints, offMachines], () => {
@@ -29,21 +26,19 @@ export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string 
   const readyText = `${ready} of ${total} name servers ready${offText}`
   const effect = ready > 0 ? '' : ", so pods can't resolve names"
   return (
-    <Magnified rect={rect}>
-      <StageItem
-        subject={{ kind: 'service', key }}
-        aria-description={`Cluster DNS, ${readyText}${effect}`}
-        title={`Cluster DNS: ${readyText}${effect}`}
-        data-testid="dns"
-        data-ready={ready}
-        data-state={ready > 0 ? 'ready' : 'empty'}
-        className="service-pill dns-pill"
-      >
-        {ready > 0 && off === 0 && <Signpost size={14} aria-hidden />}
-        {ready === 0 && <CircleX size={14} aria-hidden className="text-red" />}
-        <b>DNS</b>
-        {off > 0 && <span className="text-xs text-red">{off} off</span>}
-      </StageItem>
-    </Magnified>
+    <StageItem
+      subject={{ kind: 'service', key }}
+      aria-description={`Cluster DNS, ${readyText}${effect}`}
+      title={`Cluster DNS: ${readyText}${effect}`}
+      data-testid="dns"
+      data-ready={ready}
+      data-state={ready > 0 ? 'ready' : 'empty'}
+      className="service-pill dns-pill"
+    >
+      {ready > 0 && off === 0 && <Signpost size={14} aria-hidden />}
+      {ready === 0 && <CircleX size={14} aria-hidden className="text-red" />}
+      <b>DNS</b>
+      {off > 0 && <span className="text-xs text-red">{off} off</span>}
+    </StageItem>
   )
 })

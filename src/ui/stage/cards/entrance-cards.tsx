@@ -10,7 +10,6 @@ import { useSpoilers } from '../../session/spoilers'
 import { CLIENT_WIDTH } from '../layout/top-row'
 import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
-import { Magnified } from './magnified'
 import { PowerButton } from './power-button'
 
 /** The card of the client, which represents the user's kubectl or this page. */
@@ -19,12 +18,10 @@ export const ClientCard = memo(function ClientCard({ id }: { readonly id: string
   const hasKubectl = !isExam(useSession().spec)
   const isWide = (machines.get(id)?.width ?? 0) >= CLIENT_WIDTH * magnification
   return (
-    <Magnified id={id}>
-      <div className="entrance justify-center" title="Your computer, with this page or kubectl">
-        <MonitorSmartphone size={15} aria-hidden className="text-muted" />
-        <span className="client-name">{isWide && hasKubectl ? 'You, kubectl' : 'You'}</span>
-      </div>
-    </Magnified>
+    <div className="entrance justify-center" title="Your computer, with this page or kubectl">
+      <MonitorSmartphone size={15} aria-hidden className="text-muted" />
+      <span className="client-name">{isWide && hasKubectl ? 'You, kubectl' : 'You'}</span>
+    </div>
   )
 })
 
@@ -38,30 +35,28 @@ export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: st
   const health = targets && !isQuestionOpen && healthText(targets)
   const isDegraded = targets?.some(({ isHealthy }) => !isHealthy)
   return (
-    <Magnified id={id}>
-      <StageGroup
-        subject={{ kind: 'machine', key: id }}
-        aria-label={`Machine ${id}, API load balancer, ${machine.power}${health ? `, ${health}` : ''}`}
-        data-testid="machine"
-        data-name={id}
-        data-role="load-balancer"
-        data-power={machine.power}
-        data-physical={view.physical}
-        data-ready=""
-        className="entrance"
-        title={`${id} sends each request to an API server that passes its health check.`}
-      >
-        <div className="machine-head fitting">
-          <b className="machine-name">API load balancer</b>
-          <PowerBadge view={view} />
-          {health && (
-            <span className={`text-xs ${isDegraded ? 'font-semibold text-amber' : 'text-muted'}`}>
-              {health}
-            </span>
-          )}
-        </div>
-        <PowerButton machine={machine} />
-      </StageGroup>
-    </Magnified>
+    <StageGroup
+      subject={{ kind: 'machine', key: id }}
+      aria-label={`Machine ${id}, API load balancer, ${machine.power}${health ? `, ${health}` : ''}`}
+      data-testid="machine"
+      data-name={id}
+      data-role="load-balancer"
+      data-power={machine.power}
+      data-physical={view.physical}
+      data-ready=""
+      className="entrance"
+      title={`${id} sends each request to an API server that passes its health check.`}
+    >
+      <div className="machine-head fitting">
+        <b className="machine-name">API load balancer</b>
+        <PowerBadge view={view} />
+        {health && (
+          <span className={`text-xs ${isDegraded ? 'font-semibold text-amber' : 'text-muted'}`}>
+            {health}
+          </span>
+        )}
+      </div>
+      <PowerButton machine={machine} />
+    </StageGroup>
   )
 })

@@ -12,7 +12,6 @@ import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
 import { Card } from './card'
-import { Magnified } from './magnified'
 
 /** The cards of the traffic plane that are outside the cluster: Visitors and cloud load balancers. */
 export default function EntryCards() {
@@ -24,31 +23,27 @@ export default function EntryCards() {
   if (isOverview) return visitors && <OverviewVisitors rect={visitors} />
   return (
     <ViewportPortal>
-      <Card rect={visitors}>
-        <Magnified rect={visitors}>
-          <VisitorsCard />
-        </Magnified>
+      <Card rect={visitors} isMagnified>
+        <VisitorsCard />
       </Card>
       {balancers.map(({ name, ip, service, targets }) => {
         const rect = trafficCards.get(balancerKey(service))
         const healthy = `${targets.filter(({ isHealthy }) => isHealthy).length} of ${targets.length} nodes`
         return (
-          <Card key={name} rect={rect}>
-            <Magnified rect={rect}>
-              <StageButton
-                id={balancerKey(service)}
-                className="service-pill gate-pill"
-                title={`Cloud load balancer ${ip} for Service ${service}. ${healthy} pass its health check.`}
-                onClick={() => select(page, providerSubject)}
-                data-testid="cloud-balancer"
-              >
-                <Cloud size={14} aria-hidden />
-                <span className="pill-words">
-                  <span>Load balancer</span>
-                  <span className="text-xs text-muted">{tiers ? ip : healthy}</span>
-                </span>
-              </StageButton>
-            </Magnified>
+          <Card key={name} rect={rect} isMagnified>
+            <StageButton
+              id={balancerKey(service)}
+              className="service-pill gate-pill"
+              title={`Cloud load balancer ${ip} for Service ${service}. ${healthy} pass its health check.`}
+              onClick={() => select(page, providerSubject)}
+              data-testid="cloud-balancer"
+            >
+              <Cloud size={14} aria-hidden />
+              <span className="pill-words">
+                <span>Load balancer</span>
+                <span className="text-xs text-muted">{tiers ? ip : healthy}</span>
+              </span>
+            </StageButton>
           </Card>
         )
       })}

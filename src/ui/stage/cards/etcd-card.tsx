@@ -9,7 +9,6 @@ import { StageGroup } from '../stage-item'
 import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
 import { EtcdRole, EtcdTerm, SlowDiskBadge } from './etcd-role'
-import { Magnified } from './magnified'
 import { PowerButton } from './power-button'
 
 /** The card of a dedicated etcd machine (external etcd topology). */
@@ -34,34 +33,32 @@ export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) 
     </ComponentChip>
   )
   return (
-    <Magnified id={id}>
-      <StageGroup
-        subject={{ kind: 'machine', key: id }}
-        aria-label={`Machine ${id}, ${view.sentence} etcd: ${role}`}
-        data-testid="machine"
-        data-name={id}
-        data-role="etcd"
-        data-power={machine.power}
-        data-physical={view.physical}
-        data-ready=""
-        data-etcd-role={role}
-        data-etcd-term={etcd?.term ?? ''}
-        data-room={cardWidthClass(layout, id)}
-        className={slots ? 'machine-card' : 'entrance'}
-        title={view.sentence}
-      >
-        <div className="machine-head fitting">
-          <b className="machine-name">
-            <bdi>{id}</bdi>
-          </b>
-          {!slots && chip}
-          <PowerBadge view={view} />
-          <SlowDiskBadge machine={machine} />
-          {member && <EtcdTerm etcd={member} />}
-        </div>
-        <PowerButton machine={machine} />
-        {slots?.has('etcd') && <div className="components">{chip}</div>}
-      </StageGroup>
-    </Magnified>
+    <StageGroup
+      subject={{ kind: 'machine', key: id }}
+      aria-label={`Machine ${id}, ${view.sentence} etcd: ${role}`}
+      data-testid="machine"
+      data-name={id}
+      data-role="etcd"
+      data-power={machine.power}
+      data-physical={view.physical}
+      data-ready=""
+      data-etcd-role={role}
+      data-etcd-term={etcd?.term ?? ''}
+      data-room={cardWidthClass(layout, id)}
+      className={slots ? 'machine-card' : 'entrance'}
+      title={view.sentence}
+    >
+      <div className="machine-head fitting">
+        <b className="machine-name">
+          <bdi>{id}</bdi>
+        </b>
+        {!slots && chip}
+        <PowerBadge view={view} />
+        <SlowDiskBadge machine={machine} />
+        {member && <EtcdTerm etcd={member} />}
+      </div>
+      <PowerButton machine={machine} />
+      {slots?.has('etcd') && <div className="components">{chip}</div>}
+    </StageGroup>
   )
 })

@@ -7,15 +7,12 @@ import { deriveAsIs } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { subjectOfPath } from '../../session/object-path'
 import { useSession } from '../../session/owners/contexts'
-import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
-import { Magnified } from './magnified'
 
 /** The card of an Ingress or Gateway. Shows its first host, or that it has no address yet. */
 export const GateCard = memo(function GateCard({ path }: { readonly path: string }) {
   const views = viewsOf(useSession())
-  const rect = useStageContext().layout.services.get(path)
   const isDetailed = useZoomLevel() === 'detail'
   const source = useMemo(
     () => deriveAsIs([views.gates], () => views.gates.get().get(path)),
@@ -28,39 +25,37 @@ export const GateCard = memo(function GateCard({ path }: { readonly path: string
   const backendNames =
     backends.map(({ service }) => splitKey(service).name).join(', ') || 'no Service'
   return (
-    <Magnified rect={rect}>
-      <StageItem
-        subject={subjectOfPath(path)}
-        aria-description={`${kind} ${name}, ${address || 'no address'}, leads to ${backendNames}`}
-        title={`${kind} ${namespace}/${name}: ${address || 'no address'} → ${backendNames}`}
-        data-testid="gate"
-        data-kind={kind}
-        data-object={`${kind}/${name}`}
-        data-name={name}
-        data-state={address ? 'open' : 'closed'}
-        className="service-pill gate-pill"
-      >
-        <KindIcon kind={kind} />
-        {isDetailed ? (
-          <div className="service-detail">
-            <div className="truncate">
-              <b>{name}</b> <span className="text-muted">{kind}</span>
-            </div>
-            <div className="truncate text-muted">
-              {address || 'no address'} → {backendNames}
-            </div>
+    <StageItem
+      subject={subjectOfPath(path)}
+      aria-description={`${kind} ${name}, ${address || 'no address'}, leads to ${backendNames}`}
+      title={`${kind} ${namespace}/${name}: ${address || 'no address'} → ${backendNames}`}
+      data-testid="gate"
+      data-kind={kind}
+      data-object={`${kind}/${name}`}
+      data-name={name}
+      data-state={address ? 'open' : 'closed'}
+      className="service-pill gate-pill"
+    >
+      <KindIcon kind={kind} />
+      {isDetailed ? (
+        <div className="service-detail">
+          <div className="truncate">
+            <b>{name}</b> <span className="text-muted">{kind}</span>
           </div>
-        ) : (
-          <span className="pill-words">
-            <span>
-              {kind} <b>{name}</b>
-            </span>{' '}
-            <span className={`text-xs ${address ? 'text-muted' : 'text-amber'}`}>
-              {address ? host : 'no address'}
-            </span>
+          <div className="truncate text-muted">
+            {address || 'no address'} → {backendNames}
+          </div>
+        </div>
+      ) : (
+        <span className="pill-words">
+          <span>
+            {kind} <b>{name}</b>
+          </span>{' '}
+          <span className={`text-xs ${address ? 'text-muted' : 'text-amber'}`}>
+            {address ? host : 'no address'}
           </span>
-        )}
-      </StageItem>
-    </Magnified>
+        </span>
+      )}
+    </StageItem>
   )
 })

@@ -17,22 +17,13 @@ import { StageGroup } from '../stage-item'
 import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
 import { EtcdRole, EtcdTerm, SlowDiskBadge } from './etcd-role'
-import { Magnified } from './magnified'
 import { OffBadge } from './off-badge'
 import { PowerButton } from './power-button'
 
 /** The card of a master. Shows its power state and the four control plane components. */
 export const MasterCard = memo(function MasterCard({ id }: { readonly id: string }) {
   const facts = useMachine(id)
-  return (
-    <>
-      {facts && (
-        <Magnified id={facts.machine.id}>
-          <MasterCardContent facts={facts} />
-        </Magnified>
-      )}
-    </>
-  )
+  return facts ? <MasterCardContent facts={facts} /> : null
 })
 
 function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {

@@ -4,9 +4,7 @@ import { Cloud, CloudAlert, CloudOff } from 'lucide-react'
 import { memo } from 'react'
 import { providerSubject, providerView } from '../../kinds/provider'
 import { useProvider } from '../../marks/provider-hooks'
-import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
-import { Magnified } from './magnified'
 
 const ICONS = { green: Cloud, amber: CloudAlert, red: CloudOff } as const
 
@@ -16,30 +14,27 @@ const ICONS = { green: Cloud, amber: CloudAlert, red: CloudOff } as const
  */
 export const ProviderCard = memo(function ProviderCard() {
   const provider = useProvider()
-  const { layout } = useStageContext()
   if (!provider) return null
   const { tone, word, sentence, price, counts } = providerView(provider)
   const Icon = ICONS[tone]
   const isWorking = provider.api === 'ok'
   return (
-    <Magnified rect={layout.provider}>
-      <StageItem
-        subject={providerSubject}
-        aria-description={`Cloud provider, API ${word}, ${counts}, ${price}`}
-        title={`${counts}, ${price}. ${sentence}`}
-        data-testid="provider"
-        data-api={provider.api}
-        className="entrance provider"
-      >
-        <Icon size={15} aria-hidden className={`text-${tone}`} />
-        <span className="provider-name font-semibold">cloud</span>
-        <span className="provider-counts text-xs text-muted">{counts}</span>
-        {isWorking ? (
-          <span className="ml-auto text-xs text-muted tabular-nums">{price}</span>
-        ) : (
-          <span className={`chip ml-auto tone-${tone}`}>{word}</span>
-        )}
-      </StageItem>
-    </Magnified>
+    <StageItem
+      subject={providerSubject}
+      aria-description={`Cloud provider, API ${word}, ${counts}, ${price}`}
+      title={`${counts}, ${price}. ${sentence}`}
+      data-testid="provider"
+      data-api={provider.api}
+      className="entrance provider"
+    >
+      <Icon size={15} aria-hidden className={`text-${tone}`} />
+      <span className="provider-name font-semibold">cloud</span>
+      <span className="provider-counts text-xs text-muted">{counts}</span>
+      {isWorking ? (
+        <span className="ml-auto text-xs text-muted tabular-nums">{price}</span>
+      ) : (
+        <span className={`chip ml-auto tone-${tone}`}>{word}</span>
+      )}
+    </StageItem>
   )
 })

@@ -24,7 +24,6 @@ import { hidesExplanations, useSpoilers } from '../../session/spoilers'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
-import { Magnified } from './magnified'
 
 /** The size of a card's text, and the width of its icon and padding. They must match service.css. */
 const PILL_TEXT_SIZE = 13
@@ -62,42 +61,40 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const showsAddress = layout.tiers && service.spec?.type === 'LoadBalancer'
   const address = showsAddress ? (balancerAddresses(service)[0] ?? '<pending>') : ports
   return (
-    <Magnified rect={rect}>
-      <StageItem
-        subject={{ kind: 'service', key }}
-        aria-description={`Service ${name}, ${ports}, ${text}`}
-        data-testid="service"
-        data-object={`Service/${name}`}
-        data-hue={hue}
-        data-name={name}
-        data-namespace={namespace}
-        data-endpoints={ready}
-        data-state={gap ? 'unknown' : ready > 0 ? 'ready' : 'empty'}
-        data-dim={!matchesFilter || undefined}
-        className="service-pill"
-        title={`${namespace}/${name} ${service.spec?.clusterIP ?? ''}`}
-      >
-        <KindIcon kind="Service" />
-        {detailed ? (
-          <ServiceDetail service={service} text={text} />
-        ) : (
+    <StageItem
+      subject={{ kind: 'service', key }}
+      aria-description={`Service ${name}, ${ports}, ${text}`}
+      data-testid="service"
+      data-object={`Service/${name}`}
+      data-hue={hue}
+      data-name={name}
+      data-namespace={namespace}
+      data-endpoints={ready}
+      data-state={gap ? 'unknown' : ready > 0 ? 'ready' : 'empty'}
+      data-dim={!matchesFilter || undefined}
+      className="service-pill"
+      title={`${namespace}/${name} ${service.spec?.clusterIP ?? ''}`}
+    >
+      <KindIcon kind="Service" />
+      {detailed ? (
+        <ServiceDetail service={service} text={text} />
+      ) : (
+        <span className="pill-words">
           <span className="pill-words">
-            <span className="pill-words">
-              <span>
-                {hasRoomForKind && 'Service '}
-                <b>{name}</b>
-              </span>{' '}
-              <span className="font-mono text-xs text-muted">{address}</span>
+            <span>
+              {hasRoomForKind && 'Service '}
+              <b>{name}</b>
             </span>{' '}
-            {unmatched ? (
-              <span className="pill-problem text-xs">{unmatched}</span>
-            ) : (
-              <span className="text-xs text-muted">{text}</span>
-            )}
-          </span>
-        )}
-      </StageItem>
-    </Magnified>
+            <span className="font-mono text-xs text-muted">{address}</span>
+          </span>{' '}
+          {unmatched ? (
+            <span className="pill-problem text-xs">{unmatched}</span>
+          ) : (
+            <span className="text-xs text-muted">{text}</span>
+          )}
+        </span>
+      )}
+    </StageItem>
   )
 })
 

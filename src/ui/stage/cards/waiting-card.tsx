@@ -13,7 +13,6 @@ import { waitingLabelWidth } from '../layout/cell-grid'
 import type { StageLayout } from '../layout/stage-layout'
 import { WAITING } from '../pods/pod-index'
 import { useCells, useStageContext } from '../stage-context'
-import { Magnified } from './magnified'
 
 /**
  * The waiting area, which holds unscheduled pods. Shows why one of them is pending, and whether
@@ -30,33 +29,31 @@ export const WaitingCard = memo(function WaitingCard() {
   const room = layout.waiting.width / layout.magnification - start
   const showsReason = layout.hasWaitingReason || room >= REASON_WIDTH_MIN
   return (
-    <Magnified rect={layout.waiting}>
-      <div
-        className="waiting"
-        data-testid="waiting"
-        data-count={waiting.length}
-        data-state={hasPending ? 'waiting' : 'empty'}
-        style={hasPending && !showsReason ? { maxWidth: start } : undefined}
-      >
-        {hasPending ? (
-          <span className={waitingLabelWidth(layout) > 0 ? 'waiting-label' : 'sr-only'}>
-            <Hourglass size={14} aria-hidden />
-            {waiting.length} pending
+    <div
+      className="waiting"
+      data-testid="waiting"
+      data-count={waiting.length}
+      data-state={hasPending ? 'waiting' : 'empty'}
+      style={hasPending && !showsReason ? { maxWidth: start } : undefined}
+    >
+      {hasPending ? (
+        <span className={waitingLabelWidth(layout) > 0 ? 'waiting-label' : 'sr-only'}>
+          <Hourglass size={14} aria-hidden />
+          {waiting.length} pending
+        </span>
+      ) : (
+        emptyText && (
+          <span className="waiting-label bg-stage" style={emptyTextStyle(layout, emptyText)}>
+            {emptyText}
           </span>
-        ) : (
-          emptyText && (
-            <span className="waiting-label bg-stage" style={emptyTextStyle(layout, emptyText)}>
-              {emptyText}
-            </span>
-          )
-        )}
-        {hasPending && showsReason && (
-          <Explanation>
-            <Reason start={start} />
-          </Explanation>
-        )}
-      </div>
-    </Magnified>
+        )
+      )}
+      {hasPending && showsReason && (
+        <Explanation>
+          <Reason start={start} />
+        </Explanation>
+      )}
+    </div>
   )
 })
 

@@ -14,7 +14,6 @@ import { usePage, useSession } from '../../session/owners/contexts'
 import { hidesExplanations, spoilersOf, spoilersStore, useSpoilers } from '../../session/spoilers'
 import { openMenu, useUi } from '../../session/ui-state'
 import { Card } from '../cards/card'
-import { Magnified } from '../cards/magnified'
 import type { MountedParts } from '../cards/mounted-parts'
 import type { PlacedDisk } from '../layout/disk-row'
 import { StageButton, StageItem } from '../stage-item'
@@ -30,21 +29,17 @@ export function DiskCards({ mounted }: { readonly mounted: MountedParts }) {
   // A stable order keeps each element in place, so that a disk slides to its next worker.
   const cards = [...usePlacedDisks()].sort(([a], [b]) => (a < b ? -1 : 1))
   return cards.map(([id, card]) => {
-    if (!mounted.has(card.worker ?? 'workloads')) return null
-    const content = card.button ? (
-      <MoreDisks card={card} id={card.button} />
-    ) : (
-      <DiskCard disk={card.disks[0]!} isBelowWorker={card.worker !== undefined} />
-    )
+    if (card.worker && !mounted.has(card.worker)) return null
+    const isFlat = card.worker && card.rect.height < TWO_LINES
     return (
-      <Card key={id} rect={card.rect}>
-        {card.worker ? (
-          <div className="h-full" data-flat={card.rect.height < TWO_LINES || undefined}>
-            {content}
-          </div>
-        ) : (
-          <Magnified rect={card.rect}>{content}</Magnified>
-        )}
+      <Card key={id} rect={card.rect} isMagnified={!card.worker}>
+        <div className="h-full" data-flat={isFlat || undefined}>
+          {card.button ? (
+            <MoreDisks card={card} id={card.button} />
+          ) : (
+            <DiskCard disk={card.disks[0]!} isBelowWorker={card.worker !== undefined} />
+          )}
+        </div>
       </Card>
     )
   })

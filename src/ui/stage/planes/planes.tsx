@@ -4,7 +4,6 @@ import type { Rect } from '../../base/rect'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
 import { Card } from '../cards/card'
-import { Magnified } from '../cards/magnified'
 import { useStageContext } from '../stage-context'
 import { type PlaneLabel, planeLabelsOf, trafficLabelRect } from './plane-labels'
 
@@ -36,16 +35,14 @@ function Plane({ id, label: { name, note, isDown }, labelRect }: Props) {
       <Card rect={layout[id]}>
         <div className="plane" />
       </Card>
-      <Card rect={labelRect}>
-        <Magnified rect={labelRect}>
-          <p className={`plane-label ${hasTwoLines ? 'flex flex-col justify-center' : 'fitting'}`}>
-            <b>
-              {isDown && <OctagonX size={14} aria-hidden />}
-              {name}
-            </b>
-            <span>{note}</span>
-          </p>
-        </Magnified>
+      <Card rect={labelRect} isMagnified>
+        <p className={`plane-label ${hasTwoLines ? 'flex flex-col justify-center' : 'fitting'}`}>
+          <b>
+            {isDown && <OctagonX size={14} aria-hidden />}
+            {name}
+          </b>
+          <span>{note}</span>
+        </p>
       </Card>
     </div>
   )

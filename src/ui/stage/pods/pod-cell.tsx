@@ -1,6 +1,6 @@
 import './pod-cell.css'
 import '../load/load.css'
-import { type CSSProperties, memo } from 'react'
+import { memo } from 'react'
 import type { LabTimer } from '../../kinds/kind'
 import { isHighUse, leadingUse, podUseOf, type ResourceUse } from '../../kinds/load/usage'
 import { podToneClass } from '../../marks/pod-icon'
@@ -9,6 +9,7 @@ import { useAll } from '../../session/hooks'
 import type { Sample } from '../../session/metrics-query'
 import { useSession } from '../../session/owners/contexts'
 import type { Subject } from '../../session/subject'
+import { placedAt } from '../cards/card'
 import { usageTitle } from '../load/pod-usage'
 import { usePodRate } from '../requests/pod-rate'
 import { StageItem } from '../stage-item'
@@ -60,7 +61,7 @@ export const PodCell = memo(function PodCell({ cell, detail, timer, sample }: Pr
       data-dim={!matchesFilter || undefined}
       data-truth={mismatch}
       className={`pod-cell ${podToneClass(view.state)}`}
-      style={cellStyle(cell)}
+      style={placedAt(cell.rect, cell.scale)}
     >
       {detail > 1 ? (
         <Detail maxFactor={detail} available={cell.rect} lines={podDetailLines(entry)}>
@@ -87,15 +88,6 @@ function PodUsageBar({ owner, use }: { readonly owner: string; readonly use: Res
     ({ metadata, spec }) => `${metadata.namespace}/${spec?.scaleTargetRef.name}` === owner,
   )
   return isAutoscaled || isHighUse(use) ? <UsageBar use={use} /> : null
-}
-
-export function cellStyle({ rect, scale }: Cell): CSSProperties {
-  const scaling = scale === 1 ? '' : ` scale(${scale})`
-  return {
-    width: rect.width / scale,
-    height: rect.height / scale,
-    transform: `translate(${rect.x}px, ${rect.y}px)${scaling}`,
-  }
 }
 
 function sameProps(a: Props, b: Props): boolean {

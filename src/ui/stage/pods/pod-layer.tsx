@@ -2,7 +2,8 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Rect } from '../../base/rect'
 import { useTimers } from '../../marks/timer-hooks'
 import { usePodSamples } from '../../session/metrics'
-import { type MountedParts, podsPartId } from '../cards/mounted-parts'
+import { placedAt } from '../cards/card'
+import type { MountedParts } from '../cards/mounted-parts'
 import { StackCell } from '../stacks/stack-cell'
 import { useCells } from '../stage-context'
 import type { Cell, Cells } from './cell-allocator'
@@ -33,13 +34,8 @@ export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
   const timers = useTimers()
   return (
     <div className="pod-layer" data-animated={isAnimated}>
-      {ghosts.map(({ id, rect: { x, y, width, height } }) => (
-        <div
-          key={id}
-          className="pod-ghost"
-          aria-hidden
-          style={{ transform: `translate(${x}px, ${y}px)`, width, height }}
-        />
+      {ghosts.map(({ id, rect }) => (
+        <div key={id} className="pod-ghost" aria-hidden style={placedAt(rect)} />
       ))}
       {visible.map(({ cell, detail }) =>
         cell.name === undefined ? (
@@ -65,7 +61,7 @@ export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
 function visibleCells({ locations }: Cells, mounted: MountedParts): readonly VisibleCell[] {
   return [...locations]
     .flatMap(([location, { cells }]) => {
-      const detail = location === WAITING ? 1 : mounted.get(podsPartId(location))
+      const detail = location === WAITING ? 1 : mounted.get(location)
       return detail === undefined ? [] : cells.map((cell) => ({ cell, detail }))
     })
     .sort((a, b) => (a.cell.id < b.cell.id ? -1 : 1))

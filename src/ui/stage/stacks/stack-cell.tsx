@@ -3,8 +3,8 @@ import { memo } from 'react'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { availableNameWidth, CELL_METRICS, PodName, textWidth } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
+import { placedAt } from '../cards/card'
 import type { Cell } from '../pods/cell-allocator'
-import { cellStyle } from '../pods/pod-cell'
 import { StageButton } from '../stage-item'
 import { countPodsByState, formatStateCounts, type StateCount } from './stack-counts'
 import { StackDetail } from './stack-detail'
@@ -48,7 +48,7 @@ export const StackCell = memo(function StackCell({ cell, detail }: Props) {
       data-detail={detail > 1 || undefined}
       data-dim={!pods.some(({ matchesFilter }) => matchesFilter) || undefined}
       className={`pod-cell pod-stack ${podToneClass(worst)}`}
-      style={cellStyle(cell)}
+      style={placedAt(cell.rect, cell.scale)}
     >
       {detail > 1 ? (
         <StackDetail cell={cell} counts={counts} maxFactor={detail} />

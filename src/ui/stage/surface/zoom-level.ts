@@ -76,6 +76,6 @@ export function useDetailFactor(): number {
   return useSettledZoom(({ zoom }) => detailFactorOf(zoom, typeScale(page)))
 }
 
-export function detailFactorOf(zoom: number, typeScale: number): number {
+function detailFactorOf(zoom: number, typeScale: number): number {
   return zoom < detailFrom(typeScale) ? 1 : 2 ** (Math.floor(Math.log2(zoom) * 2) / 2)
 }

@@ -9,7 +9,7 @@ import { shareStructure } from '../../session/structural-sharing'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
 import { useUi } from '../../session/ui-state'
-import { type MountedParts, podsPartId } from '../cards/mounted-parts'
+import type { MountedParts } from '../cards/mounted-parts'
 import { roundedPath } from '../layout/polyline'
 import type { StageLayout } from '../layout/stage-layout'
 import { MOVING_PODS_MAX } from '../pods/pod-index'
@@ -43,7 +43,7 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
   ).split(' ')
   const hidesTrace = useSpoilers(hidesExplanations)
   const isTracing = useValue(tracedLegs(session)).length > 0 && !hidesTrace
-  const isInView = (machine: string) => mounted.has(podsPartId(machine))
+  const isInView = (machine: string) => mounted.has(machine)
   // Working wires are drawn last, so that a shared trunk is red only where none of them runs.
   const layerOf = ({ edge, kind, isReady, isOff }: TrafficWire) =>
     failing.includes(edge.id) ? 1 : isReady && !isOff && kind !== 'call' ? 2 : 0

@@ -11,7 +11,6 @@ import { useValue } from '../../session/hooks'
 import { usePage } from '../../session/owners/contexts'
 import { openMenu } from '../../session/ui-state'
 import { Card } from '../cards/card'
-import { Magnified } from '../cards/magnified'
 import { ARROW_WIDTH, MORE_BUTTON } from '../layout/workload-row'
 import { useStageContext } from '../stage-context'
 import { StageButton, StageItem } from '../stage-item'
@@ -35,25 +34,23 @@ export const WorkloadChips = memo(function WorkloadChips() {
           const place = placeOf(chip)
           return (
             place && (
-              <Card key={subjectId(chip.subject)} rect={place.rect}>
-                <Magnified rect={place.rect}>
-                  {place.hasArrow && <Arrow />}
-                  {chip.autoscalerKey ? (
-                    <Suspense>
-                      <AutoscalerChip
-                        subject={chip.subject}
-                        autoscalerKey={chip.autoscalerKey}
-                        isBrief={place.isBrief}
-                      />
-                    </Suspense>
-                  ) : (
-                    <WorkloadChip
-                      chip={chip}
+              <Card key={subjectId(chip.subject)} rect={place.rect} isMagnified>
+                {place.hasArrow && <Arrow />}
+                {chip.autoscalerKey ? (
+                  <Suspense>
+                    <AutoscalerChip
+                      subject={chip.subject}
+                      autoscalerKey={chip.autoscalerKey}
                       isBrief={place.isBrief}
-                      rootText={chip === root ? textOfRoot : undefined}
                     />
-                  )}
-                </Magnified>
+                  </Suspense>
+                ) : (
+                  <WorkloadChip
+                    chip={chip}
+                    isBrief={place.isBrief}
+                    rootText={chip === root ? textOfRoot : undefined}
+                  />
+                )}
               </Card>
             )
           )
@@ -128,28 +125,26 @@ function MoreButton({ chains, rect }: { readonly chains: readonly Chain[]; reado
   const page = usePage()
   const choices = chains.map(({ root }) => ({ subject: root.subject, label: labelOf(root) }))
   return (
-    <Card rect={rect}>
-      <Magnified rect={rect}>
-        <StageButton
-          id={MORE_BUTTON}
-          className="workload nopan"
-          aria-haspopup="menu"
-          aria-label={`${chains.length} more`}
-          title="Show the other objects"
-          data-testid="more-deployments"
-          onClick={({ currentTarget }) => {
-            const { left, bottom } = currentTarget.getBoundingClientRect()
-            openMenu(page, {
-              choices: choices.toReversed(),
-              x: left,
-              y: bottom,
-              opener: currentTarget,
-            })
-          }}
-        >
-          +{chains.length}
-        </StageButton>
-      </Magnified>
+    <Card rect={rect} isMagnified>
+      <StageButton
+        id={MORE_BUTTON}
+        className="workload nopan"
+        aria-haspopup="menu"
+        aria-label={`${chains.length} more`}
+        title="Show the other objects"
+        data-testid="more-deployments"
+        onClick={({ currentTarget }) => {
+          const { left, bottom } = currentTarget.getBoundingClientRect()
+          openMenu(page, {
+            choices: choices.toReversed(),
+            x: left,
+            y: bottom,
+            opener: currentTarget,
+          })
+        }}
+      >
+        +{chains.length}
+      </StageButton>
     </Card>
   )
 }
