@@ -5,8 +5,8 @@ import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
-import { placedAt } from './cards/card'
 import { useStageContext } from './stage-context'
+import { placedAt } from './surface/placement'
 
 /** Draws one labeled lane per zone, behind that zone's workers. */
 export function Lanes() {

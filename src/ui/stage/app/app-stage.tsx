@@ -12,6 +12,7 @@ import { usePage, useSession } from '../../session/owners/contexts'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
 import { useTypeScale } from '../../session/view/presenter-mode'
+import { positionOf } from '../surface/placement'
 import { Surface, SurfaceFrame } from '../surface/surface'
 import type { FrameSize } from '../surface/surface-geometry'
 import { appFlow } from './app-flow'
@@ -75,10 +76,7 @@ function App({ frameSize }: { readonly frameSize: FrameSize }) {
       overlay={map.cards.length === 0 ? <EmptyState hasFocus={hasFocus} /> : <Notes map={map} />}
     >
       {shelf && (
-        <p
-          className="app-shelf"
-          style={{ left: shelf.x, top: shelf.y, width: shelf.width, height: shelf.height }}
-        >
+        <p className="app-shelf" style={positionOf(shelf)}>
           Other objects
         </p>
       )}

@@ -23,6 +23,7 @@ import { podAttributes, podTitle } from '../pods/pod-label'
 import { PodRow } from '../pods/pod-row'
 import { usePodRate } from '../requests/pod-rate'
 import { StageItem } from '../stage-item'
+import { positionOf } from '../surface/placement'
 import type { ObjectCard } from './app-map'
 import { CardTitle, useLiveObject, useNodeHue } from './card-parts'
 import type { Size } from './layout/map'
@@ -62,21 +63,18 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
       {items.length === 0 && slot.height > HEADER_HEIGHT && (
         <p className="app-detail px-2.5">{emptyText.filter(Boolean).join(' · ')}</p>
       )}
-      {items.map((item) => {
-        const { x: left, y: top, width, height } = item.rect
-        return (
-          <div
-            key={keyOfItem(item)}
-            className="app-item"
-            data-old={(item.type === 'pod' && oldPods.has(item.key)) || undefined}
-            style={{ left, top, width, height }}
-          >
-            {item.type === 'owner' && <OwnerRow {...item} />}
-            {item.type === 'rest' && <span title={`${item.count} more pods`}>+{item.count}</span>}
-            {item.type === 'pod' && <AppPod podKey={item.key} width={width} hue={hue} />}
-          </div>
-        )
-      })}
+      {items.map((item) => (
+        <div
+          key={keyOfItem(item)}
+          className="app-item"
+          data-old={(item.type === 'pod' && oldPods.has(item.key)) || undefined}
+          style={positionOf(item.rect)}
+        >
+          {item.type === 'owner' && <OwnerRow {...item} />}
+          {item.type === 'rest' && <span title={`${item.count} more pods`}>+{item.count}</span>}
+          {item.type === 'pod' && <AppPod podKey={item.key} width={item.rect.width} hue={hue} />}
+        </div>
+      ))}
     </WorkloadFrame>
   )
 }

@@ -1,13 +1,8 @@
 import './cards.css'
-import type { CSSProperties, ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import type { Rect } from '../../base/rect'
 import { useStageContext } from '../stage-context'
-
-/** Returns the style that places an element on a rectangle, with its content enlarged by `scale`. */
-export function placedAt({ x, y, width, height }: Rect, scale = 1): CSSProperties {
-  const transform = `translate(${x}px, ${y}px) scale(${scale})`
-  return { transform, width: width / scale, height: height / scale }
-}
+import { placedAt } from '../surface/placement'
 
 interface Props {
   readonly rect: Rect | undefined

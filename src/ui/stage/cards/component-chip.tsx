@@ -14,6 +14,7 @@ import { hidesExplanations, spoilersOf, useSpoilers } from '../../session/spoile
 import { tierOf, WORDED_WIDTH } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
+import { positionOf } from '../surface/placement'
 
 interface Props {
   readonly machine: string
@@ -44,7 +45,7 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
     <StageItem
       subject={componentSubject(machine, id)}
       className="component"
-      style={rect && { left: rect.x, top: rect.y, width: rect.width, height: rect.height }}
+      style={rect && positionOf(rect)}
       aria-description={`${label} on ${machine}. ${sentence}`}
       title={isHidden ? sentence : `${job}\n${sentence}`}
       data-testid="component"

@@ -1,12 +1,13 @@
 // Mounts the cards of a large cluster one per frame, and only near the viewport, so that no frame
 // takes long.
-import { type ReactFlowState, useStoreApi } from '@xyflow/react'
+import { useStoreApi } from '@xyflow/react'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { centre, distance, overlaps, type Rect } from '../../base/rect'
 import { usePage } from '../../session/owners/contexts'
 import { runStore } from '../../session/owners/stores'
 import { type StageContextValue, useStageContext } from '../stage-context'
 import type { StageModel } from '../stage-model'
+import { visibleRect } from '../surface/viewport'
 import { useDetailFactor } from '../surface/zoom-level'
 
 /**
@@ -122,8 +123,6 @@ function useIncrementalMount(parts: readonly Part[] | undefined) {
   return { mounted, complete }
 }
 
-type FlowViewport = Pick<ReactFlowState, 'transform' | 'width' | 'height'>
-
 /**
  * Drops the parts that are far from the viewport, and adds or updates the one nearest to its center.
  * Undefined if nothing is left to do.
@@ -143,11 +142,6 @@ function nextMountedParts(
     .sort((a, b) => offCenter(a) - offCenter(b))
   if (nearest) return next.set(nearest.id, nearest.detail)
   return next.size < mounted.size ? next : undefined
-}
-
-/** Returns the visible part of the stage, in stage pixels. */
-function visibleRect({ transform: [x, y, zoom], width, height }: FlowViewport): Rect {
-  return { x: -x / zoom, y: -y / zoom, width: width / zoom, height: height / zoom }
 }
 
 /**

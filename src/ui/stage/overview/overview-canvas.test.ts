@@ -75,6 +75,12 @@ it('repaints the load balancer when it starts serving, and never as a regular ma
       getContext = () => canvas().canvas.getContext('2d')
     },
   )
+  vi.stubGlobal(
+    'Path2D',
+    class {
+      addPath() {}
+    },
+  )
   const fake = canvas()
   const overview = new OverviewCanvas(fake.canvas)
   const view = { x: 0, y: 0, zoom: 1, width: 900, height: 500 }

@@ -3,15 +3,8 @@ import type { Palette } from '../../session/view/palette'
 import { mountsAllCards } from '../cards/mounted-parts'
 import { canvasRatio } from '../picture/picture-state'
 import { OverviewCanvas } from './overview-canvas'
-import { type OverviewScene, overviewRect } from './overview-scene'
-import { type CanvasView, toScreen } from './paint-target'
-
-/** The ids of the items that are outlined on top of the overview canvas. */
-export interface Marks {
-  readonly selected?: string
-  readonly hovered?: string
-  readonly focused?: string
-}
+import type { OverviewScene } from './overview-scene'
+import type { CanvasView } from './paint-target'
 
 /**
  * How the overview is used: as the stage itself ('stage'), as a placeholder under cards that are
@@ -19,7 +12,11 @@ export interface Marks {
  */
 export type OverviewRole = 'stage' | 'ground' | 'nothing'
 
-type MarkName = keyof Marks
+export interface OverviewInput {
+  readonly scene: OverviewScene
+  readonly palette: Palette
+  readonly role: OverviewRole
+}
 
 /**
  * How far the canvas extends beyond each edge of the viewport, as a fraction of the viewport's
@@ -52,8 +49,6 @@ const PLACEHOLDER_CHECK_MS = 1000
 const PLACEHOLDER_MAX_AGE_MS = 4000
 /** The canvas is repainted rather than scaled up by more than this factor. */
 const STRETCH_MAX = 2.2
-/** The gap between an item and each kind of outline, in pixels. */
-const MARK_GAPS: { readonly [name in MarkName]: number } = { hovered: 1, selected: 2, focused: 4 }
 /**
  * Moves a canvas off screen instead of removing it, because showing a removed canvas again would
  * cost a frame.
@@ -70,52 +65,26 @@ const OFF_SCREEN = 'translate(-200%, 0)'
 export class OverviewRenderer {
   readonly #main = new OverviewCanvas(document.createElement('canvas'))
   readonly #placeholder = new OverviewCanvas(document.createElement('canvas'), true)
-  readonly #markElements = new Map<MarkName, HTMLElement>()
-  #scene: OverviewScene | undefined
-  #palette: Palette | undefined
+  #input: OverviewInput | undefined
   #view: CanvasView = { x: 0, y: 0, zoom: 1, width: 0, height: 0 }
-  #marks: Marks = {}
   #frame = 0
   #idleTimer: ReturnType<typeof setTimeout> | undefined
   #mainPaintedAt = 0
   #mainRatio = 0
   #placeholderPaintedAt = 0
   #moving = false
-  #role: OverviewRole = 'nothing'
   readonly #refreshTimer = setInterval(() => this.#refreshPlaceholder(), PLACEHOLDER_CHECK_MS)
 
   constructor(frame: HTMLElement) {
-    for (const { canvas } of [this.#placeholder, this.#main]) {
+    for (const { canvas } of [this.#main, this.#placeholder]) {
       canvas.ariaHidden = 'true'
       canvas.style.transform = OFF_SCREEN
-      frame.append(canvas)
-    }
-    for (const name of ['hovered', 'selected', 'focused'] as const) {
-      const mark = document.createElement('div')
-      mark.className = 'overview-mark'
-      mark.dataset.mark = name
-      frame.append(mark)
-      this.#markElements.set(name, mark)
+      frame.prepend(canvas)
     }
   }
 
-  set scene(scene: OverviewScene) {
-    this.#scene = scene
-    this.#schedule()
-  }
-
-  set palette(palette: Palette) {
-    this.#palette = palette
-    this.#schedule()
-  }
-
-  set role(role: OverviewRole) {
-    this.#role = role
-    this.#schedule()
-  }
-
-  set marks(marks: Marks) {
-    this.#marks = marks
+  set input(input: OverviewInput) {
+    this.#input = input
     this.#schedule()
   }
 
@@ -132,7 +101,6 @@ export class OverviewRenderer {
     clearTimeout(this.#idleTimer)
     clearInterval(this.#refreshTimer)
     for (const { canvas } of [this.#placeholder, this.#main]) canvas.remove()
-    for (const mark of this.#markElements.values()) mark.remove()
   }
 
   #onMove(): void {
@@ -153,33 +121,25 @@ export class OverviewRenderer {
   }
 
   #draw(): void {
-    const scene = this.#scene
-    const palette = this.#palette
-    const role = this.#role
-    if (!scene || !palette || this.#view.width === 0) return
-    if (role === 'stage') this.#updateMain(scene, palette)
-    if (role === 'ground' && !isCurrent(this.#placeholder, scene, palette)) this.#paintPlaceholder()
+    const input = this.#input
+    if (!input || this.#view.width === 0) return
+    const { role } = input
+    if (role === 'stage') this.#updateMain(input)
+    if (role === 'ground' && !isCurrent(this.#placeholder, input)) this.#paintPlaceholder(input)
     positionCanvas(this.#main, role === 'stage' ? this.#view : undefined)
     // Keep the placeholder positioned under the main canvas, so that the browser has it ready when
     // it is uncovered.
     positionCanvas(this.#placeholder, role === 'nothing' ? undefined : this.#view)
-    for (const [name, mark] of this.#markElements)
-      placeMark(mark, this.#rectOf(scene, name), MARK_GAPS[name])
   }
 
-  #rectOf(scene: OverviewScene, name: MarkName): Rect | undefined {
-    const id = this.#marks[name]
-    const rect = id === undefined ? undefined : overviewRect(scene, id)
-    return rect && toScreen(this.#view, rect)
-  }
-
-  #updateMain(scene: OverviewScene, palette: Palette): void {
+  #updateMain(input: OverviewInput): void {
+    const { scene, palette } = input
     const view = this.#view
     const overview = this.#main
     const painted = overview.view
     const usable =
       this.#mainRatio === canvasRatio(this.#main.canvas) &&
-      isCurrent(overview, scene, palette) &&
+      isCurrent(overview, input) &&
       covers(painted!, view, occupiedRect(scene, view)) &&
       view.zoom / painted!.zoom <= STRETCH_MAX
     if (usable && (painted!.zoom === view.zoom || this.#moving)) {
@@ -202,23 +162,22 @@ export class OverviewRenderer {
     this.#mainPaintedAt = performance.now()
   }
 
-  #paintPlaceholder(): void {
+  #paintPlaceholder({ scene, palette }: OverviewInput): void {
     const { width, height } = this.#view
-    const { layout } = this.#scene!
+    const { layout } = scene
     const zoom = Math.min(width / layout.width, height / layout.height)
     const view = { x: 0, y: 0, zoom, width, height }
-    this.#placeholder.paint(this.#scene!, this.#palette!, view, PLACEHOLDER_PIXEL_RATIO)
+    this.#placeholder.paint(scene, palette, view, PLACEHOLDER_PIXEL_RATIO)
     this.#placeholderPaintedAt = performance.now()
   }
 
   #refreshPlaceholder(): void {
-    const scene = this.#scene
-    const palette = this.#palette
-    const isIdle = this.#role !== 'ground' && !this.#moving && this.#view.width > 0
-    if (!isIdle || !scene || !palette || mountsAllCards(scene.model)) return
-    if (!isCurrent(this.#placeholder, scene, palette)) this.#paintPlaceholder()
+    const input = this.#input
+    const isIdle = input?.role !== 'ground' && !this.#moving && this.#view.width > 0
+    if (!isIdle || !input || mountsAllCards(input.scene.model)) return
+    if (!isCurrent(this.#placeholder, input)) this.#paintPlaceholder(input)
     else if (performance.now() - this.#placeholderPaintedAt > PLACEHOLDER_MAX_AGE_MS) {
-      this.#placeholder.update(scene)
+      this.#placeholder.update(input.scene)
       this.#placeholderPaintedAt = performance.now()
     }
   }
@@ -227,8 +186,8 @@ export class OverviewRenderer {
 /**
  * Returns whether the canvas was painted with the scene's current layout and the current palette.
  */
-function isCurrent(overview: OverviewCanvas, { layout }: OverviewScene, palette: Palette): boolean {
-  return overview.scene?.layout === layout && overview.palette === palette
+function isCurrent(overview: OverviewCanvas, { scene, palette }: OverviewInput): boolean {
+  return overview.scene?.layout === scene.layout && overview.palette === palette
 }
 
 /**
@@ -269,13 +228,4 @@ function covers(painted: CanvasView, view: CanvasView, part: Rect): boolean {
   const bottom = top + painted.height * stretch
   const inX = left <= part.x + 2 && right >= part.x + part.width - 2
   return inX && top <= part.y + 2 && bottom >= part.y + part.height - 2
-}
-
-function placeMark(mark: HTMLElement, rect: Rect | undefined, gap: number): void {
-  const hidden = rect === undefined
-  if (mark.hidden !== hidden) mark.hidden = hidden
-  if (!rect) return
-  mark.style.transform = `translate(${rect.x - gap}px, ${rect.y - gap}px)`
-  mark.style.width = `${rect.width + 2 * gap}px`
-  mark.style.height = `${rect.height + 2 * gap}px`
 }

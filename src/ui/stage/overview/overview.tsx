@@ -1,4 +1,4 @@
-import { useStoreApi } from '@xyflow/react'
+import { useReactFlow, useStoreApi, useViewport } from '@xyflow/react'
 import {
   type KeyboardEvent,
   type MouseEvent,
@@ -10,6 +10,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { inflate, type Point, type Rect } from '../../base/rect'
 import { usePage } from '../../session/owners/contexts'
 import type { Subject } from '../../session/subject'
 import { openMenu, useUi } from '../../session/ui-state'
@@ -19,9 +20,10 @@ import { selectByClick } from '../close-ups/double-click'
 import { podSubject } from '../pods/pod-cell'
 import { opensMenu } from '../stage-item'
 import type { PaintedStage } from '../surface/painted-stage'
+import { placedAt } from '../surface/placement'
 import { focusTarget, rovingStore, useRoving } from '../surface/roving-focus'
 import { subjectId } from '../surface/surface-geometry'
-import { type Marks, OverviewRenderer, type OverviewRole } from './overview-renderer'
+import { type OverviewInput, OverviewRenderer, type OverviewRole } from './overview-renderer'
 import {
   describeOverviewItem,
   type OverviewScene,
@@ -29,12 +31,12 @@ import {
   overviewRect,
   overviewRects,
 } from './overview-scene'
+import { toScreen } from './paint-target'
 import { useOverviewScene } from './use-overview-scene'
 
-interface Tooltip {
-  readonly x: number
-  readonly y: number
-  readonly text: string
+/** An item under the pointer, and the pointer's position on the overview. */
+interface Hovered extends Point {
+  readonly id: string
 }
 
 interface Props {
@@ -50,31 +52,21 @@ export default function Overview({ ref, role }: Props) {
   const page = usePage()
   const scene = useOverviewScene()
   const frame = useRef<HTMLDivElement>(null)
-  const [hovered, setHovered] = useState<string>()
+  const [hovered, setHovered] = useState<Hovered>()
   const has = (id: string) => overviewRect(scene, id) !== undefined
   const current = useRoving((state) => focusTarget(state, has))
   const { moveTo } = rovingStore(page.run).getState()
   const [focused, setFocused] = useState(false)
-  const [tooltip, setTooltip] = useState<Tooltip>()
   const selection = useUi((state) => state.selection)
   const selected = selection && subjectId(selection)
   const focusId = has(current) ? current : homeOf(scene)
   const isStage = role === 'stage'
-  const marks = isStage ? { hovered, selected, focused: focused ? focusId : undefined } : {}
-  const leave = useCallback(() => {
-    setHovered(undefined)
-    setTooltip(undefined)
-  }, [])
-  const getView = useOverviewRenderer(frame, scene, { ...marks, role }, leave)
-  const idAtPointer = (event: MouseEvent) => {
-    const box = frame.current?.getBoundingClientRect()
-    const { x, y, zoom } = getView()
-    if (!box) return undefined
-    return overviewIdAt(
-      scene,
-      (event.clientX - box.left - x) / zoom,
-      (event.clientY - box.top - y) / zoom,
-    )
+  const leave = useCallback(() => setHovered(undefined), [])
+  useOverviewRenderer(frame, { scene, role, palette: usePalette() }, leave)
+  const { screenToFlowPosition, flowToScreenPosition } = useReactFlow()
+  const idAtPointer = ({ clientX, clientY }: MouseEvent) => {
+    const { x, y } = screenToFlowPosition({ x: clientX, y: clientY })
+    return overviewIdAt(scene, x, y)
   }
   const openMenuOf = (id: string, x: number, y: number) => {
     openMenu(page, { subject: subjectOf(id), x, y, opener: frame.current })
@@ -104,12 +96,8 @@ export default function Overview({ ref, role }: Props) {
     move(event) {
       if (!isStage) return
       const id = idAtPointer(event)
-      setHovered(id)
-      const box = frame.current?.getBoundingClientRect()
-      const text = id === undefined ? '' : describeOverviewItem(scene, id)
-      setTooltip(
-        box && text ? { x: event.clientX - box.left, y: event.clientY - box.top, text } : undefined,
-      )
+      const { left, top } = frame.current!.getBoundingClientRect()
+      setHovered(id === undefined ? id : { id, x: event.clientX - left, y: event.clientY - top })
     },
     leave,
   }))
@@ -118,15 +106,13 @@ export default function Overview({ ref, role }: Props) {
     event.preventDefault()
     event.stopPropagation()
     const rect = overviewRect(scene, focusId)
-    const box = frame.current?.getBoundingClientRect()
-    const { x, y, zoom } = getView()
-    if (rect && box) {
-      openMenuOf(
-        focusId,
-        box.left + x + rect.x * zoom + 6,
-        box.top + y + (rect.y + rect.height) * zoom,
-      )
-    }
+    if (!rect) return
+    const { x, y } = flowToScreenPosition({ x: rect.x, y: rect.y + rect.height })
+    openMenuOf(focusId, x + 6, y)
+  }
+  const outline = (name: keyof typeof MARK_GAPS, id: string | undefined) => {
+    const rect = isStage && id !== undefined && overviewRect(scene, id)
+    return rect && <Outline name={name} rect={rect} />
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: has role="application" while it is the stage
@@ -150,13 +136,24 @@ export default function Overview({ ref, role }: Props) {
       onFocus={() => setFocused(true)}
       onBlur={() => setFocused(false)}
     >
-      {isStage && tooltip && (
-        <div className="overview-tip" style={{ left: tooltip.x, top: tooltip.y }} aria-hidden>
-          {tooltip.text}
+      {outline('hovered', hovered?.id)}
+      {outline('selected', selected)}
+      {focused && outline('focused', focusId)}
+      {isStage && hovered && (
+        <div className="overview-tip" style={{ left: hovered.x, top: hovered.y }} aria-hidden>
+          {describeOverviewItem(scene, hovered.id)}
         </div>
       )}
     </div>
   )
+}
+
+/** The gap between an item and each kind of outline, in screen pixels. */
+const MARK_GAPS = { hovered: 1, selected: 2, focused: 4 }
+
+function Outline({ name, rect }: { readonly name: keyof typeof MARK_GAPS; readonly rect: Rect }) {
+  const style = placedAt(inflate(toScreen(useViewport(), rect), MARK_GAPS[name]))
+  return <div className="overview-mark" data-mark={name} style={style} />
 }
 
 function homeOf({ model }: OverviewScene): string {
@@ -170,18 +167,15 @@ function subjectOf(id: string): Subject {
 }
 
 /**
- * Keeps the overview canvas up to date without re-rendering React while the viewport moves, and
- * returns a getter for the current view. Calls `clearHover` on each move, since the hovered item is
- * then no longer under the pointer.
+ * Keeps the overview canvas up to date without re-rendering React while the viewport moves. Calls
+ * `clearHover` on each move, since the hovered item is then no longer under the pointer.
  */
 function useOverviewRenderer(
   frame: RefObject<HTMLElement | null>,
-  scene: OverviewScene,
-  marks: Marks & { readonly role: OverviewRole },
+  { scene, palette, role }: OverviewInput,
   clearHover: () => void,
-) {
+): void {
   const store = useStoreApi()
-  const palette = usePalette()
   const renderer = useRef<OverviewRenderer>(undefined)
   useEffect(() => {
     if (!frame.current) return
@@ -202,20 +196,6 @@ function useOverviewRenderer(
     }
   }, [frame, store, clearHover])
   useEffect(() => {
-    if (renderer.current) renderer.current.palette = palette
-  }, [palette])
-  useEffect(() => {
-    if (renderer.current) renderer.current.scene = scene
-  }, [scene])
-  const { hovered, selected, focused, role } = marks
-  useEffect(() => {
-    if (renderer.current) renderer.current.role = role
-  }, [role])
-  useEffect(() => {
-    if (renderer.current) renderer.current.marks = { hovered, selected, focused }
-  }, [hovered, selected, focused])
-  return () => {
-    const [x, y, zoom] = store.getState().transform
-    return { x, y, zoom }
-  }
+    if (renderer.current) renderer.current.input = { scene, palette, role }
+  }, [scene, palette, role])
 }

@@ -1,4 +1,4 @@
-import type { Rect } from '../../base/rect'
+import type { Point, Rect } from '../../base/rect'
 import { isLongName } from '../../kinds/machine/names'
 import { isFaultless } from '../../kinds/machine/state'
 import type { Palette } from '../../session/view/palette'
@@ -6,12 +6,27 @@ import { type ComponentSlots, masterSlots } from '../layout/component-slots'
 import { SPACING } from '../layout/sizes'
 import type { MachineSummary } from './machine-summaries'
 import type { OverviewScene } from './overview-scene'
-import { isVisible, type PaintTarget, toScreen, traceBox } from './paint-target'
+import { isVisible, type PaintTarget, paintBox, toScreen } from './paint-target'
 import { paintNameAndCount, paintText } from './paint-text'
+
+const BORDER_DASHES: { readonly [physical: string]: readonly number[] } = {
+  off: [4, 3],
+  booting: [4, 3],
+  'cut-off': [1.5, 3],
+}
+
+/** The status icons, as SVG paths around 0,0 with a radius of 1. */
+const ICONS = {
+  crown: 'M-1,.7 V-.6 L-.45,0 L0,-.9 L.45,0 L1,-.6 V.7 Z',
+  ring: 'M.8,0 A.8,.8 0 0 1 -.8,0 A.8,.8 0 0 1 .8,0',
+  check: 'M-.8,0 L-.2,.6 L.8,-.6',
+  warning: 'M0,-.8 V.2 M0,.6 V.8',
+  cross: 'M-.6,-.6 L.6,.6 M.6,-.6 L-.6,.6',
+}
 
 /** Paints a machine's card on the overview canvas, without its pods. */
 export function paintMachine(target: PaintTarget, scene: OverviewScene, id: string): void {
-  const { ctx, palette, view } = target
+  const { palette, view } = target
   const { layout, summaries, grids } = scene
   const rect = layout.machines.get(id)
   const summary = summaries.get(id)
@@ -20,15 +35,13 @@ export function paintMachine(target: PaintTarget, scene: OverviewScene, id: stri
   if (!isVisible(view, at)) return
   const { physical } = summary.view
   const isMaster = scene.model.masters.includes(id)
-  traceBox(target, at, Math.min(12, 12 * view.zoom * layout.magnification))
-  ctx.lineWidth = physical === 'on' || physical === 'unknown' ? 1 : 1.5
-  ctx.fillStyle = physical === 'off' ? palette.greySoft : palette.surface
-  ctx.fill()
-  ctx.strokeStyle = borderOf(summary, palette)
-  if (physical === 'off' || physical === 'booting') ctx.setLineDash([4, 3])
-  if (physical === 'cut-off') ctx.setLineDash([1.5, 3])
-  ctx.stroke()
-  ctx.setLineDash([])
+  paintBox(target, at, {
+    radius: Math.min(12, 12 * view.zoom * layout.magnification),
+    fill: physical === 'off' ? palette.greySoft : palette.surface,
+    stroke: borderOf(summary, palette),
+    lineWidth: physical === 'on' || physical === 'unknown' ? 1 : 1.5,
+    dash: BORDER_DASHES[physical],
+  })
   const zoom = view.zoom * (isMaster ? layout.magnification : 1)
   if (physical === 'off') paintHatching(target, at)
   const height = (isMaster ? SPACING[layout.density].head : Math.min(44, grids.head)) * zoom
@@ -45,7 +58,7 @@ export function paintMachine(target: PaintTarget, scene: OverviewScene, id: stri
   const shrinks = isLongName(label)
   paintText(target, label, bounds, { color: palette.ink, weight: 600, shrinks, keepsEnd: true })
   const middle = { x: at.x + at.width - 8 * zoom - mark, y: at.y + height / 2 }
-  if (hasMark) paintMachineIcon(target, summary, middle.x, middle.y, mark)
+  if (hasMark) paintMachineIcon(target, summary, { ...middle, radius: mark })
   else if (hasStatus) paintMachineStripe(target, summary, at)
   if (isMaster)
     paintComponents(
@@ -102,60 +115,29 @@ function troubleColor({ view }: MachineSummary, palette: Palette): string {
  * machine disagree or a component isn't ready.
  */
 function paintMachineIcon(
-  target: PaintTarget,
+  { ctx, palette }: PaintTarget,
   summary: MachineSummary,
-  x: number,
-  y: number,
-  r: number,
+  { x, y, radius }: Point & { readonly radius: number },
 ): void {
-  const { ctx, palette } = target
-  const { view, leads } = summary
-  ctx.lineWidth = Math.max(1.2, r * 0.28)
-  ctx.beginPath()
+  const { view, leads, components } = summary
+  const hasWarning = view.disagreement || components.some(({ state }) => state !== 'running')
+  const [isOff, isHealthy] = [view.physical === 'off', isNodeHealthy(summary)]
+  const status = hasWarning ? 'warning' : isHealthy ? 'check' : 'cross'
+  const icon = leads ? 'crown' : isOff || view.isJoining ? 'ring' : status
+  const path = new Path2D()
+  path.addPath(new Path2D(ICONS[icon]), { a: radius, d: radius, e: x, f: y })
   if (leads) {
     ctx.fillStyle = palette.amber
-    ctx.moveTo(x - r, y + r * 0.7)
-    for (const [dx, dy] of CROWN) ctx.lineTo(x + dx * r, y + dy * r)
-    ctx.closePath()
-    ctx.fill()
+    ctx.fill(path)
     return
   }
-  const hasWarning =
-    view.disagreement || summary.components.some(({ state }) => state !== 'running')
-  const trouble = troubleColor(summary, palette)
-  const isOff = view.physical === 'off'
-  const defaultColor = isOff ? palette.grey : isNodeHealthy(summary) ? palette.green : trouble
-  ctx.strokeStyle = hasWarning ? trouble : defaultColor
-  ctx.setLineDash(view.isJoining ? [r * 0.5, r * 0.35] : [])
-  if (isOff || view.isJoining) {
-    ctx.arc(x, y, r * 0.8, 0, Math.PI * 2)
-  } else if (isNodeHealthy(summary) && !hasWarning) {
-    ctx.moveTo(x - r * 0.8, y)
-    ctx.lineTo(x - r * 0.2, y + r * 0.6)
-    ctx.lineTo(x + r * 0.8, y - r * 0.6)
-  } else if (hasWarning) {
-    ctx.moveTo(x, y - r * 0.8)
-    ctx.lineTo(x, y + r * 0.2)
-    ctx.moveTo(x, y + r * 0.6)
-    ctx.lineTo(x, y + r * 0.8)
-  } else {
-    ctx.moveTo(x - r * 0.6, y - r * 0.6)
-    ctx.lineTo(x + r * 0.6, y + r * 0.6)
-    ctx.moveTo(x + r * 0.6, y - r * 0.6)
-    ctx.lineTo(x - r * 0.6, y + r * 0.6)
-  }
-  ctx.stroke()
+  const isCalm = !hasWarning && (isOff || isHealthy)
+  ctx.strokeStyle = isCalm ? palette[isOff ? 'grey' : 'green'] : troubleColor(summary, palette)
+  ctx.lineWidth = Math.max(1.2, radius * 0.28)
+  ctx.setLineDash(view.isJoining ? [radius * 0.5, radius * 0.35] : [])
+  ctx.stroke(path)
   ctx.setLineDash([])
 }
-
-const CROWN: readonly (readonly [number, number])[] = [
-  [-1, -0.6],
-  [-0.45, 0],
-  [0, -0.9],
-  [0.45, 0],
-  [1, -0.6],
-  [1, 0.7],
-]
 
 /**
  * Paints a colored stripe along the top edge of a machine that is too small for a status icon. Only

@@ -10,12 +10,13 @@ import type { MachineSummary } from './machine-summaries'
 import { LABELED_MIN, type OverviewScene } from './overview-scene'
 import { type PaintedCell, paintCells } from './paint-cells'
 import { paintMachine } from './paint-machine'
-import { isVisible, type PaintTarget, toScreen, traceBox } from './paint-target'
+import { isVisible, type PaintTarget, paintBox, toScreen } from './paint-target'
 import { paintNameAndCount, paintText } from './paint-text'
 
 /** A narrower disk has no label, because only the number in its name would fit. */
 const DISK_LABEL_WIDTH_MIN = 52
 const CLIENT_LABEL_WIDTH_MIN = 70
+const DASHED = [4, 3]
 
 /**
  * Paints everything in view, in screen pixels. A placeholder canvas gets only the machines and
@@ -69,7 +70,6 @@ export function repaintOverview(
     )
     return
   }
-  target.ctx.lineWidth = 1
   const chips = [...layout.chips.values()].map(({ rect }) => rect)
   for (const rect of [...chips, layout.moreChips, layout.waiting, ...layout.services.values()]) {
     if (rect) erase(target, scene, rect)
@@ -110,25 +110,20 @@ function erase({ ctx, palette, view }: PaintTarget, scene: OverviewScene, card: 
 }
 
 function paintPlanes(target: PaintTarget, scene: OverviewScene): void {
-  const { ctx, palette, view } = target
+  const { palette, view } = target
   for (const { name, rect, label, color, fill } of planesOf(scene, palette)) {
-    traceBox(target, toScreen(view, rect), 8)
-    ctx.fillStyle = fill
-    ctx.fill()
+    paintBox(target, toScreen(view, rect), { radius: 8, fill })
     const bounds = inset(toScreen(view, label), 4)
     paintText(target, name.toUpperCase(), bounds, { color, weight: 600, shrinks: true })
   }
 }
 
 function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
-  const { ctx, palette, view } = target
+  const { palette, view } = target
   for (const { zone, rect } of layout.lanes) {
     const at = toScreen(view, rect)
     if (!isVisible(view, at)) continue
-    traceBox(target, at, 12 * view.zoom)
-    ctx.strokeStyle = palette.line
-    ctx.lineWidth = 1
-    ctx.stroke()
+    paintBox(target, at, { radius: 12 * view.zoom, stroke: palette.line })
     const height = LANE_HEAD * layout.magnification * view.zoom
     // Two extra pixels keep the name large enough to be painted when 50 Nodes fill a small stage.
     const bounds = { x: at.x + 6, y: at.y, width: at.width - 12, height: height + 2 }
@@ -183,14 +178,9 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
     const rect = layout.machines.get(id)
     if (!rect) continue
     const at = toScreen(view, rect)
-    traceBox(target, at, 10 * view.zoom)
-    ctx.fillStyle = palette.surface
-    ctx.fill()
     const isOn = layout.controlPlane !== undefined || isServing(summaries.get(id))
-    ctx.strokeStyle = isOn ? palette.line : palette.lineStrong
-    ctx.setLineDash(isOn ? [] : [4, 3])
-    ctx.stroke()
-    ctx.setLineDash([])
+    const outline = isOn ? { stroke: palette.line } : { stroke: palette.lineStrong, dash: DASHED }
+    paintBox(target, at, { radius: 10 * view.zoom, fill: palette.surface, ...outline })
     const client = at.width < CLIENT_LABEL_WIDTH_MIN ? 'You' : 'You, kubectl'
     const name = model.balancers.includes(id) ? 'API load balancer' : client
     paintText(target, name, inset(at, 6), {
@@ -204,7 +194,7 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
 
 /** Paints the cloud provider's card and the card that represents a hosted or real control plane. */
 function paintProvider(target: PaintTarget, { layout, controlPlaneText }: OverviewScene): void {
-  const { ctx, palette, view } = target
+  const { palette, view } = target
   const cards = [
     [layout.provider, 'cloud'],
     [layout.curtain, 'control plane'],
@@ -213,11 +203,7 @@ function paintProvider(target: PaintTarget, { layout, controlPlaneText }: Overvi
   for (const [rect, name] of cards) {
     if (!rect) continue
     const at = toScreen(view, rect)
-    traceBox(target, at, 10 * view.zoom)
-    ctx.fillStyle = palette.surface
-    ctx.fill()
-    ctx.strokeStyle = palette.line
-    ctx.stroke()
+    paintBox(target, at, { radius: 10 * view.zoom, fill: palette.surface, stroke: palette.line })
     paintText(target, name, inset(at, 6), { color: palette.ink, align: 'center', weight: 600 })
   }
 }
@@ -227,24 +213,22 @@ function inset({ x, y, width, height }: Rect, side: number): Rect {
 }
 
 function paintChips(target: PaintTarget, scene: OverviewScene): void {
-  const { ctx, palette, view } = target
+  const { palette, view } = target
   const { chips, moreChips } = scene.layout
-  const paintBox = (rect: Rect, hue = 0): Rect => {
+  const paintChip = (rect: Rect, hue = 0): Rect => {
     const at = toScreen(view, rect)
-    traceBox(target, at, at.height / 4)
-    ctx.fillStyle = hueColors(palette, hue).soft
-    ctx.fill()
+    paintBox(target, at, { radius: at.height / 4, fill: hueColors(palette, hue).soft })
     return at
   }
   for (const [id, { label, rect }] of chips) {
     const { name = label, count = '', hue } = scene.progress[id] ?? {}
-    const at = paintBox(rect, hue)
+    const at = paintChip(rect, hue)
     const style = { bounds: inset(at, at.height / 5), color: palette.ink }
     paintNameAndCount(target, [name, count], style)
   }
   if (moreChips) {
     const style = { color: palette.ink, align: 'center', shrinks: true } as const
-    paintText(target, `+${scene.hiddenChains}`, paintBox(moreChips), style)
+    paintText(target, `+${scene.hiddenChains}`, paintChip(moreChips), style)
   }
 }
 
@@ -254,41 +238,32 @@ export function paintDisks(
   scene: OverviewScene,
   previous?: PlacedDisks,
 ): void {
-  const { ctx, palette, view } = target
+  const { palette, view } = target
   for (const { rect } of previous?.values() ?? []) erase(target, scene, rect)
-  ctx.lineWidth = 1
   for (const card of scene.disks.values()) {
     const at = toScreen(view, card.rect)
     if (!isVisible(view, at)) continue
     const { name, tone, isAttached } = card.disks[0]!
     const problem = tone === 'amber' || tone === 'red' ? palette[tone] : undefined
-    traceBox(target, at, at.height / 7)
-    ctx.fillStyle = problem ?? palette.greySoft
-    ctx.fill()
-    ctx.strokeStyle = problem ?? palette.lineStrong
-    ctx.setLineDash(isAttached || tone === 'green' ? [] : [3, 3])
-    ctx.stroke()
+    paintBox(target, at, {
+      radius: at.height / 7,
+      fill: problem ?? palette.greySoft,
+      stroke: problem ?? palette.lineStrong,
+      dash: isAttached || tone === 'green' ? [] : DASHED,
+    })
     if (!card.button && at.width < DISK_LABEL_WIDTH_MIN) continue
     const style = { color: problem ? palette.surface : palette.muted, shrinks: true }
     paintText(target, card.button ? `+${card.disks.length}` : name, inset(at, at.height / 5), style)
   }
-  ctx.setLineDash([])
 }
 
 function paintWaiting(target: PaintTarget, scene: OverviewScene): void {
-  const { ctx, palette, view } = target
+  const { palette, view } = target
   const { waiting, magnification } = scene.layout
   const count = scene.cells.podIndex.locations.get(WAITING)?.pods.length ?? 0
   const at = toScreen(view, waiting)
-  if (count > 0) {
-    traceBox(target, at, 10 * view.zoom)
-    ctx.fillStyle = palette.amberSoft
-    ctx.fill()
-    ctx.strokeStyle = palette.amber
-    ctx.setLineDash([4, 3])
-    ctx.stroke()
-    ctx.setLineDash([])
-  }
+  const box = { fill: palette.amberSoft, stroke: palette.amber, dash: DASHED }
+  if (count > 0) paintBox(target, at, { ...box, radius: 10 * view.zoom })
   const color = count > 0 ? palette.amber : palette.muted
   const content = count > 0 ? `${count} pending` : scene.emptyText
   const width =
@@ -298,20 +273,20 @@ function paintWaiting(target: PaintTarget, scene: OverviewScene): void {
 }
 
 function paintServices(target: PaintTarget, scene: OverviewScene): void {
-  const { ctx, palette, view } = target
+  const { palette, view } = target
   for (const [key, rect] of scene.layout.services) {
     const at = toScreen(view, rect)
     if (!isVisible(view, at)) continue
     const { ready = 0, total = 0, isUnknown } = scene.services.get(key) ?? {}
-    traceBox(target, at, key.startsWith('/') ? at.height / 4 : at.height / 2)
-    ctx.fillStyle = palette.surface
-    ctx.fill()
-    ctx.strokeStyle = ready > 0 ? palette.accent : palette.lineStrong
-    ctx.setLineDash(ready > 0 ? [] : [3, 3])
-    ctx.stroke()
-    ctx.setLineDash([])
-    const bounds = inset(at, at.height * 0.4)
     const isGate = key.startsWith('/')
+    const outline =
+      ready > 0 ? { stroke: palette.accent } : { stroke: palette.lineStrong, dash: DASHED }
+    paintBox(target, at, {
+      radius: at.height / (isGate ? 4 : 2),
+      fill: palette.surface,
+      ...outline,
+    })
+    const bounds = inset(at, at.height * 0.4)
     const name = key === scene.model.dns ? 'DNS' : key.slice(key.lastIndexOf('/') + 1)
     const none = isGate ? 'no address' : 'no endpoints'
     const share = ready === 0 && (isGate || total === 0) ? none : isGate ? '' : `${ready}/${total}`

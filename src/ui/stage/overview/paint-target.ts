@@ -1,3 +1,4 @@
+import type { Viewport } from '@xyflow/react'
 import type { Rect } from '../../base/rect'
 import type { Palette } from '../../session/view/palette'
 
@@ -5,10 +6,7 @@ import type { Palette } from '../../session/view/palette'
  * The transform from stage pixels to screen pixels (`x`, `y`, `zoom`), and the size of the visible
  * area.
  */
-export interface CanvasView {
-  readonly x: number
-  readonly y: number
-  readonly zoom: number
+export interface CanvasView extends Readonly<Viewport> {
   readonly width: number
   readonly height: number
 }
@@ -19,7 +17,7 @@ export interface PaintTarget {
   readonly view: CanvasView
 }
 
-export function toScreen({ x, y, zoom }: CanvasView, rect: Rect): Rect {
+export function toScreen({ x, y, zoom }: Viewport, rect: Rect): Rect {
   return {
     x: rect.x * zoom + x,
     y: rect.y * zoom + y,
@@ -32,12 +30,33 @@ export function isVisible(view: CanvasView, { x, y, width, height }: Rect): bool
   return x < view.width && y < view.height && x + width > 0 && y + height > 0
 }
 
-export function traceBox(
+interface BoxStyle {
+  readonly radius: number
+  readonly fill?: string
+  readonly stroke?: string
+  /** Defaults to 1. */
+  readonly lineWidth?: number
+  /** The lengths of the outline's dashes and gaps. Undefined for a solid line. */
+  readonly dash?: readonly number[]
+}
+
+/** Paints a rectangle with round corners, and leaves it as the context's current path. */
+export function paintBox(
   { ctx }: PaintTarget,
   { x, y, width, height }: Rect,
-  radius: number,
+  { radius, fill, stroke, lineWidth = 1, dash = [] }: BoxStyle,
 ): void {
   ctx.beginPath()
   if (radius < 2) ctx.rect(x, y, width, height)
   else ctx.roundRect(x, y, width, height, radius)
+  if (fill) {
+    ctx.fillStyle = fill
+    ctx.fill()
+  }
+  if (!stroke) return
+  ctx.strokeStyle = stroke
+  ctx.lineWidth = lineWidth
+  ctx.setLineDash(dash)
+  ctx.stroke()
+  ctx.setLineDash([])
 }

@@ -1,8 +1,8 @@
 import './request-marks.css'
 import { ViewportPortal } from '@xyflow/react'
 import { X } from 'lucide-react'
-import type { Rect } from '../../base/rect'
 import { useUi } from '../../session/ui-state'
+import { positionOf } from '../surface/placement'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { type FailureMark, placeFailureMarks } from './failure-marks'
 import { useEdges, useFlows } from './flow-context'
@@ -32,14 +32,12 @@ export default function RequestMarks({ geometry }: Props) {
   )
 }
 
-const styleOf = ({ x, y, width, height }: Rect) => ({ left: x, top: y, width, height })
-
 function Mark({ edge, word, isPartial, isFaint, cross, text, caption }: FailureMark) {
   return (
     <>
       <span
         className="failure-cross"
-        style={styleOf(cross)}
+        style={positionOf(cross)}
         data-testid="failure-mark"
         data-edge={edge}
         data-word={word}
@@ -48,7 +46,7 @@ function Mark({ edge, word, isPartial, isFaint, cross, text, caption }: FailureM
         <X size={11} strokeWidth={3.5} aria-hidden />
       </span>
       {caption && (
-        <span className="failure-word" style={styleOf(caption)} data-partial={isPartial}>
+        <span className="failure-word" style={positionOf(caption)} data-partial={isPartial}>
           {text}
         </span>
       )}

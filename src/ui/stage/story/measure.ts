@@ -46,7 +46,7 @@ export class StageMeasure {
     for (const subject of subjects) {
       const rect = this.#rectOf(subjectId(subject))
       if (rect) return { subject, rect }
-      const laidOut = this.#geometry.rectOf?.(subject)
+      const laidOut = this.#geometry.rectOf(subject)
       if (laidOut) return { subject, rect: this.#fromLayout(laidOut) }
       // If a machine is missing and there is a curtain, the machine is a master that a provider hides.
       const curtain = subject.kind === 'machine' && this.#rectOf('button:curtain')

@@ -6,6 +6,7 @@ import { centre, contains, inflate, overlaps, type Point, type Rect } from '../.
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useStory } from '../../session/story-state'
 import { roundedPath, toward } from '../layout/polyline'
+import { positionOf } from '../surface/placement'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
 import { useZoomLevel } from '../surface/zoom-level'
 import { StageMeasure } from './measure'
@@ -91,13 +92,13 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
   )
 }
 
-function Actor({ number, actorId, actor: { x, y, width, height }, route: [start] }: Marks) {
+function Actor({ number, actorId, actor, route: [start] }: Marks) {
   // Keep the number away from the side at which the arrow starts.
-  const side = start && start.x <= x ? 'right' : 'left'
+  const side = start && start.x <= actor.x ? 'right' : 'left'
   return (
     <div
       className="story-actor"
-      style={{ left: x, top: y, width, height }}
+      style={positionOf(actor)}
       data-testid="story-actor"
       data-actor={actorId}
     >

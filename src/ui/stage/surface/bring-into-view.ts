@@ -16,7 +16,6 @@ export function useBringIntoView(
     if (!element) return
     const onFocus = ({ target }: FocusEvent) => {
       if (!(target instanceof Element) || !target.closest('[data-subject]')) return
-      if (target.closest('.tiles')) return
       for (let at = target.parentElement; at && at !== element; at = at.parentElement) {
         at.scrollTo(0, 0)
       }

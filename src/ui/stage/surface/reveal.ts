@@ -64,21 +64,17 @@ export function useReveal({
     [geometry.scale, frameSize, getViewport, show],
   )
   useEffect(() => {
-    const rect = pending.current && rectOf(geometry, pending.current)
+    const rect = pending.current && geometry.rectOf(pending.current)
     if (!pending.current || !rect) return
     panTo(pending.current, rect)
     pending.current = undefined
   }, [geometry, panTo])
   return useCallback(
     (subject: Subject) => {
-      const rect = rectOf(geometry, subject)
+      const rect = geometry.rectOf(subject)
       if (rect) panTo(subject, rect)
       else if (expandTo?.(subject)) pending.current = subject
     },
     [geometry, panTo, expandTo],
   )
-}
-
-function rectOf(geometry: SurfaceGeometry, subject: Subject): Rect | undefined {
-  return geometry.rectOf ? geometry.rectOf(subject) : geometry.rects().get(subjectId(subject))
 }

@@ -18,7 +18,7 @@ export interface SurfaceGeometry {
    */
   rects(): ReadonlyMap<string, Rect>
   /** Returns a subject's rectangle even if it has no entry in `rects`, as with a pod in a stack. */
-  rectOf?(subject: Subject): Rect | undefined
+  rectOf(subject: Subject): Rect | undefined
   /** The Visitors card, where a request from the internet starts. Undefined if there is none. */
   readonly visitors?: Rect
   /** Returns the wires that carry requests, keyed by id. Called in every frame that has dots. */

@@ -1,5 +1,5 @@
 import './trace-marks.css'
-import type { Rect } from '../../base/rect'
+import { inflate, type Rect } from '../../base/rect'
 import { type TraceStop, useConnectionTest } from '../../session/connection-test'
 import { useAll, useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
@@ -7,6 +7,7 @@ import { hidesExplanations, useSpoilers } from '../../session/spoilers'
 import type { Subject } from '../../session/subject'
 import { roundedPath } from '../layout/polyline'
 import { tracedLegs, useEdges } from '../requests/flow-context'
+import { positionOf } from './placement'
 import { type SurfaceGeometry, subjectId } from './surface-geometry'
 
 /** The gap between an item and its highlight, in stage pixels. */
@@ -59,27 +60,19 @@ function Marks({
   const { pods } = useSession().cluster
   useAll(pods)
   const present = stops.filter(({ subject }) => subject.kind !== 'pod' || pods.get(subject.key))
-  return [...marksOf(present, geometry)].map(([id, { rect, steps, isFault }]) => {
-    const style = {
-      left: rect.x - GAP,
-      top: rect.y - GAP,
-      width: rect.width + 2 * GAP,
-      height: rect.height + 2 * GAP,
-    }
-    return (
-      <div
-        key={id}
-        className="way-mark"
-        style={style}
-        aria-hidden
-        data-testid="way-mark"
-        data-stop={id}
-        data-fault={isFault}
-      >
-        {steps.length > 0 && <span className="way-steps">{steps.at(isFault ? -1 : 0)}</span>}
-      </div>
-    )
-  })
+  return [...marksOf(present, geometry)].map(([id, { rect, steps, isFault }]) => (
+    <div
+      key={id}
+      className="way-mark"
+      style={positionOf(inflate(rect, GAP))}
+      aria-hidden
+      data-testid="way-mark"
+      data-stop={id}
+      data-fault={isFault}
+    >
+      {steps.length > 0 && <span className="way-steps">{steps.at(isFault ? -1 : 0)}</span>}
+    </div>
+  ))
 }
 
 /**
@@ -91,14 +84,12 @@ function marksOf(
   geometry: SurfaceGeometry,
 ): ReadonlyMap<string, Mark> {
   const marks = new Map<string, Mark>()
-  const rectOf = (subject: Subject) =>
-    geometry.rectOf?.(subject) ?? geometry.rects().get(subjectId(subject))
   for (const { subject, machine, steps, isFault } of stops) {
     const isVisitor = subject.kind === 'machine' && subject.key === 'outside'
-    const ownRect = (isVisitor && geometry.visitors) || rectOf(subject)
+    const ownRect = (isVisitor && geometry.visitors) || geometry.rectOf(subject)
     const target: Subject =
       ownRect || machine === undefined ? subject : { kind: 'machine', key: machine }
-    const rect = ownRect ?? rectOf(target)
+    const rect = ownRect ?? geometry.rectOf(target)
     if (!rect) continue
     const id = subjectId(target)
     const before = marks.get(id)

@@ -1,4 +1,4 @@
-import { useReactFlow, type Viewport } from '@xyflow/react'
+import { type ReactFlowState, useReactFlow, type Viewport } from '@xyflow/react'
 import { useCallback, useEffect, useState } from 'react'
 import type { Rect } from '../../base/rect'
 import type { FrameSize, SurfaceGeometry } from './surface-geometry'
@@ -76,6 +76,13 @@ export function useSurfaceView(
     [width, scale, frameSize, scrolls],
   )
   return { moved, zoomBy, fitAll, show, onMoved }
+}
+
+type FlowViewport = Pick<ReactFlowState, 'transform' | 'width' | 'height'>
+
+/** Returns the visible part of the stage, in stage pixels. */
+export function visibleRect({ transform: [x, y, zoom], width, height }: FlowViewport): Rect {
+  return { x: -x / zoom, y: -y / zoom, width: width / zoom, height: height / zoom }
 }
 
 type Size = Pick<SurfaceGeometry, 'width' | 'height' | 'scale'>

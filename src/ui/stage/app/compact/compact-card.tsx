@@ -9,6 +9,7 @@ import { usePage } from '../../../session/owners/contexts'
 import { sameSubject } from '../../../session/subject'
 import { select, useUi } from '../../../session/ui-state'
 import { StageButton, StageItem } from '../../stage-item'
+import { positionOf } from '../../surface/placement'
 import type { Mark, ObjectCard } from '../app-map'
 import { linkAttributes } from '../app-wire'
 import { CardTitle, kindLabel, roomFor, useCardAttributes, useNodeHue } from '../card-parts'
@@ -18,8 +19,6 @@ import { useWorkload } from '../use-workload'
 import { AppPod, useOldPods } from '../workload-card'
 import { StandInMark, WorkloadFrame } from '../workload-frame'
 import { cardItems, repeatedMarkId } from './card-items'
-
-const styleOf = ({ x, y, width, height }: Rect) => ({ left: x, top: y, width, height })
 
 /** A workload with its Services at its left end, its pods as tiles, and marks for what it uses. */
 export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
@@ -58,11 +57,11 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
     >
       <div className="app-services">{draw(services, layout.services)}</div>
       {layout.kind && (
-        <p className="app-text app-detail" style={styleOf(layout.kind)}>
+        <p className="app-text app-detail" style={positionOf(layout.kind)}>
           {roomFor(kind, 400, 12) <= layout.kind.width ? kind : <KindIcon kind={node.kind} />}
         </p>
       )}{' '}
-      <p className="app-text" style={styleOf(layout.name)} title={label}>
+      <p className="app-text" style={positionOf(layout.name)} title={label}>
         <CardTitle card={card} width={layout.name.width} hasKind={false} />
       </p>{' '}
       {pods.map((key, index) => (
@@ -70,20 +69,20 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
           key={key}
           className="app-item"
           data-old={oldPods.has(key) || undefined}
-          style={styleOf(layout.tiles[index]!)}
+          style={positionOf(layout.tiles[index]!)}
         >
           <AppPod podKey={key} width={layout.tiles[index]!.width} hue={hue} />
         </div>
       ))}
       <p
         className={`app-text ${isCalm ? 'text-muted' : `font-semibold ${toneTextClass[state.tone]}`}`}
-        style={styleOf(stateRect)}
+        style={positionOf(stateRect)}
       >
         {text}
       </p>{' '}
       <div className="app-marks" data-covered={coversMarks || undefined}>
         {drawn.slice(0, layout.shownMarks)}
-        {layout.standIn && <StandInMark style={styleOf(layout.standIn)} />}
+        {layout.standIn && <StandInMark style={positionOf(layout.standIn)} />}
         {layout.more && (
           <div className="app-more">
             <MoreButton count={marks.length - layout.shownMarks} rect={layout.more} />
@@ -101,7 +100,7 @@ function MoreButton({ count, rect }: { readonly count: number; readonly rect: Re
     <button
       type="button"
       tabIndex={-1}
-      style={styleOf(rect)}
+      style={positionOf(rect)}
       title={`Show ${formatCount(count, 'more object')}`}
       onClick={(event) => {
         event.stopPropagation()
@@ -129,7 +128,7 @@ function FoldedMark({ host, mark, rect }: MarkProps) {
   const props = {
     ...attributes,
     className: 'app-mark',
-    style: styleOf(rect),
+    style: positionOf(rect),
     title: [`${node.kind} ${title}`, detail].filter(Boolean).join('\n'),
     'data-tone': warning && 'amber',
   }
