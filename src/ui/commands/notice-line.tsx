@@ -60,7 +60,7 @@ export function NoticeText({ isHidden }: { readonly isHidden: boolean }) {
       data-tone={shown?.tone}
     >
       {shown && Icon && (
-        <p className="flex gap-1.5 font-semibold">
+        <p className="flex gap-1.5 font-semibold presenter:gap-2.5">
           <Icon aria-hidden className={`h-[1lh] w-[1em] shrink-0 ${TONES[shown.tone]}`} />
           <span className={`min-w-0 wrap-anywhere ${shown.tone === 'bad' ? 'text-red' : ''}`}>
             {shown.text}

@@ -57,7 +57,7 @@ export function EditorFooter({
           <span translate="no">{['~', app.path, app.app.path].filter(Boolean).join('/')}</span>
         </p>
       )}
-      <div className="editor-buttons flex h-12 items-center gap-1.5 px-2">
+      <div className="flex h-12 items-center gap-1.5 px-2 translated:h-auto translated:flex-wrap translated:py-2">
         {kind === 'manifest' && <ManifestButtons busy={busy !== undefined} onStart={onStart} />}
         {kind === 'dockerfile' && (
           <button

@@ -126,7 +126,8 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
         onFocus={publishCursor}
         onBlur={() => cursorLine.set(undefined)}
       >
-        <div className="editor-notes">
+        {/* Only the first note shows, which is the most urgent. */}
+        <div className="flex-none *:not-first:hidden">
           {awaited && <AwaitedNote key={awaited.tab} awaited={awaited} />}
           <TabWarnings
             id={active}
@@ -255,7 +256,7 @@ function ExampleHint() {
   if (!hint || isHidden) return null
   return (
     <p
-      className="example-hint flex items-start gap-2 border-b border-line px-3 py-1.5 text-xs text-muted"
+      className="flex items-start gap-2 border-b border-line px-3 py-1.5 text-xs text-muted presenter:hidden [@media(max-height:480px)]:hidden"
       data-testid="example-hint"
     >
       <Eye size={14} aria-hidden className="mt-0.5 shrink-0" />

@@ -32,10 +32,7 @@ export default function EditorTabs(props: Props) {
   const { hasEditor, isCovered, lesson, isLessonBeside, follow, front } = props
   const isLessonWhole = front === 'lesson' || isLessonBeside
   return (
-    <div
-      className="editor-panel flex h-full flex-col bg-surface"
-      data-two-columns={isLessonBeside || undefined}
-    >
+    <div className="editor-panel h-full bg-surface" data-two-columns={isLessonBeside || undefined}>
       <TabStrip hasLesson={lesson !== false} hasFollow={follow !== false} front={front} />
       {lesson && (
         <div

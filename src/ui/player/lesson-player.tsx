@@ -96,10 +96,7 @@ function LessonPlayer({ playback, title, hash, restart }: Props) {
         >
           <span role="img" aria-label={position} title={position} className="player-dots">
             {lesson.steps.map(({ line }, at) => (
-              <i
-                key={line}
-                className={`size-2 rounded-full ${at <= index ? 'bg-accent' : 'border border-line-strong'}`}
-              />
+              <i key={line} className={at <= index ? 'bg-accent' : 'border border-line-strong'} />
             ))}
           </span>
           <FocusButton />

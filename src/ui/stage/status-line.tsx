@@ -39,9 +39,9 @@ const TONE_ICONS: { readonly [tone in ClusterStatus['tone']]: LucideIcon } = {
 }
 const TONES: { readonly [tone in ClusterStatus['tone']]: string } = {
   calm: 'text-muted',
-  starting: 'bg-blue-soft text-blue',
-  degraded: 'bg-amber-soft text-amber',
-  silent: 'bg-red-soft text-red',
+  starting: 'tone-blue',
+  degraded: 'tone-amber',
+  silent: 'tone-red',
 }
 
 /** Even a symptom, such as an API server that doesn't respond, can be a question's answer. */
@@ -106,12 +106,9 @@ export function StatusLine() {
       data-testid="api"
       data-state={health.state}
       data-tone={tone}
-      className="status-line relative z-20 shrink-0"
+      className="status-line"
     >
-      <p
-        className={`flex min-h-8 items-center gap-2 px-4 text-[13px] leading-4 ${TONES[tone]}`}
-        title={sentence + stale}
-      >
+      <p className={TONES[tone]} title={sentence + stale}>
         <Icon size={15} aria-hidden className="shrink-0" />
         <span className="line-clamp-2" data-testid="api-sentence">
           <Unbroken text={isBrief ? sentence.replace(/\. .*/, '.') : sentence} />

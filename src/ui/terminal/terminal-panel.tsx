@@ -1,4 +1,3 @@
-import '@xterm/xterm/css/xterm.css'
 import { ChevronDown, ChevronLeft, Plus, SquareTerminal, X } from 'lucide-react'
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { splitKey } from '../../api/object'
@@ -39,7 +38,7 @@ export default function TerminalPanel({ isShown, isBesideStage, canHide = true }
   }
   return (
     <section
-      className="terminal-panel enlarged relative flex h-[clamp(170px,26vh,420px)] flex-col bg-surface has-data-full-screen:h-[55vh]"
+      className="terminal-panel enlarged relative flex flex-col bg-surface"
       style={{ height: isBesideStage ? '100%' : height }}
       aria-label="Terminal"
       data-testid="terminal"
@@ -166,11 +165,7 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
       hidden={!isCurrent}
       data-testid={isCurrent ? 'terminal-screen' : undefined}
     >
-      <div
-        ref={box}
-        translate="no"
-        className="shell-screen min-h-0 flex-1 bg-stage font-mono text-[13px]"
-      />
+      <div ref={box} translate="no" className="shell-screen min-h-0 flex-1 bg-stage font-mono" />
       {endMessage !== undefined && (
         <p
           role="status"

@@ -1,4 +1,3 @@
-import './drain-rows.css'
 import { LogOut, X } from 'lucide-react'
 import { formatCount, pluralize } from '../base/words'
 import { cancelDrain, type Drain, dismissDrain, useDrains } from '../commands/machines/drain'
@@ -35,7 +34,7 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
   const running = phase === 'running'
   return (
     <div
-      className="drain-row flex min-h-8 items-center gap-3 border-b border-line px-3.5 text-[13px]"
+      className="flex min-h-8 items-center gap-x-3 border-b border-line px-3.5 text-[13px] presenter:flex-wrap presenter:px-0.5"
       data-testid="drain"
       data-node={node}
       data-phase={phase}
@@ -51,7 +50,7 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
         aria-valuenow={evicted}
         aria-valuemin={0}
         aria-valuemax={total}
-        className="drain-bar h-1.5 w-28 shrink-0 overflow-hidden rounded-full bg-grey-soft"
+        className="h-1.5 w-28 shrink-0 overflow-hidden rounded-full bg-grey-soft presenter:flex-1"
       >
         <div
           className="h-full rounded-full bg-accent transition-[width]"
@@ -61,7 +60,11 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
       <span className="shrink-0 text-muted tabular-nums">
         {evicted} of {total} pods gone
       </span>
-      <span className="drain-detail min-w-0 flex-1 py-1 text-muted" role="status">
+      {/* In presenter mode's large type, the detail needs a line of its own. */}
+      <span
+        className="min-w-0 flex-1 py-1 text-muted presenter:order-1 presenter:basis-full presenter:pt-0 presenter:leading-[1.3]"
+        role="status"
+      >
         {detailOf(drain)}
       </span>
       <button

@@ -35,7 +35,7 @@ export default function Timeline({ hidesHistory }: Props) {
         </Suspense>
       )}
       <DrainRows />
-      <div className="flex min-h-11 items-center justify-end gap-x-1.5 py-1 pr-2 pl-3.5 max-[719px]:flex-wrap">
+      <div className="flex min-h-[var(--timeline-height,44px)] items-center justify-end gap-x-1.5 py-1 pr-2 pl-3.5 max-[719px]:flex-wrap">
         <LatestNews />
         <div className={hidesHistory ? 'hidden' : 'contents max-[719px]:hidden'}>
           <Needs capability="runs">

@@ -41,7 +41,7 @@ export default function EntryCards() {
               <Cloud size={14} aria-hidden />
               <span className="pill-words">
                 <span>Load balancer</span>
-                <span className="text-xs text-muted">{tiers ? ip : healthy}</span>
+                <span className="pill-note text-muted">{tiers ? ip : healthy}</span>
               </span>
             </StageButton>
           </Card>

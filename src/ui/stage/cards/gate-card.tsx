@@ -51,7 +51,7 @@ export const GateCard = memo(function GateCard({ path }: { readonly path: string
           <span>
             {kind} <b>{name}</b>
           </span>{' '}
-          <span className={`text-xs ${address ? 'text-muted' : 'text-amber'}`}>
+          <span className={`pill-note ${address ? 'text-muted' : 'text-amber'}`}>
             {address ? host : 'no address'}
           </span>
         </span>

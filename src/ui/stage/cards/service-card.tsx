@@ -85,12 +85,12 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
               {hasRoomForKind && 'Service '}
               <b>{name}</b>
             </span>{' '}
-            <span className="font-mono text-xs text-muted">{address}</span>
+            <span className="pill-note font-mono text-muted">{address}</span>
           </span>{' '}
           {unmatched ? (
-            <span className="pill-problem text-xs">{unmatched}</span>
+            <span className="pill-note pill-problem">{unmatched}</span>
           ) : (
-            <span className="text-xs text-muted">{text}</span>
+            <span className="pill-note text-muted">{text}</span>
           )}
         </span>
       )}

@@ -64,7 +64,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
     )
   }
   return (
-    <div className="worker-meters text-xs text-muted" data-columns={resources.length}>
+    <div className="worker-meters text-muted" data-columns={resources.length}>
       <span>requested</span>
       {podGap ? (
         <span className="no-usage" title={podGap}>

@@ -68,7 +68,7 @@ export function VisitorsCard() {
           testId="visitors-menu"
           groups={() => visitorsMenu(session)}
         >
-          <span className="flex min-w-0">
+          <span>
             <span className="truncate">{host}</span>
             <span className="max-w-2/3 shrink-0 truncate">{address.slice(host.length)}</span>
           </span>

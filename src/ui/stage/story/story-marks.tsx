@@ -111,7 +111,7 @@ function Actor({ number, actorId, actor, route: [start] }: Marks) {
 /** Returns the CSS rule that fills a running component, so that it stands out from the back of a room. */
 function fillRule(id: string): string {
   const chip = `.stage .component[data-state="running"][data-subject="${CSS.escape(id)}"]`
-  return `${chip} { background: var(--accent); border-color: var(--accent) } ${chip}, ${chip} * { color: var(--on-accent) !important }`
+  return `${chip} { background: var(--accent); border-color: var(--accent) } ${chip}, ${chip} * { color: var(--on-accent) }`
 }
 
 function Arrow({ route, targetId }: Marks) {

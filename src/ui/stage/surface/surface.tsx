@@ -1,4 +1,3 @@
-import '@xyflow/react/dist/base.css'
 import './surface.css'
 import './presenter.css'
 import { ReactFlow, type ReactFlowProps, ReactFlowProvider, ViewportPortal } from '@xyflow/react'
