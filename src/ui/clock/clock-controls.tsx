@@ -26,7 +26,7 @@ const SPEED_BUTTONS: readonly { speed: Speed; label: string; tip: string }[] = [
 const MENU_ACTIONS = ['step-event', 'step-write', 'next-timer', 'settle']
 
 const GROUP_BUTTON_CLASS =
-  'btn clock-button relative -ml-px rounded-none px-2.5 first:ml-0 first:rounded-l-lg focus-visible:z-10 aria-pressed:z-10'
+  'btn clock-button relative -ml-px rounded-none first:ml-0 first:rounded-l-lg focus-visible:z-10 aria-pressed:z-10'
 
 /** The clock in the top bar: pause, three speeds, a menu, Next and the virtual time. */
 export function ClockControls() {
@@ -48,7 +48,7 @@ export function ClockControls() {
     >
       <ClockButtons session={session} mode={mode} />
       <time
-        className="min-w-[10ch] shrink-0 font-mono text-[13px] font-semibold tabular-nums"
+        className="min-w-[10ch] shrink-0 font-mono text-[13px] font-semibold tabular-nums presenter:text-[12px]"
         title="Virtual time since the cluster started"
       >
         {clockText(time, showsTenths ? 1 : 0)}
