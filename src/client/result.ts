@@ -1,9 +1,11 @@
 // Converts responses to results, and classifies errors like the `IsNotFound` family in
 // apimachinery's `api/errors`.
+
 import type { Status } from '../api/generated/meta-v1'
 import { resourceNotFoundStatus } from '../api/machinery/status'
 import type { CallFailure } from '../sim/network'
 import type { ApiError, ApiRequest, ApiResponse, Result } from './request'
+import type { SyncResult } from './work-queue'
 
 const failureMessages: Record<CallFailure | 'closed', string> = {
   refused: 'connect: connection refused',
@@ -83,6 +85,12 @@ export function localError(message: string): ApiError {
   return { code: 0, reason: '', message, status: { metadata: {}, status: 'Failure', message } }
 }
 
+/** Returns the result of a sync that failed for another reason than an API error. */
+export const syncError = (message: string): { ok: false; error: ApiError } => ({
+  ok: false,
+  error: localError(message),
+})
+
 export const isNotFound = (error: ApiError): boolean => error.reason === 'NotFound'
 export const isConflict = (error: ApiError): boolean => error.reason === 'Conflict'
 export const isAlreadyExists = (error: ApiError): boolean => error.reason === 'AlreadyExists'
@@ -104,3 +112,7 @@ export function parseWarningHeader(header = ''): string[] {
   const quoted = header.matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)
   return [...quoted].map(([, text = '']) => text.replace(/\\(.)/g, '$1'))
 }
+
+/** Treats NotFound as success, because a deleted object needs no more work. */
+export const ignoreNotFound = (result: SyncResult): SyncResult =>
+  result.ok || isNotFound(result.error) ? { ok: true } : result

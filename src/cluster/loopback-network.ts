@@ -57,9 +57,9 @@ export class LoopbackNetwork extends ContainerNetwork {
     if (!loopback.test(host)) return super.connect(host, port, timeout)
     const isOpen = this.#options.sockets.at(port, 'tcp') !== undefined
     if (!isOpen && this.#hasDatapath) return super.connect(host, port, timeout)
-    const result = new Future<NetworkResult<undefined>>()
-    result.resolve(isOpen ? { ok: true, value: undefined } : { ok: false, fault: 'refused' })
-    return result
+    return Future.resolved(
+      isOpen ? { ok: true, value: undefined } : { ok: false, fault: 'refused' },
+    )
   }
 
   override http(

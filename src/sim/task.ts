@@ -17,6 +17,13 @@ export class Future<T> {
   #first: Waiter<T> | undefined = undefined
   #others: Waiter<T>[] | undefined = undefined
 
+  /** Returns a future that already has its value. */
+  static resolved<T>(value: T): Future<T> {
+    const future = new Future<T>()
+    future.resolve(value)
+    return future
+  }
+
   /** Resolves the future and calls its waiters. Only the first call has an effect. */
   resolve(value: T): void {
     if (this.done) return

@@ -1,5 +1,5 @@
 // The import rules, as a dependency-cruiser configuration: `npm test -- layers`.
-// That step also runs Biome's `noImportCycles`, which rejects runtime cycles between modules.
+// That step also checks for import cycles: see `layers-report.mjs`.
 const fs = require('node:fs')
 const path = require('node:path')
 
@@ -138,7 +138,7 @@ const table = {
     'api',
     'sim/(task|time)',
   ],
-  'cli/cobra': ['shell/streams', 'sim/task'],
+  'cli/cobra': ['shell/streams', 'files/errno', 'sim/task'],
 
   'add-ons/coredns': ['runtime/pod-program', 'net', 'dns', 'client', 'api', 'sim'],
   'add-ons/flannel': [
@@ -204,7 +204,7 @@ const table = {
 
   'node/kubelet': [
     'runtime/cri',
-    'net/(host-server|network|nfs)',
+    'net/(host-server|network|nfs|statuses)',
     'linux',
     'files',
     'lab/calls/call',

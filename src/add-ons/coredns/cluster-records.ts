@@ -80,10 +80,6 @@ export class ClusterRecords {
     if (this.#synced) informer.start()
   }
 
-  hasNamespace(name: string): boolean {
-    return this.#namespaces.get(name) !== undefined
-  }
-
   namespace(name: string): Namespace | undefined {
     return this.#namespaces.get(name)
   }

@@ -15,7 +15,7 @@ import { EventRecorder } from '../../client/event-recorder'
 import { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
 import type { Result } from '../../client/request'
-import { isNotFound } from '../../client/result'
+import { ignoreNotFound, isNotFound } from '../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../client/work-queue'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
@@ -104,8 +104,7 @@ class RedisOperator implements Process {
     this.#env.causes.decide({ saw: `counted ${status?.readyReplicas} ready pods` })
     const { namespace, name } = redis.metadata
     const target = { namespace, name, subresource: 'status' }
-    const patched = yield* this.#client.patch(REDISES, target, 'merge', { status })
-    return patched.ok || isNotFound(patched.error) ? synced : patched
+    return ignoreNotFound(yield* this.#client.patch(REDISES, target, 'merge', { status }))
   }
 
   /**

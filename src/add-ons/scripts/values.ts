@@ -1,5 +1,7 @@
 // Checks the values that a script passes, which may be any JSON.
+
 import type { ApiError } from '../../client/request'
+import { isPlainObject } from '../../std/plain-object'
 
 export type Fields = { readonly [name: string]: unknown }
 
@@ -18,17 +20,14 @@ export class CallError {
   }
 }
 
-const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
-export const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {})
+export const fieldsOf = (value: unknown): Fields => (isPlainObject(value) ? value : {})
 
 export const stringOf = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 const butGot = (value: unknown) => (value ? `, not ${JSON.stringify(value).slice(0, 60)}` : '')
 
 export function requireFields(value: unknown, what: string): Fields {
-  if (isFields(value)) return value
+  if (isPlainObject(value)) return value
   throw new CallError(`${what} must be an object${butGot(value)}`)
 }
 

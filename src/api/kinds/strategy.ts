@@ -43,11 +43,6 @@ export interface KindStrategy<T extends KubeObject = KubeObject> {
    * code. Undefined for kinds without expressions.
    */
   compileExpressions?(object: T, cel: () => CelCompiler): readonly FieldError[]
-  /**
-   * Returns the deletion grace period to use if the client specifies none. Undefined for kinds that
-   * have no graceful deletion.
-   */
-  gracePeriodSeconds?(object: T): number
 }
 
 /** The kind-specific options and hooks from which `strategyOf` builds a strategy. */
@@ -87,7 +82,6 @@ interface KindRules<T extends KubeObject> {
   validateUpdate?(next: T, old: T, errors: FieldError[]): void
   validateStatusUpdate?(next: T, old: T, errors: FieldError[]): void
   compileExpressions?(object: T, cel: () => CelCompiler): readonly FieldError[]
-  gracePeriodSeconds?(object: T): number
 }
 
 type WithStatus = KubeObject & { readonly status?: unknown }
@@ -154,7 +148,6 @@ export function strategyOf<T extends KubeObject>(rules: KindRules<T>): KindStrat
     },
   }
   if (rules.compileExpressions) strategy.compileExpressions = rules.compileExpressions
-  if (rules.gracePeriodSeconds) strategy.gracePeriodSeconds = rules.gracePeriodSeconds
   return strategy
 }
 

@@ -6,6 +6,8 @@ import { memoize } from '../../std/memoize'
 const DAYS_PER_ERA = 146_097
 const SECONDS_PER_DAY = 86_400
 
+export const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
+
 /**
  * Converts a date in the proleptic Gregorian calendar to days since 1970-01-01. `month` counts from
  * 1.

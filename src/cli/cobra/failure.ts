@@ -1,4 +1,5 @@
 import type { Task } from '../../sim/task'
+import { errorText, type FileResult } from '../../userland/files/errno'
 
 /**
  * Ends a command from any depth, like a fatal error in a real command-line tool. This is the only
@@ -14,20 +15,39 @@ export class CliFailure extends Error {
   }
 }
 
+/** Runs a task, and returns its failure instead of throwing it. Any other exception is a bug. */
+export function* attempt<T>(task: Task<T>): Task<T | CliFailure> {
+  try {
+    return yield* task
+  } catch (error) {
+    if (error instanceof CliFailure) return error
+    throw error
+  }
+}
+
+/** Runs a task, and puts `prefix: ` before its failure, like Go's `fmt.Errorf("…: %v")`. */
+export function* withPrefix<T>(prefix: string, task: Task<T>): Task<T> {
+  const result = yield* attempt(task)
+  if (result instanceof CliFailure) throw new CliFailure(`${prefix}: ${result.message}`)
+  return result
+}
+
+/** Returns a file operation's value, or throws like Go's `PathError`: `open x: is a directory`. */
+export function unwrapFile<T>(result: FileResult<T>, operation: string): T {
+  if (result.ok) return result.value
+  throw new CliFailure(`${operation}: ${errorText(result.error).toLowerCase()}`)
+}
+
 /**
  * Runs a program and returns its exit code, which is 0 if it returns none. If the program fails,
- * `report` prints the failure. Any other exception is a bug, and is not caught.
+ * `report` prints the failure.
  */
 export function* exitCodeOf(
   program: Task<unknown>,
   report: (failure: CliFailure) => Task<unknown>,
 ): Task<number> {
-  try {
-    const code = yield* program
-    return typeof code === 'number' ? code : 0
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    yield* report(error)
-    return error.code
-  }
+  const result = yield* attempt(program)
+  if (!(result instanceof CliFailure)) return typeof result === 'number' ? result : 0
+  yield* report(result)
+  return result.code
 }

@@ -82,7 +82,7 @@ export function* editObjects(
   }
 }
 
-const listOf = (items: readonly KubeObject[]) =>
+export const listOf = (items: readonly KubeObject[]) =>
   ({ apiVersion: 'v1', items, kind: 'List', metadata: {} }) as unknown as KubeObject
 
 function* openEditor({ env }: Call, path: string): Task<void> {

@@ -3,7 +3,7 @@
 import type { Status, StatusCause } from '../../api/generated/meta-v1'
 import type { ApiResponse } from '../../client/request'
 import type { Task } from '../../sim/task'
-import { CliFailure } from '../cobra/failure'
+import { attempt, CliFailure } from '../cobra/failure'
 
 /** An error response from the API server, or a connection error (status code 0). */
 export class ServerFailure extends CliFailure {
@@ -61,12 +61,8 @@ const lineOf = (failure: CliFailure) =>
 export function* tryEach<T>(items: readonly T[], action: (item: T) => Task<unknown>): Task<void> {
   const failures: CliFailure[] = []
   for (const item of items) {
-    try {
-      yield* action(item)
-    } catch (error) {
-      if (!(error instanceof CliFailure)) throw error
-      failures.push(error)
-    }
+    const result = yield* attempt(action(item))
+    if (result instanceof CliFailure) failures.push(result)
   }
   throwAll(failures)
 }

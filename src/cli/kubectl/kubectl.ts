@@ -4,7 +4,7 @@
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
 import { type Cli, findCommand, parseCommandLine, unknownCommandMessage } from '../cobra/dispatch'
-import { CliFailure, exitCodeOf } from '../cobra/failure'
+import { attempt, CliFailure, exitCodeOf } from '../cobra/failure'
 import type { Command } from './call'
 import { Call } from './call'
 import { commands } from './commands'
@@ -80,13 +80,8 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
  * if any.
  */
 function* runToCompletion(call: Call, task: Task<unknown>): Task<number> {
-  let code: unknown
-  try {
-    code = yield* task
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    call.deferredFailures.unshift(error)
-  }
+  const code = yield* attempt(task)
+  if (code instanceof CliFailure) call.deferredFailures.unshift(code)
   if (call.env.flushLog) yield* call.env.flushLog()
   throwAll(call.deferredFailures)
   return typeof code === 'number' ? code : 0

@@ -1,7 +1,5 @@
-import { formatTime } from '../../api/machinery/time'
+import { formatTime, monthNames } from '../../api/machinery/time'
 import type { Journal, JournalLine } from './systemd'
-
-const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 
 interface JournalQuery {
   readonly machine: string
@@ -22,5 +20,5 @@ export function journalText(journal: Journal | undefined, query: JournalQuery): 
 
 function formatLine(machine: string, { at, identifier, pid, text }: JournalLine): string {
   const [, month, day, clock] = /-(\d\d)-(\d\d)T([\d:]+)/.exec(formatTime(at)) ?? []
-  return `${months[Number(month) - 1]} ${day} ${clock} ${machine} ${identifier}[${pid}]: ${text}\n`
+  return `${monthNames[Number(month) - 1]} ${day} ${clock} ${machine} ${identifier}[${pid}]: ${text}\n`
 }

@@ -28,9 +28,7 @@ const responseTimeout = seconds(30)
 const dnsTimeout = seconds(11)
 
 function failedResponse(error: string): Future<TrafficResponse> {
-  const future = new Future<TrafficResponse>()
-  future.resolve({ status: 0, body: '', error, latencyMicros: 0 })
-  return future
+  return Future.resolved({ status: 0, body: '', error, latencyMicros: 0 })
 }
 
 /**

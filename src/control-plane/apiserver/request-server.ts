@@ -72,7 +72,6 @@ export class RequestServer implements Service {
   readonly #backend: ServerBackend
   readonly health: HealthHandler
   readonly #serverInfo: ServerInfo
-  served = 0
   inFlight = 0
   panics = 0
   /** The latest requests of the cluster's components that an authorizer or NodeRestriction refused. */
@@ -136,7 +135,6 @@ export class RequestServer implements Service {
     }
     if (logged) log?.end(logged, response)
     this.inFlight--
-    this.served++
     reply(response)
   }
 
@@ -201,7 +199,6 @@ export class RequestServer implements Service {
   }
 
   *#serveStream(wire: WireRequest, end: StreamEnd): Task<void> {
-    this.served++
     const isWatch = streamKind(wire) === 'api.watch'
     const stream = new ObservedStream(end, isWatch ? 200 : 101)
     const isUser = wire.sender?.actor === 'user'

@@ -100,7 +100,6 @@ export interface ApiServerOptions {
 
 /** The result of `inspect()` on a running API server. */
 export interface ApiServerInspection {
-  readonly requestsServed: number
   readonly inFlight: number
   /**
    * The number of requests whose handler threw an exception. Each is recorded in the trace as
@@ -222,7 +221,6 @@ export class ApiServer implements Process {
 
   inspect(): ApiServerInspection {
     return {
-      requestsServed: this.#requests.served,
       inFlight: this.#requests.inFlight,
       panics: this.#requests.panics + this.#readOnlyRequests.panics,
       refusals: this.#requests.refusals,

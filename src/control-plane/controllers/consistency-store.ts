@@ -1,5 +1,6 @@
 import { type KubeObject, keyOf } from '../../api/object'
 import type { Reflector } from '../../client/reflector'
+import { syncError } from '../../client/result'
 import type { SyncResult } from '../../client/work-queue'
 
 /**
@@ -12,10 +13,7 @@ type Cache = Pick<Reflector<KubeObject>, 'resourceVersion'>
  * The result of a sync that finds its caches stale. The key is retried with backoff, as after any
  * error.
  */
-export const cacheIsBehind: SyncResult = {
-  ok: false,
-  error: { code: 0, reason: '', message: 'the cache has not seen the last writes yet' },
-}
+export const cacheIsBehind: SyncResult = syncError('the cache has not seen the last writes yet')
 
 /**
  * Tracks a controller's writes for each owner, so that a sync can wait until the caches have

@@ -1,5 +1,10 @@
 import type { ResourceRef } from '../../api/object'
 import type { ApiClient } from '../../client/api-client'
+import {
+  type Discovery as DiscoveryList,
+  resourcesOf,
+  staleVersionsOf,
+} from '../../client/discovery'
 import type { Result } from '../../client/request'
 import type { Task } from '../../sim/task'
 
@@ -16,23 +21,6 @@ export interface Discovery {
   readonly stale: readonly string[]
 }
 
-interface DiscoveryList {
-  readonly items: readonly {
-    readonly metadata?: { readonly name?: string }
-    readonly versions: readonly {
-      readonly version: string
-      readonly freshness?: string
-      readonly resources?: readonly {
-        readonly resource: string
-        readonly responseKind: { readonly kind: string }
-        readonly scope: string
-        readonly verbs: readonly string[]
-        readonly subresources?: readonly { readonly subresource: string }[]
-      }[]
-    }[]
-  }[]
-}
-
 const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
 /**
@@ -45,7 +33,7 @@ export function* discover(client: ApiClient): Task<Result<Discovery>> {
   const groups = yield* client.request<DiscoveryList>({ method: 'GET', path: '/apis', accept })
   if (!groups.ok) return groups
   const resources = [core.value, groups.value].flatMap(resourcesIn)
-  return { ok: true, value: { resources, stale: staleVersionsIn(groups.value) } }
+  return { ok: true, value: { resources, stale: staleVersionsOf(groups.value) } }
 }
 
 /** The API group of an `apiVersion`. Empty for the core group. */
@@ -61,29 +49,13 @@ export function findKind(
   return resources.find(({ ref }) => ref.kind === kind && ref.group === group)?.ref
 }
 
-function staleVersionsIn({ items = [] }: DiscoveryList): readonly string[] {
-  return items.flatMap(({ metadata, versions }) =>
-    versions
-      .filter(({ freshness }) => freshness === 'Stale')
-      .map(({ version }) => `${metadata?.name}/${version}`),
-  )
-}
-
 /** Returns each resource of a discovery document once, in the first version that has it. */
-function resourcesIn({ items = [] }: DiscoveryList): readonly DiscoveredResource[] {
-  const found = new Map<string, DiscoveredResource>()
-  for (const { metadata, versions } of items) {
-    const group = metadata?.name ?? ''
-    for (const { version, resources = [] } of versions) {
-      for (const { resource, responseKind, scope, verbs, subresources = [] } of resources) {
-        const name = `${group}/${resource}`
-        if (found.has(name)) continue
-        const namespaced = scope === 'Namespaced'
-        const ref = { group, version, resource, kind: responseKind.kind, namespaced }
-        const hasScale = subresources.some(({ subresource }) => subresource === 'scale')
-        found.set(name, { ref, verbs, hasScale })
-      }
-    }
-  }
-  return [...found.values()]
+function resourcesIn(list: DiscoveryList): readonly DiscoveredResource[] {
+  return resourcesOf(list)
+    .filter(({ isPreferred }) => isPreferred)
+    .map(({ group, version, resource, kind, namespaced, verbs, subresources }) => ({
+      ref: { group, version, resource, kind, namespaced },
+      verbs,
+      hasScale: subresources.includes('scale'),
+    }))
 }

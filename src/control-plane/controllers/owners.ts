@@ -1,11 +1,12 @@
 // Controller references, and the adoption and release of dependents. Upstream's
 // `BaseControllerRefManager`.
+
 import type { LabelSelector, OwnerReference } from '../../api/generated/meta-v1'
 import { apiVersionOf, controllerOf, type KubeObject, type ResourceRef } from '../../api/object'
 import type { ApiClient } from '../../client/api-client'
 import type { Reflector } from '../../client/reflector'
 import type { ApiError, Result } from '../../client/request'
-import { isNotFound } from '../../client/result'
+import { isNotFound, localError } from '../../client/result'
 import type { Task } from '../../sim/task'
 
 /** Builds the owner reference that makes `owner` the controller of a dependent. */
@@ -183,19 +184,15 @@ function* checkCanAdopt<O extends KubeObject, T extends KubeObject>(
   if (!fresh.ok) return fresh.error
   const { metadata } = fresh.value
   if (metadata.uid !== uid) {
-    return adoptionError(
+    return localError(
       `original ${options.ownerRef.kind} ${namespace}/${name} is gone: got uid ${metadata.uid}, wanted ${uid}`,
     )
   }
   if (metadata.deletionTimestamp) {
-    return adoptionError(
-      `${namespace}/${name} has just been deleted at ${metadata.deletionTimestamp}`,
-    )
+    return localError(`${namespace}/${name} has just been deleted at ${metadata.deletionTimestamp}`)
   }
   return undefined
 }
-
-const adoptionError = (message: string): ApiError => ({ code: 0, reason: '', message })
 
 /**
  * Whether the selector is empty and therefore matches every object, which is never intended for a

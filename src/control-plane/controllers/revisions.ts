@@ -1,5 +1,6 @@
 // ControllerRevisions of DaemonSets and StatefulSets. Upstream's pkg/controller/history and the
 // DaemonSet controller's `constructHistory`.
+
 import type { ControllerRevision } from '../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../api/generated/core-v1'
 import type { Labels } from '../../api/machinery/selectors'
@@ -12,7 +13,7 @@ import type { Result } from '../../client/request'
 import { isAlreadyExists, isNotFound } from '../../client/result'
 import type { ProcessEnv } from '../../sim/process'
 import type { Task } from '../../sim/task'
-import { compareText } from '../../std/go-text'
+import { sortKeys } from '../../std/go-text'
 import { templateHash } from '../../std/hash'
 import { controllerRef } from './owners'
 
@@ -26,15 +27,7 @@ function records(revision: ControllerRevision, template: PodTemplateSpec): boole
  * sorted, because clients compare the patch byte for byte with Go's serialization.
  */
 function revisionData(template: PodTemplateSpec): object {
-  return { spec: { template: withSortedKeys({ $patch: 'replace', ...template }) } }
-}
-
-function withSortedKeys(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withSortedKeys)
-  if (typeof value !== 'object' || value === null) return value
-  const entries = Object.entries(value).filter(([, inner]) => inner !== undefined)
-  entries.sort(([a], [b]) => compareText(a, b))
-  return Object.fromEntries(entries.map(([key, inner]) => [key, withSortedKeys(inner)]))
+  return { spec: { template: sortKeys({ $patch: 'replace', ...template }) } }
 }
 
 /** Returns the pod template that a ControllerRevision holds. Undefined if it has none. */

@@ -143,10 +143,7 @@ function rejectedNodes({ rejected }: SchedulingDecision): RejectedNode[] {
 }
 
 /** Returns the weighted scores of a decision's feasible nodes: the chosen one, then by total. */
-export function scoredNodes(
-  { node: chosen, feasible, scores }: SchedulingDecision,
-  max = nodesMax,
-): ScoredNode[] {
+export function scoredNodes({ node: chosen, feasible, scores }: SchedulingDecision): ScoredNode[] {
   const scored = feasible.map((node: NodeInfo, index): ScoredNode => {
     const points: { [plugin: string]: number } = {}
     let total = 0
@@ -158,5 +155,5 @@ export function scoredNodes(
     return { node: node.name, total, points }
   })
   const rank = ({ node, total }: ScoredNode) => total + Number(node === chosen)
-  return scored.sort((a, b) => rank(b) - rank(a)).slice(0, max)
+  return scored.sort((a, b) => rank(b) - rank(a)).slice(0, nodesMax)
 }

@@ -14,11 +14,11 @@ import { unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
+import { jsonEqual } from '../../std/json-equal'
 import { settingKey } from '../../userland/linux/kernel'
 import { periodOf } from './configuration'
 import { type NodeFacts, newNode, nodeStatus } from './node-object'
 import type { KubeletOptions } from './options'
-import { sameData } from './same-data'
 
 const renewalsPerLease = 4
 const registerBackoffMax: Micros = seconds(7)
@@ -305,7 +305,7 @@ function sameFacts(a: NodeFacts, b: NodeFacts): boolean {
 /** Whether two node statuses are equal, ignoring the timestamps of conditions. */
 function sameStatus(before: NodeStatus | undefined, after: NodeStatus): boolean {
   for (const field of Object.keys(after) as (keyof NodeStatus)[]) {
-    if (field !== 'conditions' && !sameData(before?.[field], after[field])) return false
+    if (field !== 'conditions' && !jsonEqual(before?.[field], after[field])) return false
   }
   return (after.conditions ?? []).every((condition) => {
     const old = before?.conditions?.find((c) => c.type === condition.type)
@@ -317,7 +317,7 @@ function sameStatus(before: NodeStatus | undefined, after: NodeStatus): boolean 
 function changedFields(before: NodeStatus | undefined, after: NodeStatus): object {
   const fields: { [field: string]: unknown } = { conditions: after.conditions }
   for (const field of Object.keys(after) as (keyof NodeStatus)[]) {
-    if (field !== 'conditions' && !sameData(before?.[field], after[field])) {
+    if (field !== 'conditions' && !jsonEqual(before?.[field], after[field])) {
       fields[field] = after[field] ?? null
     }
   }

@@ -4,6 +4,7 @@ import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { Timer } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
+import { jsonEqual } from '../../std/json-equal'
 import { settingKey } from '../../userland/linux/kernel'
 import type { ContainerStatus, Cri } from '../runtime/cri'
 import { type Footprint, footprintOf } from './admission'
@@ -32,7 +33,6 @@ import { PodProbes } from './probes/pod-probes'
 import type { ContainerSummary } from './probes/probe-summary'
 import { resizeInPlace } from './resize'
 import { shouldRestartAll } from './restart-all'
-import { sameData } from './same-data'
 import { PodVolumes } from './volumes/pod-volumes'
 
 const networkRetryDelay: Micros = seconds(1)
@@ -581,5 +581,5 @@ function needsSync(before: Pod, after: Pod): boolean {
   if (after.spec?.readinessGates?.length) return true
   const { generation } = after.metadata
   if (generation !== undefined) return generation !== before.metadata.generation
-  return !sameData(before.spec, after.spec)
+  return !jsonEqual(before.spec, after.spec)
 }

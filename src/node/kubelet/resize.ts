@@ -1,9 +1,10 @@
 // In-place pod resize. Follows the kubelet's `computePodResizeAction`.
+
 import type { Container, Pod } from '../../api/generated/core-v1'
+import { jsonEqual } from '../../std/json-equal'
 import type { ContainerStatus, Cri } from '../runtime/cri'
 import { limitsOf, podLimitsOf } from './containers/pod-resources'
 import { containersOf, initContainersOf, sandboxOf } from './pod-view'
-import { sameData } from './same-data'
 
 const resizableFields = ['memoryLimitBytes', 'cpuLimitMillis', 'cpuRequestMillis'] as const
 
@@ -66,7 +67,7 @@ export function resizeInPlace(cri: Cri, pod: Pod): ResizeOutcome {
   const error = validateMemoryLimits(cri, pod, { withoutRestart, inPlace })
   if (error !== undefined) return { isDone: false, error }
   const [sandbox, limits] = [sandboxOf(runtime), podLimitsOf(pod)]
-  if (sandbox && !sameData(sandbox.config.limits, limits)) cri.updatePodSandbox(sandbox.id, limits)
+  if (sandbox && !jsonEqual(sandbox.config.limits, limits)) cri.updatePodSandbox(sandbox.id, limits)
   for (const { container, status } of inPlace)
     cri.updateContainer(status.id, limitsOf(pod, container))
   return { isDone: withoutRestart.length === running.length }

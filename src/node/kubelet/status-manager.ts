@@ -7,7 +7,7 @@ import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import { sameData } from './same-data'
+import { jsonEqual } from '../../std/json-equal'
 
 const retryDelay: Micros = seconds(2)
 
@@ -75,7 +75,7 @@ function fieldPatch(
     return changed.length > 0 ? changed : undefined
   }
   const next = after[field]
-  if (sameData(before?.[field], next)) return undefined
+  if (jsonEqual(before?.[field], next)) return undefined
   if (field === 'podIPs' || field === 'hostIPs') {
     return addressPatch(before?.[field] ?? [], after[field] ?? [])
   }

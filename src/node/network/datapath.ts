@@ -29,7 +29,7 @@ import {
   internetIp,
   internetIp6,
 } from './public-addresses'
-import { dropPacket, failed, failureMessages, immediateReply, refused } from './replies'
+import { dropPacket, failed, failureMessages, refused } from './replies'
 import type { HttpOutcome, HttpSource, OutgoingRequest } from './request'
 import { isLoopbackHost, type RequestTrace } from './request-trace'
 import { serviceHealthResponse } from './service-health'
@@ -126,9 +126,7 @@ export class Datapath implements Process, MachineHttp {
   request(from: HttpSource, url: string): Future<HttpOutcome> {
     const parsed = parseUrl(url)
     if (parsed) return this.send(from, parsed, { http: requestFor(parsed) }, connectTimeout)
-    const result = new Future<HttpOutcome>()
-    result.resolve({ status: 0, body: '', error: `URL rejected: ${url}`, latencyMicros: 0 })
-    return result
+    return Future.resolved({ status: 0, body: '', error: `URL rejected: ${url}`, latencyMicros: 0 })
   }
 
   startTrace(caller: string): RequestTrace | undefined {
@@ -213,13 +211,13 @@ export class Datapath implements Process, MachineHttp {
           addresses: [],
           fault: 'unknown',
         })
-        return immediateReply(failed(`Could not resolve host: ${host}`))
+        return Future.resolved(failed(`Could not resolve host: ${host}`))
       }
     }
     const sender = this.#sourceAddressFor(ip as string, source)
     if (sender === undefined) {
       trace?.add({ type: 'route', machine: this.#name, address: ip as string, fault: 'no route' })
-      return immediateReply(failed('Network is unreachable'))
+      return Future.resolved(failed('Network is unreachable'))
     }
     return this.#forward({
       source: sender,
@@ -285,7 +283,7 @@ export class Datapath implements Process, MachineHttp {
     const machine = 'internet'
     if (ip === undefined) {
       trace?.add({ type: 'name', machine, name: host, addresses: [], fault: 'unknown' })
-      return immediateReply(failed(`Could not resolve host: ${host}`))
+      return Future.resolved(failed(`Could not resolve host: ${host}`))
     }
     if (ip !== host) trace?.add({ type: 'name', machine, name: host, addresses: [ip] })
     const source = ip.includes(':') ? internetIp6 : internetIp
@@ -369,7 +367,7 @@ export class Datapath implements Process, MachineHttp {
     // No machine owns a Service IP. A packet that matches no rule leaves by the default route, and
     // is lost.
     if (isServiceIp(this.#kernel, ip)) return dropPacket(this.#env, translated)
-    return immediateReply(failed(failureMessages['no route']))
+    return Future.resolved(failed(failureMessages['no route']))
   }
 
   /** Resolves a name as the site's name server does. Undefined if the name is unknown. */
@@ -430,10 +428,10 @@ export class Datapath implements Process, MachineHttp {
     if (service !== undefined && isProxied) {
       const response = serviceHealthResponse(service, this.#kernel)
       trace?.add({ type: 'server', machine: this.#name, port })
-      return immediateReply({ type: 'answer', response, node: this.#name })
+      return Future.resolved({ type: 'answer', response, node: this.#name })
     }
     trace?.add({ type: 'server', machine: this.#name, port, fault: 'refused' })
-    return immediateReply(refused)
+    return Future.resolved(refused)
   }
 
   #serveOnHost(server: HostServer, { source, port, payload, trace }: Packet): Future<Reply> {
@@ -490,7 +488,7 @@ export class Datapath implements Process, MachineHttp {
     const hop = { type: 'balancer', machine: this.#name, address: `${ip}:${port}` } as const
     if (typeof choice === 'string') {
       trace?.replaceLastLink({ ...hop, fault: choice })
-      return choice === 'refused' ? immediateReply(refused) : dropPacket(this.#env, packet)
+      return choice === 'refused' ? Future.resolved(refused) : dropPacket(this.#env, packet)
     }
     trace?.replaceLastLink({ ...hop, to: `${choice.ip}:${choice.port}` })
     const { fromInternet: _, ...inside } = packet
@@ -549,7 +547,7 @@ export class Datapath implements Process, MachineHttp {
     const isLoopback = packet.loopback !== undefined || packet.ip === loopback
     if (!pod.listens(port, transportOf(payload), !isLoopback)) {
       trace?.add({ ...hop, fault: 'refused' })
-      return immediateReply(refused)
+      return Future.resolved(refused)
     }
     const result = new Future<Reply>()
     const { source } = packet.masquerade === 'due' ? this.#masquerade(packet) : packet

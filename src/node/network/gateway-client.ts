@@ -4,7 +4,7 @@ import { hash32 } from '../../sim/random'
 import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import type { Packet, Reply } from './packet'
-import { failed, failureMessages, immediateReply } from './replies'
+import { failed, failureMessages } from './replies'
 import type { OutgoingRequest } from './request'
 import type { Target } from './target'
 
@@ -57,7 +57,7 @@ export class GatewayClient {
     { first, tries }: { readonly first: number; readonly tries: number },
   ): Future<Reply> {
     const gateway = gateways[(first + tries) % Math.max(1, gateways.length)]
-    if (gateway === undefined) return immediateReply(failed(failureMessages['no route']))
+    if (gateway === undefined) return Future.resolved(failed(failureMessages['no route']))
     const result = new Future<Reply>()
     const { network } = this.#env
     const to = `${gateway}:${this.#port}`

@@ -131,9 +131,12 @@ export class PodNetwork {
   ): Future<HttpOutcome> {
     const datapath = this.#datapath
     if (datapath) return datapath.send({ ip: fromIp }, to, payload, timeout)
-    const unreachable = new Future<HttpOutcome>()
-    unreachable.resolve({ status: 0, body: '', error: 'Network is unreachable', latencyMicros: 0 })
-    return unreachable
+    return Future.resolved({
+      status: 0,
+      body: '',
+      error: 'Network is unreachable',
+      latencyMicros: 0,
+    })
   }
 
   startTrace(pod: string | undefined): RequestTrace | undefined {

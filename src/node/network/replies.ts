@@ -25,9 +25,3 @@ export function dropPacket({ clock }: ProcessEnv, { timeout }: Packet): Future<R
   if (timeout > synTimeout) clock.after(synTimeout, fail, 'http.timeout')
   return reply
 }
-
-export function immediateReply(reply: Reply): Future<Reply> {
-  const future = new Future<Reply>()
-  future.resolve(reply)
-  return future
-}

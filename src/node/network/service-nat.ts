@@ -9,7 +9,7 @@ import type { Backend } from './endpoints'
 import { ipvsRules, type KernelNetwork } from './kernel'
 import { type Packet, protocolNameOf, type Reply } from './packet'
 import { opensNodePorts } from './proxy-settings'
-import { dropPacket, failed, failureMessages, immediateReply, refused } from './replies'
+import { dropPacket, failed, failureMessages, refused } from './replies'
 import { type Destination, ruleKey } from './rules'
 import { type IpvsConnection, serverAddress } from './virtual-servers'
 
@@ -57,7 +57,7 @@ export class ServiceNat {
     // The rules apply only to a connection's first packet.
     const established = this.#conntrack.find(packet, clock.monotonic())
     const flow = established ?? this.#applyRules(packet, isOwn)
-    if (flow === 'refused') return immediateReply(refused)
+    if (flow === 'refused') return Future.resolved(refused)
     if (flow === 'dropped') return dropPacket(this.#env, packet)
     if (flow === 'unmatched') return deliver(packet)
     const { backend, needsMasquerade, connection, hop } = flow

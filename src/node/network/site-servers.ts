@@ -7,7 +7,7 @@ import { type HttpResponse, type PortService, transportOf } from '../../userland
 import { nfsPort } from '../../userland/net/nfs'
 import { serveStandIn } from '../../userland/net/stand-in-sites'
 import type { Packet, Reply } from './packet'
-import { dropPacket, immediateReply, refused } from './replies'
+import { dropPacket, refused } from './replies'
 import { answerSiteDns, type NameLookup } from './site-dns'
 
 const roundTripTime: Micros = micros(500)
@@ -27,7 +27,7 @@ export function queryFileServer(
   { port, source, payload: { protocolMessage } }: Packet,
   server: () => PortService,
 ): Future<Reply> {
-  if (port !== nfsPort) return immediateReply(refused)
+  if (port !== nfsPort) return Future.resolved(refused)
   if (protocolMessage) server().onMessage?.(protocolMessage, source)
   return delayedReply(env, accepted, 'nfs.site')
 }
@@ -36,7 +36,7 @@ export function queryStandIn(env: ProcessEnv, { port, payload, trace }: Packet):
   const { http } = payload
   const isOpen = (port === 80 || port === 443) && transportOf(payload) === 'tcp'
   trace?.add({ type: 'server', machine: 'internet', port, ...(isOpen ? {} : { fault: 'refused' }) })
-  if (!isOpen) return immediateReply(refused)
+  if (!isOpen) return Future.resolved(refused)
   return delayedReply(env, http ? serveStandIn(http) : accepted, 'http.standIn')
 }
 

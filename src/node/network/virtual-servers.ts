@@ -1,4 +1,5 @@
 import { withPort } from '../../api/machinery/address-range'
+import { hash32 } from '../../sim/random'
 import { type Micros, minutes } from '../../sim/time'
 import type { Transport } from '../../userland/net/network'
 import type { Backend } from './endpoints'
@@ -85,7 +86,7 @@ export class VirtualServers {
       case 'mh':
         // Rendezvous hashing stands in for Maglev: adding or removing a server moves only its own
         // clients.
-        return minBy(backends, (backend) => -hash(`${client} ${serverAddress(backend)}`))
+        return minBy(backends, (backend) => -hash32(`${client} ${serverAddress(backend)}`))
       case 'lc':
       case 'wlc':
       case 'sed':
@@ -219,17 +220,8 @@ function minBy(backends: readonly Backend[], weigh: (backend: Backend) => number
   return best
 }
 
-/** Hashes a string with 32-bit FNV-1a. */
-function hash(text: string): number {
-  let value = 0x811c9dc5
-  for (let i = 0; i < text.length; i++) {
-    value = Math.imul(value ^ text.charCodeAt(i), 0x01000193)
-  }
-  return value >>> 0
-}
-
 /**
  * Maps an address to one of the 256 buckets of the `sh` and `dh` schedulers. Servers are assigned
  * to the buckets in turn.
  */
-const bucketOf = (address: string): number => hash(address) >>> 24
+const bucketOf = (address: string): number => hash32(address) >>> 24

@@ -1,8 +1,6 @@
 import type { Image } from '../../userland/images/image'
+import { defaultPath } from '../../userland/shell/execute'
 import type { ContainerConfig } from './cri'
-
-/** containerd's default `PATH`, for images that set none. */
-const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 /**
  * Returns the arguments of a container's init process. The pod's `command` replaces both ENTRYPOINT

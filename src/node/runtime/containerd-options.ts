@@ -3,7 +3,6 @@ import type { ProcessProgramFactory, ProcessService } from './component'
 import type { NativePrograms } from './container-options'
 import type { SandboxConfig } from './cri'
 import { parseImageName, repositoryOf } from './images/image-name'
-import type { PullSpeed } from './images/image-store'
 import type { UserImages } from './images/user-images'
 import type { PodProgram } from './pod-program'
 import type { RuntimeKind } from './runtime-kind'
@@ -23,20 +22,10 @@ export interface ContainerdOptions extends ShimOptions {
   readonly podPrograms?: { readonly [repository: string]: PodProgram }
   /** The names of the images that are preinstalled on the machine. */
   readonly preloadedImages?: readonly string[]
-  readonly pullSpeed?: PullSpeed
   /** The runtime to imitate: containerd (the default), CRI-O or Docker. */
   readonly kind?: RuntimeKind
   /** The images that the user has built or described. Defaults to none. */
   readonly userImages?: UserImages
-}
-
-/**
- * The default pull speed, like that of a registry mirror in the same data center: nginx takes 0.6
- * s.
- */
-export const defaultSpeed: PullSpeed = {
-  downloadBytesPerSecond: 250_000_000,
-  unpackBytesPerSecond: 250_000_000,
 }
 
 /**

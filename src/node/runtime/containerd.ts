@@ -13,7 +13,7 @@ import type { ContainerLogs } from './container-logs'
 import { ContainerRecords } from './container-records'
 import type { ContainerExit } from './container-state'
 import { resolveContainerUser } from './container-user'
-import { type ContainerdOptions, defaultSpeed, nativePrograms } from './containerd-options'
+import { type ContainerdOptions, nativePrograms } from './containerd-options'
 import {
   type ConfigVolumeFiles,
   type ContainerConfig,
@@ -95,9 +95,9 @@ export class Containerd implements Process, Cri {
   constructor(env: ProcessEnv, options: ContainerdOptions) {
     this.#env = env
     this.#options = options
-    const { pullSpeed = defaultSpeed, userImages = new UserImages(options.userland) } = options
+    const { userImages = new UserImages(options.userland) } = options
     this.#kind = options.kind ?? runtimeKinds.containerd
-    this.#images = new ImageStore(env, pullSpeed, userImages, this.#kind)
+    this.#images = new ImageStore(env, userImages, this.#kind)
     this.#records = new ContainerRecords(env)
     this.#shim = this.#findShim()
   }
@@ -589,5 +589,4 @@ export class Containerd implements Process, Cri {
 const success = <T>(value: T): CriResult<T> => ({ ok: true, value })
 const failure = (error: string): { ok: false; error: string } => ({ ok: false, error })
 
-const done = new Future<CriResult<undefined>>()
-done.resolve(success(undefined))
+const done = Future.resolved<CriResult<undefined>>(success(undefined))

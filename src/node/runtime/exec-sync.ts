@@ -15,9 +15,7 @@ const exitTimedOut = 124
 
 /** The result of a command that is assumed to succeed, without running it. */
 export function successfulExec(): Future<ExecResult> {
-  const result = new Future<ExecResult>()
-  result.resolve({ exitCode: 0, output: '' })
-  return result
+  return Future.resolved({ exitCode: 0, output: '' })
 }
 
 /**

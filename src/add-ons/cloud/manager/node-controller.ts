@@ -3,7 +3,7 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { NODES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { EventRecorder } from '../../../client/event-recorder'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound, syncError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import { unknownCause } from '../../../sim/causes'
 import { type Task, wait } from '../../../sim/task'
@@ -62,12 +62,12 @@ class CloudNodeController {
         : formatProviderError(found.error)
       const message = `failed to get instance metadata for node ${name}: ${reason}`
       this.#log(`error syncing '${name}': ${message}, requeuing`)
-      return { ok: false, error: { code: 0, reason: '', message } }
+      return syncError(message)
     }
     this.#context.env.causes.decide({ saw: 'found the instance of an uninitialized Node' })
     const body = initializationPatch(node, found.value)
     const patched = yield* this.#client.patch(NODES, { name }, 'strategic-merge', body)
-    if (!patched.ok) return isNotFound(patched.error) ? synced : patched
+    if (!patched.ok) return ignoreNotFound(patched)
     yield* this.#setAddresses(patched.value as Node, found.value)
     this.#log(`Successfully initialized node ${name} with cloud provider`)
     this.#recorder.event(node, 'Normal', 'Synced', 'Node synced successfully')

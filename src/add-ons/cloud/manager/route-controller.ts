@@ -4,7 +4,7 @@ import { NODES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { changeCause, explain, withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
-import { isNotFound } from '../../../client/result'
+import { isNotFound, syncError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
@@ -56,7 +56,7 @@ class RouteController {
     const { env, nodes, provider } = this.#context
     this.#lastSync = env.clock.monotonic()
     const listed = yield* provider.call('listRoutes', {})
-    if (!listed.ok) return failed(`error listing routes: ${formatProviderError(listed.error)}`)
+    if (!listed.ok) return syncError(`error listing routes: ${formatProviderError(listed.error)}`)
     const { add, remove } = planRoutes([...nodes.values()], listed.value)
     let allSucceeded = true
     for (const { cidr } of remove) {
@@ -77,7 +77,7 @@ class RouteController {
       if (missing.has(node.metadata.name) || !isNetworkUnavailable(node)) continue
       allSucceeded = (yield* this.#updateNetworkCondition(node, true)) && allSucceeded
     }
-    return allSucceeded ? synced : failed('not all routes could be created or deleted')
+    return allSucceeded ? synced : syncError('not all routes could be created or deleted')
   }
 
   *#createRoute(node: Node, route: Route): Task<boolean> {
@@ -123,11 +123,6 @@ class RouteController {
 
 const isNetworkUnavailable = ({ status }: Node): boolean =>
   status?.conditions?.some((c) => c.type === 'NetworkUnavailable' && c.status === 'True') ?? false
-
-const failed = (message: string): SyncResult => ({
-  ok: false,
-  error: { code: 0, reason: '', message },
-})
 
 /** Computes the routes to create, and the stale routes to delete because no Node has their CIDR. */
 export function planRoutes(

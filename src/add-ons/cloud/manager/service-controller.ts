@@ -5,7 +5,7 @@ import { SERVICES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { explain, withCause } from '../../../client/decisions'
 import type { EventRecorder, EventType } from '../../../client/event-recorder'
-import { isNotFound } from '../../../client/result'
+import { isNotFound, syncError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
@@ -123,7 +123,7 @@ class ServiceController {
           'DeleteLoadBalancerFailed',
           `Error deleting load balancer: ${error}`,
         )
-        return failed(error)
+        return syncError(error)
       }
       this.#balanced.delete(key)
     }
@@ -134,7 +134,7 @@ class ServiceController {
     const message = `Error syncing load balancer: ${error}`
     this.#recordEvent(service, 'SyncLoadBalancerFailed', message, 'Warning')
     this.#log('E', `error processing service ${key} (retrying with exponential backoff): ${error}`)
-    return failed(error)
+    return syncError(error)
   }
 
   *#ensure(service: Service): Task<string | undefined> {
@@ -241,7 +241,7 @@ class ServiceController {
       } else if (targets.length === 0) this.#recordNoNodes(service)
       else this.#recordEvent(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
     }
-    if (!allUpdated) return failed('not all load balancers could be updated')
+    if (!allUpdated) return syncError('not all load balancers could be updated')
     this.#targets = targets.join()
     return synced
   }
@@ -251,8 +251,3 @@ class ServiceController {
     this.#recordEvent(service, 'UnAvailableLoadBalancer', message, 'Warning')
   }
 }
-
-const failed = (message: string): SyncResult => ({
-  ok: false,
-  error: { code: 0, reason: '', message },
-})

@@ -6,7 +6,7 @@ import { ApiClient } from '../../../client/api-client'
 import { EventRecorder } from '../../../client/event-recorder'
 import { InformerSet } from '../../../client/informer'
 import type { Reflector } from '../../../client/reflector'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
@@ -143,7 +143,7 @@ class MetallbController implements Process {
       metadata: { ...service.metadata, annotations },
       status: { ...service.status, loadBalancer: ingress.length > 0 ? { ingress } : {} },
     })
-    if (!written.ok) return isNotFound(written.error) ? synced : written
+    if (!written.ok) return ignoreNotFound(written)
     if (pool !== undefined) {
       this.#recorder.event(service, 'Normal', 'IPAllocated', `Assigned IP ${formatIps(ips)}`)
     }

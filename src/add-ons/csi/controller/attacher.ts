@@ -5,15 +5,14 @@ import { CSINODES, PERSISTENTVOLUMES, VOLUMEATTACHMENTS } from '../../../api/res
 import { creationCause, deletionCause } from '../../../client/causes'
 import { csiErrorText } from '../../../client/csi-node'
 import type { Result } from '../../../client/request'
+import { ignoreNotFound, syncError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import {
   hasFinalizer,
-  ignoreNotFound,
   patchFinalizer,
   retryDelays,
   type SidecarContext,
-  syncError,
   volumeIndex,
   workerCount,
 } from './context'

@@ -4,9 +4,7 @@ import type { StorageClass, VolumeAttachment } from '../../../api/generated/stor
 import type { KubeObject, ResourceRef } from '../../../api/object'
 import type { ApiClient } from '../../../client/api-client'
 import type { Reflector } from '../../../client/reflector'
-import type { ApiError, Result } from '../../../client/request'
-import { isNotFound } from '../../../client/result'
-import { type SyncResult, synced } from '../../../client/work-queue'
+import type { Result } from '../../../client/request'
 import type { StorageDriver } from '../../../lab/storage-driver'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
@@ -37,16 +35,6 @@ export const volumeIndex = 'volume'
 export const retryDelays = { first: seconds(1), max: minutes(5) }
 /** The sidecars' `--worker-threads`. */
 export const workerCount = 100
-
-/** Returns the result of a sync that failed for another reason than an API error. */
-export function syncError(message: string): { ok: false; error: ApiError } {
-  return { ok: false, error: { code: 0, reason: '', message } }
-}
-
-/** Treats a write to an object that no longer exists as a success. */
-export function ignoreNotFound(result: Result<unknown>): SyncResult {
-  return result.ok || isNotFound(result.error) ? synced : result
-}
 
 export function hasFinalizer({ metadata }: KubeObject, finalizer: string): boolean {
   return metadata.finalizers?.includes(finalizer) === true

@@ -1,8 +1,10 @@
 // The claims that external-provisioner refuses or clones: `prepareProvision` and `getPVCSource`.
+
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import { requestedBytes } from '../../../api/storage/claims'
 import type { Result } from '../../../client/request'
-import { type SidecarContext, syncError } from './context'
+import { syncError } from '../../../client/result'
+import type { SidecarContext } from './context'
 
 const lacks = (feature: string, capability: string) =>
   `CSI driver does not support ${feature}: controller ${capability} capability is not reported`

@@ -4,15 +4,14 @@ import { storageAnnotations } from '../../../api/storage/claims'
 import { csiErrorText } from '../../../client/csi-node'
 import { changeCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
+import { ignoreNotFound, syncError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import {
   hasFinalizer,
-  ignoreNotFound,
   patchFinalizer,
   retryDelays,
   type SidecarContext,
-  syncError,
   volumeIndex,
   workerCount,
 } from './context'

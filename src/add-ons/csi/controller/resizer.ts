@@ -8,9 +8,10 @@ import { csiErrorText } from '../../../client/csi-node'
 import { changeCause } from '../../../client/decisions'
 import { EventRecorder } from '../../../client/event-recorder'
 import type { Result } from '../../../client/request'
+import { syncError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
-import { retryDelays, type SidecarContext, syncError, workerCount } from './context'
+import { retryDelays, type SidecarContext, workerCount } from './context'
 import { formatBytes } from './new-volume'
 
 /** The gRPC codes after which a retry with the same size is pointless. */

@@ -1,13 +1,14 @@
 // Chooses the zone of a new disk: external-provisioner's `GenerateAccessibilityRequirements`.
+
 import type { Node, PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { CSINode, StorageClass } from '../../../api/generated/storage-v1'
 import { CSINODES, NODES } from '../../../api/resources'
 import { storageAnnotations } from '../../../api/storage/claims'
 import type { Result } from '../../../client/request'
-import { isNotFound } from '../../../client/result'
+import { isNotFound, syncError } from '../../../client/result'
 import { hash32 } from '../../../sim/random'
 import type { Task } from '../../../sim/task'
-import { type SidecarContext, syncError } from './context'
+import type { SidecarContext } from './context'
 
 /** Returns the zone for a claim's disk. Its value is undefined if disks aren't zonal. */
 export function* chooseZone(

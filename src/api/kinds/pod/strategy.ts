@@ -29,7 +29,6 @@ export const podStrategy: KindStrategy<Pod> = strategyOf<Pod>({
     const status = put(withPodIPs(pod.status ?? {}), 'qosClass', qos)
     return put(put(pod, 'metadata', metadata), 'status', status)
   },
-  gracePeriodSeconds,
 })
 
 /** A client may set `podIP` or `podIPs`. If they disagree, `podIP` wins. */
@@ -69,15 +68,4 @@ function preparePodForCreate(pod: Pod): Pod {
   const status: PodStatus = { phase: 'Pending', qosClass: qosClass(spec) }
   if (!spec.schedulingGates?.length) return { ...pod, spec, status }
   return { ...pod, spec, status: { ...status, conditions: [SCHEDULING_GATED] } }
-}
-
-/**
- * The default deletion grace period of a pod (`CheckGracefulDelete`): zero if the pod is
- * unscheduled or has terminated, otherwise its `terminationGracePeriodSeconds`.
- */
-function gracePeriodSeconds(pod: Pod): number {
-  const phase = pod.status?.phase
-  if (!pod.spec?.nodeName || phase === 'Failed' || phase === 'Succeeded') return 0
-  const seconds = pod.spec.terminationGracePeriodSeconds ?? 30
-  return seconds < 0 ? 1 : seconds
 }

@@ -3,10 +3,11 @@ import type { Task } from '../../../sim/task'
 import { sortKeys } from '../../../std/go-text'
 import { yamlText } from '../../kubectl/printers/yaml'
 import type { Call, Command } from '../call'
+import { joinManifests } from '../chart/manifests'
 import { boolFlag, unsimulatedFlags } from '../flags'
 import { outputFlag, printOutput } from '../output'
 import { revisionFlag } from '../release/flags'
-import { formatHooks, formatRelease } from '../release/print'
+import { formatRelease } from '../release/print'
 import { computedValues, type Release } from '../release/release'
 import { readRelease } from '../release/storage'
 
@@ -33,7 +34,7 @@ export const get: Command = {
       ),
       flags: [revisionFlag, ...unsimulatedFlags('template=')],
     },
-    textCommand('hooks', "print the hooks' manifests", formatHooks),
+    textCommand('hooks', "print the hooks' manifests", ({ hooks = [] }) => joinManifests(hooks)),
     textCommand('manifest', 'print the rendered objects', ({ manifest = '' }) => `${manifest}\n`),
     textCommand('notes', 'print the notes', ({ info }) =>
       info.notes ? `NOTES:\n${info.notes}\n` : '',

@@ -5,6 +5,7 @@ import type { Task } from '../../../sim/task'
 import { formatDate } from '../../../userland/shell/dates'
 import { yamlText } from '../../kubectl/printers/yaml'
 import type { Call } from '../call'
+import { joinManifests } from '../chart/manifests'
 import { printOutput } from '../output'
 import { computedValues, type Release } from './release'
 
@@ -41,7 +42,7 @@ export function formatRelease(release: Release, sections: Sections): string {
     hasDetails && `USER-SUPPLIED VALUES:\n${yamlText(release.config ?? (hasChart ? null : {}))}`,
     hasDetails && `COMPUTED VALUES:\n${yamlText(computedValues(release))}`,
     (hasDetails || description === dryRunDescription) &&
-      `HOOKS:\n${formatHooks(release)}MANIFEST:\n${release.manifest ?? ''}`,
+      `HOOKS:\n${joinManifests(release.hooks ?? [])}MANIFEST:\n${release.manifest ?? ''}`,
     hasNotes && notes && `NOTES:\n${notes.trim()}`,
   ]
   return `${lines.filter(Boolean).join('\n')}\n`
@@ -59,9 +60,6 @@ function testLines({ hooks = [] }: Release): string[] {
       `Phase:          ${last_run?.phase}`,
     ])
 }
-
-export const formatHooks = ({ hooks = [] }: Release): string =>
-  hooks.map(({ path, manifest }) => `---\n# Source: ${path}\n${manifest}\n`).join('')
 
 /** Formats a timestamp like Go's `time.ANSIC`, in UTC. */
 export function ansiTime(timestamp = ''): string {

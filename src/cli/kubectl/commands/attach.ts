@@ -1,9 +1,10 @@
 // `kubectl attach`. Mirrors `AttachOptions.Run` in k8s.io/kubectl.
+
 import type { Pod } from '../../../api/generated/core-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import { CliFailure } from '../../cobra/failure'
+import { CliFailure, withPrefix } from '../../cobra/failure'
 import type { Call, Command } from '../call'
 import { interfaceOf } from '../interface/interface'
 import { containerOf, resolvePods } from '../pods/find-pod'
@@ -24,13 +25,11 @@ export const attach: Command = {
   },
 }
 
-function* containerToAttach(call: Call, pod: Pod): Task<string> {
-  try {
-    return yield* containerOf(call, pod, call.flags.is('quiet'))
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    throw new CliFailure(`cannot attach to the container: ${error.message}`)
-  }
+function containerToAttach(call: Call, pod: Pod): Task<string> {
+  return withPrefix(
+    'cannot attach to the container',
+    containerOf(call, pod, call.flags.is('quiet')),
+  )
 }
 
 const attachNotice = `All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.

@@ -4,7 +4,7 @@ import { lastAppliedAnnotationKey } from '../../../api/apply/last-applied'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import { sortKeys } from '../../../std/go-text'
-import { CliFailure } from '../../cobra/failure'
+import { attempt, CliFailure } from '../../cobra/failure'
 import type { Call, Command } from '../call'
 import { formatFailure, ServerFailure, throwAll } from '../failure'
 import { interfaceOf } from '../interface/interface'
@@ -20,13 +20,10 @@ import { computeApplyPatch } from './apply/client-side'
 export const diff: Command = {
   ...interfaceOf('diff'),
   *run(call) {
-    try {
-      return yield* compare(call)
-    } catch (error) {
-      if (!(error instanceof CliFailure)) throw error
-      yield* call.printError(formatFailure(error))
-      return errorExitCode
-    }
+    const result = yield* attempt(compare(call))
+    if (!(result instanceof CliFailure)) return result
+    yield* call.printError(formatFailure(result))
+    return errorExitCode
   },
 }
 

@@ -5,7 +5,7 @@ import { JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH } from '../../../api/pat
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
 import { parseYaml } from '../../../std/yaml-text'
-import { CliFailure } from '../../cobra/failure'
+import { CliFailure, withPrefix } from '../../cobra/failure'
 import type { Call, Command } from '../call'
 import { ServerFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
@@ -79,13 +79,8 @@ function* readPatch(call: Call): Task<unknown> {
   throw new CliFailure(`unable to parse ${goQuote(inlinePatch)}: ${parsed.error}`)
 }
 
-function* readPatchFile(call: Call, path: string): Task<string> {
-  try {
-    return yield* readFileOrStdin(call, path)
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    throw new CliFailure(`unable to read patch file: ${error.message}`)
-  }
+function readPatchFile(call: Call, path: string): Task<string> {
+  return withPrefix('unable to read patch file', readFileOrStdin(call, path))
 }
 
 function parsePatchType({ flags }: Call): PatchType {

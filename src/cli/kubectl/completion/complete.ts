@@ -2,11 +2,11 @@ import type { Task } from '../../../sim/task'
 import { type Flag, impliedValueOf } from '../../../std/pflag/flags'
 import { parseFlagSet } from '../../../std/pflag/parse'
 import { type FoundCommand, isSpellingOf } from '../../cobra/dispatch'
-import { CliFailure } from '../../cobra/failure'
+import { attempt, CliFailure } from '../../cobra/failure'
 import type { Command } from '../call'
 import { Call } from '../call'
 import type { Environment } from '../environment'
-import { type Suggestion, suggest, suggestValue } from './suggest'
+import { suggest, suggestValue } from './suggest'
 
 const noFilesDirective = ':4\n'
 const filesDirective = ':0\n'
@@ -26,13 +26,8 @@ export function* complete(
   const completeArgs = pending?.isSeparate ? remainingArgs.slice(0, -1) : remainingArgs
   // An invalid flag doesn't prevent completion.
   const call = new Call(env, command, path, parseFlagSet(definitions, completeArgs).flags)
-  let found: readonly Suggestion[] | undefined
-  try {
-    found = pending ? yield* suggestValue(call, pending.flag) : yield* suggest(call, prefix)
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    found = []
-  }
+  const result = yield* attempt(pending ? suggestValue(call, pending.flag) : suggest(call, prefix))
+  const found = result instanceof CliFailure ? [] : result
   const typedPrefix = pending ? pending.valuePrefix : prefix
   const matching = (found ?? []).filter(({ value }) => value.startsWith(typedPrefix))
   const lines = matching.map(

@@ -1,14 +1,20 @@
 // Formats timestamps, selectors and other values for the describers.
+
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
-import { dateOf, humanDuration, parseTime, weekdayOf } from '../../../api/machinery/time'
+import {
+  formatTime,
+  humanDuration,
+  monthNames,
+  parseTime,
+  weekdayOf,
+} from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import { controllerOf } from '../../../api/object'
 import type { Micros } from '../../../sim/time'
 import { compareText } from '../../../std/go-text'
 
 const dayNames = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
-const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 const secondMicros = 1_000_000
 const daySeconds = 86_400
 
@@ -19,16 +25,9 @@ const daySeconds = 86_400
 export function formatRfc1123(time: string | undefined): string {
   const micros = parseTime(time ?? '')
   if (micros === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000'
-  const seconds = Math.floor(micros / secondMicros)
-  const days = Math.floor(seconds / daySeconds)
-  const secondOfDay = seconds - days * daySeconds
-  const { year, month, day } = dateOf(days)
-  const twoDigits = (value: number) => String(value).padStart(2, '0')
-  const clock = [secondOfDay / 3600, (secondOfDay / 60) % 60, secondOfDay % 60].map((part) =>
-    twoDigits(Math.floor(part)),
-  )
-  const date = `${dayNames[weekdayOf(days)]}, ${twoDigits(day)} ${monthNames[month - 1]} ${year}`
-  return `${date} ${clock.join(':')} +0000`
+  const [year, month, day, clock] = formatTime(micros).split(/[-TZ]/)
+  const weekday = dayNames[weekdayOf(Math.floor(micros / secondMicros / daySeconds))]
+  return `${weekday}, ${day} ${monthNames[Number(month) - 1]} ${year} ${clock} +0000`
 }
 
 /**

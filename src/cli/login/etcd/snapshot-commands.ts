@@ -22,8 +22,8 @@ import { hash32 } from '../../../sim/random'
 import type { Task } from '../../../sim/task'
 import { type Bytes, bytesOf, fromByteArray, toByteArray } from '../../../std/bytes'
 import { defineFlags } from '../../../std/pflag/flags'
-import { errorText, type FileResult } from '../../../userland/files/errno'
-import { CliFailure } from '../../cobra/failure'
+import { errorText } from '../../../userland/files/errno'
+import { CliFailure, unwrapFile } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
 import { badArgs, type Command, exitCodes } from './command-line'
 import { Connection, endpointsOf } from './connection'
@@ -36,12 +36,6 @@ const checksumBytes = 32
 const defaultPeerUrl = 'http://localhost:2380'
 
 const checksumOf = (bytes: Bytes): Bytes => fromByteArray(sha256(toByteArray(bytes)))
-
-/** Returns the result of a file operation, and ends the command with Go's error if it failed. */
-function unwrap<T>(result: FileResult<T>, operation: string): T {
-  if (result.ok) return result.value
-  throw new CliFailure(`${operation}: ${errorText(result.error).toLowerCase()}`)
-}
 
 function decode(file: Bytes): Database {
   const database = decodeDatabase(file)
@@ -80,7 +74,7 @@ export const snapshotSave: Command = {
       const { database } = yield* connection.send({ type: 'snapshot' }, exitCodes.interrupted)
       yield* log('fetching snapshot', { endpoint })
       const content = encodeDatabase(database)
-      unwrap(files.write(part, content + checksumOf(content)), 'could not write snapshot')
+      unwrapFile(files.write(part, content + checksumOf(content)), 'could not write snapshot')
       const size = formatBytes(content.length)
       yield* log('fetched snapshot', {
         endpoint,
@@ -88,7 +82,7 @@ export const snapshotSave: Command = {
         took: elapsed(),
         'etcd-version': storageVersion,
       })
-      unwrap(files.rename(part, path), `could not rename ${part} to ${path}`)
+      unwrapFile(files.rename(part, path), `could not rename ${part} to ${path}`)
     } finally {
       files.remove(part)
     }
@@ -102,7 +96,7 @@ export const snapshotStatus: Command = {
   *run(call) {
     const [path = ''] = call.operands
     if (call.operands.length !== 1) throw badArgs('snapshot status requires exactly one argument')
-    const file = unwrap(call.process.files.read(path), `stat ${path}`)
+    const file = unwrapFile(call.process.files.read(path), `stat ${path}`)
     const { store } = decode(file).state
     const totalSize = file.length - (file.length % sectorBytes)
     const hash = hash32(file.slice(0, totalSize)) >>> 0
@@ -152,7 +146,7 @@ function* restore(call: MachineCall): Task<void> {
     'snap-dir': `${member}/snap`,
   }
   yield* logRestore(call, 'restoring snapshot', paths)
-  const file = unwrap(process.files.read(path), `open ${path}`)
+  const file = unwrapFile(process.files.read(path), `open ${path}`)
   if (!flags.is('skip-hash-check')) verifyChecksum(file)
   const database = decode(file)
   for (const { id, peerUrls } of cluster.members) {
@@ -197,9 +191,9 @@ function writeFile({ process: { files } }: MachineCall, path: string, content: B
   for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1)) {
     const directory = path.slice(0, end)
     if (!files.exists(directory))
-      unwrap(files.makeDirectory(directory, 0o700), `mkdir ${directory}`)
+      unwrapFile(files.makeDirectory(directory, 0o700), `mkdir ${directory}`)
   }
-  unwrap(files.write(path, content, 0o600), `open ${path}`)
+  unwrapFile(files.write(path, content, 0o600), `open ${path}`)
 }
 
 /** Logs a line in zap's console format. */

@@ -8,12 +8,11 @@ import type { Result } from '../../../client/request'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import { bytesOf, textOf } from '../../../std/bytes'
-import { errorText, type FileResult } from '../../../userland/files/errno'
 import { lazyReader } from '../../../userland/files/lazy-file'
 import { makePath } from '../../../userland/files/make-path'
 import { newLineReader } from '../../../userland/images/servers/lines'
 import { formatDate } from '../../../userland/shell/dates'
-import { CliFailure } from '../../cobra/failure'
+import { CliFailure, unwrapFile, withPrefix } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
 import { formatColumns } from '../programs/columns'
 import type { Networking } from './networking'
@@ -87,14 +86,8 @@ export const isListening = ({ env }: KubeadmCall, port: number): boolean =>
   env.network.listening.some((listener) => listener.port === port)
 
 /** Runs one of kubeadm's phases, and names it in the message if it fails. */
-export function* runPhase<T>(name: string, phase: Task<T>): Task<T> {
-  try {
-    return yield* phase
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    throw new CliFailure(`error execution phase ${name}: ${error.message}`)
-  }
-}
+export const runPhase = <T>(name: string, phase: Task<T>): Task<T> =>
+  withPrefix(`error execution phase ${name}`, phase)
 
 /** Returns the value of an API response, or throws its error after `context`, if there is one. */
 export function unwrapResponse<T>(result: Result<T>, context?: string): T {
@@ -102,19 +95,14 @@ export function unwrapResponse<T>(result: Result<T>, context?: string): T {
   throw new CliFailure(`${context ? `${context}: ` : ''}${result.error.message}`)
 }
 
-export function unwrapFile<T>(result: FileResult<T>, path: string): T {
-  if (result.ok) return result.value
-  throw new CliFailure(`open ${path}: ${errorText(result.error).toLowerCase()}`)
-}
-
 export const readFile = ({ process }: KubeadmCall, path: string): string =>
-  textOf(unwrapFile(process.files.read(path), path))
+  textOf(unwrapFile(process.files.read(path), `open ${path}`))
 
 /** Writes a file and its directories. Only certificates and YAML outside /etc are world-readable. */
 export function writeFile({ process: { files } }: KubeadmCall, path: string, text: string): void {
   const isPublic = path.endsWith('.crt') || !path.startsWith(kubernetesDirectory)
   makePath(files, path.slice(0, path.lastIndexOf('/')))
-  unwrapFile(files.write(path, bytesOf(text), isPublic ? 0o644 : 0o600), path)
+  unwrapFile(files.write(path, bytesOf(text), isPublic ? 0o644 : 0o600), `open ${path}`)
 }
 
 /** Creates an API client. Without `roots`, it doesn't verify the server's certificate. */

@@ -1,5 +1,6 @@
 // Builds a `ClusterConfiguration` from `--config`, flags and defaults:
 // `LoadOrDefaultInitConfiguration` in cmd/kubeadm/app/util/config.
+
 import { applyMergePatch } from '../../../api/patch/merge-patch'
 import type { Task } from '../../../sim/task'
 import { textOf, toByteArray } from '../../../std/bytes'
@@ -8,8 +9,8 @@ import { parseYaml, parseYamlDocuments, toYaml } from '../../../std/yaml-text'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import { readPath } from '../../../userland/shell/streams'
-import { CliFailure } from '../../cobra/failure'
-import { type KubeadmCall, kubeadmVersion, listFlag, unwrapFile } from './call'
+import { CliFailure, unwrapFile } from '../../cobra/failure'
+import { type KubeadmCall, kubeadmVersion, listFlag } from './call'
 import {
   type ClusterConfiguration,
   defaultServiceSubnet,
@@ -41,7 +42,7 @@ export function patchYaml(text: string, patches: readonly unknown[]): string {
 /** Reads `--config`, which works only once for a pipe. Empty without that flag. */
 export function* readDocuments(files: UserFiles, path?: string): Task<KubeadmCall['documents']> {
   if (path === undefined) return new Map()
-  const bytes = unwrapFile(yield* readPath(files, path), path)
+  const bytes = unwrapFile(yield* readPath(files, path), `open ${path}`)
   const decoded = decodeText(toByteArray(bytes))
   const parsed = parseYamlDocuments('text' in decoded ? decoded.text : textOf(bytes))
   if (!parsed.ok) throw new CliFailure(`unable to read config from "${path}": ${parsed.error}`)

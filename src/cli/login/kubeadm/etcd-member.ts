@@ -1,6 +1,7 @@
 // Adds and removes the machine's etcd member: `CreateStackedEtcdStaticPodManifestFile`,
 // `CheckLocalEtcdClusterStatus` and `RemoveStackedEtcdMemberFromCluster` in
 // cmd/kubeadm/app/phases/etcd.
+
 import type { Pod } from '../../../api/generated/core-v1'
 import { PODS } from '../../../api/resources'
 import { EtcdClient } from '../../../control-plane/etcd/client'
@@ -8,7 +9,7 @@ import type { EtcdResponses } from '../../../control-plane/etcd/responses'
 import type { EtcdRequest } from '../../../control-plane/etcd/rpc'
 import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
-import { CliFailure } from '../../cobra/failure'
+import { attempt, CliFailure } from '../../cobra/failure'
 import {
   connect,
   etcdDirectory,
@@ -73,10 +74,8 @@ export function* checkEtcd(call: KubeadmCall): Task<void> {
   const urls = members.flatMap(({ clientUrls, isLearner }) => (isLearner ? [] : clientUrls))
   const errors: string[] = []
   for (const url of urls) {
-    try {
-      yield* callEtcd(call, createEtcdClient(call, [url]), { type: 'status' })
-    } catch (error) {
-      if (!(error instanceof CliFailure)) throw error
+    const status = yield* attempt(callEtcd(call, createEtcdClient(call, [url]), { type: 'status' }))
+    if (status instanceof CliFailure) {
       errors.push(`the status of member ${url} is not available: context deadline exceeded`)
     }
   }

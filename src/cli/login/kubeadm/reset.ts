@@ -1,10 +1,11 @@
 // `kubeadm reset`. Mirrors `newCmdReset` in cmd/kubeadm/app/cmd, and the phases in its phases/reset.
+
 import type { ConfigMap } from '../../../api/generated/core-v1'
 import { CONFIGMAPS } from '../../../api/resources'
 import { type Task, wait } from '../../../sim/task'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { machineFiles } from '../../../userland/files/machine-files'
-import { CliFailure } from '../../cobra/failure'
+import { attempt, CliFailure } from '../../cobra/failure'
 import { stopUnit } from '../programs/systemctl'
 import {
   confirm,
@@ -76,13 +77,10 @@ ${manualCleanup}`)
 
 /** Runs a step whose failure doesn't stop the reset. Returns undefined if it fails. */
 function* warnOnFailure<T>(call: KubeadmCall, step: Task<T>, context: string): Task<T | undefined> {
-  try {
-    return yield* step
-  } catch (error) {
-    if (!(error instanceof CliFailure)) throw error
-    yield* warn(call, 'reset.go:137', `${context}: ${error.message}`)
-    return undefined
-  }
+  const result = yield* attempt(step)
+  if (!(result instanceof CliFailure)) return result
+  yield* warn(call, 'reset.go:137', `${context}: ${result.message}`)
+  return undefined
 }
 
 function* tryFetchConfiguration(call: KubeadmCall): Task<ClusterConfiguration | undefined> {

@@ -2,8 +2,8 @@ import type { Node } from '../../../api/generated/core-v1'
 import { NODES } from '../../../api/resources'
 import { uniqueVolumeName } from '../../../api/storage/attachments'
 import type { ApiClient } from '../../../client/api-client'
-import { isNotFound } from '../../../client/result'
-import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { ignoreNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, WorkQueue } from '../../../client/work-queue'
 import type { ProcessEnv } from '../../../sim/process'
 import { Future, type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
@@ -54,7 +54,7 @@ export class NodeStatusUpdater {
     const written = yield* this.#client.patch(NODES, target, 'strategic-merge', body)
     if (this.#updates.get(name) === done) this.#updates.delete(name)
     done.resolve(undefined)
-    return written.ok || isNotFound(written.error) ? synced : written
+    return ignoreNotFound(written)
   }
 
   #attachedTo(node: string): string[] {

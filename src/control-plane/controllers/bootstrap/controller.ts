@@ -3,7 +3,7 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { keyOf } from '../../../api/object'
 import { clusterInfo, signatureKeyPrefix, signKubeconfig } from '../../../api/pki/cluster-info'
 import { CONFIGMAPS, SECRETS } from '../../../api/resources'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
@@ -51,8 +51,7 @@ export const bootstrapSigner: Controller = {
       const data = withSignatures(map, [...secrets.values()].filter(isTokenSecret), context.wall())
       if (semanticEqual(data, map.data)) return synced
       context.env.causes.decide({ saw: 'saw that the signatures differ from the bootstrap tokens' })
-      const updated = yield* client.update(CONFIGMAPS, { ...map, data })
-      return updated.ok || isNotFound(updated.error) ? synced : updated
+      return ignoreNotFound(yield* client.update(CONFIGMAPS, { ...map, data }))
     }
     return () => startWorkers(context.env, queue, 1, sync)
   },
@@ -80,7 +79,7 @@ export const tokenCleaner: Controller = {
       context.env.causes.decide({ saw: 'saw that the bootstrap token had expired' })
       const { namespace, name, uid } = secret.metadata
       const deleted = yield* client.delete(SECRETS, { namespace, name }, { preconditions: { uid } })
-      return deleted.ok || isNotFound(deleted.error) ? synced : deleted
+      return ignoreNotFound(deleted)
     }
     return () => startWorkers(context.env, queue, 1, sync)
   },

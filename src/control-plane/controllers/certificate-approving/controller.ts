@@ -3,7 +3,7 @@ import { parseCertificateRequest } from '../../../api/pki/certificate-request'
 import { commonNameOf } from '../../../api/pki/name'
 import { validateKubeletClientRequest } from '../../../api/pki/signers'
 import { CERTIFICATESIGNINGREQUESTS } from '../../../api/resources'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
@@ -54,8 +54,7 @@ export const certificateApprovingController: Controller = {
       }
       context.env.causes.decide({ saw: 'saw a request from a kubelet that may have a certificate' })
       const approved = { ...request, status: { conditions: [condition] } }
-      const written = yield* client.update(CERTIFICATESIGNINGREQUESTS, approved, 'approval')
-      return written.ok || isNotFound(written.error) ? synced : written
+      return ignoreNotFound(yield* client.update(CERTIFICATESIGNINGREQUESTS, approved, 'approval'))
     }
     function* sync(name: string): Task<SyncResult> {
       const request = requests.get(name)

@@ -3,7 +3,7 @@ import { bytesToBigInt } from '../../../api/pki/asn1'
 import type { KeyPair } from '../../../api/pki/certificate'
 import { builtInSigners } from '../../../api/pki/signers'
 import { CERTIFICATESIGNINGREQUESTS } from '../../../api/resources'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { encodeBase64 } from '../../../std/base64'
@@ -72,7 +72,7 @@ function wireSigner(context: ControllerContext, ca: KeyPair): () => void {
       : { certificate: encodeBase64(result.pem) }
     const status = { ...request.status, ...change }
     const written = yield* client.updateStatus(CERTIFICATESIGNINGREQUESTS, { ...request, status })
-    return written.ok || isNotFound(written.error) ? synced : written
+    return ignoreNotFound(written)
   }
   return () => startWorkers(env, queue, workers, sync)
 }

@@ -3,7 +3,7 @@ import { selectorMatches } from '../../../api/machinery/selectors'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { apiVersionOf, resourcePath } from '../../../api/object'
 import { CLUSTERROLES } from '../../../api/resources'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller } from '../context'
@@ -74,7 +74,7 @@ export const clusterRoleAggregationController: Controller = {
           rules,
         },
       })
-      return written.ok || isNotFound(written.error) ? synced : written
+      return ignoreNotFound(written)
     }
     return () => startWorkers(context.env, queue, workers, sync)
   },

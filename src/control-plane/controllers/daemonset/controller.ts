@@ -14,7 +14,7 @@ import { withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import type { ApiError } from '../../../client/request'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, micros, millis, minutes, seconds } from '../../../sim/time'
@@ -435,7 +435,7 @@ class DaemonSetController {
     const status = daemonStatus(view, observed)
     if (!semanticEqual(ds.status, status)) {
       const written = yield* this.#client.updateStatus(DAEMONSETS, { ...ds, status })
-      if (!written.ok) return isNotFound(written.error) ? synced : written
+      if (!written.ok) return ignoreNotFound(written)
       this.#writes.recordWrite(ds, this.#sets, written.value)
     }
     const { minReadySeconds } = ds.spec

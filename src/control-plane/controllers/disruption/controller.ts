@@ -12,7 +12,7 @@ import type { ApiClient } from '../../../client/api-client'
 import { formatPods } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
@@ -103,7 +103,7 @@ class DisruptionController {
   *#writeStatus(pdb: PodDisruptionBudget, status: PodDisruptionBudgetStatus): Task<SyncResult> {
     if (semanticEqual(pdb.status, status)) return synced
     const written = yield* this.#client.updateStatus(PODDISRUPTIONBUDGETS, { ...pdb, status })
-    return written.ok || isNotFound(written.error) ? synced : written
+    return ignoreNotFound(written)
   }
 
   #recordUnmanagedPodsEvent(pdb: PodDisruptionBudget): void {

@@ -7,7 +7,7 @@ import { PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { formatSeconds } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
@@ -68,7 +68,6 @@ export class StaleDisruptionCleaner {
     const saw = `saw that the pod was still not deleted ${formatSeconds(staleAfter)} after it was marked`
     this.#context.env.causes.decide({ saw })
     const status = { ...pod.status, conditions }
-    const written = yield* this.#client.updateStatus(PODS, { ...pod, status })
-    return written.ok || isNotFound(written.error) ? synced : written
+    return ignoreNotFound(yield* this.#client.updateStatus(PODS, { ...pod, status }))
   }
 }

@@ -4,7 +4,7 @@ import { ENDPOINTS, PODS, SERVICES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
-import { isAlreadyExists, isNotFound } from '../../../client/result'
+import { ignoreNotFound, isAlreadyExists } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
@@ -76,8 +76,7 @@ class EndpointsController {
       this.#written.delete(key)
       this.#endpointCache.forget(key)
       if (!this.#endpoints.get(key)) return synced
-      const deleted = yield* this.#client.delete(ENDPOINTS, { namespace, name })
-      return deleted.ok || isNotFound(deleted.error) ? synced : deleted
+      return ignoreNotFound(yield* this.#client.delete(ENDPOINTS, { namespace, name }))
     }
     if (service.spec.type === 'ExternalName' || !service.spec.selector) return synced
     const candidates = this.#pods.byIndex('namespace', namespace)

@@ -7,7 +7,13 @@ import { deletionCause } from '../../../client/causes'
 import { laterCause } from '../../../client/decisions'
 import type { Informer } from '../../../client/informer'
 import type { ApiError } from '../../../client/request'
-import { isConflict, isNotFound } from '../../../client/result'
+import {
+  ignoreNotFound,
+  isConflict,
+  isNotFound,
+  localError,
+  syncError,
+} from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import { unknownCause } from '../../../sim/causes'
 import { type Future, firstOf, type Task, wait } from '../../../sim/task'
@@ -264,7 +270,7 @@ class GarbageCollector {
     const ref = this.#resourceOf(owner)
     if (!ref) {
       const message = `no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`
-      return { code: 0, reason: '', message }
+      return localError(message)
     }
     if (ref.namespaced && !namespace) return 'impossible'
     const where = { namespace: ref.namespaced ? namespace : undefined, name: owner.name }
@@ -339,10 +345,7 @@ class GarbageCollector {
   }
 }
 
-const unobserved: SyncResult = {
-  ok: false,
-  error: { code: 0, reason: '', message: 'the owner is not in the cache yet' },
-}
+const unobserved: SyncResult = syncError('the owner is not in the cache yet')
 
 /**
  * Returns a key for an owner reference. The uid alone is not enough: references may use one uid
@@ -368,10 +371,3 @@ const isObjectMissing = (error: ApiError): boolean =>
   isNotFound(error) && error.message !== resourceNotFoundStatus().message
 
 const whereOf = ({ namespace, name }: ObjectIdentity) => ({ namespace, name })
-
-/** Treats NotFound as success, because a deleted object needs no more work. */
-function ignoreNotFound(
-  result: { readonly ok: true } | { readonly ok: false; readonly error: ApiError },
-): SyncResult {
-  return result.ok || isNotFound(result.error) ? synced : result
-}

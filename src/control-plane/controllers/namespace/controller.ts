@@ -7,7 +7,7 @@ import type { ApiClient } from '../../../client/api-client'
 import { deletionCause } from '../../../client/causes'
 import { explain, withCause } from '../../../client/decisions'
 import type { ApiError, Result } from '../../../client/request'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound, isNotFound, localError } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
@@ -76,7 +76,7 @@ class NamespaceCleaner {
 
   *#sync(name: string): Task<SyncResult> {
     const found = yield* this.#client.get(NAMESPACES, { name })
-    if (!found.ok) return isNotFound(found.error) ? synced : found
+    if (!found.ok) return ignoreNotFound(found)
     const namespace = found.value
     const { deletionTimestamp } = namespace.metadata
     if (!deletionTimestamp || !namespace.spec.finalizers?.includes(namespaceFinalizer)) {
@@ -108,11 +108,11 @@ class NamespaceCleaner {
     let latest = namespace
     if (withConditions !== namespace) {
       const written = yield* this.#client.updateStatus(NAMESPACES, withConditions)
-      if (!written.ok) return isNotFound(written.error) ? synced : written
+      if (!written.ok) return ignoreNotFound(written)
       latest = written.value
     }
-    if (discoveryError) return { ok: false, error: incompleteError(discoveryError) }
-    if (pass.errors.length > 0) return { ok: false, error: incompleteError(pass.errors.join(', ')) }
+    if (discoveryError) return { ok: false, error: localError(discoveryError) }
+    if (pass.errors.length > 0) return { ok: false, error: localError(pass.errors.join(', ')) }
     if (pass.estimate > 0) {
       return { ok: true, requeueAfter: seconds(Math.floor(pass.estimate / 2) + 1) }
     }
@@ -123,8 +123,7 @@ class NamespaceCleaner {
   *#finalize(namespace: Namespace): Task<SyncResult> {
     const finalizers = (namespace.spec.finalizers ?? []).filter((f) => f !== namespaceFinalizer)
     const next = { ...namespace, spec: { ...namespace.spec, finalizers } }
-    const written = yield* this.#client.update(NAMESPACES, next, 'finalize')
-    return written.ok || isNotFound(written.error) ? synced : written
+    return ignoreNotFound(yield* this.#client.update(NAMESPACES, next, 'finalize'))
   }
 
   /** Deletes the namespace's pods, and its other content only when no pods remain. */
@@ -218,5 +217,3 @@ function discoveryErrorOf(discovered: Result<Discovery>): string | undefined {
 
 const isUnsupported = (error: ApiError): boolean =>
   error.reason === 'MethodNotAllowed' || isNotFound(error)
-
-const incompleteError = (message: string): ApiError => ({ code: 0, reason: '', message })

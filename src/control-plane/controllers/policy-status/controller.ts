@@ -1,7 +1,7 @@
 import type { ValidatingAdmissionPolicy } from '../../../api/generated/admissionregistration-v1'
 import { apiVersionOf, resourcePath } from '../../../api/object'
 import { CUSTOMRESOURCEDEFINITIONS, VALIDATINGPOLICIES } from '../../../api/resources'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller } from '../context'
@@ -43,7 +43,7 @@ export const policyStatusController: Controller = {
           },
         },
       })
-      return written.ok || isNotFound(written.error) ? synced : written
+      return ignoreNotFound(written)
     }
     return () => startWorkers(context.env, queue, workers, sync)
   },

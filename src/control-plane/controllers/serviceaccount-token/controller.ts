@@ -2,7 +2,7 @@ import type { Secret, ServiceAccount } from '../../../api/generated/core-v1'
 import { Jwt, legacyIssuer } from '../../../api/pki/jwt'
 import type { PrivateKey } from '../../../api/pki/private-key'
 import { SECRETS, SERVICEACCOUNTS } from '../../../api/resources'
-import { isConflict, isNotFound } from '../../../client/result'
+import { ignoreNotFound, isConflict, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { encodeBase64 } from '../../../std/base64'
@@ -65,8 +65,7 @@ function wireTokens(context: ControllerContext, key: PrivateKey): () => void {
     const filled = fillSecret(secret, account.value, { key, rootCa: settings.rootCa })
     if (!filled) return synced
     env.causes.decide({ saw: "saw a service account's Secret with missing data" })
-    const updated = yield* client.update(SECRETS, filled)
-    return updated.ok || isNotFound(updated.error) ? synced : updated
+    return ignoreNotFound(yield* client.update(SECRETS, filled))
   }
   return () => startWorkers(env, queue, workers, sync)
 }

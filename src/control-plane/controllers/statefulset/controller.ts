@@ -14,7 +14,13 @@ import { withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import type { ApiError } from '../../../client/request'
-import { isAlreadyExists, isConflict, isNotFound, localError } from '../../../client/result'
+import {
+  ignoreNotFound,
+  isAlreadyExists,
+  isConflict,
+  isNotFound,
+  localError,
+} from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
@@ -164,7 +170,7 @@ class StatefulSetController {
     const status = statefulSetStatus(view, done)
     if (!semanticEqual(set.status, status)) {
       const written = yield* this.#client.updateStatus(STATEFULSETS, { ...set, status })
-      if (!written.ok) return isNotFound(written.error) ? synced : written
+      if (!written.ok) return ignoreNotFound(written)
       this.#writes.recordWrite(set, this.#sets, written.value)
     }
     if (failure) return { ok: false, error: failure }

@@ -10,7 +10,7 @@ import { claimKeysOf } from '../../../api/storage/claims'
 import type { ApiClient } from '../../../client/api-client'
 import type { Reflector } from '../../../client/reflector'
 import type { Result } from '../../../client/request'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
@@ -174,7 +174,6 @@ class ProtectionController<T extends KubeObject> {
 
   *#writeFinalizers(object: T, finalizers: readonly string[]): Task<SyncResult> {
     const metadata = { ...object.metadata, finalizers }
-    const written = yield* this.#client.update(this.#kind.ref, { ...object, metadata })
-    return written.ok || isNotFound(written.error) ? synced : written
+    return ignoreNotFound(yield* this.#client.update(this.#kind.ref, { ...object, metadata }))
   }
 }

@@ -4,7 +4,7 @@ import { keyOf, splitKey } from '../../../api/object'
 import { JOBS } from '../../../api/resources'
 import { stepObject } from '../../../client/causes'
 import { changeCause, recordTimeout } from '../../../client/decisions'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Cause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
@@ -36,7 +36,7 @@ export const ttlAfterFinishedController: Controller = {
       if (left > 0) return { ok: true, requeueAfter: left }
       const where = splitKey(key)
       const fresh = yield* client.get(JOBS, where)
-      if (!fresh.ok) return isNotFound(fresh.error) ? synced : fresh
+      if (!fresh.ok) return ignoreNotFound(fresh)
       const freshExpiry = expiryOf(fresh.value)
       if (freshExpiry === undefined) return synced
       if (freshExpiry > context.wall())
@@ -47,7 +47,7 @@ export const ttlAfterFinishedController: Controller = {
         propagationPolicy: 'Foreground',
         preconditions: { uid, resourceVersion },
       })
-      return deleted.ok || isNotFound(deleted.error) ? synced : deleted
+      return ignoreNotFound(deleted)
     }
     return () => startWorkers(context.env, queue, workers, sync)
   },

@@ -2,7 +2,7 @@ import type { Node } from '../../../api/generated/core-v1'
 import { NODES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Reflector } from '../../../client/reflector'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
@@ -95,6 +95,6 @@ class TtlController {
     const body = { metadata: { annotations: { [annotation]: this.#seconds } } }
     const patched = yield* this.#client.patch(NODES, { name }, 'strategic-merge', body)
     if (patched.ok) this.#written.set(name, Number(patched.value.metadata.resourceVersion))
-    return patched.ok || isNotFound(patched.error) ? synced : patched
+    return ignoreNotFound(patched)
   }
 }

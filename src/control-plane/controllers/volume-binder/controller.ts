@@ -13,7 +13,7 @@ import { claimKeyOf, isReservedFor } from '../../../api/storage/matching'
 import { versionCause } from '../../../client/causes'
 import { explain, laterCause, withTrigger } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
-import { isNotFound } from '../../../client/result'
+import { ignoreNotFound, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { type Micros, millis } from '../../../sim/time'
@@ -202,8 +202,7 @@ class VolumeBinder {
     const { name, deletionTimestamp } = volume.metadata
     if (deletionTimestamp) return synced
     this.#context.env.causes.decide({ saw: 'saw a released volume with the reclaim policy Delete' })
-    const deleted = yield* this.#writer.client.delete(PERSISTENTVOLUMES, { name })
-    return deleted.ok || isNotFound(deleted.error) ? synced : deleted
+    return ignoreNotFound(yield* this.#writer.client.delete(PERSISTENTVOLUMES, { name }))
   }
 
   #startRecycling(volume: PersistentVolume): SyncResult {

@@ -80,7 +80,9 @@ function grpcProbe(
     const why = 'rpc error: code = NotFound desc = unknown service'
     return { result: 'failure', message: `error: health rpc probe failed: ${why}` }
   }
-  return response instanceof Future ? mapFuture(response, evaluate) : resolved(evaluate(response))
+  return response instanceof Future
+    ? mapFuture(response, evaluate)
+    : Future.resolved(evaluate(response))
 }
 
 function execProbe(
@@ -118,7 +120,7 @@ function tcpProbe(
   timeout: Micros,
 ): Future<ProbeOutcome> {
   const port = portNumber(action.port, container)
-  if (port === 0) return resolved({ result: 'unknown', message: portError(action.port) })
+  if (port === 0) return Future.resolved({ result: 'unknown', message: portError(action.port) })
   return mapFuture(
     cri.dial(status.sandboxId, { host: action.host || podIp, port }, timeout),
     (error) =>
@@ -126,12 +128,6 @@ function tcpProbe(
         ? { result: 'success', message: '' }
         : { result: 'failure', message: error },
   )
-}
-
-function resolved(outcome: ProbeOutcome): Future<ProbeOutcome> {
-  const result = new Future<ProbeOutcome>()
-  result.resolve(outcome)
-  return result
 }
 
 function mapFuture<A, B>(future: Future<A>, transform: (value: A) => B): Future<B> {

@@ -1,4 +1,5 @@
 import { Future } from '../../../sim/task'
+import { reasonPhrases } from '../../../userland/net/statuses'
 import { ForwardedConnection, type PortService } from './forwarded-connection'
 
 type HttpRequest = Parameters<NonNullable<PortService['http']>>[0]
@@ -99,24 +100,6 @@ function parseChunks(bytes: string, from: number): Body {
 }
 
 const badRequest: HttpReply = { status: 400, body: '' }
-
-const reasonPhrases: { readonly [status: number]: string } = {
-  200: 'OK',
-  201: 'Created',
-  204: 'No Content',
-  301: 'Moved Permanently',
-  302: 'Found',
-  304: 'Not Modified',
-  400: 'Bad Request',
-  401: 'Unauthorized',
-  403: 'Forbidden',
-  404: 'Not Found',
-  405: 'Method Not Allowed',
-  500: 'Internal Server Error',
-  502: 'Bad Gateway',
-  503: 'Service Unavailable',
-  504: 'Gateway Timeout',
-}
 
 function formatResponse(
   { status, headers = {}, body }: HttpReply,

@@ -1,12 +1,13 @@
 // Publishes the node's CSI drivers in its Node and its CSINode: the `nodeinfomanager` of Kubernetes'
 // pkg/volume/csi.
+
 import type { Node } from '../../../api/generated/core-v1'
 import type { CSINodeDriver } from '../../../api/generated/storage-v1'
 import { CSINODES, NODES } from '../../../api/resources'
 import { type CsiNodeInfo, findCsiNode, pluginRegistry } from '../../../client/csi-node'
 import { isNotFound } from '../../../client/result'
 import type { Task } from '../../../sim/task'
-import { sameData } from '../same-data'
+import { jsonEqual } from '../../../std/json-equal'
 import type { VolumeHost } from './volume-plugin'
 
 const nodeIdAnnotation = 'csi.volume.kubernetes.io/nodeid'
@@ -50,7 +51,7 @@ function* writeCsiNode(
   if (!found.ok && !isNotFound(found.error)) return found.error.message
   const existing = found.ok ? found.value : undefined
   const isOwned = existing?.metadata.ownerReferences?.[0]?.uid === uid
-  if (isOwned && sameData(existing?.spec.drivers ?? [], drivers)) return undefined
+  if (isOwned && jsonEqual(existing?.spec.drivers ?? [], drivers)) return undefined
   const metadata = { ...existing?.metadata, name, ownerReferences }
   const csiNode = {
     apiVersion: 'storage.k8s.io/v1',

@@ -2,13 +2,13 @@ import type { Pod } from '../../../api/generated/core-v1'
 import type { Timer } from '../../../sim/process'
 import type { Future, Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
+import { jsonEqual } from '../../../std/json-equal'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { periodOf } from '../configuration'
 import { nodeAddresses } from '../options'
 import type { PodContext } from '../pod-context'
 import { recordPodAction } from '../pod-steps'
 import { containerNamed } from '../pod-view'
-import { sameData } from '../same-data'
 import { configSources, downwardItems } from './config-volumes'
 import { hasManagedVolumes, mountRetryMax, mountRetryMin } from './managed-volumes'
 import { removeEmptyDirs, removePodDirectory, setUpDirectoryVolumes } from './pod-directories'
@@ -116,7 +116,7 @@ export class PodVolumes {
   onPodUpdate(before: Pod): void {
     const now = this.#owner.pod
     const isSame = (field: 'labels' | 'annotations') =>
-      sameData(now.metadata[field], before.metadata[field])
+      jsonEqual(now.metadata[field], before.metadata[field])
     if (isSame('labels') && isSame('annotations')) return
     const paths = downwardItems(now).map(({ fieldRef }) => fieldRef?.fieldPath ?? '')
     if (paths.some((path) => /^metadata\.(labels|annotations)/.test(path))) this.#onSourceChange()

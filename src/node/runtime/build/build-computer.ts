@@ -117,9 +117,7 @@ export class BuildComputer implements Computer {
 }
 
 function failOffline<T>(): Future<NetworkResult<T>> {
-  const future = new Future<NetworkResult<T>>()
-  future.resolve({ ok: false, fault: 'name' })
-  return future
+  return Future.resolved({ ok: false, fault: 'name' })
 }
 
 const offlineNetwork: Network = {

@@ -9,12 +9,10 @@ import { fullImageName, parseImageName } from './image-name'
 import type { ImageManifest } from './registry'
 import type { UserImages } from './user-images'
 
-export interface PullSpeed {
-  /** The download speed from any registry. */
-  readonly downloadBytesPerSecond: number
-  /** The speed of unpacking layers, measured in compressed bytes. */
-  readonly unpackBytesPerSecond: number
-}
+/** Like that of a registry mirror in the same data center: a pull of nginx takes 0.6 s. */
+const downloadBytesPerSecond = 250_000_000
+/** Measured in compressed bytes. */
+const unpackBytesPerSecond = 250_000_000
 
 /** An image pull in progress. Times are virtual, in microseconds. */
 export interface ImagePull {
@@ -35,7 +33,6 @@ const diskBytesPerByte = 3.5
  */
 export class ImageStore {
   readonly #env: ProcessEnv
-  readonly #speed: PullSpeed
   readonly #userImages: UserImages
   readonly #kind: Pick<RuntimeKind, 'pullError'>
   readonly #byName = new Map<string, ImageManifest>()
@@ -43,15 +40,9 @@ export class ImageStore {
   /** The image pulls in progress. The array is replaced on every change. */
   pulls: readonly ImagePull[] = []
 
-  constructor(
-    env: ProcessEnv,
-    speed: PullSpeed,
-    userImages: UserImages,
-    kind: Pick<RuntimeKind, 'pullError'>,
-  ) {
+  constructor(env: ProcessEnv, userImages: UserImages, kind: Pick<RuntimeKind, 'pullError'>) {
     this.#kind = kind
     this.#env = env
-    this.#speed = speed
     this.#userImages = userImages
     for (const record of env.disk.read(imagesFile) ?? []) {
       for (const name of (record as ImageStatus).names) this.#add(name)
@@ -145,7 +136,6 @@ export class ImageStore {
   }
 
   #transferTime(bytes: number): Micros {
-    const { downloadBytesPerSecond, unpackBytesPerSecond } = this.#speed
     const seconds = bytes / downloadBytesPerSecond + bytes / unpackBytesPerSecond
     return Math.round(seconds * 1_000_000)
   }

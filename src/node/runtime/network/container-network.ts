@@ -225,9 +225,7 @@ export class ContainerNetwork implements Network {
 
   #dropLoop<T>(fault: NetworkError): Future<NetworkResult<T>> {
     this.#deps.owner.log(loopMessage)
-    const result = new Future<NetworkResult<T>>()
-    result.resolve({ ok: false, fault })
-    return result
+    return Future.resolved({ ok: false, fault })
   }
 
   /**

@@ -1,8 +1,7 @@
 // The timestamp formats of the simulated programs' logs and HTTP headers. All are in UTC.
-import { formatTime, weekdayOf } from '../../../api/machinery/time'
+import { formatTime, monthNames, weekdayOf } from '../../../api/machinery/time'
 import type { Micros } from '../../../sim/time'
 
-const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 const days = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ')
 const microsPerDay = 86_400_000_000
 
@@ -64,7 +63,7 @@ export function klogTime(wall: Micros): string {
 }
 
 function monthOf(text: string): string {
-  return months[Number(text.slice(5, 7)) - 1] as string
+  return monthNames[Number(text.slice(5, 7)) - 1] as string
 }
 
 function dayOf(wall: Micros): string {

@@ -1,6 +1,6 @@
 // Go's `Time.Format` and `time.Parse`, whose layouts are examples such as `2006-01-02`.
 
-import { parseTime } from '../../../../api/machinery/time'
+import { monthNames, parseTime } from '../../../../api/machinery/time'
 import { type Micros, seconds } from '../../../../sim/time'
 import { spend } from '../../../../std/go-template/limits'
 import { sprintf } from '../../../../std/go-template/printf'
@@ -64,8 +64,6 @@ export function parseLayout(layout: string, text: string): Micros | string {
   const time = parseTime(sprintf('%s-%02d-%02dT%02d:%02d:%02s%s', [year, ...numbers, S, zone]))
   return time ?? sprintf('parsing time %q: value out of range', [text])
 }
-
-const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 
 /** Returns the start of `text` that an element matches. Undefined if it doesn't match. */
 function readElement(text: string, element: string, conversion: string): string | undefined {

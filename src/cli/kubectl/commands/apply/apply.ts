@@ -1,9 +1,11 @@
 // `kubectl apply`. Mirrors `ApplyOptions.Run` and `applyOneObject` in k8s.io/kubectl.
+
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import { CliFailure } from '../../../cobra/failure'
 import type { Call, Command } from '../../call'
 import { parseCascadeFlag } from '../../deleting'
+import { listOf } from '../../editing'
 import { interfaceOf } from '../../interface/interface'
 import { forEachTarget } from '../../outcomes'
 import { ObjectPrinter } from '../../printers/print-objects'
@@ -66,9 +68,6 @@ export function* applyOne(call: Call, writer: ObjectWriter, target: Target): Tas
     ? applyServerSide(call, writer, recordedTarget)
     : applyClientSide(call, writer, recordedTarget)
 }
-
-const listOf = (items: readonly KubeObject[]) =>
-  ({ apiVersion: 'v1', items, kind: 'List', metadata: {} }) as unknown as KubeObject
 
 /** Rejects incompatible `apply` flags, checking them in the same order as upstream kubectl. */
 function validateFlags({ flags }: Call, { dryRun }: ObjectWriter): void {

@@ -86,7 +86,7 @@ function* readFile(files: Call['env']['files'], path: string): Task<Bytes> {
   return found.value
 }
 
-const envVarNamePattern = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
+export const envVarNamePattern = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
 
 /**
  * Reads an env file of `NAME=value` lines. A line with only a name takes its value from kubectl's
@@ -111,5 +111,5 @@ function* readEnvFile(
   })
 }
 
-const invalidEnvVarMessage = (key: string) =>
+export const invalidEnvVarMessage = (key: string) =>
   `${goQuote(key)} is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')`

@@ -1,4 +1,5 @@
 // `kubectl set env`. Mirrors `EnvOptions.RunEnv` in k8s.io/kubectl.
+
 import type { ConfigMap, Container, EnvVar, Secret } from '../../../../api/generated/core-v1'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
@@ -17,10 +18,9 @@ import {
   withPodSpec,
 } from '../../writing/pod-spec'
 import { createObjectWriter, objectLocation } from '../../writing/writing'
+import { envVarNamePattern, invalidEnvVarMessage } from '../create/key-sources'
 import { changeEach, noResourcesMessage, validateSelection } from './change'
 import { listVariables } from './list-env'
-
-const envVarNamePattern = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
 
 interface EnvChanges {
   readonly set: readonly EnvVar[]
@@ -133,9 +133,6 @@ const parseEnvLines = (text: string): readonly EnvVar[] =>
     const index = uncommented.indexOf('=')
     return index < 0 ? [] : [variable(uncommented.slice(0, index), uncommented.slice(index + 1))]
   })
-
-const invalidEnvVarMessage = (name: string) =>
-  `${goQuote(name)} is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')`
 
 /**
  * Returns one variable with a `valueFrom` reference for each selected key of the ConfigMap or
