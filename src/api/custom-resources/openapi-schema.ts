@@ -2,7 +2,7 @@
 // and `ToStructuralOpenAPIV2`.
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { descriptions } from '../schema/descriptions'
-import type { GroupVersionKind } from '../schema/schema'
+import type { GroupVersionKind } from '../schema/openapi-types'
 import { objectMetaName } from './pruning'
 import { itemsOf, propertiesOf, propertyOf, schemaOf } from './schema-parts'
 

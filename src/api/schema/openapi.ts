@@ -5,7 +5,8 @@ import { fnv1a32 } from '../../std/hash'
 import { API_GROUPS, VERSION_INFO } from '../machinery/discovery'
 import { type Descriptions, descriptions } from './descriptions'
 import { type GroupVersion, type OpenApiOperation, openApiPathsOf } from './openapi-paths'
-import { type DefinitionSchema, definition, definitionNames, type PropertySchema } from './schema'
+import type { DefinitionSchema, PropertySchema } from './openapi-types'
+import { definition, definitionNames } from './schema'
 
 /** The OpenAPI 3 document of one group version. */
 export interface OpenApiDocument {

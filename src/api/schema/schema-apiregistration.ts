@@ -1,4 +1,4 @@
-import type { DefinitionSchema } from './schema'
+import type { DefinitionSchema } from './openapi-types'
 
 const PACKAGE = 'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1'
 const STRING = { type: 'string' }

@@ -11,7 +11,8 @@ import {
   tooLong,
   tooMany,
 } from '../machinery/field'
-import { type DefinitionSchema, definition, type PropertySchema } from './schema'
+import type { DefinitionSchema, PropertySchema } from './openapi-types'
+import { definition } from './schema'
 
 function resolveRef(schema: PropertySchema): DefinitionSchema {
   if (schema.$ref === undefined) return schema

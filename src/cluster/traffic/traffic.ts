@@ -185,8 +185,8 @@ class TestRequest {
     else {
       const { ingressHosts } = this.#deps
       const address = ingressHosts.address(to.host)
-      const gate = address === undefined ? ingressHosts.find(to.host) : { address }
-      if (gate) this.#sendToResolved(gate, 0)
+      const ingressHost = address === undefined ? ingressHosts.find(to.host) : { address }
+      if (ingressHost) this.#sendToResolved(ingressHost, 0)
       else this.#send(to.host, 0)
     }
     return this.#result
@@ -226,9 +226,9 @@ class TestRequest {
     resolve(sim, this.#datapath, this.#params).onDone(({ address, hops }) => {
       const elapsed = sim.now - startedAt
       const isUnknown = hops.some((hop) => hop.type === 'name' && hop.fault === 'unknown')
-      const gate = isUnknown ? ingressHosts.find(to.host) : undefined
-      if (gate) {
-        this.#sendToResolved(gate, elapsed)
+      const ingressHost = isUnknown ? ingressHosts.find(to.host) : undefined
+      if (ingressHost) {
+        this.#sendToResolved(ingressHost, elapsed)
         return
       }
       for (const hop of hops) trace.add(hop)

@@ -3,7 +3,7 @@ import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2
 import { findCondition } from '../../api/machinery/conditions'
 import { metricFailureOf } from '../../lab/metric-failures'
 import { formatCount } from '../../lab/words'
-import type { WriteClause } from './write-clauses'
+import type { WriteClause } from './clause'
 
 /** Undefined if the write changed neither the desired replicas nor the autoscaler's failure. */
 export function describeAutoscaler(

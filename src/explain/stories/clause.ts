@@ -33,3 +33,6 @@ export interface Clause {
 export function predicateOf({ machine, text, effect = '' }: Clause, action = text): string {
   return `${machine === undefined ? '' : `on ${machine} `}${action}${effect}`
 }
+
+/** The part of a clause that depends on the write. The subject defaults to the written object. */
+export type WriteClause = Omit<Clause, 'kind' | 'subjects'> & Partial<Clause>

@@ -12,8 +12,8 @@ import type { KubeObject } from '../../api/object'
 import { stepObject } from '../../client/causes'
 import { formatList } from '../../lab/words'
 import type { CauseStep, StepObject } from '../../sim/causes'
+import type { WriteClause } from './clause'
 import { countOf, labelOf, shorten } from './names'
-import type { WriteClause } from './write-clauses'
 
 /** The longest message of a condition that a sentence quotes. */
 const messageLengthMax = 160

@@ -5,8 +5,8 @@ import { findCondition } from '../../api/machinery/conditions'
 import { storageAnnotations } from '../../api/storage/claims'
 import type { Write } from '../../client/causes'
 import type { CauseStep } from '../../sim/causes'
+import type { WriteClause } from './clause'
 import { shorten } from './names'
-import type { WriteClause } from './write-clauses'
 
 const errorLengthMax = 160
 

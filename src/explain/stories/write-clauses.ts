@@ -11,7 +11,7 @@ import { formatCount, formatList } from '../../lab/words'
 import type { CauseStep, StepObject } from '../../sim/causes'
 import type { Fields } from '../../std/plain-object'
 import { describeAutoscaler } from './autoscaler-clauses'
-import type { Clause } from './clause'
+import type { Clause, WriteClause } from './clause'
 import { isCustomObject, withConventionalStatus } from './custom-objects'
 import { labelOf } from './names'
 import { describeNode, describePod, describeSlice, describeStatus } from './status-clauses'
@@ -28,9 +28,6 @@ const routineKinds: ReadonlySet<string> = new Set([
 
 /** The number of changed fields that a sentence names. */
 const fieldsMax = 3
-
-/** The part of a clause that depends on the write. The subject defaults to the written object. */
-export type WriteClause = Omit<Clause, 'kind' | 'subjects'> & Partial<Clause>
 
 type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
 

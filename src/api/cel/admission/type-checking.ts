@@ -8,12 +8,8 @@ import type {
 } from '../../generated/admissionregistration-v1'
 import type { CustomResourceDefinition } from '../../generated/apiextensions-v1'
 import { findResource } from '../../machinery/discovery'
-import {
-  definition,
-  definitionOfKind,
-  type GroupVersionKind,
-  type PropertySchema,
-} from '../../schema/schema'
+import type { GroupVersionKind, PropertySchema } from '../../schema/openapi-types'
+import { definition, definitionOfKind } from '../../schema/schema'
 import { type Schema, schemaType } from '../schema-types'
 import { type CelType, DYN } from '../types'
 import { Compiler } from './environment'

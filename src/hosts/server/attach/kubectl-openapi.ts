@@ -3,12 +3,8 @@
 
 import type { ResourceRef } from '../../../api/object'
 import { STRATEGIC_MERGE_PATCH } from '../../../api/patch/patch'
-import type {
-  DefinitionSchema,
-  FieldNode,
-  GroupVersionKind,
-  TypeNode,
-} from '../../../api/schema/schema'
+import type { DefinitionSchema, GroupVersionKind } from '../../../api/schema/openapi-types'
+import type { FieldNode, TypeNode } from '../../../api/schema/schema'
 import type { ApiRequest, ApiResponse } from '../../../client/request'
 
 type Schemas = { readonly [name: string]: DefinitionSchema }
