@@ -10,12 +10,13 @@ import {
   transportOf,
   withTrace,
 } from '../../userland/net/network'
+import type { HttpOutcome, PodPort } from '../../userland/net/pod-port'
 import { resolveStandIn, standInAddress } from '../../userland/net/stand-in-sites'
 import { Conntrack } from './conntrack'
 import type { DatapathOptions } from './datapath-options'
 import { forwardingFault } from './forwarding'
 import { GatewayClient, gatewayProbe, isTunnelRequest, type TunnelRequest } from './gateway-client'
-import { hostPortKey, isServiceIp, type KernelNetwork, kernelNetwork, type PodPort } from './kernel'
+import { hostPortKey, isServiceIp, type KernelNetwork, kernelNetwork } from './kernel'
 import { machineIpOf } from './machine-ipv6'
 import { MachineResolver } from './machine-resolver'
 import { MirrorDatapath } from './mirror-datapath'
@@ -30,7 +31,7 @@ import {
   internetIp6,
 } from './public-addresses'
 import { dropPacket, failed, failureMessages, refused } from './replies'
-import type { HttpOutcome, HttpSource, OutgoingRequest } from './request'
+import type { HttpSource, OutgoingRequest } from './request'
 import { isLoopbackHost, type RequestTrace } from './request-trace'
 import { serviceHealthResponse } from './service-health'
 import { ServiceNat } from './service-nat'

@@ -1,45 +1,14 @@
 import { type AddressRange, isInRange } from '../../api/machinery/address-range'
-import type { Labels } from '../../api/machinery/selectors'
 import type { MachineHost } from '../../sim/process'
-import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { HttpResponse, NetworkPayload, Transport } from '../../userland/net/network'
+import type { Transport } from '../../userland/net/network'
+import type { PodPort } from '../../userland/net/pod-port'
 import type { NodeTopology } from './endpoints'
 import { PolicyTable } from './policy-table'
 import { defaultProxySettings, type ProxyMode, type ProxySettings } from './proxy-settings'
 import { RouteTable } from './route-table'
 import { RuleTable } from './rule-table'
 import { VirtualServers } from './virtual-servers'
-
-/**
- * A pod's name resolution settings: the contents of its `/etc/resolv.conf`, and its `hostAliases`.
- */
-export interface PodNames {
-  readonly resolvConf: string
-  aliases(): string
-}
-
-/**
- * The pod behind an IP address. This interface must match the `PodPort` that the container runtime
- * declares.
- */
-export interface PodPort {
-  readonly namespace: string
-  readonly name: string
-  /** The pod's labels at the time when it started. */
-  readonly labels?: Labels
-  listens(port: number, protocol: Transport, onPodAddress?: boolean): boolean
-  /**
-   * Delivers a payload to the server on a port. Undefined if the server accepts the connection but
-   * doesn't understand the protocol.
-   */
-  handle(
-    port: number,
-    payload: NetworkPayload,
-    from: string,
-  ): Future<HttpResponse> | HttpResponse | undefined
-  readonly names?: PodNames
-}
 
 /**
  * The network state in a machine's Linux kernel. It outlives the processes that wrote it, and is

@@ -11,6 +11,7 @@ import {
   apiFixture,
   createServiceAccount,
 } from '../../testing/fixtures/api-fixture'
+import type { HttpOutcome } from '../../userland/net/pod-port'
 import { kubelet } from '../kubelet/kubelet'
 import { containerd } from '../runtime/containerd'
 import { userland } from '../runtime/userland'
@@ -18,7 +19,6 @@ import { type Datapath, datapath, datapathServiceName } from './datapath'
 import { kubeProxy } from './kube-proxy'
 import { loadBalancer } from './load-balancer'
 import { PodNetwork } from './pod-network'
-import type { HttpOutcome } from './request'
 import { RouteTable } from './route-table'
 
 const server = '10.0.0.1:6443'

@@ -3,15 +3,9 @@ import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { NetworkPayload } from '../../userland/net/network'
+import type { HttpOutcome, PodPort } from '../../userland/net/pod-port'
 import { type Datapath, datapathServiceName } from './datapath'
-import {
-  type HostPort,
-  hostPortKey,
-  type KernelNetwork,
-  kernelNetwork,
-  type PodPort,
-} from './kernel'
-import type { HttpOutcome } from './request'
+import { type HostPort, hostPortKey, type KernelNetwork, kernelNetwork } from './kernel'
 import type { RequestTrace } from './request-trace'
 import type { Target } from './target'
 

@@ -1,5 +1,6 @@
 import type { ProcessEnv } from '../../sim/process'
-import type { KernelNetwork, PodPort } from './kernel'
+import type { PodPort } from '../../userland/net/pod-port'
+import type { KernelNetwork } from './kernel'
 import { type Packet, protocolNameOf } from './packet'
 import type { ConnectionEnd, Direction, PodIdentity } from './policies'
 

@@ -1,25 +1,7 @@
-// The source, target and outcome of a request that a machine's datapath sends.
+// The source and content of a request that a machine's datapath sends.
 import type { Micros } from '../../sim/time'
-import type { HttpResponse, NetworkPayload } from '../../userland/net/network'
+import type { NetworkPayload } from '../../userland/net/network'
 import type { RequestTrace } from './request-trace'
-
-/**
- * The result of one simulated request. If there was no response, `status` is 0 and `error` has the
- * reason in curl's wording.
- */
-export interface HttpOutcome {
-  readonly status: number
-  readonly headers?: HttpResponse['headers']
-  readonly certificate?: HttpResponse['certificate']
-  readonly tlsAlert?: HttpResponse['tlsAlert']
-  /** The response body, with one character per byte. */
-  readonly body: string
-  /** The pod that responded, as `namespace/name`. */
-  readonly pod?: string
-  readonly node?: string
-  readonly error?: string
-  readonly latencyMicros: Micros
-}
 
 /**
  * The sender of a request: a pod (by its address), the machine itself, or a client on the internet.

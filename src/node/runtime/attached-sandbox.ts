@@ -1,6 +1,6 @@
 import type { NetworkPayload } from '../../userland/net/network'
+import type { PodPort } from '../../userland/net/pod-port'
 import type { SandboxConfig } from './cri'
-import type { AttachedPod } from './network/pod-network'
 import type { Protocol } from './network/sockets'
 import type { Shim } from './shim'
 
@@ -8,7 +8,7 @@ import type { Shim } from './shim'
  * A sandbox, as the pod network sees it. Every pod has one, so it uses getters instead of copying
  * fields.
  */
-export class AttachedSandbox implements AttachedPod {
+export class AttachedSandbox implements PodPort {
   readonly #id: string
   readonly #config: SandboxConfig
   readonly #shim: Shim
@@ -34,11 +34,11 @@ export class AttachedSandbox implements AttachedPod {
     return this.#config.name
   }
 
-  get labels(): AttachedPod['labels'] {
+  get labels(): PodPort['labels'] {
     return this.#config.labels
   }
 
-  get names(): AttachedPod['names'] {
+  get names(): PodPort['names'] {
     const aliases = () => this.#aliases(this.#id)
     return { resolvConf: this.#config.resolvConf ?? '', aliases }
   }
@@ -48,7 +48,7 @@ export class AttachedSandbox implements AttachedPod {
     return !onPodAddress || !this.#shim.service(this.#id, port, protocol)?.isLoopbackOnly
   }
 
-  handle(port: number, payload: NetworkPayload, from: string): ReturnType<AttachedPod['handle']> {
+  handle(port: number, payload: NetworkPayload, from: string): ReturnType<PodPort['handle']> {
     return this.#shim.handle(this.#id, port, payload, from)
   }
 }

@@ -12,8 +12,9 @@ import { executeAccess, root } from '../../../userland/files/user'
 import { programsIn } from '../../../userland/images/bases/base'
 import { linuxKernel, settingKey } from '../../../userland/linux/kernel'
 import { forwardingSysctls } from '../../../userland/linux/sysctls'
+import type { PodPort } from '../../../userland/net/pod-port'
 import type { SandboxConfig } from '../cri'
-import type { AttachedPod, PodNetworkPlugin } from './pod-network'
+import type { PodNetworkPlugin } from './pod-network'
 
 const configDirectory = '/etc/cni/net.d'
 const binDirectory = '/opt/cni/bin'
@@ -102,7 +103,7 @@ function validatePrograms(env: ProcessEnv, plugins: readonly Plugin[]): string |
 export function setUpPodNetwork(
   env: ProcessEnv,
   network: PodNetworkPlugin,
-  { id, port, config }: { id: string; port: AttachedPod; config: SandboxConfig },
+  { id, port, config }: { id: string; port: PodPort; config: SandboxConfig },
 ): readonly [ip: string, secondIp?: string] | string {
   if (config.hostNetwork) return network.attach(id, port, config) ?? noAddresses
   const plugins = loadPlugins(env)

@@ -16,12 +16,13 @@ import {
   type Socket,
   transportOf,
 } from '../../../userland/net/network'
+import type { HttpOutcome } from '../../../userland/net/pod-port'
 import { RequestChain } from '../../../userland/net/request-chain'
 import type { ProcessTable } from '../../../userland/shell/process-table'
 import type { ContainerCpu } from '../resources/container-cpu'
 import { serveOnCpu } from '../resources/request-cpu'
 import { CallTracer } from './call-tracer'
-import type { NetworkOutcome, PodNetworkPlugin } from './pod-network'
+import type { PodNetworkPlugin } from './pod-network'
 import type { PortOwner, Protocol, Sockets } from './sockets'
 import { StubResolver, type StubResolverDeps } from './stub-resolver'
 
@@ -159,7 +160,7 @@ export class ContainerNetwork implements Network {
       certificate,
       tlsAlert,
       body,
-    }: NetworkOutcome): HttpResponse => ({
+    }: HttpOutcome): HttpResponse => ({
       status,
       body,
       ...(headers ? { headers } : {}),
@@ -178,7 +179,7 @@ export class ContainerNetwork implements Network {
     protocolMessage: ProtocolMessage,
     timeout: Micros,
   ): Future<NetworkResult<string>> {
-    const convert = isPacket(protocolMessage) ? ({ body }: NetworkOutcome) => body : bodyText
+    const convert = isPacket(protocolMessage) ? ({ body }: HttpOutcome) => body : bodyText
     const chain = this.#extendChain(protocolMessage.chain)
     if (!chain) return this.#dropLoop(isPacket(protocolMessage) ? 'timeout' : 'reset')
     const { trace } = this.#tracer.continue(host, port, { protocolMessage })
@@ -291,7 +292,7 @@ export class ContainerNetwork implements Network {
     port: number,
     payload: NetworkPayload,
     timeout: Micros,
-    convert: (outcome: NetworkOutcome) => T,
+    convert: (outcome: HttpOutcome) => T,
   ): Future<NetworkResult<T>> {
     const result = new Future<NetworkResult<T>>()
     this.hasSentRequests = true
@@ -336,7 +337,7 @@ const internalError = (message: string): HttpResponse => ({
   body: bytesOf(`${message}\n`),
 })
 
-const bodyText = ({ body }: NetworkOutcome) => textOf(body)
+const bodyText = ({ body }: HttpOutcome) => textOf(body)
 
 /**
  * Whether a message is a UDP or DNS packet, whose body is raw bytes and is not converted to or from

@@ -1,52 +1,8 @@
 import type { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
-import type { Bytes } from '../../../std/bytes'
-import type {
-  HopSink,
-  HttpResponse,
-  NetworkPayload,
-  Transport,
-} from '../../../userland/net/network'
+import type { HopSink, NetworkPayload } from '../../../userland/net/network'
+import type { HttpOutcome, PodPort } from '../../../userland/net/pod-port'
 import type { HostPort } from '../cri'
-
-/**
- * The outcome of a request that a pod sent over the network. If no response arrived, `status` is 0
- * and `error` has the reason.
- */
-export interface NetworkOutcome {
-  readonly status: number
-  readonly headers?: HttpResponse['headers']
-  readonly certificate?: HttpResponse['certificate']
-  readonly tlsAlert?: HttpResponse['tlsAlert']
-  readonly body: Bytes
-  readonly error?: string
-  readonly pod?: string
-  readonly node?: string
-  readonly latencyMicros: Micros
-}
-
-/** A pod that is attached to the network: the receiver of packets for the pod's address. */
-export interface AttachedPod {
-  readonly namespace: string
-  readonly name: string
-  readonly labels?: { readonly [name: string]: string }
-  /** Whether a program in the pod listens on the port: with `onPodAddress`, not only on loopback. */
-  listens(port: number, protocol: Transport, onPodAddress?: boolean): boolean
-  /**
-   * Delivers a payload to one of the pod's ports. Returns undefined if the connection is accepted
-   * but the server doesn't speak the payload's protocol.
-   */
-  handle(
-    port: number,
-    payload: NetworkPayload,
-    from: string,
-  ): Future<HttpResponse> | HttpResponse | undefined
-  /**
-   * The pod's name resolution: its `/etc/resolv.conf`, and the `hostAliases` lines of its
-   * `/etc/hosts`.
-   */
-  readonly names: { readonly resolvConf: string; aliases(): string }
-}
 
 /** The CNI plugin, as the runtime calls it. The composition root provides the implementation. */
 export interface PodNetworkPlugin {
@@ -60,7 +16,7 @@ export interface PodNetworkPlugin {
    */
   attach(
     sandboxId: string,
-    pod: AttachedPod,
+    pod: PodPort,
     options: {
       readonly hostNetwork: boolean
       readonly hostPorts: readonly HostPort[]
@@ -90,5 +46,5 @@ export interface PodNetworkPlugin {
     to: { readonly host: string; readonly port: number },
     payload: NetworkPayload,
     timeout: Micros,
-  ): Future<NetworkOutcome>
+  ): Future<HttpOutcome>
 }
