@@ -125,7 +125,8 @@ const steps = {
   },
   async layers() {
     const program = 'dependency-cruiser/bin/dependency-cruise.mjs'
-    // dependency-cruiser's own rule misses a runtime cycle that overlaps a type-only one.
+    const reporter = `plugin:${new URL('layers-report.mjs', import.meta.url)}`
+    // The reporter allows the known cycles of type imports, so Biome looks for runtime cycles.
     const cycles = [
       'lint',
       '--only=suspicious/noImportCycles',
@@ -133,7 +134,7 @@ const steps = {
       '--colors=off',
     ]
     return countExits(
-      await run('layers', [program, '--config', 'src/tools/layers.cjs', 'src']),
+      await run('layers', [program, '--config', 'src/tools/layers.cjs', '-T', reporter, 'src']),
       await run('import-cycles', ['@biomejs/biome/bin/biome', ...cycles, '.']),
     )
   },

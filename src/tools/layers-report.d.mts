@@ -1,0 +1,1 @@
+export function cycleErrors(graph: Map<string, string[]>, known: Record<string, number>): string[]
