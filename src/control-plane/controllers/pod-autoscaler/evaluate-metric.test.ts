@@ -74,8 +74,8 @@ it('reads custom and external metrics from their servers', () => {
     responseKind: { kind },
   }))
   const bodies = {
-    '/api': { items: [{ versions: [{ version: 'v1', resources }] }] },
-    '/apis': {},
+    '/api': { items: [{ metadata: {}, versions: [{ version: 'v1', resources }] }] },
+    '/apis': { items: [] },
     '/apis/custom.metrics.k8s.io': {
       preferredVersion: { groupVersion: 'custom.metrics.k8s.io/v1beta2' },
     },
