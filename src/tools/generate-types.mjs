@@ -69,6 +69,8 @@ for (const [id, definition] of Object.entries(definitions)) {
   // are the same as its v1 types.
   if (scalars[id] || id.startsWith('io.k8s.networking.gateway.v1beta1.')) continue
   const [pkg, name] = split(id)
+  // A list of objects is an `ObjectList`.
+  if (name.endsWith('List') && definition.properties?.items) continue
   const file = fileOf(pkg)
   const entry = byFile.get(file) ?? { imports: new Map(), body: [] }
   byFile.set(file, entry)

@@ -138,13 +138,6 @@ export interface LabelSelectorRequirement {
   readonly values?: readonly (string)[]
 }
 
-export interface List {
-  readonly kind?: string
-  readonly apiVersion?: string
-  readonly metadata?: ListMeta
-  readonly items: readonly (unknown)[]
-}
-
 export interface ListMeta {
   readonly selfLink?: string
   readonly resourceVersion?: string
@@ -210,13 +203,6 @@ export interface PartialObjectMetadata {
   readonly kind?: string
   readonly apiVersion?: string
   readonly metadata?: ObjectMeta
-}
-
-export interface PartialObjectMetadataList {
-  readonly kind?: string
-  readonly apiVersion?: string
-  readonly metadata?: ListMeta
-  readonly items: readonly (PartialObjectMetadata)[]
 }
 
 export type Patch = object
