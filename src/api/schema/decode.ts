@@ -39,7 +39,7 @@ export type DecodeResult =
 /**
  * Decodes a request body as the API server does. Checks the kind, the version, field types, and
  * unknown and duplicate fields. Drops nulls and unknown fields, and canonicalizes quantities and
- * times. Fields data that needs no change is returned by reference. Does not apply defaults or Go's
+ * times. Plain data that needs no change is returned by reference. Does not apply defaults or Go's
  * zero values.
  */
 export function decodeBody(request: DecodeRequest): DecodeResult {
