@@ -1,8 +1,7 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
-import { Modal, ModalOverlay } from 'react-aria-components/Modal'
+import { ModalDialog } from './modal-dialog'
 
 interface Props {
   readonly title: string
@@ -22,31 +21,23 @@ const WIDTHS: { readonly [wide: string]: string } = {
 
 /** A centered modal dialog. Esc or a click outside closes it. */
 export function DialogFrame(props: Props) {
-  const { title, children, wide = false, ignoresOutsideClick = false, onClose } = props
+  const { title, children, wide = false, ignoresOutsideClick, onClose } = props
   return (
-    <ModalOverlay
-      isOpen
-      isDismissable={!ignoresOutsideClick}
-      onOpenChange={(open) => {
-        if (!open) onClose()
-      }}
-      className="fixed inset-0 z-40 grid place-items-center bg-[rgb(10_14_24/0.45)]"
+    <ModalDialog
+      boxClassName={`max-h-[92vh] overflow-auto ${WIDTHS[String(wide)]}`}
+      onClose={onClose}
+      ignoresOutsideClick={ignoresOutsideClick}
+      className="enlarged p-5"
     >
-      <Modal
-        className={`max-h-[92vh] overflow-auto rounded-2xl border border-line bg-surface shadow-xl outline-none ${WIDTHS[String(wide)]}`}
-      >
-        <Dialog className="enlarged p-5 outline-none">
-          <div className="mb-4 flex items-center justify-between">
-            <Heading slot="title" className="text-lg font-semibold">
-              {title}
-            </Heading>
-            <button type="button" className="btn px-1.5" aria-label="Close" onClick={onClose}>
-              <X size={15} aria-hidden />
-            </button>
-          </div>
-          {children}
-        </Dialog>
-      </Modal>
-    </ModalOverlay>
+      <div className="mb-4 flex items-center justify-between">
+        <Heading slot="title" className="text-lg font-semibold">
+          {title}
+        </Heading>
+        <button type="button" className="btn px-1.5" aria-label="Close" onClick={onClose}>
+          <X size={15} aria-hidden />
+        </button>
+      </div>
+      {children}
+    </ModalDialog>
   )
 }

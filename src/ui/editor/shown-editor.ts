@@ -1,6 +1,7 @@
 import type { Page } from '../session/owners/page'
 import { pageStore } from '../session/owners/stores'
 import { showManifest } from '../session/panel-order'
+import { waitFor } from '../session/wait-for'
 import { tabsStore } from './tabs/tabs'
 import type { TextEditor } from './text/text-editor'
 
@@ -10,17 +11,13 @@ export const shownEditorStore = pageStore<{
 }>(() => ({}))
 
 /** Opens the editor at a tab, and waits for its text. Undefined if the user shows another tab first. */
-export function editorAt(page: Page, tab: string): Promise<TextEditor | undefined> {
+export async function editorAt(page: Page, tab: string): Promise<TextEditor | undefined> {
   showManifest(page)
   tabsStore(page).getState().show(tab)
-  return new Promise((resolve) => {
-    const check = () => {
-      const { shown } = shownEditorStore(page).getState()
-      if (shown?.tab !== tabsStore(page).getState().active) return
-      unsubscribe()
-      resolve(shown.tab === tab ? shown.editor : undefined)
-    }
-    const unsubscribe = shownEditorStore(page).subscribe(check)
-    check()
+  const store = shownEditorStore(page)
+  const shown = await waitFor([store], () => {
+    const { shown } = store.getState()
+    return shown?.tab === tabsStore(page).getState().active && shown
   })
+  return shown?.tab === tab ? shown.editor : undefined
 }

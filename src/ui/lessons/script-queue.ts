@@ -2,7 +2,7 @@
 
 import type { Move, Script } from '../../lessons/format/lesson'
 import { small } from '../base/window-width'
-import { findIdleShell, waitForKeyboard } from '../commands/shell/shell-keyboard'
+import { findIdleShell, typeLines } from '../commands/shell/shell-keyboard'
 import { shellStore } from '../commands/shell/shell-state'
 import type { Page } from '../session/owners/page'
 import { pageStore } from '../session/owners/stores'
@@ -39,13 +39,13 @@ export function enqueueMoves(page: Page, moves: readonly Move[], now: number): v
 
 /** Interrupts the running script with Ctrl+C, and drops the queued moves. */
 export function stopScripts(page: Page): void {
-  scriptQueueStore(page).getState().running?.abort('interrupt')
+  scriptQueueStore(page).getState().running?.abort()
   dropMoves(page)
 }
 
 /** Drops the queued moves. A line that is already running goes on. */
 export function cancelScripts(page: Page): void {
-  scriptQueueStore(page).getState().running?.abort()
+  scriptQueueStore(page).getState().running?.abort('detach')
   dropMoves(page)
 }
 
@@ -76,23 +76,12 @@ async function drainQueue(page: Page, signal: AbortSignal): Promise<void> {
 }
 
 /** Resolves at the prompt after the last line. False if the script was interrupted. */
-async function typeScript(page: Page, script: Script, signal: AbortSignal): Promise<boolean> {
-  const keyboard = await waitForKeyboard(page.shown, openIdleShell(page))
-  const interrupt = () => signal.reason === 'interrupt' && keyboard.interrupt()
-  signal.addEventListener('abort', interrupt)
-  let stopRecording = () => {}
-  try {
-    for (const [index, line] of script.text.trimEnd().split('\n').entries()) {
-      if (!(await keyboard.waitForPrompt()) || signal.aborted) return false
-      stopRecording()
-      stopRecording = keyboard.subscribeOutput(outputRecorder(page, line, script.line + index))
-      keyboard.typeLine(line)
-    }
-    return await keyboard.waitForPrompt()
-  } finally {
-    stopRecording()
-    signal.removeEventListener('abort', interrupt)
-  }
+function typeScript(page: Page, script: Script, signal: AbortSignal): Promise<boolean> {
+  return typeLines(page.shown, script.text.trimEnd().split('\n'), {
+    tab: openIdleShell(page),
+    signal,
+    listenTo: (line, index) => outputRecorder(page, line, script.line + index),
+  })
 }
 
 /**

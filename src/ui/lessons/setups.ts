@@ -22,6 +22,7 @@ import {
   type RunStart,
 } from '../session/runs/tab-run'
 import type { Session } from '../session/session'
+import { waitFor } from '../session/wait-for'
 import type { OpenLesson } from './open-lesson'
 
 export interface Setup {
@@ -161,20 +162,13 @@ export function isRunOf(lesson: Lesson, { inputs }: RunHistory): boolean {
 }
 
 /** Resolves when a session's cluster has booted or been replayed, or when the session has closed. */
-export function waitUntilUp(
+export async function waitUntilUp(
   { lab, ended }: Session,
   onTime: (time: number) => void,
 ): Promise<void> {
-  return new Promise((resolve) => {
-    const check = () => {
-      onTime(lab.get()?.time ?? 0)
-      if (!isUp(lab.get()) && !ended.aborted) return
-      unsubscribe()
-      ended.removeEventListener('abort', check)
-      resolve()
-    }
-    const unsubscribe = lab.subscribe(check)
-    ended.addEventListener('abort', check)
-    check()
-  })
+  const isReady = () => {
+    onTime(lab.get()?.time ?? 0)
+    return isUp(lab.get())
+  }
+  await waitFor([lab], isReady, ended)
 }

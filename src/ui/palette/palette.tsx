@@ -1,7 +1,6 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
-import { Dialog } from 'react-aria-components/Dialog'
-import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import { isExam } from '../../lab/spec'
+import { ModalDialog } from '../base/modal-dialog'
 import type { PageAction } from '../commands/action'
 import { useUserChanges } from '../commands/story-actions'
 import { useCapability } from '../session/capabilities'
@@ -30,24 +29,16 @@ export default function Palette(props: Props) {
     [],
   )
   return (
-    <ModalOverlay
-      isOpen
-      isDismissable
-      onOpenChange={(open) => {
-        if (!open) close()
-      }}
-      className="fixed inset-0 z-50 grid justify-items-center bg-[rgb(10_14_24/0.45)] pt-[9vh]"
+    <ModalDialog
+      boxClassName="h-fit w-[min(640px,94vw)] overflow-hidden"
+      onClose={close}
+      placeClassName="z-50 justify-items-center pt-[9vh]"
+      aria-label="Command palette"
+      className="enlarged"
+      data-testid="palette"
     >
-      <Modal className="h-fit w-[min(640px,94vw)] overflow-hidden rounded-2xl border border-line bg-surface shadow-xl">
-        <Dialog
-          aria-label="Command palette"
-          className="enlarged outline-none"
-          data-testid="palette"
-        >
-          <Search {...props} onDone={close} />
-        </Dialog>
-      </Modal>
-    </ModalOverlay>
+      <Search {...props} onDone={close} />
+    </ModalDialog>
   )
 }
 

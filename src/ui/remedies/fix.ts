@@ -4,7 +4,7 @@ import type { Obstacle, Remedy } from '../../transfer/remedies/obstacle'
 import { anySignal } from '../base/any-signal'
 import { FAST_SPEED } from '../commands/clock'
 import { runLab } from '../commands/lab'
-import { shellKeyboardsStore, waitForKeyboard } from '../commands/shell/shell-keyboard'
+import { shellKeyboardsStore, typeAndRead } from '../commands/shell/shell-keyboard'
 import { shellStore } from '../commands/shell/shell-state'
 import { virtualWait } from '../commands/virtual-wait'
 import { lastApplyOf } from '../session/last-apply'
@@ -59,24 +59,8 @@ async function runRemedy(
   signal: AbortSignal,
 ): Promise<boolean> {
   const { lines, appliesAgain } = obstacle.remedy as Remedy
-  const keyboard = await waitForKeyboard(session, remedyShell(session))
-  const decoder = new TextDecoder()
-  let output = ''
-  const unsubscribe = keyboard.subscribeOutput((bytes) => {
-    output += decoder.decode(bytes, { stream: true })
-  })
-  const interrupt = () => keyboard.interrupt()
-  signal.addEventListener('abort', interrupt)
-  try {
-    for (const line of lines) {
-      if (signal.aborted || !(await keyboard.waitForPrompt())) return false
-      keyboard.typeLine(line)
-    }
-    if (!(await keyboard.waitForPrompt())) return false
-  } finally {
-    unsubscribe()
-    signal.removeEventListener('abort', interrupt)
-  }
+  const output = await typeAndRead(session, lines, { tab: remedyShell(session), signal })
+  if (output === undefined) return false
   const lastApply = lastApplyOf(session)
   const { line = '' } = lastApply.get() ?? {}
   if (appliesAgain) lastApply.set({ line, errors: output })

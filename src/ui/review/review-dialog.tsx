@@ -1,10 +1,9 @@
 import { Check, Copy, Server } from 'lucide-react'
 import { useState } from 'react'
-import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
-import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import type { Attachment } from '../../lab/attachment'
 import { copyText } from '../base/clipboard'
+import { ModalDialog } from '../base/modal-dialog'
 import { capitalize } from '../base/words'
 import type { Review } from '../commands/review/review-state'
 import { DryRunResult } from './dry-run-result'
@@ -25,72 +24,65 @@ export default function ReviewDialog({ review, attachment }: Props) {
   const isRefused = problems !== undefined && problems.length > 0
   const isDestructive = ['delete', 'drain', 'evict'].includes(verb)
   return (
-    <ModalOverlay
-      isOpen
-      isDismissable
-      onOpenChange={(isOpen) => !isOpen && cancel()}
-      className="fixed inset-0 z-40 grid place-items-center bg-[rgb(10_14_24/0.45)]"
+    <ModalDialog
+      boxClassName="flex max-h-[94vh] w-[min(860px,94vw)] flex-col overflow-hidden"
+      onClose={cancel}
+      role="alertdialog"
+      className="flex min-h-0 flex-col"
+      data-testid="review"
+      data-state={stateOf(review, allowsWrites)}
     >
-      <Modal className="flex max-h-[94vh] w-[min(860px,94vw)] flex-col overflow-hidden rounded-2xl border border-line bg-surface shadow-xl">
-        <Dialog
-          role="alertdialog"
-          className="flex min-h-0 flex-col outline-none"
-          data-testid="review"
-          data-state={stateOf(review, allowsWrites)}
-        >
-          <Header attachment={attachment} verb={verb} />
-          <div className="min-h-0 overflow-auto">
-            <div className="enlarged grid grid-cols-1 gap-3 px-5 py-4 text-[13px]">
-              {!allowsWrites && !isRefused && (
-                <p>
-                  This page is read-only, so nothing was changed. Run this in a terminal, or restart{' '}
-                  <code className="font-mono">kubarium attach</code> with{' '}
-                  <code className="font-mono whitespace-nowrap">--allow-writes</code>.
-                </p>
-              )}
-              {problems?.map((problem) => (
-                <Remark key={problem} tone="error" text={problem} />
-              ))}
-              {problems?.length === 0 && (
-                <>
-                  <Script script={script} isTall={!allowsWrites || !script.includes('\n')} />
-                  {notes.map((note) => (
-                    <Remark key={note.text} {...note} />
-                  ))}
-                </>
-              )}
-              {dryRun && <DryRunResult dryRun={dryRun} />}
-            </div>
-          </div>
-          <div className="enlarged flex shrink-0 items-center gap-2 border-t border-line px-5 py-3">
-            <p role="status" className="min-w-0 flex-1 text-[13px]" data-testid="review-status">
-              {statusOf(review, allowsWrites)}
+      <Header attachment={attachment} verb={verb} />
+      <div className="min-h-0 overflow-auto">
+        <div className="enlarged grid grid-cols-1 gap-3 px-5 py-4 text-[13px]">
+          {!allowsWrites && !isRefused && (
+            <p>
+              This page is read-only, so nothing was changed. Run this in a terminal, or restart{' '}
+              <code className="font-mono">kubarium attach</code> with{' '}
+              <code className="font-mono whitespace-nowrap">--allow-writes</code>.
             </p>
-            <button
-              type="button"
-              className="btn h-9 px-4"
-              // biome-ignore lint/a11y/noAutofocus: a stray Enter must never confirm a write
-              autoFocus
-              onClick={cancel}
-              data-testid="review-cancel"
-            >
-              {allowsWrites ? 'Cancel' : 'Close'}
-            </button>
-            {allowsWrites && (
-              <button
-                type="button"
-                className={`btn h-9 px-4 ${isDestructive ? 'btn-danger' : 'btn-primary'}`}
-                disabled={!dryRun?.isConfirmable}
-                onClick={confirm}
-                data-testid="review-confirm"
-              >
-                Confirm {verb}
-              </button>
-            )}
-          </div>
-        </Dialog>
-      </Modal>
-    </ModalOverlay>
+          )}
+          {problems?.map((problem) => (
+            <Remark key={problem} tone="error" text={problem} />
+          ))}
+          {problems?.length === 0 && (
+            <>
+              <Script script={script} isTall={!allowsWrites || !script.includes('\n')} />
+              {notes.map((note) => (
+                <Remark key={note.text} {...note} />
+              ))}
+            </>
+          )}
+          {dryRun && <DryRunResult dryRun={dryRun} />}
+        </div>
+      </div>
+      <div className="enlarged flex shrink-0 items-center gap-2 border-t border-line px-5 py-3">
+        <p role="status" className="min-w-0 flex-1 text-[13px]" data-testid="review-status">
+          {statusOf(review, allowsWrites)}
+        </p>
+        <button
+          type="button"
+          className="btn h-9 px-4"
+          // biome-ignore lint/a11y/noAutofocus: a stray Enter must never confirm a write
+          autoFocus
+          onClick={cancel}
+          data-testid="review-cancel"
+        >
+          {allowsWrites ? 'Cancel' : 'Close'}
+        </button>
+        {allowsWrites && (
+          <button
+            type="button"
+            className={`btn h-9 px-4 ${isDestructive ? 'btn-danger' : 'btn-primary'}`}
+            disabled={!dryRun?.isConfirmable}
+            onClick={confirm}
+            data-testid="review-confirm"
+          >
+            Confirm {verb}
+          </button>
+        )}
+      </div>
+    </ModalDialog>
   )
 }
 

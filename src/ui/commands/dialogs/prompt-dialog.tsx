@@ -1,7 +1,6 @@
 import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
-import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
-import { Modal, ModalOverlay } from 'react-aria-components/Modal'
+import { ModalDialog } from '../../base/modal-dialog'
 import { usePage } from '../../session/owners/contexts'
 import { setDialog } from '../dialog-state'
 
@@ -46,47 +45,41 @@ export function PromptDialog({
     onSubmit?.()
   }
   return (
-    <ModalOverlay
-      isOpen
-      isDismissable
-      onOpenChange={(open) => {
-        if (!open) close()
-      }}
-      className="fixed inset-0 z-40 grid place-items-center bg-[rgb(10_14_24/0.45)]"
+    <ModalDialog
+      boxClassName="max-h-[92vh] w-[min(440px,94vw)] overflow-auto"
+      onClose={close}
+      role={danger ? 'alertdialog' : 'dialog'}
+      className="enlarged p-5"
     >
-      <Modal className="max-h-[92vh] w-[min(440px,94vw)] overflow-auto rounded-2xl border border-line bg-surface shadow-xl">
-        <Dialog role={danger ? 'alertdialog' : 'dialog'} className="enlarged p-5 outline-none">
-          <form onSubmit={submit} onKeyDown={submitOnChoiceEnter} data-testid="action-dialog">
-            <Heading slot="title" className="mb-3 text-lg font-semibold">
-              {title}
-            </Heading>
-            {children}
-            <div className="mt-5 flex justify-end gap-2">
-              {onSubmit && (
-                <button
-                  type="button"
-                  // biome-ignore lint/a11y/noAutofocus: a stray Enter or Space must not confirm a loss
-                  autoFocus={danger}
-                  className="btn h-9 px-4"
-                  onClick={close}
-                >
-                  Cancel
-                </button>
-              )}
-              <button
-                type="submit"
-                // biome-ignore lint/a11y/noAutofocus: Enter must close a dialog that only informs
-                autoFocus={!onSubmit}
-                className={`btn h-9 px-4 ${danger ? 'btn-danger' : 'btn-primary'}`}
-                disabled={disabled}
-              >
-                {submitLabel}
-              </button>
-            </div>
-          </form>
-        </Dialog>
-      </Modal>
-    </ModalOverlay>
+      <form onSubmit={submit} onKeyDown={submitOnChoiceEnter} data-testid="action-dialog">
+        <Heading slot="title" className="mb-3 text-lg font-semibold">
+          {title}
+        </Heading>
+        {children}
+        <div className="mt-5 flex justify-end gap-2">
+          {onSubmit && (
+            <button
+              type="button"
+              // biome-ignore lint/a11y/noAutofocus: a stray Enter or Space must not confirm a loss
+              autoFocus={danger}
+              className="btn h-9 px-4"
+              onClick={close}
+            >
+              Cancel
+            </button>
+          )}
+          <button
+            type="submit"
+            // biome-ignore lint/a11y/noAutofocus: Enter must close a dialog that only informs
+            autoFocus={!onSubmit}
+            className={`btn h-9 px-4 ${danger ? 'btn-danger' : 'btn-primary'}`}
+            disabled={disabled}
+          >
+            {submitLabel}
+          </button>
+        </div>
+      </form>
+    </ModalDialog>
   )
 }
 

@@ -2,6 +2,7 @@
 
 import { sessionStore } from '../../session/owners/stores'
 import type { Session } from '../../session/session'
+import { waitFor } from '../../session/wait-for'
 import { shellStore } from './shell-state'
 
 export interface ShellKeyboard {
@@ -30,15 +31,51 @@ export function findIdleShell(session: Session): number | undefined {
   return (idle.find(({ id }) => id === current) ?? idle[0])?.id
 }
 
-export function waitForKeyboard(session: Session, tab: number): Promise<ShellKeyboard> {
-  return new Promise((resolve) => {
-    const check = () => {
-      const keyboard = shellKeyboardsStore(session).getState()[tab]
-      if (!keyboard) return
-      unsubscribe()
-      resolve(keyboard)
+interface Typing {
+  /** The id of the shell's tab. */
+  readonly tab: number
+  /** Ends the typing. With the reason `detach`, a line that is running goes on; otherwise it gets Ctrl+C. */
+  readonly signal?: AbortSignal
+  /** Returns the listener for the raw output of one line. */
+  listenTo(line: string, index: number): (bytes: Uint8Array) => void
+}
+
+/** Types a line at each prompt, and resolves at the prompt after the last. False if it was interrupted. */
+export async function typeLines(
+  session: Session,
+  lines: readonly string[],
+  { tab, signal, listenTo }: Typing,
+): Promise<boolean> {
+  const keyboards = shellKeyboardsStore(session)
+  const keyboard = await waitFor([keyboards], () => keyboards.getState()[tab], session.ended)
+  if (!keyboard) return false
+  const interrupt = () => signal?.reason !== 'detach' && keyboard.interrupt()
+  signal?.addEventListener('abort', interrupt)
+  let stopListening = () => {}
+  try {
+    for (const [index, line] of lines.entries()) {
+      if (signal?.aborted || !(await keyboard.waitForPrompt()) || signal?.aborted) return false
+      stopListening()
+      stopListening = keyboard.subscribeOutput(listenTo(line, index))
+      keyboard.typeLine(line)
     }
-    const unsubscribe = shellKeyboardsStore(session).subscribe(check)
-    check()
-  })
+    return await keyboard.waitForPrompt()
+  } finally {
+    stopListening()
+    signal?.removeEventListener('abort', interrupt)
+  }
+}
+
+/** Like `typeLines`, but resolves to all output. Undefined if it was interrupted. */
+export async function typeAndRead(
+  session: Session,
+  lines: readonly string[],
+  typing: Omit<Typing, 'listenTo'>,
+): Promise<string | undefined> {
+  const decoder = new TextDecoder()
+  let output = ''
+  const listenTo = () => (bytes: Uint8Array) => {
+    output += decoder.decode(bytes, { stream: true })
+  }
+  return (await typeLines(session, lines, { ...typing, listenTo })) ? output : undefined
 }

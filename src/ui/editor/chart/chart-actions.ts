@@ -1,8 +1,8 @@
 import type { ChartPreview, ChartSource } from '../../../lab/charts'
-import { fromByteArray, textOf, toByteArray } from '../../../std/bytes'
+import { toByteArray } from '../../../std/bytes'
 import { formatCommandLine } from '../../../std/command-line'
 import { downloadBlob } from '../../base/download'
-import { findIdleShell, waitForKeyboard } from '../../commands/shell/shell-keyboard'
+import { findIdleShell, typeAndRead } from '../../commands/shell/shell-keyboard'
 import { shellStore } from '../../commands/shell/shell-state'
 import { lastApplyOf } from '../../session/last-apply'
 import type { Page } from '../../session/owners/page'
@@ -51,21 +51,11 @@ export function helmLine(
 export async function installChart(session: Session, chart: string): Promise<void> {
   const preview = await previewChart(session, chart)
   if (!preview) return
-  const keyboard = await waitForKeyboard(
-    session,
-    shellStore(session).getState().showWithoutFocus(findIdleShell(session)),
-  )
-  if (!(await keyboard.waitForPrompt())) return
-  let output = ''
-  const stopRecording = keyboard.subscribeOutput((bytes) => {
-    output += fromByteArray(bytes)
-  })
-  keyboard.typeLine(helmLine(chart, preview))
-  const hasEnded = await keyboard.waitForPrompt()
-  stopRecording()
-  if (!hasEnded || !preview.release) return
+  const tab = shellStore(session).getState().showWithoutFocus(findIdleShell(session))
+  const output = await typeAndRead(session, [helmLine(chart, preview)], { tab })
+  if (output === undefined || !preview.release) return
   // The terminal mixes both streams. Helm ends with its error, and the next prompt is the last line.
-  const [errors = ''] = /^Error: .*\n/ms.exec(textOf(output).replaceAll('\r', '')) ?? []
+  const [errors = ''] = /^Error: .*\n/ms.exec(output.replaceAll('\r', '')) ?? []
   // Even a failed install may have used the release's name.
   lastApplyOf(session).set({ line: helmLine(chart, preview, 'upgrade --install'), errors })
 }

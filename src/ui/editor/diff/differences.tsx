@@ -1,8 +1,7 @@
 import { CircleDot, CirclePlus, Minus, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
-import { Modal, ModalOverlay } from 'react-aria-components/Modal'
+import { ModalDialog } from '../../base/modal-dialog'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { DiffView } from '../../marks/diff/diff-view'
 import { type DiffLine, lineDiff } from '../../marks/diff/line-diff'
@@ -32,71 +31,72 @@ export default function Differences({ previews, client, onApply, onDone }: Props
   const lines = useDiffLines(preview, client)
   const changes = previews.filter(({ verb }) => verb !== 'unchanged').length
   return (
-    <ModalOverlay isOpen isDismissable onOpenChange={(open) => !open && onDone()} className="veil">
-      <Modal className="flex h-[min(760px,90vh)] w-[min(980px,94vw)] flex-col rounded-2xl border border-line bg-surface shadow-xl">
-        <Dialog className="flex min-h-0 flex-1 flex-col p-5 outline-none" data-testid="differences">
-          <div className="mb-1 flex items-center justify-between">
-            <Heading slot="title" className="text-lg font-semibold">
-              What Apply would change
-            </Heading>
-            <button type="button" className="icon-btn" aria-label="Close" onClick={onDone}>
-              <X size={15} aria-hidden />
-            </button>
-          </div>
-          <p className="mb-3 text-[13px] text-muted">
-            Dry run: {changes} of {previews.length} {previews.length === 1 ? 'object' : 'objects'}{' '}
-            would change. Nothing was saved.
+    <ModalDialog
+      boxClassName="flex h-[min(760px,90vh)] w-[min(980px,94vw)] flex-col"
+      onClose={onDone}
+      className="flex min-h-0 flex-1 flex-col p-5"
+      data-testid="differences"
+    >
+      <div className="mb-1 flex items-center justify-between">
+        <Heading slot="title" className="text-lg font-semibold">
+          What Apply would change
+        </Heading>
+        <button type="button" className="icon-btn" aria-label="Close" onClick={onDone}>
+          <X size={15} aria-hidden />
+        </button>
+      </div>
+      <p className="mb-3 text-[13px] text-muted">
+        Dry run: {changes} of {previews.length} {previews.length === 1 ? 'object' : 'objects'} would
+        change. Nothing was saved.
+      </p>
+      <div className="flex min-h-0 flex-1 gap-4 max-[700px]:flex-col">
+        {previews.length > 1 && (
+          <ul className="w-60 shrink-0 overflow-auto max-[700px]:max-h-32 max-[700px]:w-full">
+            {previews.map(({ name, verb }, index) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes
+              <li key={index}>
+                <button
+                  type="button"
+                  className={`flex w-full items-center gap-2 rounded-lg px-2 py-1.5 text-left text-[13px] ${index === selectedIndex ? 'bg-accent-soft' : 'hover:bg-hover'}`}
+                  aria-current={index === selectedIndex}
+                  onClick={() => setSelectedIndex(index)}
+                >
+                  <VerbIcon verb={verb} />
+                  <span className="min-w-0 flex-1">
+                    <span className="block truncate font-medium">{name}</span>
+                    <span className="block text-xs text-muted">{verb}</span>
+                  </span>
+                </button>
+              </li>
+            ))}
+          </ul>
+        )}
+        <div className="flex min-w-0 flex-1 flex-col">
+          <p className="mb-2 text-[13px]">
+            <span className="font-medium">{preview.name}</span>{' '}
+            <span className="text-muted">{diffCaption(preview, lines)}</span>
           </p>
-          <div className="flex min-h-0 flex-1 gap-4 max-[700px]:flex-col">
-            {previews.length > 1 && (
-              <ul className="w-60 shrink-0 overflow-auto max-[700px]:max-h-32 max-[700px]:w-full">
-                {previews.map(({ name, verb }, index) => (
-                  // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes
-                  <li key={index}>
-                    <button
-                      type="button"
-                      className={`flex w-full items-center gap-2 rounded-lg px-2 py-1.5 text-left text-[13px] ${index === selectedIndex ? 'bg-accent-soft' : 'hover:bg-hover'}`}
-                      aria-current={index === selectedIndex}
-                      onClick={() => setSelectedIndex(index)}
-                    >
-                      <VerbIcon verb={verb} />
-                      <span className="min-w-0 flex-1">
-                        <span className="block truncate font-medium">{name}</span>
-                        <span className="block text-xs text-muted">{verb}</span>
-                      </span>
-                    </button>
-                  </li>
-                ))}
-              </ul>
-            )}
-            <div className="flex min-w-0 flex-1 flex-col">
-              <p className="mb-2 text-[13px]">
-                <span className="font-medium">{preview.name}</span>{' '}
-                <span className="text-muted">{diffCaption(preview, lines)}</span>
-              </p>
-              {lines ? (
-                <DiffView key={selectedIndex} lines={lines} label={`Changes to ${preview.name}`} />
-              ) : (
-                <div className="flex-1" />
-              )}
-            </div>
-          </div>
-          <div className="mt-4 flex justify-end gap-2">
-            <button type="button" className="btn h-8" onClick={onDone}>
-              Close
-            </button>
-            <button
-              type="button"
-              className="btn btn-primary h-8"
-              onClick={onApply}
-              data-testid="apply-differences"
-            >
-              Apply
-            </button>
-          </div>
-        </Dialog>
-      </Modal>
-    </ModalOverlay>
+          {lines ? (
+            <DiffView key={selectedIndex} lines={lines} label={`Changes to ${preview.name}`} />
+          ) : (
+            <div className="flex-1" />
+          )}
+        </div>
+      </div>
+      <div className="mt-4 flex justify-end gap-2">
+        <button type="button" className="btn h-8" onClick={onDone}>
+          Close
+        </button>
+        <button
+          type="button"
+          className="btn btn-primary h-8"
+          onClick={onApply}
+          data-testid="apply-differences"
+        >
+          Apply
+        </button>
+      </div>
+    </ModalDialog>
   )
 }
 

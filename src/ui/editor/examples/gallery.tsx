@@ -1,8 +1,7 @@
 import { Eye, Search, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
-import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
-import { Modal, ModalOverlay } from 'react-aria-components/Modal'
+import { ModalDialog } from '../../base/modal-dialog'
 import { YamlText } from '../../marks/yaml-text'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { openExampleTab, requestEditorAction } from '../editor-commands'
@@ -55,105 +54,94 @@ export default function Gallery({ onDone }: Props) {
     event.stopPropagation()
   }
   return (
-    <ModalOverlay
-      isOpen
-      isDismissable
-      onOpenChange={(isOpen) => !isOpen && onDone()}
-      className="veil"
+    <ModalDialog
+      boxClassName="flex h-[min(680px,92vh)] w-[min(960px,94vw)] flex-col"
+      onClose={onDone}
+      className="flex min-h-0 flex-1 flex-col"
+      data-testid="gallery"
     >
-      <Modal className="flex h-[min(680px,92vh)] w-[min(960px,94vw)] flex-col rounded-2xl border border-line bg-surface shadow-xl">
-        <Dialog className="flex min-h-0 flex-1 flex-col outline-none" data-testid="gallery">
-          <div className="flex items-center gap-3 px-5 pt-4 pb-3">
-            <Heading slot="title" className="text-lg font-semibold">
-              Examples
-            </Heading>
-            <label className="relative ml-auto w-72 max-w-full">
-              <span className="sr-only">Search examples</span>
-              <Search size={14} aria-hidden className="absolute top-2.5 left-2.5 text-muted" />
-              <input
-                autoFocus
-                className="field w-full pl-8"
-                placeholder="Search"
-                role="combobox"
-                aria-expanded
-                aria-controls={listId}
-                aria-activedescendant={selected ? optionId(selected.id) : undefined}
-                aria-autocomplete="list"
-                value={text}
-                onChange={(event) => {
-                  setText(event.target.value)
-                  setSelectedId(undefined)
-                }}
-                onKeyDown={onKeyDown}
-                data-testid="gallery-search"
-              />
-            </label>
-            <button type="button" className="icon-btn" aria-label="Close" onClick={onDone}>
-              <X size={15} aria-hidden />
-            </button>
-          </div>
-          <div className="flex min-h-0 flex-1 border-t border-line">
-            <div
-              ref={listRef}
-              role="listbox"
-              id={listId}
-              aria-label="Examples"
-              className="w-80 shrink-0 overflow-auto border-r border-line p-2 max-[640px]:w-full"
-            >
-              {Object.values(topics).map((topic) => {
-                const members = found.filter((example) => example.topic === topic)
-                if (members.length === 0) return null
-                return (
-                  // biome-ignore lint/a11y/useSemanticElements: a fieldset may not be in a listbox
+      <div className="flex items-center gap-3 px-5 pt-4 pb-3">
+        <Heading slot="title" className="text-lg font-semibold">
+          Examples
+        </Heading>
+        <label className="relative ml-auto w-72 max-w-full">
+          <span className="sr-only">Search examples</span>
+          <Search size={14} aria-hidden className="absolute top-2.5 left-2.5 text-muted" />
+          <input
+            // biome-ignore lint/a11y/noAutofocus: a dialog moves the focus to its first field
+            autoFocus
+            className="field w-full pl-8"
+            placeholder="Search"
+            role="combobox"
+            aria-expanded
+            aria-controls={listId}
+            aria-activedescendant={selected ? optionId(selected.id) : undefined}
+            aria-autocomplete="list"
+            value={text}
+            onChange={(event) => {
+              setText(event.target.value)
+              setSelectedId(undefined)
+            }}
+            onKeyDown={onKeyDown}
+            data-testid="gallery-search"
+          />
+        </label>
+        <button type="button" className="icon-btn" aria-label="Close" onClick={onDone}>
+          <X size={15} aria-hidden />
+        </button>
+      </div>
+      <div className="flex min-h-0 flex-1 border-t border-line">
+        <div
+          ref={listRef}
+          role="listbox"
+          id={listId}
+          aria-label="Examples"
+          className="w-80 shrink-0 overflow-auto border-r border-line p-2 max-[640px]:w-full"
+        >
+          {Object.values(topics).map((topic) => {
+            const members = found.filter((example) => example.topic === topic)
+            if (members.length === 0) return null
+            return (
+              // biome-ignore lint/a11y/useSemanticElements: a fieldset may not be in a listbox
+              <div key={topic} role="group" aria-labelledby={`${listId} ${topic}`} className="mb-2">
+                <div
+                  id={`${listId} ${topic}`}
+                  role="presentation"
+                  className="sticky -top-2 bg-surface px-3 pt-2 pb-1 text-xs font-semibold text-muted"
+                >
+                  {topic}
+                </div>
+                {members.map((example) => (
                   <div
-                    key={topic}
-                    role="group"
-                    aria-labelledby={`${listId} ${topic}`}
-                    className="mb-2"
+                    key={example.id}
+                    id={optionId(example.id)}
+                    role="option"
+                    aria-selected={example === selected}
+                    tabIndex={-1}
+                    className={`scroll-mt-7 rounded-lg px-3 py-1.5 text-[13px] ${example === selected ? 'bg-accent-soft font-medium text-accent' : 'hover:bg-hover'}`}
+                    onClick={() => setSelectedId(example.id)}
+                    onDoubleClick={() => open(example, false)}
+                    onKeyDown={onKeyDown}
+                    data-testid="example"
+                    data-example={example.id}
                   >
-                    <div
-                      id={`${listId} ${topic}`}
-                      role="presentation"
-                      className="sticky -top-2 bg-surface px-3 pt-2 pb-1 text-xs font-semibold text-muted"
-                    >
-                      {topic}
-                    </div>
-                    {members.map((example) => (
-                      <div
-                        key={example.id}
-                        id={optionId(example.id)}
-                        role="option"
-                        aria-selected={example === selected}
-                        tabIndex={-1}
-                        className={`scroll-mt-7 rounded-lg px-3 py-1.5 text-[13px] ${example === selected ? 'bg-accent-soft font-medium text-accent' : 'hover:bg-hover'}`}
-                        onClick={() => setSelectedId(example.id)}
-                        onDoubleClick={() => open(example, false)}
-                        onKeyDown={onKeyDown}
-                        data-testid="example"
-                        data-example={example.id}
-                      >
-                        {example.title}
-                      </div>
-                    ))}
+                    {example.title}
                   </div>
-                )
-              })}
-              {found.length === 0 && (
-                <p className="p-3 text-[13px] text-muted">
-                  No examples match “{text}”. Try a kind like “Job” or a field like “affinity”.
-                </p>
-              )}
-            </div>
-            {selected && (
-              <PreviewPane
-                example={selected}
-                onOpen={(shouldApply) => open(selected, shouldApply)}
-              />
-            )}
-          </div>
-        </Dialog>
-      </Modal>
-    </ModalOverlay>
+                ))}
+              </div>
+            )
+          })}
+          {found.length === 0 && (
+            <p className="p-3 text-[13px] text-muted">
+              No examples match “{text}”. Try a kind like “Job” or a field like “affinity”.
+            </p>
+          )}
+        </div>
+        {selected && (
+          <PreviewPane example={selected} onOpen={(shouldApply) => open(selected, shouldApply)} />
+        )}
+      </div>
+    </ModalDialog>
   )
 }
 

@@ -1,6 +1,5 @@
-import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
-import { Modal, ModalOverlay } from 'react-aria-components/Modal'
+import { ModalDialog } from '../../base/modal-dialog'
 import type { Tab } from './tab-storage'
 
 interface Props {
@@ -12,33 +11,34 @@ interface Props {
 /** A confirmation dialog for closing a tab that the user has edited. */
 export default function CloseDialog({ tab, onClose, onDone }: Props) {
   return (
-    <ModalOverlay isOpen isDismissable onOpenChange={(open) => !open && onDone()} className="veil">
-      <Modal className="w-[min(420px,94vw)] rounded-2xl border border-line bg-surface shadow-xl">
-        <Dialog role="alertdialog" className="p-5 outline-none">
-          <Heading slot="title" className="mb-2 text-base font-semibold">
-            Close {tab.name}?
-          </Heading>
-          <p className="text-[13px] text-muted">
-            You've edited this tab. You can reopen it until you leave the page.
-          </p>
-          <div className="mt-4 flex justify-end gap-2">
-            <button type="button" className="btn h-8" onClick={onDone}>
-              Cancel
-            </button>
-            <button
-              type="button"
-              className="btn btn-primary h-8"
-              onClick={() => {
-                onClose()
-                onDone()
-              }}
-              data-testid="confirm-close"
-            >
-              Close
-            </button>
-          </div>
-        </Dialog>
-      </Modal>
-    </ModalOverlay>
+    <ModalDialog
+      boxClassName="w-[min(420px,94vw)]"
+      onClose={onDone}
+      role="alertdialog"
+      className="p-5"
+    >
+      <Heading slot="title" className="mb-2 text-base font-semibold">
+        Close {tab.name}?
+      </Heading>
+      <p className="text-[13px] text-muted">
+        You've edited this tab. You can reopen it until you leave the page.
+      </p>
+      <div className="mt-4 flex justify-end gap-2">
+        <button type="button" className="btn h-8" onClick={onDone}>
+          Cancel
+        </button>
+        <button
+          type="button"
+          className="btn btn-primary h-8"
+          onClick={() => {
+            onClose()
+            onDone()
+          }}
+          data-testid="confirm-close"
+        >
+          Close
+        </button>
+      </div>
+    </ModalDialog>
   )
 }

@@ -1,10 +1,9 @@
 import { useState } from 'react'
-import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Input } from 'react-aria-components/Input'
 import { Label } from 'react-aria-components/Label'
-import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import { TextField } from 'react-aria-components/TextField'
+import { ModalDialog } from '../../base/modal-dialog'
 import { usePage } from '../../session/owners/contexts'
 import { tabsStore } from './tabs'
 
@@ -14,40 +13,36 @@ export default function RenameDialog({ id, onDone }: { readonly id: string; onDo
   const { tabs, rename } = tabsStore(page).getState()
   const [name, setName] = useState(tabs.find((tab) => tab.id === id)?.name ?? '')
   return (
-    <ModalOverlay isOpen isDismissable onOpenChange={(open) => !open && onDone()} className="veil">
-      <Modal className="w-[min(380px,94vw)] rounded-2xl border border-line bg-surface shadow-xl">
-        <Dialog className="p-5 outline-none">
-          <Heading slot="title" className="mb-3 text-base font-semibold">
-            Rename tab
-          </Heading>
-          <form
-            onSubmit={(event) => {
-              event.preventDefault()
-              rename(id, name)
-              onDone()
-            }}
-          >
-            <TextField value={name} onChange={setName} autoFocus className="block">
-              <Label className="mb-1 block text-[13px] text-muted">Name</Label>
-              <Input
-                className="field w-full"
-                maxLength={80}
-                onFocus={(event) => selectStem(event.currentTarget)}
-                data-testid="tab-name"
-              />
-            </TextField>
-            <div className="mt-4 flex justify-end gap-2">
-              <button type="button" className="btn h-8" onClick={onDone}>
-                Cancel
-              </button>
-              <button type="submit" className="btn btn-primary h-8" disabled={name.trim() === ''}>
-                Rename
-              </button>
-            </div>
-          </form>
-        </Dialog>
-      </Modal>
-    </ModalOverlay>
+    <ModalDialog boxClassName="w-[min(380px,94vw)]" onClose={onDone} className="p-5">
+      <Heading slot="title" className="mb-3 text-base font-semibold">
+        Rename tab
+      </Heading>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          rename(id, name)
+          onDone()
+        }}
+      >
+        <TextField value={name} onChange={setName} autoFocus className="block">
+          <Label className="mb-1 block text-[13px] text-muted">Name</Label>
+          <Input
+            className="field w-full"
+            maxLength={80}
+            onFocus={(event) => selectStem(event.currentTarget)}
+            data-testid="tab-name"
+          />
+        </TextField>
+        <div className="mt-4 flex justify-end gap-2">
+          <button type="button" className="btn h-8" onClick={onDone}>
+            Cancel
+          </button>
+          <button type="submit" className="btn btn-primary h-8" disabled={name.trim() === ''}>
+            Rename
+          </button>
+        </div>
+      </form>
+    </ModalDialog>
   )
 }
 

@@ -6,6 +6,7 @@ import { encodingWarning } from '../../../std/decode-text'
 import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
 import type { Page } from '../../session/owners/page'
 import { notify } from '../../session/ui-state'
+import { waitFor } from '../../session/wait-for'
 import { lessonStore } from '../open-lesson'
 import { openLesson } from '../opening'
 import { ownLesson } from '../sources'
@@ -34,19 +35,6 @@ export async function openLessonFile(page: Page, file: ChosenFile): Promise<void
   await openLesson(page, ownLesson(text))
 }
 
-/** Resolves when no lesson is being set up, so that results aren't judged by the previous one. */
-function waitForOpening(page: Page): Promise<void> {
-  return new Promise((resolve) => {
-    const check = () => {
-      if (lessonStore(page).getState().opening) return
-      unsubscribe()
-      resolve()
-    }
-    const unsubscribe = lessonStore(page).subscribe(check)
-    check()
-  })
-}
-
 /**
  * Verifies results against `lessonFile`, or else against the open lesson, or else against the lesson
  * whose results are in the table.
@@ -56,8 +44,10 @@ export async function checkResults(
   files: readonly ChosenFile[],
   lessonFile?: ChosenFile,
 ): Promise<void> {
-  await waitForOpening(page)
-  const source = lessonStore(page).getState().open?.source ?? resultsStore(page).getState().copy
+  const lesson = lessonStore(page)
+  // Results must not be judged by the previous lesson while another is being set up.
+  await waitFor([lesson], () => !lesson.getState().opening)
+  const source = lesson.getState().open?.source ?? resultsStore(page).getState().copy
   const text = lessonFile ? await readLesson(page, lessonFile) : source?.text
   const parsed = text === undefined ? undefined : parseLesson(text)
   if (text !== undefined && parsed?.ok) {

@@ -3,6 +3,7 @@ import { durationText } from '../../base/time'
 import { pageStore } from '../../session/owners/stores'
 import { timeOf } from '../../session/session'
 import { notify } from '../../session/ui-state'
+import { waitFor } from '../../session/wait-for'
 import { resumeClock, setSpeed } from '../lesson-actions'
 import { lessonStore, type OpenLesson, phaseOf } from '../open-lesson'
 
@@ -50,14 +51,5 @@ async function runUntil(
     if (phaseOf(open) === 'done') return 'done'
     return timeOf(session) >= time ? 'timeout' : undefined
   }
-  return new Promise((resolve) => {
-    const check = () => {
-      const end = endOf()
-      if (!end) return
-      for (const unsubscribe of subscriptions) unsubscribe()
-      resolve(end)
-    }
-    const subscriptions = [session.lab.subscribe(check), lessonStore(session.page).subscribe(check)]
-    check()
-  })
+  return (await waitFor([session.lab, lessonStore(session.page)], endOf))!
 }
