@@ -3,7 +3,6 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { defaultSpec, newClusterDefaults } from './src/lab/spec.ts'
 import { engineBundle } from './src/testing/engine-bundle.ts'
-import { bootMoments } from './src/tools/boot-moment-plugin.ts'
 import { packages } from './src/tools/descriptions.mjs'
 import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
 import { enginePrefetch } from './src/tools/engine-prefetch.ts'
@@ -12,6 +11,7 @@ import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts
 import { lazyImports } from './src/tools/lazy-imports.ts'
 import { lessonFiles } from './src/tools/lesson-files-plugin.ts'
 import { licenses } from './src/tools/licenses.ts'
+import { recordedMoments } from './src/tools/moments-plugin.ts'
 import { offline } from './src/tools/offline.ts'
 import { buildTargets } from './src/tools/oldest-browsers.ts'
 import { pageChunks } from './src/tools/page-chunks.ts'
@@ -39,7 +39,7 @@ export default defineConfig({
     lazyImports(),
     pageGuard(),
     enginePrefetch(),
-    bootMoments({
+    recordedMoments({
       '/index.html': { ...defaultSpec, ...newClusterDefaults },
       '/player.html': defaultSpec,
     }),

@@ -26,9 +26,14 @@ const chunks: { readonly [name: string]: readonly string[] } = {
 
 const PLAYER_ENTRY = 'src/ui/player/main.ts'
 /** The modules that the player needs for its first picture, besides the stage. */
-const PLAYER_ROOTS = ['player', 'run-player', 'lesson-player'].map(
-  (name) => `src/ui/player/${name}.tsx`,
+const PLAYER_ROOTS = ['player.tsx', 'run-player.tsx', 'lesson-player.tsx', 'read-lesson.ts'].map(
+  (name) => `src/ui/player/${name}`,
 )
+/** The lazy views with which a story can begin. */
+const VIEW_ROOTS = [
+  'src/ui/stage/app/app-stage.tsx',
+  'src/ui/stage/close-ups/etcd/etcd-close-up.tsx',
+]
 const NOT_IN_PLAYER = /\/src\/ui\/(editor|terminal|inspector)\/|\/node_modules\/(monaco-|@xterm\/)/
 
 /**
@@ -57,6 +62,9 @@ export function assignChunks(root: string, importsOf: StaticImports): ReadonlyMa
   for (const id of reachedFrom(PLAYER_ROOTS)) {
     if (/^(parts|dialogs)$/.test(chunkOf.get(id) ?? '')) chunkOf.set(id, 'stage')
   }
+  // Nor should a story's first picture have to load the dialogs.
+  for (const id of reachedFrom(VIEW_ROOTS))
+    if (chunkOf.get(id) === 'dialogs') chunkOf.set(id, 'views')
   return chunkOf
 }
 

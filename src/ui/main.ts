@@ -12,7 +12,7 @@ import { packagedLesson } from './base/scorm-mode'
 import { supportTranslation } from './base/translation/detect-translator'
 import { correctZoomedRects } from './base/zoomed-rects'
 import { startEarlyEngine } from './lessons/class/early-engine'
-import { bootMomentFor } from './session/moments/boot-moment'
+import { bootMomentFor } from './session/moments/built-moments'
 import {
   engineNameFor,
   freshRunStart,

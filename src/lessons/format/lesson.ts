@@ -121,8 +121,8 @@ export interface Variant {
   /** Selects the values: see `selectValue`. */
   readonly number: number
   readonly lists: readonly VaryList[]
-  /** The file with its placeholders, from which other variants are parsed. */
-  readonly template: string
+  /** Parses another variant of the same file. */
+  parse(number: number): ParsedLesson
 }
 
 export interface Lesson {

@@ -41,13 +41,11 @@ export function parseLesson(text: string, variant: number = firstVariant): Parse
   if (lists.length === 0) return parseSource(source)
   const excess = validateSource(source)
   if (excess) return { ok: false, problems: [excess] }
-  return parseSource(source, { number: variant, lists, template })
-}
-
-/** Parses another variant of a lesson. Without `Vary`, all variants are the lesson itself. */
-export function parseVariant(lesson: Lesson, variant: number = firstVariant): ParsedLesson {
-  if (!lesson.variant || lesson.variant.number === variant) return { ok: true, lesson }
-  return parseLesson(lesson.variant.template, variant)
+  return parseSource(source, {
+    number: variant,
+    lists,
+    parse: (other) => parseLesson(template, other),
+  })
 }
 
 function parseSource(source: string, variant?: Variant): ParsedLesson {

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { Lesson, Start, Variant } from './lesson'
-import { parseVariant } from './parse-lesson'
+import { parseVariant } from './parse-variant'
 import { firstVariant } from './variant-number'
 
 /** The hash for each parsed variant, while that is in use. It saves parsing the file twice. */

@@ -1,6 +1,7 @@
 // A stored prediction is a position among the choices of one revision, which another may reorder.
 import type { CheckedItem, Lesson } from '../format/lesson'
-import { parseLesson, parseVariant } from '../format/parse-lesson'
+import { parseLesson } from '../format/parse-lesson'
+import { parseVariant } from '../format/parse-variant'
 import { plainText } from '../format/plain-text'
 import { revisionOf } from '../format/revision'
 import type { StepReport } from '../results/result-file'

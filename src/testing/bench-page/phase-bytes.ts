@@ -4,12 +4,12 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from '@playwright/test'
-import { findEngineScripts } from '../../tools/engine-scripts'
+import { type EngineScripts, findEngineScripts } from '../../tools/engine-scripts'
 import { openBlankPage, runFirstPod } from './open-page'
 import { type FileRequest, startStaticHost } from './static-host'
 
 /**
- * `picture` is all that a visit requests while the extras are withheld. `pod` adds the extras, and
+ * `picture` is all that a visit requests while the extras, or the whole engine, are withheld. `pod` adds them, and
  * what the engine requests until a first pod is Ready. `idle` adds what follows without a click.
  */
 export const phases = ['picture', 'pod', 'idle'] as const
@@ -17,26 +17,37 @@ export type Phase = (typeof phases)[number]
 
 export interface Visit {
   readonly address: string
-  /** Selectors of what the visit shows without the extras, and in the end. */
+  /** The engine's script that is withheld at first. The worker's withholds the extras too. */
+  readonly withheld: keyof EngineScripts
+  /** Selectors of what the visit shows without that script, and in the end. */
   readonly first: string
   readonly last: string
 }
 
 export const readyMachine = '[data-testid="machine"][data-ready="True"]'
 export const visits = {
-  page: { address: '', first: readyMachine, last: '[data-testid="editor"][data-state="ready"]' },
-  player: { address: 'player.html', first: readyMachine, last: readyMachine },
-  // A story draws its cluster only after the writes of its `Start`.
-  story: { address: 'player.html#lesson=story-leader', first: '.player', last: '[data-step]' },
+  page: {
+    address: '',
+    withheld: 'extras',
+    first: readyMachine,
+    last: '[data-testid="editor"][data-state="ready"]',
+  },
+  player: { address: 'player.html', withheld: 'extras', first: readyMachine, last: readyMachine },
+  // This story has the largest first picture, because it begins in the App view.
+  story: {
+    address: 'player.html#lesson=story-rollout',
+    withheld: 'worker',
+    first: '.player-stage [data-testid="pod"]',
+    last: '[data-step]',
+  },
 } satisfies Record<string, Visit>
 
 /** A phase ends after this time without a request. A busy computer may therefore count too little. */
 const QUIET_MS = 500
 
-/** Returns the script of a build's extras, followed by the files that only load with it. */
-function extrasOf(dist: string): readonly string[] {
+function engineScriptsIn(dist: string): EngineScripts {
   const files = fs.readdirSync(path.join(dist, 'assets')).map((name) => `assets/${name}`)
-  return findEngineScripts(files, (file) => fs.readFileSync(path.join(dist, file), 'utf8')).extras
+  return findEngineScripts(files, (file) => fs.readFileSync(path.join(dist, file), 'utf8'))
 }
 
 export const kilobytesOf = (requests: readonly FileRequest[]): number =>
@@ -48,15 +59,15 @@ export async function requestsByPhase(
   visit: Visit,
 ): Promise<Record<Phase, readonly FileRequest[]>> {
   const requests: FileRequest[] = []
-  const extrasFiles = extrasOf(dist)
-  const isExtras = (file: string) => extrasFiles.includes(file)
-  const extras = new EventEmitter()
-  const released = once(extras, 'release')
+  const scripts = engineScriptsIn(dist)
+  const withheld = [...scripts[visit.withheld], ...scripts.extras]
+  const engine = new EventEmitter()
+  const released = once(engine, 'release')
   const { origin, close } = await startStaticHost(dist, {
     onRequest(request) {
       if (!/\.(woff2|ttf)$/.test(request.file)) requests.push(request)
       // Withholding their imports too would block all of the browser's connections to the host.
-      return request.file === extrasFiles[0] ? released : undefined
+      return request.file === withheld[0] ? released : undefined
     },
   })
   const page = await openBlankPage({ browser, origin })
@@ -68,10 +79,10 @@ export async function requestsByPhase(
     await page.addInitScript(dropLongTimeouts)
     await page.goto(`${origin}/${visit.address}`, { waitUntil: 'commit' })
     await waitForQuiet(visit.first)
-    const picture = requests.filter(({ file }) => !isExtras(file))
-    extras.emit('release')
+    const picture = requests.filter(({ file }) => !withheld.includes(file))
+    engine.emit('release')
     await runFirstPod(page)
-    const pod = [...new Set([...picture, ...engineRequests(requests, extrasFiles)])]
+    const pod = [...new Set([...picture, ...engineRequests(requests, withheld)])]
     await waitForQuiet(visit.last)
     return { picture, pod, idle: requests }
   } finally {
@@ -82,9 +93,9 @@ export async function requestsByPhase(
 
 function engineRequests(
   requests: readonly FileRequest[],
-  extras: readonly string[],
+  scripts: readonly string[],
 ): readonly FileRequest[] {
-  const files = new Set(extras)
+  const files = new Set(scripts)
   for (const { file, referrer } of requests) {
     if (file.includes('engine.worker-') || files.has(referrer)) files.add(file)
   }

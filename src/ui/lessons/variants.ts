@@ -1,5 +1,5 @@
 // Chooses the variant in which a lesson opens.
-import { parseVariant } from '../../lessons/format/parse-lesson'
+import { parseVariant } from '../../lessons/format/parse-variant'
 import { firstVariant, variantFor } from '../../lessons/format/variant-number'
 import { randomUuid } from '../base/random-uuid'
 import type { Page } from '../session/owners/page'

@@ -9,6 +9,7 @@ import { directionStore, openCloseUp } from '../session/direction-state'
 import { useValue } from '../session/hooks'
 import { usePage, useSession } from '../session/owners/contexts'
 import { focusToggle } from '../stage/focus/focus-button'
+import { useLoadingStatus } from './loading-status'
 
 interface Props {
   /** The fragment that opens the same step or run in the main page. */
@@ -80,6 +81,7 @@ const toggleFullScreen = () =>
 
 function Clock({ canRun, onToggle }: { readonly canRun: boolean; onToggle(): void }) {
   const lab = useValue(useSession().lab)
+  const isLoading = useLoadingStatus() !== undefined
   const speed = lab && isFastForwarding(lab) ? 'max' : (lab?.speed ?? 0)
   const [icon, label] = speed === 0 ? [Play, 'Run'] : [Pause, 'Pause']
   return (
@@ -92,7 +94,7 @@ function Clock({ canRun, onToggle }: { readonly canRun: boolean; onToggle(): voi
         icon={icon}
         label={label}
         className="btn-quiet"
-        disabled={!canRun}
+        disabled={!canRun || (isLoading && speed === 0)}
         onClick={onToggle}
       />
     </>

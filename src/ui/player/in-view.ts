@@ -22,3 +22,15 @@ export function subscribeToView(listener: () => void): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
 }
+
+export function whenInView(): Promise<void> {
+  return new Promise((resolve) => {
+    const check = () => {
+      if (!isInView()) return
+      unsubscribe()
+      resolve()
+    }
+    const unsubscribe = subscribeToView(check)
+    check()
+  })
+}

@@ -1,18 +1,12 @@
 // @vitest-environment jsdom
-import { beforeEach, expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import * as extras from '../../cluster/extras'
 import type { StartEngine } from '../../hosts/engine/client'
 import { Engine } from '../../hosts/engine/engine'
 import { parseLesson } from '../../lessons/format/parse-lesson'
 import { commandOutputsStore } from '../lessons/command-output'
-import type { Page } from '../session/owners/page'
 import { pageFixture } from '../session/session-fixture'
 import { LessonPlayback, playbackStore } from './lesson-playback'
-
-let page: Page
-beforeEach(() => {
-  page = pageFixture()
-})
 
 const startEngine: StartEngine = (spec, { past, speed = 0 } = {}) => {
   const lab = new Engine({
@@ -60,7 +54,10 @@ sleep 3; echo awake
   await playback.next()
   expect(shown().status.step).toBe(1)
   expect(shown().isChanged).toBeUndefined()
-  expect(Object.values(commandOutputsStore(page).getState())).toEqual(['two\nlines', 'awake'])
+  expect(Object.values(commandOutputsStore(shown().session.page).getState())).toEqual([
+    'two\nlines',
+    'awake',
+  ])
 })
 
 test('Back cancels the skipped wait of a step that cannot end', async () => {
@@ -84,4 +81,27 @@ sleep 1
   await Promise.all([playback.next(), playback.back()])
   expect(wasStuck).toBeFalsy()
   expect(shown().requests).toEqual({})
+})
+
+test('a story that gives up its engine during a script begins that step again', async () => {
+  const { playback, shown } = await play(`# Story
+### Start: single
+## Wait
+### Do
+~~~sh
+sleep 60; kubectl create configmap late
+~~~
+- It exists \`get('configmap late').kind == 'ConfigMap'\`
+## Look
+### Show
+- focus: etcd
+`)
+  const { session } = shown()
+  playback.setInView(false)
+  await playback.releaseEngine()
+  expect(session.ended.aborted).toBe(true)
+  expect(shown()).toMatchObject({ activity: 'typing', status: { step: 0 } })
+  playback.setInView(true)
+  await playback.next()
+  expect(shown().status.step).toBe(1)
 })

@@ -20,8 +20,7 @@ import { isDiagnosing, newStepView, type OpenLesson, phaseOf, stepOf } from '../
 import { backwardMove, factsOf, forwardMove, type SlideMove } from '../lessons/presenter/slides'
 import { prepareVerdict } from '../lessons/verdict'
 import { direct, restoreDirection } from '../session/direction-state'
-import { type RecordedSession, recordMoment } from '../session/moments/recorded-session'
-import { Rewinder } from '../session/moments/rewinder'
+import { openMoment, recordMoment } from '../session/moments/recorded-session'
 import type { Page } from '../session/owners/page'
 import { Run } from '../session/owners/run'
 import type { Store } from '../session/owners/stores'
@@ -54,7 +53,8 @@ export class LessonPlayback {
   /** The moment just before each step began, and the moment at which Next left it. */
   readonly #beginnings: Moment[] = []
   readonly #ends: Moment[] = []
-  #rewinder: Rewinder | undefined
+  /** Undefined before the first step. */
+  #currentRun: Run | undefined
   #shell: ScriptShell | undefined
   #queue = Promise.resolve()
   /** Resolves once the engine has begun the shown step. */
@@ -64,10 +64,12 @@ export class LessonPlayback {
   /** The speed that the shown session has received. */
   #speed = 0
 
-  constructor(page: Page, subject: Pick<OpenLesson, 'source' | 'lesson'>) {
+  /** `firstMoment` is the end of the lesson's `Start`, if the build has recorded it. */
+  constructor(page: Page, subject: Pick<OpenLesson, 'source' | 'lesson'>, firstMoment?: Moment) {
     this.#page = page
     this.#store = playbackStore(page)
     this.#subject = subject
+    if (firstMoment) this.#beginnings[0] = firstMoment
   }
 
   /** Begins a step from its recorded beginning, or else in a new cluster. */
@@ -107,7 +109,7 @@ export class LessonPlayback {
         activity: 'idle',
         isPaused: true,
       })
-      session.recording?.prepare()
+      session.recording.prepare()
     })
   }
 
@@ -122,6 +124,23 @@ export class LessonPlayback {
     this.#isInView = isInView
     this.update({})
   }
+
+  /**
+   * Replaces the engine of a story that is out of view with a recording of its present. A replay
+   * can't resume a running script, so that step begins again.
+   */
+  readonly releaseEngine = () =>
+    this.#enqueue(async () => {
+      if (this.#isInView || !isStory(this.#subject.lesson)) return
+      const { session, status, activity, isPaused = false, isChanged } = this.#open
+      if (activity === 'typing' && !isChanged) {
+        await this.#reopen(status.step)
+        return this.update({ isPaused })
+      }
+      const recorded = await this.#show(await recordMoment(session))
+      this.update({ session: recorded, activity: activity === 'typing' ? 'waiting' : activity })
+      recorded.recording.prepare()
+    })
 
   update(changes: Partial<PlayedStep>): void {
     const { open } = this.#store.getState()
@@ -159,7 +178,7 @@ export class LessonPlayback {
 
   #fail(error: string): void {
     this.#store.setState((state) => ({ open: undefined, error: state.error ?? error }))
-    this.#rewinder?.run.close()
+    this.#currentRun?.close()
   }
 
   async #perform(move: SlideMove | undefined): Promise<unknown> {
@@ -200,14 +219,13 @@ export class LessonPlayback {
   async #setUp(step: number): Promise<void> {
     const { lesson } = this.#subject
     this.#store.setState({ open: undefined })
-    this.#rewinder?.run.close()
+    this.#currentRun?.close()
     // With one seed, every visitor sees the leaders and pod names that the text was written for.
     const spec = specForStart(originOf(lesson, step).start, defaultSpec.seed)
     const start = { spec, id: undefined, speed: 0, past: { inputs: [], time: 0 } }
     const engine = this.#page.startEngine(spec, start)
     const session = openSession(this.#page, engine, start)
-    this.#page.run = new Run(start, session)
-    this.#rewinder = new Rewinder(this.#page.run)
+    this.#startRun(session)
     this.#track(session)
     const problem = await playToStep(engine.lab, lesson, { step })
     if (problem) throw new Error(`Line ${problem.line}: ${problem.message}`)
@@ -215,9 +233,20 @@ export class LessonPlayback {
     this.#begin(session, step, await recordMoment(session))
   }
 
+  #startRun(session: Session): void {
+    this.#currentRun = new Run({ spec: session.spec, id: undefined }, session)
+    this.#page.run = this.#currentRun
+  }
+
+  /** Makes a moment the present, and closes the previous session with its engine. */
   async #show(moment: Moment) {
-    await this.#rewinder!.show(moment)
-    return this.#track<RecordedSession>(this.#page.shown)
+    const session = await openMoment(this.#page, moment)
+    const run = this.#currentRun
+    if (run) {
+      run.shown = session
+      run.continueFromShown(undefined)
+    } else this.#startRun(session)
+    return this.#track(session)
   }
 
   /** Switches to a paused session. */

@@ -1,7 +1,5 @@
 import { type ReactNode, useMemo } from 'react'
-import { parseLesson } from '../../lessons/format/parse-lesson'
-import type { TakeEngine } from '../lessons/class/early-engine'
-import { resolveLessonLink } from '../lessons/class/resolve-link'
+import type { Moment } from '../../lab/moment'
 import { backwardMove, factsOf, forwardMove } from '../lessons/presenter/slides'
 import { SessionContext } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
@@ -12,39 +10,36 @@ import { isInView, subscribeToView } from './in-view'
 import { LessonPlayback, playbackStore } from './lesson-playback'
 import { isStory, shownOf } from './playback-state'
 import { PlayerStage } from './player-stage'
+import type { LinkedLesson, Refusal } from './read-lesson'
 import { StepText } from './step-text'
 import { TextBox } from './text-box'
 
-export async function startLessonPlayer(
+/** How long a story may be out of view before it gives up its engine. */
+const RELEASE_AFTER_MS = 3000
+
+export function startLessonPlayer(
   page: Page,
   hash: string,
-  takeEngine: TakeEngine,
-): Promise<ReactNode> {
-  const link = await resolveLessonLink(hash)
-  if (typeof link === 'string') {
-    takeEngine()
-    return <Message title="This link doesn't work" error={link} />
-  }
-  const { source, step = 0 } = link
-  const parsed = parseLesson(source.text)
-  if (!parsed.ok) {
-    takeEngine()
-    const { line, message } = parsed.problems[0]!
-    return <Message title="This lesson has errors" error={`Line ${line}: ${message}`} />
-  }
-  if (parsed.lesson.exam) {
-    takeEngine()
-    const error = 'The player has no terminal. Link to the exam instead of embedding it.'
-    return <Message title="An exam needs the whole page" error={error} />
-  }
-  const playback = new LessonPlayback(page, { source, lesson: parsed.lesson })
+  linked: (LinkedLesson & { readonly firstMoment?: Moment }) | Refusal,
+): ReactNode {
+  if ('error' in linked) return <Message {...linked} />
+  const { source, lesson, step = 0, firstMoment } = linked
+  const playback = new LessonPlayback(page, { source, lesson }, firstMoment)
   const restart = () => void playback.openStep(step)
   restart()
-  playback.setInView(isInView())
-  subscribeToView(() => playback.setInView(isInView()))
-  return (
-    <LessonPlayer playback={playback} title={parsed.lesson.title} hash={hash} restart={restart} />
-  )
+  trackView(playback)
+  return <LessonPlayer playback={playback} title={lesson.title} hash={hash} restart={restart} />
+}
+
+function trackView(playback: LessonPlayback): void {
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const update = () => {
+    playback.setInView(isInView())
+    clearTimeout(timer)
+    if (!isInView()) timer = setTimeout(playback.releaseEngine, RELEASE_AFTER_MS)
+  }
+  update()
+  subscribeToView(update)
 }
 
 interface Props {

@@ -1,14 +1,15 @@
 // The player's entry. Everything else loads when the player first scrolls into view.
-import { startEngine } from '../../hosts/engine/client'
+import { type StartEngine, startEngine, startEngineLater } from '../../hosts/engine/client'
 import { defaultSpec } from '../../lab/spec'
+import type { RecordedStory } from '../../lessons/recorded-story'
 import { trackModality } from '../base/modality'
 import { waitForModuleDownloads } from '../base/module-downloads'
 import { showOutages } from '../base/outage-notice'
 import { supportTranslation } from '../base/translation/detect-translator'
 import { correctZoomedRects } from '../base/zoomed-rects'
-import type { TakeEngine } from '../lessons/class/early-engine'
+import { loadRecordedStory } from '../session/moments/built-moments'
 import { parseAddress } from './address'
-import { isInView, subscribeToView } from './in-view'
+import { whenInView } from './in-view'
 import type { Content } from './player'
 
 declare global {
@@ -27,29 +28,48 @@ if (address.theme) document.documentElement.style.colorScheme = address.theme
 showOutages('player')
 addEventListener('hashchange', () => location.reload())
 
-const unsubscribe = subscribeToView(() => {
-  if (!isInView()) return
-  unsubscribe()
-  // A new cluster is drawn before its engine has booted, so the picture's code loads first.
-  if (address.hash) window.prefetchEngine?.()
-  const early = address.hash.startsWith('#lesson')
-    ? import('../lessons/class/early-engine').then((code) => code.startEarlyEngine(address.hash))
-    : undefined
+whenInView()
   // The frame is requested first, so that the stage's styles follow the theme's.
-  Promise.all([import('./player'), early ? loadLesson(early) : loadRun()])
-    .then(([{ renderPlayer }, content]) => renderPlayer(root, address, content))
-    .catch((error) => {
-      reportError(error)
-      root.setAttribute('role', 'alert')
-      root.textContent = `Kubarium couldn't start. ${error}`
-    })
-})
+  .then(() => Promise.all([import('./player'), loadContent()]))
+  .then(([{ renderPlayer }, content]) => renderPlayer(root, address, content))
+  .catch((error) => {
+    reportError(error)
+    root.setAttribute('role', 'alert')
+    root.textContent = `Kubarium couldn't start. ${error}`
+  })
 
-async function loadLesson(early: Promise<TakeEngine>): Promise<Content> {
-  const [{ startLessonPlayer }, takeEngine] = await Promise.all([import('./lesson-player'), early])
+/** A story that has given up its engine starts no other until it is back in view. */
+const startEngineInView: StartEngine = (spec, options = {}) =>
+  startEngineLater(spec, () => options, whenInView())
+
+function loadContent(): Promise<Content> {
+  const [, storyId = ''] = /^#lesson=([\w-]+)(&step=1)?$/.exec(address.hash) ?? []
+  const story = loadRecordedStory(storyId)
+  // A recorded story and a new cluster are drawn without an engine, so the picture's code loads first.
+  if (address.hash && !story) window.prefetchEngine?.()
+  if (story) return loadStory(story)
+  return address.hash.startsWith('#lesson') ? loadLesson() : loadRun()
+}
+
+async function loadStory(recorded: Promise<RecordedStory>): Promise<Content> {
+  const [{ startLessonPlayer }, story] = await Promise.all([import('./lesson-player'), recorded])
+  window.prefetchEngine?.()
   return {
-    startEngine: (spec, options) => takeEngine(spec) ?? startEngine(spec, options),
-    start: (page) => startLessonPlayer(page, address.hash, takeEngine),
+    startEngine: startEngineInView,
+    start: async (page) => startLessonPlayer(page, address.hash, story),
+  }
+}
+
+async function loadLesson(): Promise<Content> {
+  const [takeEngine, { startLessonPlayer }, linked] = await Promise.all([
+    import('../lessons/class/early-engine').then((code) => code.startEarlyEngine(address.hash)),
+    import('./lesson-player'),
+    import('./read-lesson').then(({ readLesson }) => readLesson(address.hash)),
+  ])
+  if ('error' in linked) takeEngine()
+  return {
+    startEngine: (spec, options) => takeEngine(spec) ?? startEngineInView(spec, options),
+    start: async (page) => startLessonPlayer(page, address.hash, linked),
   }
 }
 

@@ -10,6 +10,7 @@ import { stepOf } from '../lessons/open-lesson'
 import { factsOf } from '../lessons/presenter/slides'
 import { useVerdict } from '../lessons/verdict'
 import type { LessonPlayback } from './lesson-playback'
+import { useLoadingStatus } from './loading-status'
 import { isStory, onlyWaits, type PlayedStep, shownOf } from './playback-state'
 import { typedCommands } from './script-shell'
 import { LatestNews } from './text-box'
@@ -23,6 +24,7 @@ interface Props {
 export function StepText({ open, playback }: Props) {
   const { slide, index, step, showsWhy } = shownOf(open)
   const verdict = useVerdict(open)
+  const loadingStatus = useLoadingStatus()
   const context = step.intro.length === 0 && index === 0 ? open.lesson.intro : step.intro
   const instructions = withoutMoves(step.instructions)
   if (open.isChanged) {
@@ -56,7 +58,7 @@ export function StepText({ open, playback }: Props) {
             }
           />
         </div>
-        <Commands open={open} />
+        {loadingStatus ? <p className="player-note">{loadingStatus}</p> : <Commands open={open} />}
         {open.isPaused && open.activity === 'idle' && onlyWaits(open.lesson.steps[index + 1]) && (
           <p className="player-note">Paused until Next</p>
         )}

@@ -24,7 +24,7 @@ export interface SessionParts {
   readonly engine: EngineClient
   readonly cluster: ClusterStore
   readonly lab: LabStore
-  readonly loadingStatus?: Derived<string | undefined>
+  readonly loadingStatus?: Derived<string | undefined> | undefined
   /** These three differ on a real cluster. */
   readonly attachment?: Attachment
   readonly capabilities?: Capabilities
@@ -47,7 +47,7 @@ export class Session extends Owner {
   readonly cluster: ClusterStore
   readonly lab: LabStore
   readonly api: Derived<ApiHealth>
-  /** The status while the page shows a cluster that its engine is still booting. Otherwise undefined. */
+  /** The status while the page shows a moment from the build, and its engine still loads. */
   readonly loadingStatus: Derived<string | undefined> | undefined
 
   constructor(parts: SessionParts) {

@@ -1,13 +1,11 @@
 import type { EngineClient } from '../../../hosts/engine/client'
 import { WaitingClient } from '../../../hosts/engine/waiting-client'
 import type { Moment } from '../../../lab/moment'
-import { MutableSource } from '../mutable-source'
 import type { Page } from '../owners/page'
 import type { Session } from '../session'
 import { announce } from '../view/announce'
-import { openWaitingSession } from './waiting-session'
+import { openWaitingSession, trackLoading } from './waiting-session'
 
-const LOADING = 'Loading the simulator…'
 const INPUT_QUEUED = 'Loading the simulator. Your action runs next.'
 
 /**
@@ -18,12 +16,10 @@ export function openBootSession(page: Page, booting: EngineClient, moment: Momen
   // The moment was recorded with a paused clock, but a new cluster's clock runs.
   const state = { ...moment.state, speed: 1, activity: 'playing' } as const
   const engine = new WaitingClient({ ...moment, state }, () => booting)
-  const loadingStatus = new MutableSource<string | undefined>(LOADING)
+  const loadingStatus = trackLoading(engine)
   engine.onWait = () => {
     announce(page, INPUT_QUEUED)
     loadingStatus.set(INPUT_QUEUED)
   }
-  const clearStatus = () => loadingStatus.set(undefined)
-  engine.whenLive.then(clearStatus, clearStatus)
   return openWaitingSession(page, engine, { hasPast: false, loadingStatus })
 }

@@ -4,28 +4,24 @@ import { reflectOtherKinds } from '../other-kinds'
 import type { Page } from '../owners/page'
 import type { Session } from '../session'
 import { notify, uiStore } from '../ui-state'
-import { openWaitingSession } from './waiting-session'
-
-export interface RecordedSession extends Session {
-  /** Undefined unless the session opened at a recorded moment. */
-  readonly recording?: WaitingClient
-}
+import { openWaitingSession, trackLoading } from './waiting-session'
 
 /** Records a session's present. Rejects if its engine has stopped. */
 export async function recordMoment({ engine }: Session): Promise<Moment> {
   return (await engine.lab.moment())!
 }
 
-/** Opens a paused session at a recorded moment, with full tables. Its engine starts on demand. */
+/** Opens a paused session at a recorded moment. Its engine starts on demand. */
 export async function openMoment(page: Page, moment: Moment, startEngine = page.startEngine) {
   const { spec, past } = moment
   const engine = new WaitingClient(moment, () => startEngine(spec, { past, speed: 0 }))
-  engine.onWait = () => notifyWhileReplaying(page, engine.whenLive)
-  const session = Object.assign(openWaitingSession(page, engine, { hasPast: true }), {
-    recording: engine,
-  })
+  const isFromBuild = moment.kinds !== undefined
+  if (!isFromBuild) engine.onWait = () => notifyWhileReplaying(page, engine.whenLive)
+  const parts = { hasPast: true, loadingStatus: isFromBuild ? trackLoading(engine) : undefined }
+  const session = Object.assign(openWaitingSession(page, engine, parts), { recording: engine })
   reflectOtherKinds(session)
-  await session.cluster.flush()
+  // The build records no lazy tables, so a flush would wait for the engine.
+  if (!isFromBuild) await session.cluster.flush()
   return session
 }
 

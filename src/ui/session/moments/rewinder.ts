@@ -31,13 +31,6 @@ export class Rewinder extends BaseSource {
 
   readonly get = (): RewinderState => this.#state
 
-  /** Pauses the present, and shows a moment. */
-  show(moment: Moment): Promise<void> {
-    return this.#enqueue(async () => {
-      this.run.shown = await this.#open(moment, this.run.page.startEngine)
-    })
-  }
-
   /** Moves by one caption, if the engine records them. Beyond the last, it runs the clock. */
   stepCaption(direction: -1 | 1): Promise<void> {
     if (direction < 0) this.run.present.engine.lab.cancel()
@@ -57,7 +50,7 @@ export class Rewinder extends BaseSource {
       const to = from + direction
       if (to < 0) return this.#set({ canStepBack: false })
       const moment = to < times.length ? await lab.moment(times[to]) : undefined
-      this.run.shown = moment ? await this.#open(moment, this.#startRecordingEngine) : present
+      this.run.shown = moment ? await this.#open(moment) : present
       this.#set({
         caption: moment?.captions.findLast(isNews),
         canStepBack: to > 0,
@@ -82,8 +75,8 @@ export class Rewinder extends BaseSource {
     return done
   }
 
-  async #open(moment: Moment, startEngine: StartEngine): Promise<Session> {
-    const session = await openMoment(this.run.page, moment, startEngine)
+  async #open(moment: Moment): Promise<Session> {
+    const session = await openMoment(this.run.page, moment, this.#startRecordingEngine)
     session.recording.onInput = () => {
       if (this.run.present === session) return
       this.run.continueFromShown(undefined)

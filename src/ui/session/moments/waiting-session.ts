@@ -8,8 +8,17 @@ import {
   simulatorReflectors,
 } from '../cluster-store'
 import { openLabStore } from '../lab-store'
+import { MutableSource } from '../mutable-source'
 import type { Page } from '../owners/page'
 import { Session, type SessionParts } from '../session'
+
+/** Returns the `loadingStatus` for a moment from the build, whose engine has yet to be downloaded. */
+export function trackLoading(engine: WaitingClient): MutableSource<string | undefined> {
+  const status = new MutableSource<string | undefined>('Loading the simulator…')
+  const clear = () => status.set(undefined)
+  engine.whenLive.then(clear, clear)
+  return status
+}
 
 /** Opens a session whose tables have the recorded objects, until its engine is live. */
 export function openWaitingSession(

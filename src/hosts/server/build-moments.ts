@@ -1,0 +1,94 @@
+// Runs the built engine, and records the moments that a page draws while its own engine loads.
+// `src/tools/moments-plugin.ts` puts them into the build.
+import { Worker } from 'node:worker_threads'
+import type { LabChannel } from '../../lab/lab'
+import type { Moment } from '../../lab/moment'
+import { type ClusterSpec, defaultSpec } from '../../lab/spec'
+import { stories } from '../../lessons/catalog'
+import { parseLesson } from '../../lessons/format/parse-lesson'
+import { playStart, specForStart } from '../../lessons/play/start'
+import type { RecordedStory } from '../../lessons/recorded-story'
+import { EngineLink, labOver } from '../engine/link'
+
+/** The kinds that the stage draws by default. All kinds would be four times as large. */
+const bootKinds = ['Node', 'Pod', 'Namespace', 'Lease', 'Service', 'EndpointSlice']
+/** A story may begin with an app. Its other kinds are drawn when the engine has loaded. */
+const storyKinds = [
+  ...bootKinds,
+  'Deployment',
+  'ReplicaSet',
+  'StatefulSet',
+  'DaemonSet',
+  'HorizontalPodAutoscaler',
+  'Ingress',
+]
+
+/** Gives the engine's script the global scope of a Web Worker. */
+const workerSource = `
+  const { parentPort, workerData: url } = require('node:worker_threads')
+  // Node imports the scripts from disk, so they need no download.
+  globalThis.fetch = async () => new Response()
+  globalThis.self = { postMessage: (message) => parentPort.postMessage(message) }
+  import(url).then(() => parentPort.on('message', (data) => self.onmessage({ data })))`
+
+type ByName<T> = { readonly [name: string]: T }
+
+export interface BuildMoments {
+  /** The end of each spec's boot, by the spec's name. */
+  readonly boots: ByName<Moment>
+  /** By the story's id. */
+  readonly stories: ByName<RecordedStory>
+}
+
+/** `url` is the file of the engine's worker. One thread runs all clusters, so it compiles once. */
+export async function recordMoments(
+  url: string,
+  specs: ByName<ClusterSpec>,
+): Promise<BuildMoments> {
+  const worker = new Worker(workerSource, { eval: true, execArgv: [], workerData: url })
+  const link = new EngineLink({ post: (message) => worker.postMessage(message), close: () => {} })
+  worker.on('message', (message) => link.receive(message))
+  worker.on('error', ({ message }) => link.fail(message))
+  const start = (spec: ClusterSpec) => {
+    link.post({ type: 'start', spec, speed: 0 })
+    return labOver(link)
+  }
+  try {
+    const boots: Record<string, Moment> = {}
+    for (const [name, spec] of Object.entries(specs)) {
+      const moment = await recordKinds(start(spec), bootKinds)
+      boots[name] = { ...moment, inspections: {}, responses: {} }
+    }
+    const recorded: Record<string, RecordedStory> = {}
+    for (const { id, loadText } of stories) {
+      recorded[id] = await recordStory({ id, text: await loadText() }, start)
+    }
+    return { boots, stories: recorded }
+  } finally {
+    await worker.terminate()
+  }
+}
+
+async function recordStory(
+  source: RecordedStory['source'],
+  start: (spec: ClusterSpec) => LabChannel,
+): Promise<RecordedStory> {
+  const parsed = parseLesson(source.text)
+  if (!parsed.ok) throw new Error(`${source.id}: ${parsed.problems[0]?.message}`)
+  const { lesson } = parsed
+  const lab = start(specForStart(lesson.start, defaultSpec.seed))
+  const problem = await playStart(lab, lesson.start)
+  if (problem) throw new Error(`${source.id}: ${problem.message}`)
+  // A story shows captions only after a visitor's change, which needs the engine.
+  const firstMoment = { ...(await recordKinds(lab, storyKinds)), captions: [] }
+  return { source, lesson, firstMoment }
+}
+
+async function recordKinds(lab: LabChannel, kinds: readonly string[]): Promise<Moment> {
+  const moment = (await lab.moment())!
+  return {
+    ...moment,
+    kinds,
+    objects: moment.objects.filter(({ kind = '' }) => kinds.includes(kind)),
+  }
+}

@@ -1,0 +1,22 @@
+// The moments that `src/tools/moments-plugin.ts` has recorded. The dev server has none.
+import type { Moment } from '../../../lab/moment'
+import type { ClusterSpec } from '../../../lab/spec'
+import type { RecordedStory } from '../../../lessons/recorded-story'
+import { fetchSiteFile } from '../../../site/site-files'
+
+/** Returns the end of a new cluster's boot. Undefined if the page has that of another spec. */
+export function bootMomentFor(spec: ClusterSpec): Moment | undefined {
+  const moment = readEmbedded<Moment>('boot-moment')
+  return JSON.stringify(moment?.spec) === JSON.stringify(spec) ? moment : undefined
+}
+
+/** Undefined if no built-in story has that id. */
+export function loadRecordedStory(id: string): Promise<RecordedStory> | undefined {
+  const urls = readEmbedded<{ readonly [id: string]: string }>('recorded-stories') ?? {}
+  return Object.hasOwn(urls, id) ? fetchSiteFile(urls[id]!).then(JSON.parse) : undefined
+}
+
+function readEmbedded<T>(id: string): T | undefined {
+  const json = document.getElementById(id)?.textContent
+  return json ? JSON.parse(json) : undefined
+}
