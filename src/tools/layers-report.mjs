@@ -19,7 +19,7 @@ const knownCycles = {
   'src/ui/commands/manifest/field-path.ts': 2,
   'src/ui/kinds/wire/wire-view.ts': 2,
   'src/ui/session/cluster-store.ts': 3,
-  'src/ui/session/session.ts': 12,
+  'src/ui/session/session.ts': 3,
   'src/ui/stage/layout/stage-layout.ts': 7,
   'src/ui/tables/rows.ts': 2,
   'src/userland/files/node.ts': 5,

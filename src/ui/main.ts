@@ -13,12 +13,8 @@ import { supportTranslation } from './base/translation/detect-translator'
 import { correctZoomedRects } from './base/zoomed-rects'
 import { startEarlyEngine } from './lessons/class/early-engine'
 import { bootMomentFor } from './session/moments/built-moments'
-import {
-  engineNameFor,
-  freshRunStart,
-  type RunStart,
-  resolveRunStart,
-} from './session/runs/tab-run'
+import type { RunStart } from './session/runs/run-start'
+import { engineNameFor, freshRunStart, resolveRunStart } from './session/runs/tab-run'
 
 const root = document.getElementById('root')
 if (!root) throw new Error('index.html has no element with the id "root"')

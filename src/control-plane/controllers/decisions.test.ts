@@ -71,7 +71,7 @@ it('traces a replacement to the power cut through both timeouts, also after the 
     'node-controller timeout Node: received no heartbeat from worker-2 for 50 s',
     'node-controller update Node',
     'node-controller patch Node: saw that worker-2 was unreachable',
-    'taint-eviction-controller timeout Pod: waited 300 s after it took over, as long as the pod tolerates the unreachable taint',
+    'taint-eviction-controller timeout Pod: waited 300 s after it took over, as long as {pod} tolerates the unreachable taint',
     'taint-eviction-controller delete Pod',
     'replicaset-controller create Pod: wanted 2 pods and saw 1',
   ])

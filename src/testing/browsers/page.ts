@@ -2,7 +2,8 @@
 // them on the page's built engine, and posts the results.
 import { type EngineClient, startEngine } from '../../hosts/engine/client'
 import { randomStream } from '../../sim/random'
-import { openSession } from '../../ui/session/session'
+import { openClusterStore } from '../../ui/session/cluster-store'
+import { openLabStore } from '../../ui/session/lab-store'
 import { sendRandomInputs } from '../journals/send-inputs'
 import type { ReplayResult, ReplayTask } from './task'
 
@@ -22,12 +23,15 @@ async function play(
 function runTask(task: ReplayTask): Promise<ReplayResult> {
   const { spec } = task.run
   const engine = startEngine(spec, { speed: 0, past: task.run })
-  const page = task.isWatched ? openSession(engine, spec) : engine
+  const tables = task.isWatched ? openClusterStore(engine, openLabStore(engine.lab)) : undefined
   const failure = new Promise<ReplayResult>((resolve) => {
     engine.onFailure((error) => resolve({ error }))
   })
   const result = play(engine, task).catch((error) => ({ error: String(error) }))
-  return Promise.race([failure, result]).finally(() => page.close())
+  return Promise.race([failure, result]).finally(() => {
+    tables?.close()
+    engine.close()
+  })
 }
 
 async function serve(): Promise<void> {

@@ -3,7 +3,8 @@ import { Engine } from '../../hosts/engine/engine'
 import type { Run, RunHistory } from '../../lab/run'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
-import { openSession } from '../../ui/session/session'
+import { openSession } from '../../ui/session/open-session'
+import { pageFixture } from '../../ui/session/session-fixture'
 import { sendRandomInputs } from './send-inputs'
 
 const INPUT_COUNT = 12
@@ -31,7 +32,8 @@ export async function record(seed: number): Promise<Run> {
   const masters = seed % 3 === 0 ? 3 : 1
   const session = await startSession({ ...defaultSpec, seed, masters, workers: 2 })
   const client = clientOf(session)
-  const page = seed % 2 === 0 ? openSession(client, session.cluster.spec) : client
+  const page =
+    seed % 2 === 0 ? openSession(pageFixture(), client, { spec: session.cluster.spec }) : client
   const run = await sendRandomInputs(client, randomStream(seed, 'journal'), {
     inputCount: INPUT_COUNT,
     masters,

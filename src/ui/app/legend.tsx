@@ -2,8 +2,9 @@ import type { PodState } from '../kinds/pod/state'
 import { type Mark, MarkChip } from '../marks/mark'
 import { PodIcon, podToneClass } from '../marks/pod-icon'
 import { UsageBar } from '../marks/usage-bar'
-import { type Capability, supports } from '../session/capabilities'
+import { supports } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
+import type { Capability } from '../session/session'
 
 const PODS: readonly (readonly [state: PodState, word: string, meaning: string])[] = [
   ['unscheduled', 'waits', 'no node yet'],

@@ -13,8 +13,9 @@ import { User } from '../../testing/stored/user'
 import { decodeRunHash } from '../runs/link'
 import { readRun } from '../runs/run-files'
 import { LocksFixture } from '../session/runs/locks-fixture'
+import type { RunStart } from '../session/runs/run-start'
 import { allRuns } from '../session/runs/storage'
-import { claimStoredRun, type RunStart, withHistorySkipped } from '../session/runs/tab-run'
+import { claimStoredRun, withHistorySkipped } from '../session/runs/tab-run'
 
 const readFixture = (file: string) =>
   fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')

@@ -1,6 +1,6 @@
 import { activityOf } from '../kinds/activity/activity-of'
 import { parseStoredCaptions } from '../kinds/activity/stored-captions'
-import type { RunStart } from '../session/runs/tab-run'
+import type { RunStart } from '../session/runs/run-start'
 import type { Session } from '../session/session'
 
 /** Adds the captions that an earlier version stored with a run to its timeline. */

@@ -15,12 +15,8 @@ import { stepsBegunIn } from '../../lessons/results/run-steps'
 import { jsonEqual } from '../../std/json-equal'
 import { isUp } from '../session/lab-store'
 import type { Proof } from '../session/runs/proofs'
-import {
-  claimNewRunId,
-  claimStoredRun,
-  ENGINE_VERSION,
-  type RunStart,
-} from '../session/runs/tab-run'
+import type { RunStart } from '../session/runs/run-start'
+import { claimNewRunId, claimStoredRun, ENGINE_VERSION } from '../session/runs/tab-run'
 import type { Session } from '../session/session'
 import { waitFor } from '../session/wait-for'
 import type { OpenLesson } from './open-lesson'

@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import type { Session } from '../session/session'
+import { sessionWith } from '../session/session-fixture'
 import { searchCommands } from './find'
 import { paletteTargets } from './targets'
 
 const pod = (namespace: string, name: string) =>
   ({ metadata: { namespace, name, uid: name } }) as unknown as Pod
 
-function sessionWith(pods: readonly Pod[]): Session {
+function sessionWithPods(pods: readonly Pod[]): Session {
   const table = (all: readonly unknown[]) => ({
     all: () => all,
     get: (key: string) =>
@@ -24,7 +25,7 @@ function sessionWith(pods: readonly Pod[]): Session {
 }
 
 function commandIdsFor(query: string): readonly string[] {
-  const session = sessionWith([pod('kube-system', 'etcd-master-1'), pod('default', 'web-1')])
+  const session = sessionWithPods([pod('kube-system', 'etcd-master-1'), pod('default', 'web-1')])
   const targets = paletteTargets(session)
   return searchCommands(session, { commands: [], targets, query, recent: [] }).map(
     ({ command }) => command.id,
@@ -38,7 +39,7 @@ it("offers to delete the user's pods, and hidden system pods only when the query
 })
 
 it('names the namespace in the actions of objects that share a name', () => {
-  const session = sessionWith([pod('default', 'web'), pod('prod', 'web')])
+  const session = sessionWithPods([pod('default', 'web'), pod('prod', 'web')])
   const options = { commands: [], targets: paletteTargets(session), query: 'evict web', recent: [] }
   expect(searchCommands(session, options).map(({ command }) => command.label)).toEqual([
     'Pod web: Evict',

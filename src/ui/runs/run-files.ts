@@ -6,11 +6,11 @@ import { downloadText } from '../base/download'
 import { readTextFile } from '../base/text-file'
 import { clockText } from '../base/time'
 import type { Page } from '../session/owners/page'
+import type { RunStart } from '../session/runs/run-start'
 import {
   claimNewRunId,
   ENGINE_VERSION,
   lastSpeedOf,
-  type RunStart,
   withRestoreTarget,
 } from '../session/runs/tab-run'
 import { taskStore } from '../session/runs/task'

@@ -1,14 +1,37 @@
 import type { EngineClient } from '../../hosts/engine/client'
 import type { Attachment } from '../../lab/attachment'
-import type { RunHistory } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { ApiHealth } from '../../lab/state'
-import type { Capability } from './capabilities'
-import { type ClusterStore, openClusterStore } from './cluster-store'
+import type { ClusterStore } from './cluster-store'
 import { type Derived, derive } from './derive'
-import { type LabStore, openLabStore } from './lab-store'
+import type { LabStore } from './lab-store'
 import { Owner } from './owners/owner'
 import type { Page } from './owners/page'
+
+/**
+ * A feature of the simulation, which a real cluster lacks:
+ * - `faults`: power, network and process faults, and the cloud provider's operations
+ * - `clock`: pausing, speeding up and stepping virtual time, and its pending timers
+ * - `xray`: what no API reports, such as a machine's power, processes and messages
+ * - `runs`: the recorded run, with going back, saving and links
+ * - `setup`: new clusters, added workers, and described or built images
+ * - `terminal`: shells, on the user's computer and in containers
+ * - `traffic`: requests that the page sends through the cluster's network
+ * - `lessons`: lessons, challenges and the welcome
+ * - `directWrites`: writes that run without a review, and their Undo
+ * - `impersonation`: acting as another user
+ */
+export type Capability =
+  | 'faults'
+  | 'clock'
+  | 'xray'
+  | 'runs'
+  | 'setup'
+  | 'terminal'
+  | 'traffic'
+  | 'lessons'
+  | 'directWrites'
+  | 'impersonation'
 
 export interface Capabilities {
   has(capability: Capability): boolean
@@ -63,14 +86,6 @@ export class Session extends Owner {
     this.lab = lab
     this.api = parts.api ?? derive([lab], (): ApiHealth => lab.get()?.api ?? { state: 'starting' })
     this.loadingStatus = parts.loadingStatus
-    engine.serveDownloads?.((url, signal) =>
-      import('./downloads/page-download')
-        .then(({ downloadInPage }) => downloadInPage(this, { url, signal }))
-        .catch((error) => ({
-          reason: 'network',
-          message: `The page failed to download: ${error}`,
-        })),
-    )
   }
 
   override close(): void {
@@ -79,17 +94,6 @@ export class Session extends Owner {
     this.lab.close()
     this.engine.close()
   }
-}
-
-/** Connects a page to an engine that boots `start.spec`, and then replays `start.past`. */
-export function openSession(
-  page: Page,
-  engine: EngineClient,
-  { spec, past }: { readonly spec: ClusterSpec; readonly past?: RunHistory | undefined },
-): Session {
-  const lab = openLabStore(engine.lab)
-  const cluster = openClusterStore(engine, lab)
-  return new Session({ page, engine, spec, hasPast: past !== undefined, lab, cluster })
 }
 
 /** The latest virtual time that the page has received, in microseconds. */

@@ -10,7 +10,7 @@ import { parseManifest } from '../../commands/manifest/parse-manifest'
 import { examples } from '../../editor/examples'
 import { runStartFrom } from '../../runs/run-files'
 import { parseRunLink, runLink } from '../../runs/run-link'
-import type { RunStart } from '../../session/runs/tab-run'
+import type { RunStart } from '../../session/runs/run-start'
 import type { Session as PageSession } from '../../session/session'
 import { sessionWith } from '../../session/session-fixture'
 

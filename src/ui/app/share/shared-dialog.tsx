@@ -9,7 +9,8 @@ import { runStartFrom } from '../../runs/run-files'
 import { parseRunLink } from '../../runs/run-link'
 import { parseSharedPage } from '../../runs/shared-page'
 import { usePage } from '../../session/owners/contexts'
-import { ENGINE_VERSION, type RunStart } from '../../session/runs/tab-run'
+import type { RunStart } from '../../session/runs/run-start'
+import { ENGINE_VERSION } from '../../session/runs/tab-run'
 import { postponeWelcome } from '../../welcome/welcome-state'
 
 type Shared = RunFile | 'damaged' | undefined

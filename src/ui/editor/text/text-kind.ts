@@ -1,5 +1,5 @@
 import { isDockerfile } from '../../../lab/dockerfile'
-import type { Capability } from '../../session/capabilities'
+import type { Capability } from '../../session/session'
 import { isScriptName } from '../controller/names'
 import type { Tab } from '../tabs/tab-storage'
 

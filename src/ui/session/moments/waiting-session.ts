@@ -9,6 +9,7 @@ import {
 } from '../cluster-store'
 import { openLabStore } from '../lab-store'
 import { MutableSource } from '../mutable-source'
+import { serveDownloads } from '../open-session'
 import type { Page } from '../owners/page'
 import { Session, type SessionParts } from '../session'
 
@@ -36,7 +37,7 @@ export function openWaitingSession(
   }
   // The build records none of the lazy tables' kinds, so their code waits for the engine.
   const cluster = createClusterStore({ access: live.access, reflect }, kinds && engine.whenLive)
-  return new Session({ ...parts, page, engine, lab, cluster, spec })
+  return serveDownloads(new Session({ ...parts, page, engine, lab, cluster, spec }))
 }
 
 /** Gives a reflector's sink those of the recorded objects that its list would return. */

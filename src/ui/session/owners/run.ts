@@ -1,4 +1,4 @@
-import type { RunStart } from '../runs/tab-run'
+import type { RunStart } from '../runs/run-start'
 import type { Session } from '../session'
 import { Owner } from './owner'
 import type { Page } from './page'

@@ -1,6 +1,6 @@
 import { pageStore } from '../owners/stores'
 import type { Session } from '../session'
-import type { RunStart } from './tab-run'
+import type { RunStart } from './run-start'
 
 /** All are undefined unless the page has started from a lesson link whose outcome is still open. */
 interface PostponedRun {

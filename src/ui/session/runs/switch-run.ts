@@ -2,14 +2,14 @@
 
 import type { ClusterSpec } from '../../../lab/spec'
 import { restoreDirection } from '../direction-state'
+import { openSession } from '../open-session'
 import type { Page } from '../owners/page'
 import { Run } from '../owners/run'
 import type { Session } from '../session'
-import { openSession } from '../session'
 import { setExercise } from '../spoilers'
 import { storyStore } from '../story-state'
 import { flushRun } from './persist-run'
-import type { RunStart } from './tab-run'
+import type { RunStart } from './run-start'
 import { claimNewRunId, engineNameFor, withHistorySkipped } from './tab-run'
 
 /** Starts a run's engine in the background. The caller closes the session, or passes it to `switchRun`. */

@@ -1,17 +1,13 @@
 // Decides which run a tab starts with, and holds the lock that makes the tab its only writer.
 
-import type { Moment } from '../../../lab/moment'
-import type { Outcome } from '../../../lab/outcome'
 import { type RunHistory, withoutHistory } from '../../../lab/run'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/spec'
 import { isEmbedded } from '../../base/embedded'
 import { randomUuid } from '../../base/random-uuid'
 import { readSetting, storageKey } from '../../base/saved-data'
-import type { Arrangement } from '../arrangement-state'
 import { hasStoredLesson } from '../lesson-tab'
-import type { Subject } from '../subject'
-import type { CopyRecord } from './copy-record'
 import { lockManager } from './locks'
+import type { RunStart } from './run-start'
 import {
   allRuns,
   captionsOf,
@@ -24,38 +20,6 @@ import {
   type StoredRun,
 } from './storage'
 import { THIS_BUILD } from './this-build'
-
-/** Everything needed to start a run in a tab: a new cluster, or a recorded run to replay. */
-export interface RunStart {
-  readonly spec: ClusterSpec
-  /** The id under which this tab persists the run. Undefined if the run is not persisted. */
-  readonly id: string | undefined
-  readonly past?: RunHistory | undefined
-  readonly speed?: number | 'max' | undefined
-  readonly selection?: Subject | undefined
-  /** The task or note from the shared link that the run came from. */
-  readonly note?: string | undefined
-  /** When the exercise began, in virtual microseconds. Undefined if the run isn't an exercise. */
-  readonly exerciseFrom?: number | undefined
-  /** The captions that an earlier version stored. Their type belongs to a higher layer. */
-  readonly captions?: readonly unknown[] | undefined
-  /** The run's final objects and state, for restoring it without replaying its history. */
-  readonly outcome?: Outcome | undefined
-  /** Whether the run is restored from its final state only, without replaying its inputs. */
-  readonly isHistorySkipped?: boolean
-  /** The editor tabs from a shared link or a run file. */
-  readonly texts?: readonly { readonly name: string; readonly text: string }[] | undefined
-  /**
-   * The editor tabs from a shared link or a run file that were not opened, because the editor had
-   * no room.
-   */
-  readonly unopenedTabs?: readonly { readonly name: string }[] | undefined
-  readonly arrangement?: Arrangement | undefined
-  /** Undefined unless the run began as a copy of a real cluster. */
-  readonly copy?: CopyRecord | undefined
-  /** What the page shows while a new cluster boots. Undefined if it shows the boot. */
-  readonly bootMoment?: Moment | undefined
-}
 
 /** Also the prefix of lock names. */
 const RUN_ID_KEY = storageKey('run')

@@ -9,8 +9,8 @@ import { type Random, randomStream } from '../../../sim/random'
 import { Run } from '../owners/run'
 import { pageFixture, sessionFixture } from '../session-fixture'
 import { LocksFixture } from './locks-fixture'
+import type { RunStart } from './run-start'
 import { allRuns, pastOf } from './storage'
-import type { RunStart } from './tab-run'
 
 const ROUNDS = 100
 const ACTIONS_PER_TAB = 14

@@ -1,0 +1,38 @@
+import type { Moment } from '../../../lab/moment'
+import type { Outcome } from '../../../lab/outcome'
+import type { RunHistory } from '../../../lab/run'
+import type { ClusterSpec } from '../../../lab/spec'
+import type { Subject } from '../subject'
+import type { CopyRecord } from './copy-record'
+
+/** Everything needed to start a run in a tab: a new cluster, or a recorded run to replay. */
+export interface RunStart {
+  readonly spec: ClusterSpec
+  /** The id under which this tab persists the run. Undefined if the run is not persisted. */
+  readonly id: string | undefined
+  readonly past?: RunHistory | undefined
+  readonly speed?: number | 'max' | undefined
+  readonly selection?: Subject | undefined
+  /** The task or note from the shared link that the run came from. */
+  readonly note?: string | undefined
+  /** When the exercise began, in virtual microseconds. Undefined if the run isn't an exercise. */
+  readonly exerciseFrom?: number | undefined
+  /** The captions that an earlier version stored. Their type belongs to a higher layer. */
+  readonly captions?: readonly unknown[] | undefined
+  /** The run's final objects and state, for restoring it without replaying its history. */
+  readonly outcome?: Outcome | undefined
+  /** Whether the run is restored from its final state only, without replaying its inputs. */
+  readonly isHistorySkipped?: boolean
+  /** The editor tabs from a shared link or a run file. */
+  readonly texts?: readonly { readonly name: string; readonly text: string }[] | undefined
+  /**
+   * The editor tabs from a shared link or a run file that were not opened, because the editor had
+   * no room.
+   */
+  readonly unopenedTabs?: readonly { readonly name: string }[] | undefined
+  readonly arrangement?: 'machines' | 'app' | undefined
+  /** Undefined unless the run began as a copy of a real cluster. */
+  readonly copy?: CopyRecord | undefined
+  /** What the page shows while a new cluster boots. Undefined if it shows the boot. */
+  readonly bootMoment?: Moment | undefined
+}
