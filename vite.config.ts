@@ -1,7 +1,7 @@
 import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { defaultSpec, newClusterDefaults } from './src/lab/spec.ts'
+import { defaultSpec, newClusterDefaults } from './src/lab/spec/spec.ts'
 import { engineBundle } from './src/testing/engine-bundle.ts'
 import { packages } from './src/tools/descriptions.mjs'
 import { pageDescriptions } from './src/tools/descriptions-plugin.ts'

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, test } from '@playwright/test'
 import type { ToEngine } from '../src/hosts/engine/protocol'
-import type { Moment } from '../src/lab/moment'
+import type { Moment } from '../src/lab/runs/moment'
 import type { RecordedStory } from '../src/lessons/recorded-story'
 
 const assets = path.resolve(import.meta.dirname, '../dist/assets')

@@ -7,7 +7,7 @@ import {
   type ListedNode,
   podNetworksOf,
   serviceNetworksOf,
-} from '../lab/spec'
+} from '../lab/spec/spec'
 import { internetIp } from '../node/network/public-addresses'
 
 /** The load balancer in front of the API servers: kubeadm's `controlPlaneEndpoint`. */

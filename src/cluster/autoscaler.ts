@@ -1,6 +1,6 @@
 import { type AutoscalerSettings, defaultAutoscaler } from '../add-ons/cloud/autoscaler/options'
 import { hypotheticalClusterFactory } from '../control-plane/scheduler/hypothetical-cluster'
-import { type ExpanderName, expanderNames } from '../lab/spec'
+import { type ExpanderName, expanderNames } from '../lab/spec/spec'
 import { LazyModule } from '../sim/lazy-module'
 import { type ComponentFactory, withModule } from './control-plane/command'
 import type { Flags } from './control-plane/flags'

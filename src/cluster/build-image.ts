@@ -1,4 +1,4 @@
-import type { LabCommand, LineNote } from '../lab/commands'
+import type { LabCommand, LineNote } from '../lab/commands/commands'
 import { buildImage } from '../node/runtime/build/build-image'
 import { parseImageName } from '../node/runtime/images/image-name'
 import type { UserImages } from '../node/runtime/images/user-images'

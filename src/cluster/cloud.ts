@@ -7,10 +7,10 @@ import {
   providerServer,
 } from '../add-ons/cloud/provider/server'
 import type { DiskRequest } from '../add-ons/csi/backend/api'
-import type { LabCommand } from '../lab/commands'
-import { managedOf } from '../lab/spec'
+import type { LabCommand } from '../lab/commands/commands'
+import { managedOf } from '../lab/spec/spec'
+import { storageDriverOf } from '../lab/spec/storage-driver'
 import type { MachineState, ProviderState } from '../lab/state'
-import { storageDriverOf } from '../lab/storage-driver'
 import { datapath } from '../node/network/datapath'
 import { ipv6OfMachine } from '../node/network/machine-ipv6'
 import { balancerServiceName } from '../node/network/public-addresses'

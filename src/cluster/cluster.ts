@@ -4,9 +4,14 @@ import type { CommandLog } from '../cli/workstation/command-log'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest, ApiResponse } from '../client/request'
 import { RequestLog } from '../control-plane/apiserver/request-log'
-import type { HelmRequest } from '../lab/charts'
-import type { LabCommand, TrafficResponse, TypedLine, TypedLineResult } from '../lab/commands'
-import type { DownloadResponse } from '../lab/download'
+import type {
+  LabCommand,
+  TrafficResponse,
+  TypedLine,
+  TypedLineResult,
+} from '../lab/commands/commands'
+import type { DownloadResponse } from '../lab/host/download'
+import type { HelmRequest } from '../lab/inspections/charts'
 import type {
   CompletionInspection,
   ComponentRequest,
@@ -14,14 +19,14 @@ import type {
   InspectRequest,
   LastKnownRequest,
   Observation,
-} from '../lab/inspection'
+} from '../lab/inspections/inspection'
 import { shellPath } from '../lab/lab'
 import type { ReplayableState } from '../lab/lesson-checks/lab-value'
-import type { StepStatus } from '../lab/lesson-step'
-import type { FinalState, Outcome } from '../lab/outcome'
-import type { ClusterSpec } from '../lab/spec'
+import type { StepStatus } from '../lab/lessons/lesson-step'
+import type { FinalState, Outcome } from '../lab/runs/outcome'
+import type { ClusterSpec } from '../lab/spec/spec'
+import { isSystemNamespace } from '../lab/spec/system-namespaces'
 import type { LabState } from '../lab/state'
-import { isSystemNamespace } from '../lab/system-namespaces'
 import { PublicAddresses } from '../node/network/public-addresses'
 import { RouteTable } from '../node/network/route-table'
 import { UserImages } from '../node/runtime/images/user-images'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../api/generated/core-v1'
-import type { LabCommand, TrafficResponse } from '../lab/commands'
-import { type ClusterSpec, defaultSpec } from '../lab/spec'
+import type { LabCommand, TrafficResponse } from '../lab/commands/commands'
+import { type ClusterSpec, defaultSpec } from '../lab/spec/spec'
 import { seconds } from '../sim/time'
 import { createCluster } from '../testing/fixtures/create-cluster'
 

@@ -1,7 +1,7 @@
 import type { ClusterFacts } from '../explain/captions/cluster-facts'
 import { Narration } from '../explain/captions/narration'
+import { storageDriverOf } from '../lab/spec/storage-driver'
 import type { MachineRole } from '../lab/state'
-import { storageDriverOf } from '../lab/storage-driver'
 import type { Cluster } from './cluster'
 import { memberOn, voterMachines } from './etcd-members'
 import { isLinkCut } from './observe/deadlines'

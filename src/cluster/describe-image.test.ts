@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../api/object'
 import { PODS } from '../api/resources'
-import type { LabCommand } from '../lab/commands'
+import type { LabCommand } from '../lab/commands/commands'
 import { minutes, seconds } from '../sim/time'
 import { webDeployment } from '../testing/scenario/manifest'
 import { availablePods, podsOf } from '../testing/scenario/queries'

@@ -1,6 +1,6 @@
 // The site's NFS server, which every node reaches at `siteFileServer`. Like the site's name server,
 // it is not a simulated machine, and never fails.
-import { fileServer } from '../lab/storage-driver'
+import { fileServer } from '../lab/spec/storage-driver'
 import { newDirectory } from '../userland/files/node'
 import { FileTree } from '../userland/files/tree'
 import type { PortService } from '../userland/net/network'

@@ -1,5 +1,5 @@
 // Describes the user's lab commands as steps of the cause record.
-import type { LabCommand } from '../lab/commands'
+import type { LabCommand } from '../lab/commands/commands'
 import type { StepAction, StepObject } from '../sim/causes'
 import { labelOf } from './user-actions/user-actions'
 

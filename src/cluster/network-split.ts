@@ -1,4 +1,4 @@
-import type { NetworkGroups } from '../lab/commands'
+import type { NetworkGroups } from '../lab/commands/commands'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 

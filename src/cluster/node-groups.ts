@@ -1,6 +1,6 @@
 import type { GroupOptions } from '../add-ons/cloud/provider/account'
 import { flavorOf } from '../add-ons/cloud/provider/flavors'
-import { type ClusterSpec, hasAutoscaler } from '../lab/spec'
+import { type ClusterSpec, hasAutoscaler } from '../lab/spec/spec'
 import { workerName } from './addresses'
 
 /**

@@ -2,7 +2,7 @@
 import type { Server, ServerAddress } from '../cli/kubectl/environment'
 import { kubectlProgram } from '../cli/workstation/kubectl-program'
 import type { ApiRequest, ApiResponse } from '../client/request'
-import type { ClusterSpec } from '../lab/spec'
+import type { ClusterSpec } from '../lab/spec/spec'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import { seconds } from '../sim/time'

@@ -1,7 +1,7 @@
 // The simulated add-ons that run in pods, by image repository.
 import type { ScriptRegistry } from '../add-ons/scripts/registry'
-import { controllerImage } from '../lab/scripts'
-import type { ClusterSpec } from '../lab/spec'
+import { controllerImage } from '../lab/inspections/scripts'
+import type { ClusterSpec } from '../lab/spec/spec'
 import type { PublicAddresses } from '../node/network/public-addresses'
 import type { PodProgram } from '../node/runtime/pod-program'
 import { LazyModule } from '../sim/lazy-module'

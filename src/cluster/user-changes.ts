@@ -1,6 +1,6 @@
 import { refusalOf, writeOf } from '../client/causes'
-import type { UserChange, UserChangesInspection } from '../lab/inspection'
-import type { StoryAnchor } from '../lab/story'
+import type { StoryAnchor } from '../lab/explanations/story'
+import type { UserChange, UserChangesInspection } from '../lab/inspections/inspection'
 import type { CauseRecord } from '../sim/causes'
 
 /** Lists the user's latest write or lab command for each object, among the recorded steps. */

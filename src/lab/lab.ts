@@ -1,12 +1,7 @@
 import type { KubeObject } from '../api/object'
 import type { StepId } from '../sim/causes'
-import type { Caption } from './caption'
-import type { CommandResult, LabCommand } from './commands'
-import type { Inspection, InspectRequest, LinkMessage, Observation } from './inspection'
-import type { Moment, RecordingPlan } from './moment'
-import type { RestoreReport } from './outcome'
-import type { Attempt, Run } from './run'
-import type { LabState, TraceRecord } from './state'
+import type { CommandResult, LabCommand } from './commands/commands'
+import type { Caption } from './explanations/caption'
 import type {
   NextRowRequest,
   NextRowResult,
@@ -14,7 +9,12 @@ import type {
   StepSummary,
   Story,
   StoryRequest,
-} from './story'
+} from './explanations/story'
+import type { Inspection, InspectRequest, LinkMessage, Observation } from './inspections/inspection'
+import type { Moment, RecordingPlan } from './runs/moment'
+import type { RestoreReport } from './runs/outcome'
+import type { Attempt, RecordedRun } from './runs/run'
+import type { LabState, TraceRecord } from './state'
 
 /** The path of the connection that opens a shell on the user's computer. */
 export const shellPath = '/lab/v1/shell'
@@ -52,7 +52,7 @@ export interface LabChannel {
    */
   command(commands: readonly LabCommand[]): Promise<readonly CommandResult[]>
   /** Returns the run so far, omitting the first `from` inputs of its journal. */
-  run(from?: number): Promise<Run>
+  run(from?: number): Promise<RecordedRun>
   /**
    * Returns the result of restoring a run that another engine recorded. Undefined if the cluster
    * wasn't restored that way.

@@ -1,8 +1,8 @@
 import type { Deadline } from '../api/deadline'
 import type { DetachWait } from '../api/storage/attachments'
-import type { NetworkGroups, TrafficResponse } from './commands'
-import type { StepStatus } from './lesson-step'
-import type { RequestCount } from './requests'
+import type { NetworkGroups, TrafficResponse } from './commands/commands'
+import type { StepStatus } from './lessons/lesson-step'
+import type { RequestCount } from './traffic/requests'
 
 /**
  * The actual state of the simulated cluster at one instant, regardless of what the API reports. All

@@ -1,4 +1,4 @@
-import type { Moment } from '../lab/moment'
+import type { Moment } from '../lab/runs/moment'
 import type { Lesson } from './format/lesson'
 
 /** A built-in story as the build stores it, so that its first step needs no parser and no engine. */

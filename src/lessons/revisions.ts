@@ -1,5 +1,5 @@
 // The index of the built-in lessons' released revisions, against which older results are checked.
-import { firstVersion } from '../lab/build'
+import { firstVersion } from '../lab/runs/build'
 import { findLesson } from './catalog'
 import { type LessonEntry, type LessonFile, toLessonFile } from './lesson-file'
 import index from './released/index.json'

@@ -1,5 +1,5 @@
 import { type EngineClient, startEngine } from '../hosts/engine/client'
-import type { Moment } from '../lab/moment'
+import type { Moment } from '../lab/runs/moment'
 import type { PackagedLesson } from '../lessons/packaged-lesson'
 import { isAttachUrl } from './base/attach-mode'
 import { isEmbedded } from './base/embedded'

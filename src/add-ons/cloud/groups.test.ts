@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Event, Node, Pod, Service } from '../../api/generated/core-v1'
 import { EVENTS, NODES, PODS, SERVICES } from '../../api/resources'
-import type { ClusterSpec, ExpanderName } from '../../lab/spec'
+import type { ClusterSpec, ExpanderName } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 import { bestOptions, type ScaleUpOption } from './autoscaler/expander'

@@ -1,5 +1,5 @@
 // What differs among the drivers that the cluster's driver imitates. All behave the same way.
-import { type ClusterSpec, type ManagedName, managedOf } from '../../lab/spec'
+import { type ClusterSpec, type ManagedName, managedOf } from '../../lab/spec/spec'
 import { hash32 } from '../../sim/random'
 
 /** The facts from which a disk's id is derived. */

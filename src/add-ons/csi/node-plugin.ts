@@ -7,7 +7,7 @@ import {
   registerCsiPlugin,
   serveCsiNode,
 } from '../../client/csi-node'
-import { storageDriverOf } from '../../lab/storage-driver'
+import { storageDriverOf } from '../../lab/spec/storage-driver'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { Process, ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'

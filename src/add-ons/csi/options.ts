@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 
 /** What the driver learns from its surroundings: on a real node, from flags and a metadata service. */
 export interface DriverOptions {

@@ -1,5 +1,5 @@
 import { withPort } from '../../api/machinery/address-range'
-import type { HopSink, RuleHop, ServiceHop } from '../../lab/hops'
+import type { HopSink, RuleHop, ServiceHop } from '../../lab/traffic/hops'
 import { pathOf } from '../../userland/images/servers/http'
 import type { HttpRequest, HttpResponse } from '../../userland/net/network'
 import { type Endpoint, endpointName } from './endpoints'

@@ -8,7 +8,7 @@ import {
   synced,
   WorkQueue,
 } from '../../client/work-queue'
-import type { ScriptReport } from '../../lab/scripts'
+import type { ScriptReport } from '../../lab/inspections/scripts'
 import type { StepActor } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'

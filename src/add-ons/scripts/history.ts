@@ -1,4 +1,4 @@
-import type { Reconcile, ScriptCall, ScriptReport } from '../../lab/scripts'
+import type { Reconcile, ScriptCall, ScriptReport } from '../../lab/inspections/scripts'
 import type { Micros } from '../../sim/time'
 
 /** More than the pods of a default cluster, each of which a scheduler reconciles at its start. */

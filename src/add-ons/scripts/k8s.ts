@@ -2,7 +2,7 @@
 import { matchesLabels } from '../../api/machinery/selectors'
 import { apiVersionOf, type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import type { EventRecorder } from '../../client/event-recorder'
-import type { ScriptCall } from '../../lab/scripts'
+import type { ScriptCall } from '../../lab/inspections/scripts'
 import type { Task } from '../../sim/task'
 import { closestWord } from '../../std/closest-word'
 import type { Caches } from './caches'

@@ -1,5 +1,5 @@
 import { formatTime } from '../../api/machinery/time'
-import type { ScriptProblem } from '../../lab/scripts'
+import type { ScriptProblem } from '../../lab/inspections/scripts'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { Clock } from '../../sim/process'
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, onTestFinished } from 'vitest'
-import { controllerImage } from '../../lab/scripts'
+import { controllerImage } from '../../lab/inspections/scripts'
 import { seconds } from '../../sim/time'
 import { scenario } from '../../testing/scenario/scenario'
 import { workstationAt } from '../../testing/workstation/workstation'

@@ -1,4 +1,4 @@
-import type { ScriptReport, ScriptsInspection } from '../../lab/scripts'
+import type { ScriptReport, ScriptsInspection } from '../../lab/inspections/scripts'
 import type { ProcessHandle } from '../../sim/process'
 
 /** Each script takes up to 48 MiB of the host's memory. */

@@ -1,4 +1,4 @@
-import { scriptDigest } from '../../lab/scripts'
+import { scriptDigest } from '../../lab/inspections/scripts'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { Cause } from '../../sim/causes'
 import type { ProcessEnv, Timer } from '../../sim/process'

@@ -1,5 +1,5 @@
 // Reads an app as `kubectl apply` would, for the page's editor. Nothing here changes the run.
-import type { AppManifests, AppTarget, ChartSource } from '../../lab/charts'
+import type { AppManifests, AppTarget, ChartSource } from '../../lab/inspections/charts'
 import { bytesOf, textOf } from '../../std/bytes'
 import { joinPath } from '../../std/go-path'
 import type { UserFiles } from '../../userland/files/file-system'

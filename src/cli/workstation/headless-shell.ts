@@ -1,4 +1,4 @@
-import type { TypedLineResult } from '../../lab/commands'
+import type { TypedLineResult } from '../../lab/commands/commands'
 import { Future, type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { type Bytes, bytesOf, textOf } from '../../std/bytes'

@@ -1,4 +1,4 @@
-import { appFileName } from '../../lab/charts'
+import { appFileName } from '../../lab/inspections/charts'
 import type { UserFiles } from '../../userland/files/file-system'
 
 /**

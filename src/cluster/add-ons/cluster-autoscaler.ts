@@ -1,5 +1,5 @@
 import { DEPLOYMENTS, SERVICEACCOUNTS } from '../../api/resources'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { autoscalerImage } from '../autoscaler'
 import { groupsOf } from '../node-groups'
 import { addOnPodSpec, type Manifests } from './shared-manifests'

@@ -5,8 +5,8 @@ import {
   SERVICEACCOUNTS,
   STORAGECLASSES,
 } from '../../api/resources'
-import type { ClusterSpec } from '../../lab/spec'
-import { driverWorkloads, storageDriverOf } from '../../lab/storage-driver'
+import type { ClusterSpec } from '../../lab/spec/spec'
+import { driverWorkloads, storageDriverOf } from '../../lab/spec/storage-driver'
 import { account, boundRole, read, rule } from './rbac-manifests'
 import { type Manifests, proxyPodSpec, proxyReplicas } from './shared-manifests'
 

@@ -2,7 +2,7 @@
 // taints weren't chosen for them.
 import type { Container, PodSpec, Taint, Toleration } from '../../api/generated/core-v1'
 import { tolerates } from '../../api/machinery/toleration'
-import type { ListedNode } from '../../lab/spec'
+import type { ListedNode } from '../../lab/spec/spec'
 
 interface Workload {
   readonly spec: { readonly template: { readonly spec: PodSpec } }

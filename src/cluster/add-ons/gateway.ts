@@ -1,6 +1,6 @@
 import { gatewayGroup } from '../../api/gateway-group'
 import { DEPLOYMENTS, GATEWAYCLASSES } from '../../api/resources'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { gatewayRoles } from './roles'
 import {
   type Manifests,

@@ -1,5 +1,5 @@
 import { DEPLOYMENTS, INGRESSCLASSES, SERVICES } from '../../api/resources'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { admissionName, ingressAdmission } from './ingress-admission'
 import { ingressNginxRoles } from './roles'
 import {

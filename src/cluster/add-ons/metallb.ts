@@ -6,7 +6,7 @@ import {
   NAMESPACES,
   SERVICEACCOUNTS,
 } from '../../api/resources'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { metallbRoles } from './roles'
 import { addOnPodSpec, type Manifests } from './shared-manifests'
 

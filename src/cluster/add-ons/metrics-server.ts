@@ -9,7 +9,7 @@ import {
   SERVICEACCOUNTS,
   SERVICES,
 } from '../../api/resources'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { account, boundRole, clusterBinding, read, rule } from './rbac-manifests'
 import { addOnPodSpec, type Manifests, spreadOverNodes } from './shared-manifests'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isReady } from '../../api/machinery/conditions'
 import { GATEWAYS, INGRESSES, PODS } from '../../api/resources'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 import { scenario } from '../../testing/scenario/scenario'
 import { workstationAt } from '../../testing/workstation/workstation'

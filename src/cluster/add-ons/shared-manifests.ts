@@ -1,7 +1,7 @@
 // The parts that the manifests of several add-ons share.
 import type { ResourceRef } from '../../api/object'
 import { NAMESPACES, SERVICEACCOUNTS } from '../../api/resources'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 
 /** The objects of an add-on, each with its API resource, in creation order. */
 export type Manifests = readonly (readonly [ResourceRef, object])[]

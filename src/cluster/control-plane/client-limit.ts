@@ -1,5 +1,5 @@
 import type { ClientLimit } from '../../client/rate-limit'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Flags } from './flags'
 
 /**

@@ -1,6 +1,6 @@
 import { controllers } from '../../control-plane/controllers/catalogue'
 import { type ControllerSettings, defaultSettings } from '../../control-plane/controllers/settings'
-import { type ClusterSpec, podNetworksOf } from '../../lab/spec'
+import { type ClusterSpec, podNetworksOf } from '../../lab/spec/spec'
 import { millis, seconds } from '../../sim/time'
 import { goQuote } from '../../std/go-text'
 import { clientLimit } from './client-limit'

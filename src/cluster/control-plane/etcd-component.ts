@@ -3,7 +3,7 @@ import { loadCertificates, loadKeyPair, type OpenFile } from '../../api/pki/file
 import { defaultClusterToken, parseInitialCluster } from '../../control-plane/etcd/initial-cluster'
 import { type EtcdOptions, etcdServer } from '../../control-plane/etcd/server'
 import type { ClientTls, ServerTls } from '../../control-plane/etcd/tls'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { ProcessFactory } from '../../sim/process'
 import type { FileList } from '../../userland/files/build'
 import { lazyReader, newLazyFile } from '../../userland/files/lazy-file'

@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { FileList } from '../../userland/files/build'
 import { newLazyFile } from '../../userland/files/lazy-file'
 import { type FileNode, newDirectory, newFile } from '../../userland/files/node'

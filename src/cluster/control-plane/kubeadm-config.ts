@@ -4,7 +4,12 @@
 import { initialVersion } from '../../api/machinery/releases'
 import { discoveryKubeconfig } from '../../api/pki/cluster-info'
 import { dnsAddress } from '../../cli/login/kubeadm/networking'
-import { type ClusterSpec, type ListedNode, podNetworksOf, serviceNetworksOf } from '../../lab/spec'
+import {
+  type ClusterSpec,
+  type ListedNode,
+  podNetworksOf,
+  serviceNetworksOf,
+} from '../../lab/spec/spec'
 import { apiServerOf, balancerName, etcdHosts } from '../addresses'
 import { reservationLines } from './listed-reservations'
 import { installedAuthority } from './pki'

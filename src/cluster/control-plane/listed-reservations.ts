@@ -1,6 +1,6 @@
 // The inverse of the kubelet's `GetNodeAllocatableReservation`: a configuration from its result.
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
-import type { ListedNode } from '../../lab/spec'
+import type { ListedNode } from '../../lab/spec/spec'
 import { systemDiskBytes } from '../../userland/files/machine-space'
 
 /** The kubelet's default hard eviction thresholds for memory and for the disk. */

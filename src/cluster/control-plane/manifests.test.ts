@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import type { Containerd } from '../../node/runtime/containerd'
 import { journalPath } from '../../node/runtime/machine-system'
 import { minutes, seconds } from '../../sim/time'

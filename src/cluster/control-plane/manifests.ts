@@ -1,6 +1,6 @@
 import type { Networking } from '../../cli/login/kubeadm/networking'
 import { healthPorts } from '../../client/healthz'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { type EtcdHost, etcdHosts, installedNetworking, masterIp, masterName } from '../addresses'
 import { largeClusterFlags } from './client-limit'
 import { componentImage, type MasterComponent } from './images'

@@ -14,7 +14,7 @@ import {
   servingCertificatePath,
   servingKeyPath,
 } from '../../api/pki/kubelet-files'
-import type { ClusterSpec, ListedNode, RuntimeName } from '../../lab/spec'
+import type { ClusterSpec, ListedNode, RuntimeName } from '../../lab/spec/spec'
 import { configurationPath } from '../../node/kubelet/command'
 import { journalPath } from '../../node/runtime/machine-system'
 import { runtimeKinds } from '../../node/runtime/runtime-kind'

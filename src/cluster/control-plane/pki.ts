@@ -17,7 +17,7 @@ import {
 import type { Kubeconfig } from '../../api/pki/kubeconfig'
 import { fixedKeys, PublicKeyFile } from '../../api/pki/private-key'
 import { certificateHost } from '../../cli/login/kubeadm/networking'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { type Micros, millis } from '../../sim/time'
 import { installedNetworking, masterIp, masterName } from '../addresses'
 

@@ -8,7 +8,7 @@ import {
   defaultSchedulerClientLimit,
   kubeScheduler,
 } from '../../control-plane/scheduler/kube-scheduler'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { SandboxConfig } from '../../node/runtime/cri'
 import { LazyModule } from '../../sim/lazy-module'
 import { reportNotice } from '../../sim/notices'

@@ -1,7 +1,7 @@
 // Turns the arguments of the `lab` program into a lab command, by the command's own validators.
-import type { Check } from '../../lab/checks'
-import type { LabCommand } from '../../lab/commands'
-import { checksByType, type ParsedCommand } from '../../lab/parse-command'
+import type { Check } from '../../lab/commands/checks'
+import type { LabCommand } from '../../lab/commands/commands'
+import { checksByType, type ParsedCommand } from '../../lab/commands/parse-command'
 
 export type CommandType = LabCommand['type']
 

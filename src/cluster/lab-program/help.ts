@@ -1,5 +1,5 @@
 // The subcommands, help and Tab completion of the `lab` program, derived from the lab commands.
-import { checksByType } from '../../lab/parse-command'
+import { checksByType } from '../../lab/commands/parse-command'
 import { type CommandType, type Field, fieldsOf, normalizeName, operandsOf } from './arguments'
 
 const useClock = 'a script can\'t control the clock; to let cluster time pass, use "sleep 30"'

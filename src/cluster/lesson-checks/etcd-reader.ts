@@ -1,7 +1,7 @@
 import { listMemberDirectories, readMemberData } from '../../control-plane/etcd/member-data'
 import { KvStore } from '../../control-plane/etcd/mvcc/store'
 import { type KeyValue, prefixEnd } from '../../control-plane/etcd/rpc'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { etcdHosts } from '../addresses'

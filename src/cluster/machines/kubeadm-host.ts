@@ -2,7 +2,7 @@
 import { buildInfo, initialVersion } from '../../api/machinery/releases'
 import type { ClusterSettings, ObjectPhase } from '../../cli/login/kubeadm/call'
 import { kubeadm } from '../../cli/login/kubeadm/kubeadm'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { runtimeKinds } from '../../node/runtime/runtime-kind'
 import type { ProcessEnv } from '../../sim/process'
 import type { Program } from '../../userland/shell/process'

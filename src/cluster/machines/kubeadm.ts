@@ -10,7 +10,7 @@ import {
 } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
 import { isAlreadyExists, isInvalid } from '../../client/result'
-import { type ClusterSpec, hasAutoscaler } from '../../lab/spec'
+import { type ClusterSpec, hasAutoscaler } from '../../lab/spec/spec'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Future, type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'

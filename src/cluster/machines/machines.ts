@@ -10,8 +10,8 @@ import { etcdTools, examSystem, nodeSystem, serverSystem } from '../../cli/login
 import { journalText } from '../../cli/login/journal-text'
 import { sshd } from '../../cli/login/sshd'
 import { type Systemd, systemdName } from '../../cli/login/systemd'
-import type { LabCommand } from '../../lab/commands'
-import { zoneOfNode } from '../../lab/listed-nodes'
+import type { LabCommand } from '../../lab/commands/commands'
+import { zoneOfNode } from '../../lab/spec/listed-nodes'
 import {
   type ClusterSpec,
   hasAutoscaler,
@@ -20,9 +20,9 @@ import {
   managedOf,
   type RuntimeName,
   serviceNetworksOf,
-} from '../../lab/spec'
+} from '../../lab/spec/spec'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { MachineRole } from '../../lab/state'
-import { isSystemNamespace } from '../../lab/system-namespaces'
 import type { KubeletOptions } from '../../node/kubelet/options'
 import { datapath } from '../../node/network/datapath'
 import { kubeProxy } from '../../node/network/kube-proxy'

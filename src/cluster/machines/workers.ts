@@ -1,4 +1,4 @@
-import { workersMax } from '../../lab/spec'
+import { workersMax } from '../../lab/spec/spec'
 import type { Machine, MachineSpec } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { workerNumberMax } from '../addresses'

@@ -1,6 +1,6 @@
 // Reads a running container's ports and files. It never wakes an idle container or generates a
 // live directory, because either could change the run.
-import type { ContainerInspection } from '../../lab/inspection'
+import type { ContainerInspection } from '../../lab/inspections/inspection'
 import type { RunningContainer } from '../../node/runtime/container'
 import { type Shim, shimName } from '../../node/runtime/shim'
 import type { Machine } from '../../sim/machine'

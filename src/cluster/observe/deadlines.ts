@@ -1,7 +1,7 @@
 // Collects the components' deadlines for the page's countdowns, without affecting the run. Every
 // Lease always has a deadline, so only those that may be missed count: a healthy cluster has none.
 import type { Deadline } from '../../api/deadline'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { MachineState } from '../../lab/state'
 import { Kubelet } from '../../node/kubelet/kubelet'
 import type { Simulation } from '../../sim/simulation'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
-import type { Inspection, PodInspection } from '../../lab/inspection'
+import type { Inspection, PodInspection } from '../../lab/inspections/inspection'
 import { minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 

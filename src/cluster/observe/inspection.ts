@@ -14,8 +14,8 @@ import type {
   MachineInspection,
   PodInspection,
   SchedulingDecision,
-} from '../../lab/inspection'
-import type { ClusterSpec } from '../../lab/spec'
+} from '../../lab/inspections/inspection'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Kubelet } from '../../node/kubelet/kubelet'
 import type { Containerd } from '../../node/runtime/containerd'
 import { runtimeProcess } from '../../node/runtime/runtime-kind'

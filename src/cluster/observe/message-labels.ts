@@ -14,7 +14,7 @@ import type {
   WatchRequest,
 } from '../../control-plane/etcd/rpc'
 import type { Message } from '../../control-plane/raft'
-import type { MessageKind } from '../../lab/inspection'
+import type { MessageKind } from '../../lab/inspections/inspection'
 import type { CallResult } from '../../sim/network'
 import type { NetworkPayload } from '../../userland/net/network'
 

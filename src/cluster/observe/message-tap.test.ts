@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { LinkMessage } from '../../lab/inspection'
-import { defaultSpec } from '../../lab/spec'
+import type { LinkMessage } from '../../lab/inspections/inspection'
+import { defaultSpec } from '../../lab/spec/spec'
 import { seconds } from '../../sim/time'
 import { createCluster } from '../../testing/fixtures/create-cluster'
 

@@ -1,4 +1,4 @@
-import type { LinkMessage, MessageKind } from '../../lab/inspection'
+import type { LinkMessage, MessageKind } from '../../lab/inspections/inspection'
 import type { Transmission } from '../../sim/link-layer'
 import type { Simulation } from '../../sim/simulation'
 import type { Micros } from '../../sim/time'

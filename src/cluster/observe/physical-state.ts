@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type {
   EtcdState,
   LabState,

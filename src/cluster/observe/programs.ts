@@ -1,7 +1,7 @@
 import type { ElectionState } from '../../client/leader-election'
 import type { Inspectors } from '../../control-plane/controllers/context'
 import type { ControllerManagerProcess } from '../../control-plane/controllers/controller-manager'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Machine } from '../../sim/machine'
 import type { Process } from '../../sim/process'
 import type { Simulation } from '../../sim/simulation'

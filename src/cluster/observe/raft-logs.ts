@@ -5,9 +5,14 @@ import { proposalOf } from '../../control-plane/etcd/applier'
 import { listMemberDirectories } from '../../control-plane/etcd/member-data'
 import { Wal } from '../../control-plane/etcd/wal'
 import type { Entry } from '../../control-plane/raft'
-import type { ClusterSpec } from '../../lab/spec'
+import type {
+  RaftEntry,
+  RaftInspection,
+  RaftMember,
+  RaftWrite,
+} from '../../lab/inspections/store-inspection'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { EtcdState } from '../../lab/state'
-import type { RaftEntry, RaftInspection, RaftMember, RaftWrite } from '../../lab/store-inspection'
 import type { Simulation } from '../../sim/simulation'
 import { seconds } from '../../sim/time'
 import { currentMembers, memberOn, newestMember } from '../etcd-members'

@@ -1,7 +1,7 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady, lacksPodNetwork } from '../../api/machinery/conditions'
 import type { ApiServer } from '../../control-plane/apiserver/server'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'

@@ -5,12 +5,12 @@ import type { LoggedRequest, RequestLog } from '../../control-plane/apiserver/re
 import { actorTitle } from '../../explain/stories/actors'
 import { requestText } from '../../explain/stories/refusal-clauses'
 import { passedItems } from '../../explain/stories/request-stages'
-import { resolveResource } from '../../lab/stage-targets'
 import {
   type ApiRequestsInspection,
   mainStages,
   type RequestTrack,
-} from '../../lab/store-inspection'
+} from '../../lab/inspections/store-inspection'
+import { resolveResource } from '../../lab/lessons/stage-targets'
 import type { Simulation } from '../../sim/simulation'
 import { seconds } from '../../sim/time'
 import { reasonPhrases } from '../../userland/net/statuses'

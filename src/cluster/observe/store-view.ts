@@ -4,7 +4,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import { advanceDigest } from '../../control-plane/etcd/mvcc/store'
 import type { KeyValue } from '../../control-plane/etcd/rpc'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Simulation } from '../../sim/simulation'
 import { newestMember } from '../etcd-members'
 

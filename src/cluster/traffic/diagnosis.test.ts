@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
 import { PODS, SERVICES } from '../../api/resources'
-import { hopText } from '../../lab/hop-text'
+import { hopText } from '../../lab/traffic/hop-text'
 import { minutes, seconds } from '../../sim/time'
 import { scenario } from '../../testing/scenario/scenario'
 import { workstationAt } from '../../testing/workstation/workstation'

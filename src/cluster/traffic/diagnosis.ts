@@ -6,10 +6,16 @@ import { isReady } from '../../api/machinery/conditions'
 import { selectorMatches } from '../../api/machinery/selectors'
 import { type KubeObject, keyOf } from '../../api/object'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
-import type { TrafficResponse } from '../../lab/commands'
-import { shortName } from '../../lab/hop-text'
-import { type Hop, hopsOfCall, type NameHop, type ServerHop, type ServiceHop } from '../../lab/hops'
-import type { ClusterSpec } from '../../lab/spec'
+import type { TrafficResponse } from '../../lab/commands/commands'
+import type { ClusterSpec } from '../../lab/spec/spec'
+import { shortName } from '../../lab/traffic/hop-text'
+import {
+  type Hop,
+  hopsOfCall,
+  type NameHop,
+  type ServerHop,
+  type ServiceHop,
+} from '../../lab/traffic/hops'
 import type { Target } from '../../node/network/target'
 import { parseUrl } from '../../node/network/url'
 import type { Simulation } from '../../sim/simulation'

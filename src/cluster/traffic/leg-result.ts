@@ -1,6 +1,6 @@
 // Reduces the hops of a leg to its route and outcome.
-import { type Hop, isFatal } from '../../lab/hops'
-import type { RequestOutcome, RequestResult, RequestRoute } from '../../lab/requests'
+import { type Hop, isFatal } from '../../lab/traffic/hops'
+import type { RequestOutcome, RequestResult, RequestRoute } from '../../lab/traffic/requests'
 import type { Leg } from '../../node/network/request-trace'
 import type { Target } from '../../node/network/target'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { RequestRoute } from '../../lab/requests'
+import type { RequestRoute } from '../../lab/traffic/requests'
 import { seconds } from '../../sim/time'
 import { detailedEntriesMax, RequestCounts } from './request-counts'
 

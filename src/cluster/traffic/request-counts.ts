@@ -1,5 +1,5 @@
-import { otherCallers, type RequestCount, type RequestResult } from '../../lab/requests'
 import { recentSeconds } from '../../lab/state'
+import { otherCallers, type RequestCount, type RequestResult } from '../../lab/traffic/requests'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 
 /** The counts change only at multiples of this time. */

@@ -1,6 +1,10 @@
-import { type LabCommand, type TrafficResponse, trafficPerSecondDefault } from '../../lab/commands'
-import { respondingPod } from '../../lab/hop-text'
+import {
+  type LabCommand,
+  type TrafficResponse,
+  trafficPerSecondDefault,
+} from '../../lab/commands/commands'
 import { recentSeconds, type TrafficSecond, type TrafficState } from '../../lab/state'
+import { respondingPod } from '../../lab/traffic/hop-text'
 import { parseUrl } from '../../node/network/url'
 import type { Process, ProcessEnv, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'

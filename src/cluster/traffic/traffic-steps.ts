@@ -1,6 +1,6 @@
 import { type RequestsDetail, trafficKey } from '../../client/causes'
-import type { TrafficResponse } from '../../lab/commands'
-import type { Hop } from '../../lab/hops'
+import type { TrafficResponse } from '../../lab/commands/commands'
+import type { Hop } from '../../lab/traffic/hops'
 import { type Cause, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Micros, seconds } from '../../sim/time'

@@ -1,5 +1,5 @@
 import { editableSizeMax, isChartFile } from '../../cli/workstation/synced-files'
-import type { HomeFile } from '../../lab/outcome'
+import type { HomeFile } from '../../lab/runs/outcome'
 import type { UserFiles } from '../../userland/files/file-system'
 
 /**

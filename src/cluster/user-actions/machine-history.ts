@@ -1,6 +1,6 @@
 import type { Systemd } from '../../cli/login/systemd'
-import type { LabCommand } from '../../lab/commands'
-import type { MachineChanges } from '../../lab/outcome'
+import type { LabCommand } from '../../lab/commands/commands'
+import type { MachineChanges } from '../../lab/runs/outcome'
 import type { MachineState } from '../../lab/state'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'

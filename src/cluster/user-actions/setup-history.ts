@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../lab/commands'
-import { isSetup } from '../../lab/run'
+import type { LabCommand } from '../../lab/commands/commands'
+import { isSetup } from '../../lab/runs/run'
 
 /** The number of setup commands that are kept. A script can run them in an endless loop. */
 const commandsMax = 1_000

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { downloadBytesMax, runDownloadBytesMax, runDownloadsMax } from '../../lab/download'
+import { downloadBytesMax, runDownloadBytesMax, runDownloadsMax } from '../../lab/host/download'
 import { Future } from '../../sim/task'
 import { Downloads } from './downloads'
 

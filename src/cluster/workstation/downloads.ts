@@ -6,7 +6,7 @@ import {
   notModified,
   runDownloadBytesMax,
   runDownloadsMax,
-} from '../../lab/download'
+} from '../../lab/host/download'
 import { Future } from '../../sim/task'
 
 const limitMessage =

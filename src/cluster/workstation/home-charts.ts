@@ -7,7 +7,7 @@ import {
   type ChartInspection,
   digestOf,
   type HomeChart,
-} from '../../lab/charts'
+} from '../../lab/inspections/charts'
 import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 import { parseJson } from '../../std/json'
 import { isPlainObject } from '../../std/plain-object'

@@ -1,5 +1,5 @@
 import { withPort } from '../../api/machinery/address-range'
-import { shortName } from '../../lab/hop-text'
+import { shortName } from '../../lab/traffic/hop-text'
 import type { ParsedUrl } from '../../userland/net/url'
 import type { IngressHost } from '../traffic/ingress-hosts'
 

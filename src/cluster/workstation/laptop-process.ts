@@ -1,5 +1,5 @@
-import type { DownloadResponse } from '../../lab/download'
-import type { HomeFile } from '../../lab/outcome'
+import type { DownloadResponse } from '../../lab/host/download'
+import type { HomeFile } from '../../lab/runs/outcome'
 import type { Process } from '../../sim/process'
 import type { Laptop } from './laptop'
 

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
 import type { Connection, ConnectionFrame } from '../../client/connection'
-import type { LabCommand } from '../../lab/commands'
+import type { LabCommand } from '../../lab/commands/commands'
 import { shellPath } from '../../lab/lab'
 import { seconds } from '../../sim/time'
 import { scenario } from '../../testing/scenario/scenario'

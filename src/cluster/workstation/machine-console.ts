@@ -1,5 +1,5 @@
 import type { Connection } from '../../client/connection'
-import type { TypedLineResult } from '../../lab/commands'
+import type { TypedLineResult } from '../../lab/commands/commands'
 import type { Machine } from '../../sim/machine'
 import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'

@@ -1,5 +1,5 @@
-import { type Caption, isNews } from '../../lab/caption'
-import { isSystemNamespace } from '../../lab/system-namespaces'
+import { type Caption, isNews } from '../../lab/explanations/caption'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { type Micros, seconds } from '../../sim/time'
 
 /** The number of captions that a run keeps. Older captions are dropped. */

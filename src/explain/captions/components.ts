@@ -1,6 +1,6 @@
 import type { ContainerDetail } from '../../client/causes'
-import type { LabCommand } from '../../lab/commands'
-import { formatList } from '../../lab/words'
+import type { LabCommand } from '../../lab/commands/commands'
+import { formatList } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { minutes } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'

@@ -1,6 +1,6 @@
 import { parseTime } from '../../api/machinery/time'
 import type { ContainerDetail } from '../../client/causes'
-import type { Caption } from '../../lab/caption'
+import type { Caption } from '../../lab/explanations/caption'
 import type { CauseRecord, StepId } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { CaptionList } from './caption-list'

@@ -1,4 +1,4 @@
-import { formatCount, formatList, pluralize } from '../../lab/words'
+import { formatCount, formatList, pluralize } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'

@@ -1,9 +1,15 @@
 import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
-import type { LabCommand, NetworkGroups } from '../../lab/commands'
-import { parseDuration } from '../../lab/duration'
-import { isSystemNamespace } from '../../lab/system-namespaces'
-import { capitalize, durationText, formatCount, formatList, pluralize } from '../../lab/words'
+import type { LabCommand, NetworkGroups } from '../../lab/commands/commands'
+import { parseDuration } from '../../lab/commands/duration'
+import {
+  capitalize,
+  durationText,
+  formatCount,
+  formatList,
+  pluralize,
+} from '../../lab/explanations/words'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'

@@ -1,7 +1,7 @@
 import type { Job } from '../../api/generated/batch-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
-import { formatCount } from '../../lab/words'
+import { formatCount } from '../../lab/explanations/words'
 import type { Context } from './context'
 import { type Change, type Narrator, subjectOf, unknownActor } from './narrator'
 import { idOf } from './object-index'

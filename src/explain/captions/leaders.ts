@@ -1,5 +1,5 @@
 import type { Lease } from '../../api/generated/coordination-v1'
-import { formatList, pluralize } from '../../lab/words'
+import { formatList, pluralize } from '../../lab/explanations/words'
 import type { Context } from './context'
 import { type Change, machineSubjects, type Narrator } from './narrator'
 

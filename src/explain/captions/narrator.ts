@@ -1,8 +1,8 @@
 // The interface of a narrator, and what narrators share.
 import type { KubeObject } from '../../api/object'
-import type { Caption, CaptionSubject } from '../../lab/caption'
-import type { LabCommand } from '../../lab/commands'
-import { formatCount, formatList } from '../../lab/words'
+import type { LabCommand } from '../../lab/commands/commands'
+import type { Caption, CaptionSubject } from '../../lab/explanations/caption'
+import { formatCount, formatList } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import type { IndexedKind } from './object-index'
 

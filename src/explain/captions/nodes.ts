@@ -1,7 +1,7 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { readyCondition } from '../../api/machinery/conditions'
 import type { ContainerDetail, SilenceDetail } from '../../client/causes'
-import { pluralize } from '../../lab/words'
+import { pluralize } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { minutes } from '../../sim/time'
 import { actorTitle } from '../stories/actors'

@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
-import { pluralize } from '../../lab/words'
+import { pluralize } from '../../lab/explanations/words'
 import type { Context } from './context'
 import { type Change, machineSubjects, type Narrator, namesOrCount, subjectOf } from './narrator'
 

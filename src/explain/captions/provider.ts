@@ -1,7 +1,7 @@
 import type { Node, Service } from '../../api/generated/core-v1'
-import type { LabCommand } from '../../lab/commands'
+import type { LabCommand } from '../../lab/commands/commands'
+import { pluralize } from '../../lab/explanations/words'
 import type { ProviderApiState } from '../../lab/state'
-import { pluralize } from '../../lab/words'
 import type { CauseStep } from '../../sim/causes'
 import type { Context, Draft } from './context'
 import {

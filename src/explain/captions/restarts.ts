@@ -1,7 +1,7 @@
 import type { ContainerStatus, Pod } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
 import type { ContainerDetail } from '../../client/causes'
-import { formatCount } from '../../lab/words'
+import { formatCount } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import type { Context } from './context'

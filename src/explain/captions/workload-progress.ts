@@ -1,6 +1,6 @@
 import type { DaemonSet, Deployment, StatefulSet } from '../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../api/generated/core-v1'
-import { imagesOf, shortImage } from '../../lab/pod-names'
+import { imagesOf, shortImage } from '../../lab/explanations/pod-names'
 
 export type Workload = Deployment | StatefulSet | DaemonSet
 

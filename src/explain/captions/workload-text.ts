@@ -1,5 +1,5 @@
 // The sentences of the captions about Deployments, StatefulSets and DaemonSets.
-import { capitalize, formatCount, formatList } from '../../lab/words'
+import { capitalize, formatCount, formatList } from '../../lab/explanations/words'
 import { itsPods } from './narrator'
 import { cantStartText, runsBadlyText, type Trouble } from './pod-trouble'
 import type { WorkloadProgress } from './workload-progress'

@@ -1,8 +1,8 @@
 // The steps that Events report. Their reasons and messages are those of the upstream components.
 import type { Event, Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { shortImage } from '../../lab/pod-names'
-import type { Evidence } from '../../lab/story'
+import { shortImage } from '../../lab/explanations/pod-names'
+import type { Evidence } from '../../lab/explanations/story'
 import type { Micros } from '../../sim/time'
 import { unknownActor } from '../captions/narrator'
 import { shorten } from '../stories/names'

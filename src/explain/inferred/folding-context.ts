@@ -1,5 +1,5 @@
-import { isSystemNamespace } from '../../lab/system-namespaces'
-import { formatCount } from '../../lab/words'
+import { formatCount } from '../../lab/explanations/words'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseRecord } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
 import { Context, type Draft } from '../captions/context'

@@ -4,7 +4,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { controllerOf, type KubeObject } from '../../api/object'
-import type { StoryRequest } from '../../lab/story'
+import type { StoryRequest } from '../../lab/explanations/story'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import {

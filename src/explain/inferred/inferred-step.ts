@@ -1,7 +1,7 @@
 import { parseTime } from '../../api/machinery/time'
 import type { KubeObject } from '../../api/object'
 import { stepObject } from '../../client/causes'
-import type { Evidence } from '../../lab/story'
+import type { Evidence } from '../../lab/explanations/story'
 import type { StepObject } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
 import { labelOf } from '../stories/names'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Event } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import type { StoryRequest } from '../../lab/story'
+import type { StoryRequest } from '../../lab/explanations/story'
 import { referenceTo } from './inferred-step'
 import { InferredStories } from './inferred-stories'
 import { at, eventOf, objectOf, podOf, stamp, workloadOf } from './observed-fixture'

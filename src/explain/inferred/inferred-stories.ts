@@ -1,5 +1,5 @@
 import type { Pod } from '../../api/generated/core-v1'
-import type { StepDetails, StepSummary, Story, StoryRequest } from '../../lab/story'
+import type { StepDetails, StepSummary, Story, StoryRequest } from '../../lab/explanations/story'
 import type { CauseStep, StepId } from '../../sim/causes'
 import { type Micros, minutes } from '../../sim/time'
 import { findAnchor, type InferredSteps, stepsFollowing, stepsLeadingTo } from './infer-story'

@@ -2,7 +2,7 @@
 import type { Lease } from '../../api/generated/coordination-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
-import type { Place, StepDetails, StoryRow } from '../../lab/story'
+import type { Place, StepDetails, StoryRow } from '../../lab/explanations/story'
 import { unknownActor } from '../captions/narrator'
 import { actorTitle, processPlace } from '../stories/actors'
 import { fieldChanges } from '../stories/field-changes'

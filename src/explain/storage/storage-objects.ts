@@ -7,7 +7,7 @@ import type {
 } from '../../api/generated/core-v1'
 import type { CSIDriver, StorageClass, VolumeAttachment } from '../../api/generated/storage-v1'
 import { keyOf } from '../../api/object'
-import { formatCount, formatList } from '../../lab/words'
+import { formatCount, formatList } from '../../lab/explanations/words'
 import type { Micros } from '../../sim/time'
 
 /** Lookups in a cluster's objects. A lookup by name returns undefined if there is no such object. */

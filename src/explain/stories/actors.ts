@@ -1,7 +1,7 @@
 // The names and places of the actors in the cause record.
 
-import type { Place } from '../../lab/story'
-import { capitalize } from '../../lab/words'
+import type { Place } from '../../lab/explanations/story'
+import { capitalize } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import type { Topology } from './topology'
 

@@ -1,6 +1,6 @@
 // Words what the admission plugins, policies and webhooks did with a request.
 import type { AdmissionEntry } from '../../api/request-trace'
-import { capitalize, formatList } from '../../lab/words'
+import { capitalize, formatList } from '../../lab/explanations/words'
 import { changedPaths } from './field-changes'
 import { shorten } from './names'
 import { formatFields } from './write-clauses'

@@ -1,6 +1,6 @@
 // Finds the step at which a story starts or ends.
 import { refusalOf, writeOf } from '../../client/causes'
-import type { StoryRequest } from '../../lab/story'
+import type { StoryRequest } from '../../lab/explanations/story'
 import type { CauseRecord, CauseStep, StepObject } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import { readyCount } from './status-clauses'

@@ -1,8 +1,8 @@
 // Describes the status writes of a HorizontalPodAutoscaler.
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import { findCondition } from '../../api/machinery/conditions'
-import { metricFailureOf } from '../../lab/metric-failures'
-import { formatCount } from '../../lab/words'
+import { metricFailureOf } from '../../lab/explanations/metric-failures'
+import { formatCount } from '../../lab/explanations/words'
 import type { WriteClause } from './clause'
 
 /** Undefined if the write changed neither the desired replicas nor the autoscaler's failure. */

@@ -1,6 +1,6 @@
 // Walks the cause record backward, from a step to its first cause.
 
-import type { Story } from '../../lab/story'
+import type { Story } from '../../lab/explanations/story'
 import type { CauseRecord, CauseStep } from '../../sim/causes'
 
 export interface Chain {

@@ -1,7 +1,7 @@
 // Describes the user's lab commands.
 
-import { type LabCommand, trafficPerSecondDefault } from '../../lab/commands'
-import { formatCount, formatList } from '../../lab/words'
+import { type LabCommand, trafficPerSecondDefault } from '../../lab/commands/commands'
+import { formatCount, formatList } from '../../lab/explanations/words'
 import type { StepAction, StepObject } from '../../sim/causes'
 import { labelOf } from './names'
 

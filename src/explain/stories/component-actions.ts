@@ -1,8 +1,8 @@
 // Finds a component's latest steps in the cause record, and words each as a sentence.
 import { refusalOf, type Write, writeOf } from '../../client/causes'
-import type { ComponentAction, ComponentRequest } from '../../lab/inspection'
-import { isSystemNamespace } from '../../lab/system-namespaces'
-import { formatCount } from '../../lab/words'
+import { formatCount } from '../../lab/explanations/words'
+import type { ComponentAction, ComponentRequest } from '../../lab/inspections/inspection'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseRecord, CauseStep, StepObject } from '../../sim/causes'
 import { actorPlace, actorTitle } from './actors'
 import { labelOf } from './names'

@@ -1,5 +1,5 @@
 import { refusalOf, writeOf } from '../../client/causes'
-import type { ControllerAction } from '../../lab/inspection'
+import type { ControllerAction } from '../../lab/inspections/inspection'
 import type { CauseRecord, CauseStep, StepObject } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { countOf, shortenPodNames, shortenVolumeNames } from './names'

@@ -1,7 +1,7 @@
 // Lists the fields that a write changed.
 import type { KubeObject } from '../../api/object'
 import type { Write } from '../../client/causes'
-import type { FieldChange } from '../../lab/story'
+import type { FieldChange } from '../../lab/explanations/story'
 import { shorten } from './names'
 
 /** The most changes in a list. A last entry counts the others. */

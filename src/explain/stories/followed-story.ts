@@ -1,5 +1,5 @@
 import { writeOf } from '../../client/causes'
-import type { StoryRow } from '../../lab/story'
+import type { StoryRow } from '../../lab/explanations/story'
 import { type CauseRecord, type CauseStep, type StepId, stepsMax } from '../../sim/causes'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Clause } from './clause'

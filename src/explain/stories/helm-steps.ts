@@ -1,6 +1,10 @@
 // Helm's writes to the Secrets in which it stores the revisions of a release.
 import { writeOf } from '../../client/causes'
-import { type HelmRevision, managingRelease, storedRevision } from '../../lab/helm-release'
+import {
+  type HelmRevision,
+  managingRelease,
+  storedRevision,
+} from '../../lab/inspections/helm-release'
 import type { CauseRecord, CauseStep } from '../../sim/causes'
 import { chainTo } from './chain'
 import type { Clause } from './clause'

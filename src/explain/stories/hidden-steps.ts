@@ -1,6 +1,6 @@
-import type { LabCommand } from '../../lab/commands'
-import { driverWorkloads } from '../../lab/storage-driver'
-import { isSystemNamespace } from '../../lab/system-namespaces'
+import type { LabCommand } from '../../lab/commands/commands'
+import { driverWorkloads } from '../../lab/spec/storage-driver'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 
 /**

@@ -1,7 +1,7 @@
 // Selects and describes the writes at which a `step` to `objectWrite` stops.
 import { writeOf } from '../../client/causes'
-import { isSystemNamespace } from '../../lab/system-namespaces'
-import { formatCount } from '../../lab/words'
+import { formatCount } from '../../lab/explanations/words'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 import { actorTitle } from './actors'
 import { predicateOf } from './clause'

@@ -6,8 +6,8 @@ import {
   stageNames,
 } from '../../api/request-trace'
 import type { Refusal, Write } from '../../client/causes'
-import type { RequestStage } from '../../lab/story'
-import { formatList } from '../../lab/words'
+import type { RequestStage } from '../../lab/explanations/story'
+import { formatList } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { admissionItems } from './admission-items'
 

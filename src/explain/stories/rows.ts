@@ -1,9 +1,9 @@
 // The rows of a story while it is being built. Each collects steps, and words them as one sentence.
 
 import { refusalOf, type Write, writeOf } from '../../client/causes'
-import type { LabCommand } from '../../lab/commands'
-import type { Place, StoryRow } from '../../lab/story'
-import { formatCount } from '../../lab/words'
+import type { LabCommand } from '../../lab/commands/commands'
+import type { Place, StoryRow } from '../../lab/explanations/story'
+import { formatCount } from '../../lab/explanations/words'
 import type { CauseStep, StepObject } from '../../sim/causes'
 import { syncLatencyMicros } from '../../sim/disk'
 import type { Micros } from '../../sim/time'

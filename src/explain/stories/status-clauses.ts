@@ -10,7 +10,7 @@ import {
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { KubeObject } from '../../api/object'
 import { stepObject } from '../../client/causes'
-import { formatList } from '../../lab/words'
+import { formatList } from '../../lab/explanations/words'
 import type { CauseStep, StepObject } from '../../sim/causes'
 import type { WriteClause } from './clause'
 import { countOf, labelOf, shorten } from './names'

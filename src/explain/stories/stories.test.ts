@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../api/object'
 import { stepObject, type Write } from '../../client/causes'
-import type { Story } from '../../lab/story'
+import type { Story } from '../../lab/explanations/story'
 import { type Cause, CauseRecord, type StepAction, unknownCause } from '../../sim/causes'
 import { changesMax } from './field-changes'
 import { rowsMax } from './followed-story'

@@ -1,6 +1,12 @@
 import { type Refusal, refusalOf, writeOf } from '../../client/causes'
-import type { ComponentAction } from '../../lab/inspection'
-import type { StepDetails, StepSummary, Story, StoryAnchor, StoryRequest } from '../../lab/story'
+import type {
+  StepDetails,
+  StepSummary,
+  Story,
+  StoryAnchor,
+  StoryRequest,
+} from '../../lab/explanations/story'
+import type { ComponentAction } from '../../lab/inspections/inspection'
 import type { CauseRecord, CauseStep, StepId } from '../../sim/causes'
 import { actorTitle } from './actors'
 import { findAnchor } from './anchors'

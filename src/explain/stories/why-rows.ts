@@ -1,7 +1,7 @@
 // Words a chain of causes as the answer to Why.
 
 import { writeOf } from '../../client/causes'
-import type { StoryRow } from '../../lab/story'
+import type { StoryRow } from '../../lab/explanations/story'
 import type { CauseStep } from '../../sim/causes'
 import { withOrderedMoments } from './followed-story'
 import { writtenRevision } from './helm-steps'

@@ -1,7 +1,7 @@
 // Lists the messages of a write, as far as the cause record and the cluster's topology prove them.
 import type { Write } from '../../client/causes'
-import type { Place, StepMessage } from '../../lab/story'
-import { formatList } from '../../lab/words'
+import type { Place, StepMessage } from '../../lab/explanations/story'
+import { formatList } from '../../lab/explanations/words'
 import type { CauseRecord, CauseStep } from '../../sim/causes'
 import { actorPlace, actorTitle, processPlace, usesLocalApiServer } from './actors'
 import { etcdOf } from './rows'

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { wrongTokenCloseCode } from '../../lab/attachment'
+import { wrongTokenCloseCode } from '../../lab/host/attachment'
 import { connectAttached, type Socket } from './attached-client'
 
 let sockets: FakeSocket[] = []

@@ -5,7 +5,7 @@ import {
   type Attachment,
   attachSubprotocol,
   wrongTokenCloseCode,
-} from '../../lab/attachment'
+} from '../../lab/host/attachment'
 import { EngineLink, transportOver } from './link'
 import type { FromEngine } from './protocol'
 

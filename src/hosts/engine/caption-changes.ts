@@ -1,5 +1,5 @@
 // Sends only the captions that have changed across the worker's port.
-import type { Caption } from '../../lab/caption'
+import type { Caption } from '../../lab/explanations/caption'
 import type { CaptionChange } from './protocol'
 
 export function captionChange(

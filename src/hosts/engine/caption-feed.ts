@@ -1,5 +1,5 @@
 import type { Narration } from '../../explain/captions/narration'
-import type { Caption } from '../../lab/caption'
+import type { Caption } from '../../lab/explanations/caption'
 import type { Micros } from '../../sim/time'
 
 type Listener = (captions: readonly Caption[]) => void

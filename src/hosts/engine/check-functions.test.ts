@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { extras } from '../../cluster/extras'
-import type { RunHistory } from '../../lab/run'
-import { defaultSpec } from '../../lab/spec'
+import type { RunHistory } from '../../lab/runs/run'
+import { defaultSpec } from '../../lab/spec/spec'
 import { Engine } from './engine'
 
 async function startSession(past?: RunHistory): Promise<Engine> {

@@ -6,11 +6,11 @@ import type {
   StepTarget,
   TypedLine,
   TypedLineResult,
-} from '../../lab/commands'
-import { durationMax, parseDuration } from '../../lab/duration'
-import { parseCommand } from '../../lab/parse-command'
-import type { Attempt } from '../../lab/run'
-import type { NextRowRequest, NextRowResult } from '../../lab/story'
+} from '../../lab/commands/commands'
+import { durationMax, parseDuration } from '../../lab/commands/duration'
+import { parseCommand } from '../../lab/commands/parse-command'
+import type { NextRowRequest, NextRowResult } from '../../lab/explanations/story'
+import type { Attempt } from '../../lab/runs/run'
 import type { CauseStep } from '../../sim/causes'
 import type { Future } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Status } from '../../api/generated/meta-v1'
 import type { Connection, ConnectionFrame } from '../../client/connection'
-import type { LabCommand } from '../../lab/commands'
-import { defaultSpec } from '../../lab/spec'
+import type { LabCommand } from '../../lab/commands/commands'
+import { defaultSpec } from '../../lab/spec/spec'
 import { Engine } from './engine'
 
 const pods = '/api/v1/namespaces/default/pods'

@@ -1,6 +1,6 @@
 import type { Extras } from '../../cluster/extras'
-import type { RunHistory } from '../../lab/run'
-import type { ClusterSpec } from '../../lab/spec'
+import type { RunHistory } from '../../lab/runs/run'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Downloader } from './download/downloader'
 import type { Speed } from './pacer'
 

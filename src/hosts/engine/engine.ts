@@ -3,20 +3,8 @@ import type { Transport } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
 import { memberOn } from '../../cluster/etcd-members'
 import { inspectController } from '../../cluster/observe/controller-inspection'
-import type { Caption } from '../../lab/caption'
-import type { CommandResult, LabCommand } from '../../lab/commands'
-import type {
-  ComponentRequest,
-  Inspection,
-  InspectRequest,
-  LinkMessage,
-  Observation,
-} from '../../lab/inspection'
-import type { LabChannel } from '../../lab/lab'
-import type { Moment, RecordingPlan } from '../../lab/moment'
-import type { RestoreReport } from '../../lab/outcome'
-import type { Attempt, Run } from '../../lab/run'
-import type { LabState, TraceRecord } from '../../lab/state'
+import type { CommandResult, LabCommand } from '../../lab/commands/commands'
+import type { Caption } from '../../lab/explanations/caption'
 import type {
   NextRowRequest,
   NextRowResult,
@@ -24,7 +12,19 @@ import type {
   StepSummary,
   Story,
   StoryRequest,
-} from '../../lab/story'
+} from '../../lab/explanations/story'
+import type {
+  ComponentRequest,
+  Inspection,
+  InspectRequest,
+  LinkMessage,
+  Observation,
+} from '../../lab/inspections/inspection'
+import type { LabChannel } from '../../lab/lab'
+import type { Moment, RecordingPlan } from '../../lab/runs/moment'
+import type { RestoreReport } from '../../lab/runs/outcome'
+import type { Attempt, RecordedRun } from '../../lab/runs/run'
+import type { LabState, TraceRecord } from '../../lab/state'
 import type { StepId } from '../../sim/causes'
 import { captureMoment } from './capture-moment'
 import { ClusterTransport } from './cluster-transport'
@@ -94,7 +94,7 @@ export class Engine implements LabChannel {
     return Promise.resolve(this.cluster.sim.trace(from, limit))
   }
 
-  async run(from = 0): Promise<Run> {
+  async run(from = 0): Promise<RecordedRun> {
     await this.#queue.whenReadable
     const { cluster, journal } = this.driver
     const { sim } = cluster

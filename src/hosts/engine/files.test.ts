@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { shellPath } from '../../lab/lab'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import { Engine } from './engine'
 
 it('shares the files of the home directory with the page', async () => {

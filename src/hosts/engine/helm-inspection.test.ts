@@ -1,7 +1,7 @@
 import { afterAll, assert, beforeAll, expect, it } from 'vitest'
 import { unpackArchive } from '../../cli/helm/chart/archive'
-import { withoutHistory } from '../../lab/run'
-import { defaultSpec } from '../../lab/spec'
+import { withoutHistory } from '../../lab/runs/run'
+import { defaultSpec } from '../../lab/spec/spec'
 import { Engine } from './engine'
 
 const options = {

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../cluster/cluster'
-import type { ChartInspection, HelmRequest } from '../../lab/charts'
-import type { InspectRequest } from '../../lab/inspection'
+import type { ChartInspection, HelmRequest } from '../../lab/inspections/charts'
+import type { InspectRequest } from '../../lab/inspections/inspection'
 import { millis } from '../../sim/time'
 
 export const isHelmRequest = (request: InspectRequest): request is HelmRequest =>

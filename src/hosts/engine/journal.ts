@@ -1,6 +1,6 @@
 import type { Cluster } from '../../cluster/cluster'
-import type { Pending } from '../../lab/outcome'
-import { type Action, type Input, isSpeed } from '../../lab/run'
+import type { Pending } from '../../lab/runs/outcome'
+import { type Action, type Input, isSpeed } from '../../lab/runs/run'
 import type { Future } from '../../sim/task'
 import type { Connections } from './connections'
 import { drawnValuesIn } from './restore/drawn-values'

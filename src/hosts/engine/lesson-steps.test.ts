@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { extras } from '../../cluster/extras'
-import type { LabCommand, TypedLineResult } from '../../lab/commands'
-import type { StepChecks, StepStatus } from '../../lab/lesson-step'
-import { type Run, type RunHistory, withoutHistory } from '../../lab/run'
-import { defaultSpec } from '../../lab/spec'
+import type { LabCommand, TypedLineResult } from '../../lab/commands/commands'
+import type { StepChecks, StepStatus } from '../../lab/lessons/lesson-step'
+import { type RecordedRun, type RunHistory, withoutHistory } from '../../lab/runs/run'
+import { defaultSpec } from '../../lab/spec/spec'
 import { seconds } from '../../sim/time'
 import { Engine } from './engine'
 
@@ -174,7 +174,7 @@ describe('a step', () => {
 })
 
 describe('a replay', () => {
-  let run: Run
+  let run: RecordedRun
   beforeAll(async () => {
     run = await session.run()
   })

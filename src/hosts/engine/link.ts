@@ -1,10 +1,10 @@
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { AbortSignalLike, Transport, WatchSink } from '../../client/transport'
-import type { Caption } from '../../lab/caption'
-import type { LinkMessage } from '../../lab/inspection'
+import type { Caption } from '../../lab/explanations/caption'
+import type { LinkMessage } from '../../lab/inspections/inspection'
 import type { LabChannel } from '../../lab/lab'
-import type { Run } from '../../lab/run'
+import type { RecordedRun } from '../../lab/runs/run'
 import type { LabState } from '../../lab/state'
 import { reportOutage } from '../../site/outage'
 import { applyCaptionChange } from './caption-changes'
@@ -16,7 +16,7 @@ import { applyStateChange } from './state-changes'
  * Receives the error of a failed engine. If the simulation itself crashed, `run` reproduces the
  * crash.
  */
-export type OnFailure = (message: string, run?: Run) => void
+export type OnFailure = (message: string, run?: RecordedRun) => void
 
 /** A message channel to an engine: a worker's port, or a WebSocket to a page. */
 export interface EnginePort {
@@ -66,7 +66,7 @@ export class EngineLink {
   #lastState: LabState | undefined
   #captions: readonly Caption[] | undefined
   #failure: string | undefined
-  #failedRun: Run | undefined
+  #failedRun: RecordedRun | undefined
   #lastId = 0
 
   constructor(port: EnginePort) {
@@ -175,7 +175,7 @@ export class EngineLink {
     this.#pendingCalls.clear()
   }
 
-  fail(message: string, run?: Run): void {
+  fail(message: string, run?: RecordedRun): void {
     if (this.#failure) return
     this.#failure = message
     this.#failedRun = run

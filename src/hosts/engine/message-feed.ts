@@ -1,4 +1,4 @@
-import type { LinkMessage } from '../../lab/inspection'
+import type { LinkMessage } from '../../lab/inspections/inspection'
 
 type Listener = (messages: readonly LinkMessage[]) => void
 

@@ -1,6 +1,7 @@
 // Runs the clock to the next row of a followed story.
-import { isSpeed } from '../../lab/run'
-import type { NextRowRequest, NextRowResult } from '../../lab/story'
+
+import type { NextRowRequest, NextRowResult } from '../../lab/explanations/story'
+import { isSpeed } from '../../lab/runs/run'
 import type { CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import type { Driver } from './driver'

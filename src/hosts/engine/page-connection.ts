@@ -1,4 +1,4 @@
-import type { Caption } from '../../lab/caption'
+import type { Caption } from '../../lab/explanations/caption'
 import { BatchingPort } from './batching-port'
 import { captionChange } from './caption-changes'
 import { PageDownloads } from './download/page-downloads'

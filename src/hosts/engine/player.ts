@@ -1,5 +1,5 @@
 import type { Cluster } from '../../cluster/cluster'
-import { type Action, isSpeed, type RunHistory } from '../../lab/run'
+import { type Action, isSpeed, type RunHistory } from '../../lab/runs/run'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Driver } from './driver'

@@ -1,10 +1,10 @@
 import type { ConnectionFrame, ConnectionInput } from '../../client/connection'
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../client/request'
-import type { Caption } from '../../lab/caption'
-import type { DownloadResult } from '../../lab/download'
-import type { LinkMessage } from '../../lab/inspection'
-import type { Run, RunHistory } from '../../lab/run'
-import type { ClusterSpec } from '../../lab/spec'
+import type { Caption } from '../../lab/explanations/caption'
+import type { DownloadResult } from '../../lab/host/download'
+import type { LinkMessage } from '../../lab/inspections/inspection'
+import type { RecordedRun, RunHistory } from '../../lab/runs/run'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { LabState, MachineState } from '../../lab/state'
 import type { Outage } from '../../site/outage'
 import type { LabCall } from './lab-calls'
@@ -89,4 +89,4 @@ export type FromEngine =
   | { readonly type: 'changed'; readonly change: StateChange }
   /** The engine waits for a part of its code. Undefined when that has arrived. */
   | { readonly type: 'outage'; readonly outage: Outage | undefined }
-  | { readonly type: 'failed'; readonly message: string; readonly run?: Run }
+  | { readonly type: 'failed'; readonly message: string; readonly run?: RecordedRun }

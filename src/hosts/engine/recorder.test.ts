@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import type { ObjectList } from '../../client/api-client'
-import type { Moment, RecordingPlan } from '../../lab/moment'
-import type { RunHistory } from '../../lab/run'
-import { defaultSpec } from '../../lab/spec'
+import type { Moment, RecordingPlan } from '../../lab/runs/moment'
+import type { RunHistory } from '../../lab/runs/run'
+import { defaultSpec } from '../../lab/spec/spec'
 import { Engine } from './engine'
 
 async function start(past?: RunHistory, plan?: RecordingPlan): Promise<Engine> {

@@ -1,6 +1,6 @@
 import type { FollowedStory } from '../../explain/stories/followed-story'
-import type { Moment, RecordingPlan } from '../../lab/moment'
-import { isSpeed } from '../../lab/run'
+import type { Moment, RecordingPlan } from '../../lab/runs/moment'
+import { isSpeed } from '../../lab/runs/run'
 import type { Micros } from '../../sim/time'
 import { captureMoment } from './capture-moment'
 import type { Driver } from './driver'

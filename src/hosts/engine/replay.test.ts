@@ -2,9 +2,9 @@ import { afterEach, describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../api/object'
 import type { ConnectionFrame } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
-import type { LabCommand } from '../../lab/commands'
-import type { RunHistory } from '../../lab/run'
-import { defaultSpec } from '../../lab/spec'
+import type { LabCommand } from '../../lab/commands/commands'
+import type { RunHistory } from '../../lab/runs/run'
+import { defaultSpec } from '../../lab/spec/spec'
 import { Engine } from './engine'
 
 const open: Engine[] = []

@@ -1,4 +1,4 @@
-import type { RunHistory } from '../../lab/run'
+import type { RunHistory } from '../../lab/runs/run'
 import type { Engine } from './engine'
 import type { Speed } from './pacer'
 

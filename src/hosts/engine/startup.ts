@@ -1,6 +1,6 @@
 import { checksModule } from '../../cluster/lesson-checks/checks-module'
-import type { RestoreReport } from '../../lab/outcome'
-import { hasBooted, type RunHistory, stepBegunBy } from '../../lab/run'
+import type { RestoreReport } from '../../lab/runs/outcome'
+import { hasBooted, type RunHistory, stepBegunBy } from '../../lab/runs/run'
 import type { Driver } from './driver'
 import type { Speed } from './pacer'
 import { playerOf, replayExactly } from './player'

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ConnectionFrame } from '../../client/connection'
 import { shellPath } from '../../lab/lab'
-import type { RunHistory } from '../../lab/run'
-import { parseRun, serializeRun } from '../../lab/run-file'
-import { defaultSpec } from '../../lab/spec'
+import type { RunHistory } from '../../lab/runs/run'
+import { parseRun, serializeRun } from '../../lab/runs/run-file'
+import { defaultSpec } from '../../lab/spec/spec'
 import { Engine } from './engine'
 
 const open: Engine[] = []

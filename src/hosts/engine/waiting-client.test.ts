@@ -1,6 +1,6 @@
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import type { Moment } from '../../lab/moment'
-import { defaultSpec } from '../../lab/spec'
+import type { Moment } from '../../lab/runs/moment'
+import { defaultSpec } from '../../lab/spec/spec'
 import type { LabState } from '../../lab/state'
 import { Engine } from './engine'
 import { WaitingClient } from './waiting-client'

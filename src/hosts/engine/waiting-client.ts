@@ -1,7 +1,7 @@
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { AbortSignalLike, Transport } from '../../client/transport'
 import { type CallKind, type LabChannel, labMethods } from '../../lab/lab'
-import { inspectionKey, type Moment } from '../../lab/moment'
+import { inspectionKey, type Moment } from '../../lab/runs/moment'
 import type { EngineClient } from './client'
 import { delayTransport, watchAfter } from './delayed-transport'
 import type { Downloader } from './download/downloader'

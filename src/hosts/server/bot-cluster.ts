@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { BotCluster } from '../../lessons/bot/test-lesson'
 import { Engine } from '../engine/engine'
 import { printable } from './lesson-files'

@@ -2,8 +2,8 @@
 // `src/tools/moments-plugin.ts` puts them into the build.
 import { Worker } from 'node:worker_threads'
 import type { LabChannel } from '../../lab/lab'
-import type { Moment } from '../../lab/moment'
-import { type ClusterSpec, defaultSpec } from '../../lab/spec'
+import type { Moment } from '../../lab/runs/moment'
+import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
 import { stories } from '../../lessons/catalog'
 import { parseLesson } from '../../lessons/format/parse-lesson'
 import { playStart, specForStart } from '../../lessons/play/start'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { presets } from '../../lab/presets'
+import { presets } from '../../lab/spec/presets'
 import { serveHeadless } from './headless'
 
 it('lists the presets, one per line, if the requested preset is unknown', async () => {

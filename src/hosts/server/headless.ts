@@ -1,10 +1,10 @@
 import { createServer } from 'node:http'
 import type { Server } from 'node:net'
-import { parseNodeGroups } from '../../lab/node-groups'
-import { speedMax } from '../../lab/parse-command'
-import { parseSpec } from '../../lab/parse-spec'
-import { managedBy, type Preset, presets } from '../../lab/presets'
-import { regions } from '../../lab/regions'
+import { speedMax } from '../../lab/commands/parse-command'
+import { parseNodeGroups } from '../../lab/spec/node-groups'
+import { parseSpec } from '../../lab/spec/parse-spec'
+import { managedBy, type Preset, presets } from '../../lab/spec/presets'
+import { regions } from '../../lab/spec/regions'
 import {
   type ClusterSpec,
   defaultSpec,
@@ -15,7 +15,7 @@ import {
   providerNames,
   withoutAddOns,
   workersMax,
-} from '../../lab/spec'
+} from '../../lab/spec/spec'
 import { Engine } from '../engine/engine'
 import {
   type FlagValues,

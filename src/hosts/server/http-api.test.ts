@@ -2,7 +2,7 @@ import { type IncomingMessage, type RequestOptions, request, type Server } from 
 import type { AddressInfo } from 'node:net'
 import { finished } from 'node:stream/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import { Engine } from '../engine/engine'
 import { createHttpApi } from './http-api'
 import { bodyBytesMax } from './http-request'

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
-import type { KubectlBridgeGreeting } from '../../lab/kubectl-bridge'
+import type { KubectlBridgeGreeting } from '../../lab/host/kubectl-bridge'
 import { EngineLink, labOver, transportOver } from '../engine/link'
 import type { FromEngine } from '../engine/protocol'
 import type { ServedCluster } from './http-api'

@@ -1,9 +1,9 @@
 import type { ServerResponse } from 'node:http'
-import type { InspectRequest } from '../../lab/inspection'
+import { parseCommands } from '../../lab/commands/parse-command'
+import type { StoryRequest } from '../../lab/explanations/story'
+import type { InspectRequest } from '../../lab/inspections/inspection'
 import type { LabChannel } from '../../lab/lab'
-import { parseCommands } from '../../lab/parse-command'
-import { serializeRun } from '../../lab/run-file'
-import type { StoryRequest } from '../../lab/story'
+import { serializeRun } from '../../lab/runs/run-file'
 import { sendJson, sendStatus, sendText } from './respond'
 import { thisBuild } from './this-build'
 

@@ -1,4 +1,4 @@
-import { parseDuration } from '../../lab/duration'
+import { parseDuration } from '../../lab/commands/duration'
 import type { BotEvent } from '../../lessons/bot/plays'
 import { testLesson } from '../../lessons/bot/test-lesson'
 import { plainText } from '../../lessons/format/plain-text'

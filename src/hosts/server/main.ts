@@ -2,7 +2,7 @@
 // The entry point of the `kubarium` command. In a clone, `npm start` and `npm run serve` run it.
 import fs from 'node:fs'
 import path from 'node:path'
-import { formatBuild } from '../../lab/build'
+import { formatBuild } from '../../lab/runs/build'
 import { CommandError, UsageError } from './command-line'
 import { serveHelp } from './serve-help'
 import { thisBuild } from './this-build'

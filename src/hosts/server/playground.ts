@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { createServer, type IncomingMessage, type Server } from 'node:http'
 import type { Socket } from 'node:net'
-import { kubectlBridgeMetaName, kubectlBridgePath } from '../../lab/kubectl-bridge'
+import { kubectlBridgeMetaName, kubectlBridgePath } from '../../lab/host/kubectl-bridge'
 import type { DownloadMirror } from '../engine/download/route'
 import { serveClassroom } from './classroom'
 import { parseFlags, parsePortFlag } from './command-line'

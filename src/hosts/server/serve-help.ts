@@ -1,5 +1,11 @@
-import { presets } from '../../lab/presets'
-import { expanderNames, managedNames, mastersMax, providerNames, workersMax } from '../../lab/spec'
+import { presets } from '../../lab/spec/presets'
+import {
+  expanderNames,
+  managedNames,
+  mastersMax,
+  providerNames,
+  workersMax,
+} from '../../lab/spec/spec'
 
 const flags: readonly (readonly [flag: string, about: string])[] = [
   ['--port N', 'port on 127.0.0.1; default 8001; 0 picks a free port'],

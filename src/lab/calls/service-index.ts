@@ -3,7 +3,7 @@ import type { Service } from '../../api/generated/core-v1'
 import { editDistance } from '../../std/closest-word'
 import { groupBy } from '../../std/group-by'
 import { memoize } from '../../std/memoize'
-import { isSystemNamespace } from '../system-namespaces'
+import { isSystemNamespace } from '../spec/system-namespaces'
 import type { Services } from './call'
 
 /** The Service that a host stands for, whether or not it exists. */

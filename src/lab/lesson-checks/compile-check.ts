@@ -9,7 +9,7 @@ import { type Expr, type ExprOf, Issue, qualifiedName } from '../../api/cel/synt
 import { parse } from '../../api/cel/syntax/parser'
 import { type CelType, DYN, formatType } from '../../api/cel/types'
 import { ErrorValue, fail, typeNameOf } from '../../api/cel/values'
-import type { CheckStatus } from '../lesson-step'
+import type { CheckStatus } from '../lessons/lesson-step'
 import { type CheckSources, convenienceFunctions, sourceFunctions } from './functions'
 import { type CheckResult, History, historyFunctions } from './history'
 import { queries } from './queries'

@@ -1,6 +1,6 @@
 // Decides when an exam is judged, and collects the results of its tasks.
 import { type Micros, minutes, seconds } from '../../sim/time'
-import type { CheckStatus, GoalResult, StepStatus } from '../lesson-step'
+import type { CheckStatus, GoalResult, StepStatus } from '../lessons/lesson-step'
 import { holdDuration } from './step-progress'
 
 /** The shortest wait after the end, in which probes and traffic show the last command's effect. */

@@ -1,6 +1,6 @@
 // Decides when a step is done and when a mistake is shown, from its checks' results over time.
 import { type Micros, seconds } from '../../sim/time'
-import type { CheckStatus, StepStatus } from '../lesson-step'
+import type { CheckStatus, StepStatus } from '../lessons/lesson-step'
 
 /** How long all goals must hold before a step is done, and a mistake's check before it is shown. */
 export const holdDuration: Micros = seconds(5)

@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Lesson } from '../format/lesson'
 import { specForStart } from '../play/start'
 

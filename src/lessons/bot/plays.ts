@@ -1,6 +1,6 @@
 // The plays that test a lesson with one seed. Each needs a new cluster.
 import type { LabChannel } from '../../lab/lab'
-import type { StepStatus } from '../../lab/lesson-step'
+import type { StepStatus } from '../../lab/lessons/lesson-step'
 import { type Micros, seconds } from '../../sim/time'
 import type { CheckedItem, Lesson, Mistake, Problem, Step } from '../format/lesson'
 import { mistakeMoves, solutionMoves } from '../format/moves'

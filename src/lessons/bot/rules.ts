@@ -1,5 +1,5 @@
 // The bot's five rules, as functions from what a play observed to the problems that it shows.
-import type { CheckStatus, StepStatus } from '../../lab/lesson-step'
+import type { CheckStatus, StepStatus } from '../../lab/lessons/lesson-step'
 import { seconds } from '../../sim/time'
 import type { CheckedItem, Mistake, Problem, Step } from '../format/lesson'
 import { plainText } from '../format/plain-text'

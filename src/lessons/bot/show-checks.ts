@@ -1,6 +1,6 @@
 // Turns the names of a step's `Show` into checks, which the engine evaluates with the step's own.
-import type { StageTarget } from '../../lab/stage-direction'
-import { SYSTEM_NAMESPACES } from '../../lab/system-namespaces'
+import type { StageTarget } from '../../lab/lessons/stage-direction'
+import { SYSTEM_NAMESPACES } from '../../lab/spec/system-namespaces'
 
 const literal = JSON.stringify
 

@@ -1,7 +1,7 @@
 // The bot: plays a lesson right and wrong, and reports where it breaks the rules of `rules.ts`.
 
 import type { LabChannel } from '../../lab/lab'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Micros } from '../../sim/time'
 import { planExamPlays } from '../exam/plays'
 import type { Problem } from '../format/lesson'

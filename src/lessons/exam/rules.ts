@@ -1,5 +1,5 @@
 // The bot's rules for exams, as functions from a task's result to the problems that it shows.
-import type { TaskResult } from '../../lab/lesson-step'
+import type { TaskResult } from '../../lab/lessons/lesson-step'
 import { describeCommands, describeError, quote, sentences } from '../bot/rules'
 import type { Problem, Step } from '../format/lesson'
 import type { PlayedCommand } from '../play/commands'

@@ -1,6 +1,7 @@
 // Turns the results of an exam's goals into points.
-import type { TaskResult } from '../../lab/lesson-step'
-import { pluralize } from '../../lab/words'
+
+import { pluralize } from '../../lab/explanations/words'
+import type { TaskResult } from '../../lab/lessons/lesson-step'
 import type { Step } from '../format/lesson'
 
 export interface Score {

@@ -1,8 +1,8 @@
 // The parts of a result's verification that only an exam needs.
-import type { LabCommand } from '../../lab/commands'
-import type { StepStatus, TaskResult } from '../../lab/lesson-step'
-import { type Input, isSpeed, type Run, stepBegunBy } from '../../lab/run'
-import { durationText } from '../../lab/words'
+import type { LabCommand } from '../../lab/commands/commands'
+import { durationText } from '../../lab/explanations/words'
+import type { StepStatus, TaskResult } from '../../lab/lessons/lesson-step'
+import { type Input, isSpeed, type RecordedRun, stepBegunBy } from '../../lab/runs/run'
 import { type Micros, minutes } from '../../sim/time'
 import { finishExam } from '../play/exam'
 import type { SittingReport } from '../results/result-file'
@@ -38,7 +38,7 @@ const examCommands: ReadonlySet<LabCommand['type']> = new Set([
  * a lab command that an exam doesn't offer.
  */
 export async function verifyExam(
-  run: Run,
+  run: RecordedRun,
   status: StepStatus,
   verifier: Verifier,
 ): Promise<VerifiedExam> {
@@ -53,7 +53,7 @@ export async function verifyExam(
 const isFinish = (input: Input): boolean =>
   'command' in input && input.command.type === 'finishExam'
 
-function verifyCommands({ inputs }: Run): void {
+function verifyCommands({ inputs }: RecordedRun): void {
   for (const input of inputs.slice(inputs.findIndex(stepBegunBy) + 1, inputs.findIndex(isFinish))) {
     if (!('command' in input) || examCommands.has(input.command.type)) continue
     const { type } = input.command
@@ -63,7 +63,7 @@ function verifyCommands({ inputs }: Run): void {
 
 /** If the run has actions between its end and its judging, it is replayed without them. */
 async function resultsAtEnd(
-  { spec, inputs }: Run,
+  { spec, inputs }: RecordedRun,
   { tasks, doneAt = 0 }: StepStatus,
   verifier: Verifier,
 ): Promise<readonly TaskResult[]> {

@@ -1,9 +1,9 @@
 // Parses list items that end in a check: choices, goals and the messages of mistakes.
 import type { List, ListItem, Nodes, PhrasingContent, RootContent } from 'mdast'
+import { checkLengthMax } from '../../lab/commands/parse-command'
 import { validateCheck } from '../../lab/lesson-checks/compile-check'
 import { historyFunctions } from '../../lab/lesson-checks/history'
 import { queries } from '../../lab/lesson-checks/queries'
-import { checkLengthMax } from '../../lab/parse-command'
 import type { CheckedItem, Inline } from './lesson'
 import { descendants, isComment, lineOf, type ParseContext, toInlines } from './markdown'
 import { plainText } from './plain-text'

@@ -1,5 +1,5 @@
 // Parses the sections that only an exam has: `Time` below the title, and `Points` and `Topic` in a task.
-import { parseDuration } from '../../lab/duration'
+import { parseDuration } from '../../lab/commands/duration'
 import { minutes } from '../../sim/time'
 import type { Exam, Step } from './lesson'
 import { examHoursMax, pointsMax } from './limits'

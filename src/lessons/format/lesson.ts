@@ -1,5 +1,5 @@
 // A parsed lesson. `docs/teach/writing-lessons.md` describes the file. Lines are numbered from 1.
-import type { StageDirection, StageTarget } from '../../lab/stage-direction'
+import type { StageDirection, StageTarget } from '../../lab/lessons/stage-direction'
 import type { Micros } from '../../sim/time'
 
 export type Inline =

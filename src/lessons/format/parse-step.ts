@@ -1,4 +1,4 @@
-import { stepChecksMax } from '../../lab/parse-command'
+import { stepChecksMax } from '../../lab/commands/parse-command'
 import { closestWord } from '../../std/closest-word'
 import { parseCheckedItem, reportStrayChecks, separateGoals } from './checked-items'
 import { parsePoints, parseTopic } from './exam-sections'

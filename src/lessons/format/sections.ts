@@ -1,6 +1,6 @@
 // Parses the `###` sections that are more than text.
 import type { RootContent } from 'mdast'
-import { presets } from '../../lab/presets'
+import { presets } from '../../lab/spec/presets'
 import { closestWord } from '../../std/closest-word'
 import { attachedBlocks, hasCheck, parseCheckedItem, reportStrayChecks } from './checked-items'
 import type { CheckedItem, Mistake, Move, Prediction, Start, Text } from './lesson'

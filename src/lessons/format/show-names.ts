@@ -2,8 +2,8 @@
 import { fail } from '../../api/cel/values'
 import { formatRequirements } from '../../api/machinery/selectors'
 import { parseGetArguments } from '../../lab/lesson-checks/get-arguments'
-import type { CloseUp, ComponentId, StageTarget } from '../../lab/stage-direction'
-import { resolveResource } from '../../lab/stage-targets'
+import type { CloseUp, ComponentId, StageTarget } from '../../lab/lessons/stage-direction'
+import { resolveResource } from '../../lab/lessons/stage-targets'
 
 const component = (id: ComponentId): StageTarget => ({ type: 'component', component: id })
 

@@ -1,7 +1,7 @@
 // Parses `### Show`, and the list with the same keys at the beginning of `Why`.
 import type { Nodes, RootContent } from 'mdast'
 import { ErrorValue, fail } from '../../api/cel/values'
-import { resolveResource } from '../../lab/stage-targets'
+import { resolveResource } from '../../lab/lessons/stage-targets'
 import { closestWord } from '../../std/closest-word'
 import type { Problem, Show, ShownName, Step } from './lesson'
 import { isComment, lineOf, type ParseContext } from './markdown'

@@ -1,5 +1,5 @@
 // Turns moves into lab commands, and describes what the commands did.
-import type { LabCommand, TypedLineResult } from '../../lab/commands'
+import type { LabCommand, TypedLineResult } from '../../lab/commands/commands'
 import type { Move } from '../format/lesson'
 import { splitCommands } from '../format/script'
 

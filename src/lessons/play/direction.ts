@@ -1,4 +1,4 @@
-import type { StageDirection } from '../../lab/stage-direction'
+import type { StageDirection } from '../../lab/lessons/stage-direction'
 import type { Step } from '../format/lesson'
 
 interface StepMoment {

@@ -1,6 +1,6 @@
 // Begins and finishes an exam. For the engine, all its tasks together are step 0.
 import type { LabChannel } from '../../lab/lab'
-import type { StepChecks, TaskResult } from '../../lab/lesson-step'
+import type { StepChecks, TaskResult } from '../../lab/lessons/lesson-step'
 import type { Lesson } from '../format/lesson'
 import { stepFiles } from '../format/moves'
 import { formatDuration, PlayError, send } from './send'

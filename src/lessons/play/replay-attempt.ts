@@ -1,6 +1,6 @@
-import { validateInput } from '../../lab/input-checks'
 import type { LabChannel } from '../../lab/lab'
-import { type Run, stepBegunBy } from '../../lab/run'
+import { validateInput } from '../../lab/runs/input-checks'
+import { type RecordedRun, stepBegunBy } from '../../lab/runs/run'
 import { jsonEqual } from '../../std/json-equal'
 import type { Lesson } from '../format/lesson'
 import { stepsBegunIn, validateStepOrder, withChecksOf } from '../results/run-steps'
@@ -14,7 +14,7 @@ import { checksAt } from './exam'
 export async function replayAttempt(
   lab: LabChannel,
   lesson: Lesson,
-  run: Run,
+  run: RecordedRun,
 ): Promise<{ readonly divergence: string | undefined }> {
   const disorder = validateStepOrder(lesson, stepsBegunIn(run))
   if (disorder) return { divergence: disorder }

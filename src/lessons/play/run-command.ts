@@ -1,4 +1,4 @@
-import type { LabCommand } from '../../lab/commands'
+import type { LabCommand } from '../../lab/commands/commands'
 import type { LabChannel } from '../../lab/lab'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { PlayedCommand } from './commands'

@@ -1,4 +1,4 @@
-import type { CommandResult, LabCommand } from '../../lab/commands'
+import type { CommandResult, LabCommand } from '../../lab/commands/commands'
 import type { LabChannel } from '../../lab/lab'
 import type { Micros } from '../../sim/time'
 

@@ -1,7 +1,7 @@
 // Plays a lesson's `Start`.
 import type { LabChannel } from '../../lab/lab'
-import { lessonSpecOf, presets } from '../../lab/presets'
-import type { ClusterSpec } from '../../lab/spec'
+import { lessonSpecOf, presets } from '../../lab/spec/presets'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { minutes } from '../../sim/time'
 import type { Lesson, Problem, Start } from '../format/lesson'
 import {

@@ -1,7 +1,7 @@
 // Begins a step, and plays moves in it. The cluster must be paused, so that only these functions
 // advance its clock and a seed always gives the same run.
 import type { LabChannel } from '../../lab/lab'
-import type { StepChecks, StepStatus } from '../../lab/lesson-step'
+import type { StepChecks, StepStatus } from '../../lab/lessons/lesson-step'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Move, Step } from '../format/lesson'
 import { type OnCommand, type PlayedCommand, planMoves } from './commands'

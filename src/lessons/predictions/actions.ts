@@ -1,7 +1,7 @@
 // Compares what the learner did with what a lesson's solutions do. Actions are read from the
 // captions, so a button equals its command, and a command that only reads is no action.
-import type { Caption } from '../../lab/caption'
-import type { StepStatus } from '../../lab/lesson-step'
+import type { Caption } from '../../lab/explanations/caption'
+import type { StepStatus } from '../../lab/lessons/lesson-step'
 
 /** A `UserAction` on one object. */
 export interface LearnerAction {

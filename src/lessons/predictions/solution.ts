@@ -1,9 +1,9 @@
 // Finds the choices that a step's solution makes true. A prediction is judged only if the learner's
 // run has the same outcome, because the question and its Why describe no other experiment.
-import type { Caption } from '../../lab/caption'
-import type { StepStatus } from '../../lab/lesson-step'
-import { type Run, stepBegunBy } from '../../lab/run'
-import { defaultSpec } from '../../lab/spec'
+import type { Caption } from '../../lab/explanations/caption'
+import type { StepStatus } from '../../lab/lessons/lesson-step'
+import { type RecordedRun, stepBegunBy } from '../../lab/runs/run'
+import { defaultSpec } from '../../lab/spec/spec'
 import type { Lesson, Step } from '../format/lesson'
 import { solutionMoves } from '../format/moves'
 import { revisionOf } from '../format/revision'
@@ -52,7 +52,7 @@ const solutionCache = new WeakMap<Step, Promise<Solution | undefined>>()
 export async function findSolution(
   host: Host,
   index: number,
-  readRun: () => Promise<Run>,
+  readRun: () => Promise<RecordedRun>,
 ): Promise<Solution | undefined> {
   const { lesson } = host
   const step = lesson.steps[index]!
@@ -71,7 +71,7 @@ export async function findSolution(
   }
 }
 
-function play(host: Host, index: number, run?: Run): Promise<Solution | undefined> {
+function play(host: Host, index: number, run?: RecordedRun): Promise<Solution | undefined> {
   const { lesson } = host
   const step = lesson.steps[index]!
   const begin = run?.inputs.findIndex((input) => stepBegunBy(input)?.step === index) ?? 0

@@ -1,4 +1,4 @@
-import type { Run } from '../../lab/run'
+import type { RecordedRun } from '../../lab/runs/run'
 import { plainText } from '../format/plain-text'
 import { replayAttempt } from '../play/replay-attempt'
 import { originOf, playStart, specForStart } from '../play/start'
@@ -10,7 +10,7 @@ import { type Verifier, withEngine } from './verifier'
  * Returns a note for each of those steps that stays open.
  */
 export async function recheck(
-  run: Run,
+  run: RecordedRun,
   steps: readonly number[],
   verifier: Verifier,
 ): Promise<readonly string[]> {

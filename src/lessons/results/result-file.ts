@@ -1,7 +1,8 @@
 // The file that a student hands in. `docs/develop/stored-formats.md` describes it.
-import type { Build } from '../../lab/build'
-import { count } from '../../lab/checks'
-import { buildName, parseRunValue, type RunFile, serializeRun } from '../../lab/run-file'
+
+import { count } from '../../lab/commands/checks'
+import type { Build } from '../../lab/runs/build'
+import { buildName, parseRunValue, type RunFile, serializeRun } from '../../lab/runs/run-file'
 import { type Fields, isPlainObject } from '../../std/plain-object'
 import { variantOf } from '../format/variant-number'
 

@@ -1,7 +1,7 @@
 // The table of checked results, which the page, the CSV file and `kubarium lesson check` share.
 
-import { formatBuild } from '../../lab/build'
-import { formatList, pluralize } from '../../lab/words'
+import { formatList, pluralize } from '../../lab/explanations/words'
+import { formatBuild } from '../../lab/runs/build'
 import { isFullScore, percentOf } from '../exam/score'
 import { examNotes, type VerifiedExam } from '../exam/verify-exam'
 import type { Lesson } from '../format/lesson'

@@ -1,6 +1,6 @@
 // Reads from a run's inputs which steps it begins, and whether it begins as its lesson does.
 
-import { type Input, isSpeed, type Run, stepBegunBy } from '../../lab/run'
+import { type Input, isSpeed, type RecordedRun, stepBegunBy } from '../../lab/runs/run'
 import { jsonEqual } from '../../std/json-equal'
 import type { Lesson } from '../format/lesson'
 import { checksAt } from '../play/exam'
@@ -8,7 +8,7 @@ import { originOf } from '../play/start'
 import { solutionSession } from '../play/step'
 
 /** The positions of the steps that a run begins, in the order of its inputs. */
-export function stepsBegunIn({ inputs }: Run): readonly number[] {
+export function stepsBegunIn({ inputs }: RecordedRun): readonly number[] {
   return inputs.flatMap((input) => stepBegunBy(input)?.step ?? [])
 }
 
@@ -33,7 +33,7 @@ export function validateStepOrder(lesson: Lesson, steps: readonly number[]): str
  * step. The times matter, because a step that begins early may be done before its `Start` has broken
  * anything.
  */
-export function beginsWith({ inputs }: Run, start: Run): boolean {
+export function beginsWith({ inputs }: RecordedRun, start: RecordedRun): boolean {
   const firstStep = inputs.findIndex(stepBegunBy)
   const actionsOf = (list: readonly Input[]) =>
     list.filter((input) => !isSpeed(input)).map((input) => ({ ...input, pending: undefined }))
@@ -42,7 +42,7 @@ export function beginsWith({ inputs }: Run, start: Run): boolean {
 }
 
 /** Replaces the checks in a run's inputs with those of `lesson`. The trace stays the same. */
-export function withChecksOf<T extends Run>(lesson: Lesson, run: T): T {
+export function withChecksOf<T extends RecordedRun>(lesson: Lesson, run: T): T {
   const inputs = run.inputs.map((input): Input => {
     const step = stepBegunBy(input)?.step
     if (step === undefined) return input
@@ -52,7 +52,7 @@ export function withChecksOf<T extends Run>(lesson: Lesson, run: T): T {
 }
 
 /** The steps whose solutions the page played, because the student opened a later step directly. */
-export function stepsPlayedIn({ inputs }: Run): ReadonlySet<number> {
+export function stepsPlayedIn({ inputs }: RecordedRun): ReadonlySet<number> {
   const played = new Set<number>()
   let step: number | undefined
   for (const input of inputs) {
@@ -68,7 +68,7 @@ export function stepsPlayedIn({ inputs }: Run): ReadonlySet<number> {
  * Identifies the work in a run up to `time`: its seed, and the microsecond of each action. A copy keeps
  * this string, whatever is added to it later.
  */
-export function fingerprintOf({ spec, inputs }: Run, time: number): string {
+export function fingerprintOf({ spec, inputs }: RecordedRun, time: number): string {
   const actions = inputs.filter((input) => input.at <= time && !isSpeed(input))
   return [spec.seed, ...actions.map(({ at }) => at)].join()
 }

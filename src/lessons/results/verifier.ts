@@ -1,8 +1,9 @@
 // What a host supplies to verify results, and the limits on each cluster that it starts.
+
+import { durationText } from '../../lab/explanations/words'
 import type { LabChannel } from '../../lab/lab'
-import type { RunHistory } from '../../lab/run'
-import type { ClusterSpec } from '../../lab/spec'
-import { durationText } from '../../lab/words'
+import type { RunHistory } from '../../lab/runs/run'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Lesson } from '../format/lesson'
 
 /** A cluster that the verifier starts and closes: a Web Worker in the page, an `Engine` in Node. */

@@ -1,10 +1,10 @@
 // Verifies one run: exactly if this engine recorded it, and otherwise by playing its inputs again.
 
-import type { Build } from '../../lab/build'
 import type { LabChannel } from '../../lab/lab'
-import type { StepStatus } from '../../lab/lesson-step'
-import type { Run } from '../../lab/run'
-import type { RunFile } from '../../lab/run-file'
+import type { StepStatus } from '../../lab/lessons/lesson-step'
+import type { Build } from '../../lab/runs/build'
+import type { RecordedRun } from '../../lab/runs/run'
+import type { RunFile } from '../../lab/runs/run-file'
 import type { LabState } from '../../lab/state'
 import { jsonEqual } from '../../std/json-equal'
 import { type VerifiedExam, verifyExam } from '../exam/verify-exam'
@@ -17,7 +17,7 @@ import { NotVerified, type Verifier, withEngine } from './verifier'
 
 export interface VerifiedRun {
   /** The run as this engine replays it, with the teacher's checks. */
-  readonly run: Run
+  readonly run: RecordedRun
   /** Undefined if this engine recorded the run. */
   readonly recordedBy: Build | undefined
   readonly steps: readonly VerifiedStep[]
@@ -38,7 +38,7 @@ export interface VerifiedStep extends StepStatus {
 
 /** A cluster at the end of a `Start`, or of a replay. */
 interface Played {
-  readonly run: Run
+  readonly run: RecordedRun
   readonly state: LabState
 }
 
@@ -84,7 +84,7 @@ export async function verifyRun(file: RunFile, verifier: Verifier): Promise<Veri
   }
 }
 
-async function differsFromSolution(status: StepStatus, run: Run, verifier: Verifier) {
+async function differsFromSolution(status: StepStatus, run: RecordedRun, verifier: Verifier) {
   const recorded = recordedAnswer(verifier.lesson, status.step)
   if (!status.choices?.length || answerIn(status) === recorded) return false
   const solution = await findSolution(verifier, status.step, async () => run)
@@ -95,7 +95,7 @@ export const isEarned = ({ doneAt, isPlayed }: VerifiedStep): boolean =>
   doneAt !== undefined && !isPlayed
 
 /** Plays the lesson's `Start` with the run's seed, and then only the student's inputs. */
-function replayInputs(file: Run, start: Start, verifier: Verifier): Promise<Replay> {
+function replayInputs(file: RecordedRun, start: Start, verifier: Verifier): Promise<Replay> {
   const engine = verifier.startEngine(specForStart(start, file.spec.seed))
   return withEngine(engine, verifier, async (lab) => {
     const { state: atStart } = await play(lab, start)
@@ -105,7 +105,7 @@ function replayInputs(file: Run, start: Start, verifier: Verifier): Promise<Repl
   })
 }
 
-async function replayExactly(file: Run, start: Start, verifier: Verifier): Promise<Replay> {
+async function replayExactly(file: RecordedRun, start: Start, verifier: Verifier): Promise<Replay> {
   const atStart = await verifyStart(file, start, verifier)
   const run = withChecksOf(verifier.lesson, file)
   const { spec, inputs, time } = run
@@ -127,7 +127,7 @@ const playedStartCache = new WeakMap<Start, Played>()
  * Plays the lesson's own `Start` with the run's seed, and compares the two beginnings. Returns the
  * state at the end of the `Start`.
  */
-async function verifyStart(run: Run, start: Start, verifier: Verifier): Promise<LabState> {
+async function verifyStart(run: RecordedRun, start: Start, verifier: Verifier): Promise<LabState> {
   if (!jsonEqual(run.spec, specForStart(start, run.spec.seed))) {
     throw new NotVerified("The run's cluster isn't the lesson's.")
   }

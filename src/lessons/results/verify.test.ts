@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { startEngine } from '../../hosts/server/lesson-check'
-import type { Input } from '../../lab/run'
-import type { RunFile } from '../../lab/run-file'
+import type { Input } from '../../lab/runs/run'
+import type { RunFile } from '../../lab/runs/run-file'
 import {
   attempt,
   sampleLesson as lesson,

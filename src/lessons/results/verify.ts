@@ -1,6 +1,7 @@
 // Verifies a result by replaying its runs with the teacher's copy of the lesson.
-import type { Build } from '../../lab/build'
-import { durationText } from '../../lab/words'
+
+import { durationText } from '../../lab/explanations/words'
+import type { Build } from '../../lab/runs/build'
 import { minutes } from '../../sim/time'
 import type { Lesson } from '../format/lesson'
 import { parseLesson } from '../format/parse-lesson'

@@ -1,5 +1,5 @@
 // The kernel settings without which a node can't route its pods' packets.
-import type { KernelHop } from '../../lab/hops'
+import type { KernelHop } from '../../lab/traffic/hops'
 import type { ProcessEnv } from '../../sim/process'
 import { linuxKernel } from '../../userland/linux/kernel'
 import { bridgeSysctls, forwardingSysctls } from '../../userland/linux/sysctls'

@@ -6,7 +6,7 @@ import {
   type PolicyHop,
   type RouteHop,
   type ServerHop,
-} from '../../lab/hops'
+} from '../../lab/traffic/hops'
 import type { Micros } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
 import type { Target } from './target'

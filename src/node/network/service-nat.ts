@@ -1,5 +1,5 @@
 import { isInRange, withPort } from '../../api/machinery/address-range'
-import type { ServiceHop } from '../../lab/hops'
+import type { ServiceHop } from '../../lab/traffic/hops'
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { seconds } from '../../sim/time'

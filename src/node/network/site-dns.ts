@@ -1,4 +1,4 @@
-import { fileServer } from '../../lab/storage-driver'
+import { fileServer } from '../../lab/spec/storage-driver'
 import {
   type DnsMessage,
   type DnsRecord,

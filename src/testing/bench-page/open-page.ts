@@ -3,8 +3,8 @@
 import type { Browser, Page } from '@playwright/test'
 import type { Pod } from '../../api/generated/core-v1'
 import type { ApiRequest, ApiResponse } from '../../client/request'
-import type { CommandResult, LabCommand } from '../../lab/commands'
-import type { ClusterSpec } from '../../lab/spec'
+import type { CommandResult, LabCommand } from '../../lab/commands/commands'
+import type { ClusterSpec } from '../../lab/spec/spec'
 
 const FIRST_POD_SECONDS_MAX = 120
 

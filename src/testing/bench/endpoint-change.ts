@@ -1,6 +1,6 @@
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { ApiRequest } from '../../client/request'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 import type { Measurement } from './measurement'

@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../lab/commands'
-import { defaultSpec } from '../../lab/spec'
+import type { LabCommand } from '../../lab/commands/commands'
+import { defaultSpec } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 import { fleet } from './fleet'

@@ -3,7 +3,7 @@
 // then replays the extended runs. All trace hashes must match.
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import type { Run } from '../../lab/run'
+import type { RecordedRun } from '../../lab/runs/run'
 import { record, replay } from '../journals/journal'
 import { type BrowserKind, browsers, findExecutable, howToInstall } from './browsers'
 import { openRelay } from './relay'
@@ -46,9 +46,9 @@ function parseOptions(args: string[]): Options | undefined {
  * Caches the runs recorded in Node by seed, so that every browser replays the same runs. Holds one
  * entry per requested journal.
  */
-const runCache = new Map<number, Promise<Run>>()
+const runCache = new Map<number, Promise<RecordedRun>>()
 
-function recordedRun(seed: number): Promise<Run> {
+function recordedRun(seed: number): Promise<RecordedRun> {
   const run = runCache.get(seed) ?? record(seed)
   runCache.set(seed, run)
   return run
@@ -58,7 +58,7 @@ function recordedRun(seed: number): Promise<Run> {
  * Describes how the browser's run diverged from Node's. Returns undefined if the trace hashes match
  * in both directions.
  */
-async function findMismatch(run: Run, result: ReplayResult): Promise<string | undefined> {
+async function findMismatch(run: RecordedRun, result: ReplayResult): Promise<string | undefined> {
   if ('error' in result) return result.error
   if (result.traceHash !== run.traceHash) return 'the run recorded in Node diverged in the browser'
   const nodeTraceHash = await replay(result.run)

@@ -2,8 +2,8 @@
 // them on the page's built engine, and posts the results.
 import { type EngineClient, startEngine } from '../../hosts/engine/client'
 import { randomStream } from '../../sim/random'
-import { openClusterStore } from '../../ui/session/cluster-store'
-import { openLabStore } from '../../ui/session/lab-store'
+import { openLabStore } from '../../ui/session/engine/lab-store'
+import { openClusterStore } from '../../ui/session/objects/cluster-store'
 import { sendRandomInputs } from '../journals/send-inputs'
 import type { ReplayResult, ReplayTask } from './task'
 

@@ -1,9 +1,9 @@
-import type { Run } from '../../lab/run'
+import type { RecordedRun } from '../../lab/runs/run'
 
 /** A task for a browser: replay a run, then extend it with random actions. */
 export interface ReplayTask {
   readonly seed: number
-  readonly run: Run
+  readonly run: RecordedRun
   /** Whether the page's stores watch the cluster during the run. */
   readonly isWatched: boolean
   /** The number of random actions to perform after the replay. */
@@ -12,4 +12,4 @@ export interface ReplayTask {
 
 export type ReplayResult =
   /** `traceHash` is the hash after the replay, and `run` is the run with the added actions. */
-  { readonly traceHash: string; readonly run: Run } | { readonly error: string }
+  { readonly traceHash: string; readonly run: RecordedRun } | { readonly error: string }

@@ -1,4 +1,4 @@
-import type { Caption } from '../../lab/caption'
+import type { Caption } from '../../lab/explanations/caption'
 import type { CauseRecord, StepId } from '../../sim/causes'
 
 /** Returns a step and all of its recorded causes, direct or not. */

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import { createNarration } from '../../cluster/create-narration'
-import { isNews, textAt } from '../../lab/caption'
+import { isNews, textAt } from '../../lab/explanations/caption'
 import { minutes, seconds } from '../../sim/time'
 import { normalizeCaptions } from '../captions/normalize-captions'
 import { StoryRunner } from '../stories/story-runner'

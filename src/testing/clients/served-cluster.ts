@@ -7,7 +7,7 @@ import { loadHostCertificates } from '../../hosts/server/host-certificates'
 import { createHttpApi } from '../../hosts/server/http-api'
 import { writeKubeconfig } from '../../hosts/server/kubeconfig'
 import { withTls } from '../../hosts/server/tls-server'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 
 export interface ServedTestCluster {
   readonly port: number

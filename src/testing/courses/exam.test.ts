@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { startEngine } from '../../hosts/server/lesson-check'
-import type { Run } from '../../lab/run'
+import type { RecordedRun } from '../../lab/runs/run'
 import sample from '../../lessons/exam/testdata/sample.md?raw'
 import { beginExam, finishExam } from '../../lessons/play/exam'
 import { playStart, specForStart } from '../../lessons/play/start'
@@ -51,7 +51,7 @@ it('scores a result by replay, without the work after its end', async () => {
     steps: [],
     sitting: { isTimed: true, points: 8 },
   }
-  const check = (run: Run, engine = 'this engine') =>
+  const check = (run: RecordedRun, engine = 'this engine') =>
     checkText(lesson, serializeResult({ ...claims, runs: [{ ...run, engine }] }))
 
   expect(resultsCsv(lesson, [await check(finished)])).toContain(

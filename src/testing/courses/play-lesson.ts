@@ -1,5 +1,5 @@
 import { Engine } from '../../hosts/engine/engine'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { type BotOptions, testLesson } from '../../lessons/bot/test-lesson'
 import type { Problem } from '../../lessons/format/lesson'
 

@@ -1,7 +1,7 @@
 import { Cluster } from '../../cluster/cluster'
 import { extras } from '../../cluster/extras'
-import type { LabCommand } from '../../lab/commands'
-import { defaultSpec } from '../../lab/spec'
+import type { LabCommand } from '../../lab/commands/commands'
+import { defaultSpec } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 
 const workload = {

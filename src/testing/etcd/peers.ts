@@ -3,7 +3,7 @@ import { etcdHosts } from '../../cluster/addresses'
 import { installedCertificates } from '../../cluster/control-plane/pki'
 import type { ClientTls } from '../../control-plane/etcd/client'
 import type { EtcdOptions } from '../../control-plane/etcd/server'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 
 /**
  * Returns the options of one member of a cluster without TLS. Member IDs, and so Raft's node IDs,

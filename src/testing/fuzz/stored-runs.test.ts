@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import { parseRun, serializeRun } from '../../lab/run-file'
+import { parseRun, serializeRun } from '../../lab/runs/run-file'
 import { randomStream } from '../../sim/random'
 import { decodeRunHash, encodeRunHash } from '../../ui/runs/link'
 import { mutate, mutateJson } from './mutate'

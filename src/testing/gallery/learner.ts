@@ -4,7 +4,7 @@ import { type KubeObject, type ResourceRef, resourcePath, splitKey } from '../..
 import { EVENTS, NODES, PODS } from '../../api/resources'
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
-import type { TrafficResponse } from '../../lab/commands'
+import type { TrafficResponse } from '../../lab/commands/commands'
 import { shellPath } from '../../lab/lab'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import { usedDefinitions, withSecondApply } from '../../ui/commands/manifest/new-definitions'

@@ -52,7 +52,7 @@ async function loadCode() {
     ...(await import('../../ui/lessons/lesson-actions')),
     ...(await import('../../ui/lessons/track-lesson')),
     ...(await import('../../ui/lessons/verdict')),
-    ...(await import('../../ui/session/direction-state')),
+    ...(await import('../../ui/session/view/direction-state')),
     ...(await import('../../ui/session/view/presenter-mode')),
     ...(await import('../../ui/app/create-page')),
     ...(await import('../../ui/session/runs/switch-run')),

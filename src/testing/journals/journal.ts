@@ -1,10 +1,10 @@
 import type { EngineClient } from '../../hosts/engine/client'
 import { Engine } from '../../hosts/engine/engine'
-import type { Run, RunHistory } from '../../lab/run'
-import { type ClusterSpec, defaultSpec } from '../../lab/spec'
+import type { RecordedRun, RunHistory } from '../../lab/runs/run'
+import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
 import { randomStream } from '../../sim/random'
 import { openSession } from '../../ui/session/open-session'
-import { pageFixture } from '../../ui/session/session-fixture'
+import { pageFixture } from '../../ui/session/owners/session-fixture'
 import { sendRandomInputs } from './send-inputs'
 
 const INPUT_COUNT = 12
@@ -28,7 +28,7 @@ function clientOf(session: Engine): EngineClient {
  * Records a run of random inputs for a seed. For even seeds, a page session watches the cluster
  * too.
  */
-export async function record(seed: number): Promise<Run> {
+export async function record(seed: number): Promise<RecordedRun> {
   const masters = seed % 3 === 0 ? 3 : 1
   const session = await startSession({ ...defaultSpec, seed, masters, workers: 2 })
   const client = clientOf(session)
@@ -43,7 +43,7 @@ export async function record(seed: number): Promise<Run> {
 }
 
 /** Replays a run's inputs with no page attached, and returns the resulting trace hash. */
-export async function replay(run: Run): Promise<string> {
+export async function replay(run: RecordedRun): Promise<string> {
   const session = await startSession(run.spec, run)
   const { traceHash } = await session.run()
   session.close()

@@ -1,7 +1,7 @@
 import type { Transport } from '../../client/transport'
-import type { LabCommand } from '../../lab/commands'
+import type { LabCommand } from '../../lab/commands/commands'
 import type { LabChannel } from '../../lab/lab'
-import type { Run } from '../../lab/run'
+import type { RecordedRun } from '../../lab/runs/run'
 import type { Random } from '../../sim/random'
 import { randomFault, randomWrite } from '../fixtures/random-inputs'
 
@@ -37,7 +37,7 @@ export async function sendRandomInputs(
   { transport, lab }: InputTarget,
   random: Random,
   { inputCount, masters }: { readonly inputCount: number; readonly masters: number },
-): Promise<Run> {
+): Promise<RecordedRun> {
   for (let n = 0; n < inputCount; n++) {
     if (random.chance(600)) transport.send(randomWrite(random))
     else await lab.command([randomFault(random, masters)])

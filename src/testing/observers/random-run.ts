@@ -1,6 +1,6 @@
 import type { Cluster } from '../../cluster/cluster'
 import { newestMember } from '../../cluster/etcd-members'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import { randomStream } from '../../sim/random'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'

@@ -18,7 +18,7 @@ import { type Flags, parseFlags } from '../../cluster/control-plane/flags'
 import { knownFlags } from '../../cluster/control-plane/known-flags'
 import { assumedFlags, unsimulatedFlags } from '../../cluster/control-plane/unsimulated-flags'
 import { schedulerFieldSupport } from '../../control-plane/scheduler/configuration/fields'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import { kubeletFieldSupport } from '../../node/kubelet/configuration-fields'
 import { misfiledOptions } from './option-reads'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import { NODES, PODS } from '../../api/resources'
-import { etcdctlLine } from '../../lab/etcd-commands'
+import { etcdctlLine } from '../../lab/commands/etcd-commands'
 import { minutes, seconds } from '../../sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { type Scenario, scenario } from './scenario'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import { seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 

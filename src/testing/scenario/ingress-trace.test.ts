@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { GATEWAYS, INGRESSES, PODS } from '../../api/resources'
 import { ingressAddress } from '../../cluster/add-ons/ingress-nginx'
-import type { TrafficResponse } from '../../lab/commands'
-import { hopText } from '../../lab/hop-text'
+import type { TrafficResponse } from '../../lab/commands/commands'
+import { hopText } from '../../lab/traffic/hop-text'
 import { minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from './scenario'
 

@@ -1,4 +1,4 @@
-import type { LabCommand } from '../../lab/commands'
+import type { LabCommand } from '../../lab/commands/commands'
 import type { MachineState } from '../../lab/state'
 
 /** Performs lab commands on one machine of a scenario. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LabCommand } from '../../lab/commands'
+import type { LabCommand } from '../../lab/commands/commands'
 import type { LabState } from '../../lab/state'
 import {
   cutCommands,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ApiResponse } from '../../client/request'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Event, Node, Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { type RuntimeName, runtimeNames } from '../../lab/spec'
+import { type RuntimeName, runtimeNames } from '../../lab/spec/spec'
 import type { Containerd } from '../../node/runtime/containerd'
 import { runtimeKinds, runtimeProcess } from '../../node/runtime/runtime-kind'
 import { seconds } from '../../sim/time'

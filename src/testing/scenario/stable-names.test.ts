@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Pod, Service } from '../../api/generated/core-v1'
-import { type ClusterSpec, defaultSpec } from '../../lab/spec'
+import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
 import { millis, seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { Run } from '../../lab/run'
+import type { RecordedRun } from '../../lab/runs/run'
 import { beginStep } from '../../lessons/play/step'
 import type { ResultRun } from '../../lessons/results/result-file'
 import { checkWithSeed, recordAttempt } from './other-engine'
@@ -15,7 +15,7 @@ function lessonOf(preset: string, start: string, ...steps: (readonly string[])[]
   )
 }
 
-const drawnIn = ({ inputs }: Run) => inputs.flatMap(({ drawn }) => Object.keys(drawn ?? {}))
+const drawnIn = ({ inputs }: RecordedRun) => inputs.flatMap(({ drawn }) => Object.keys(drawn ?? {}))
 
 it('maps pods, addresses, ports, containers, nodes and leaders to their counterparts', async () => {
   const start = `kubectl create deployment web --image=nginx

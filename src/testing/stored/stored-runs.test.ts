@@ -5,9 +5,9 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { version } from '../../../package.json'
 import { Engine } from '../../hosts/engine/engine'
-import { type Input, type Run, type RunHistory, withoutHistory } from '../../lab/run'
-import { parseRun, serializeRun } from '../../lab/run-file'
-import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
+import { type Input, type RecordedRun, type RunHistory, withoutHistory } from '../../lab/runs/run'
+import { parseRun, serializeRun } from '../../lab/runs/run-file'
+import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec/spec'
 import { seconds } from '../../sim/time'
 import { historyFacts, outcomeFacts, runLesson } from './lesson'
 import { User } from './user'
@@ -21,7 +21,7 @@ async function start(spec: ClusterSpec, past?: RunHistory): Promise<Engine> {
   return session
 }
 
-function parse(text: string): Run {
+function parse(text: string): RecordedRun {
   const parsed = parseRun(text, 'this engine')
   if (!parsed.ok) expect.fail(parsed.error)
   return parsed.run
@@ -29,8 +29,9 @@ function parse(text: string): Run {
 
 const stored = (format: number) =>
   parse(fs.readFileSync(path.join(testdata, `run-${format}.json`), 'utf8'))
-const targetOf = ({ objects, state }: Run) => ({ objects, state, mentions: '' })
-const restore = (run: Run, spec = run.spec) => start(spec, { ...run, restore: targetOf(run) })
+const targetOf = ({ objects, state }: RecordedRun) => ({ objects, state, mentions: '' })
+const restore = (run: RecordedRun, spec = run.spec) =>
+  start(spec, { ...run, restore: targetOf(run) })
 
 async function problemsOf(session: Engine) {
   return (await session.restoreReport())?.problems

@@ -1,7 +1,7 @@
 import type { Connection } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
 import type { Engine } from '../../hosts/engine/engine'
-import type { LabCommand } from '../../lab/commands'
+import type { LabCommand } from '../../lab/commands/commands'
 import { shellPath } from '../../lab/lab'
 import { bytesOf } from '../../std/bytes'
 

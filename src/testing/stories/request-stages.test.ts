@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { StoryRow } from '../../lab/story'
+import type { StoryRow } from '../../lab/explanations/story'
 import { seconds } from '../../sim/time'
 import { StoryRunner } from './story-runner'
 

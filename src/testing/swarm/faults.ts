@@ -1,4 +1,4 @@
-import type { LabCommand } from '../../lab/commands'
+import type { LabCommand } from '../../lab/commands/commands'
 import type { Random } from '../../sim/random'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { observerName } from '../checkers/observer'

@@ -1,5 +1,5 @@
 // Mistakes and settings of an operator, typed over ssh.
-import type { TypedLineResult } from '../../lab/commands'
+import type { TypedLineResult } from '../../lab/commands/commands'
 import type { Future } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import type { InvariantReporter } from '../checkers/reporter'

@@ -1,6 +1,6 @@
 import { type Downloader, refuseDownload } from '../../hosts/engine/download/downloader'
-import type { TypedLineResult } from '../../lab/commands'
-import type { DownloadResult } from '../../lab/download'
+import type { TypedLineResult } from '../../lab/commands/commands'
+import type { DownloadResult } from '../../lab/host/download'
 import { millis, seconds } from '../../sim/time'
 import type { Scenario } from '../scenario/scenario'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { appFileName } from '../../lab/charts'
+import { appFileName } from '../../lab/inspections/charts'
 import { bytesOf, toByteArray } from '../../std/bytes'
 import { findCandidates, pathsToClassify } from './candidates'
 import { classifyFile } from './classify'

@@ -1,5 +1,5 @@
 // Turns the chosen candidate into a directory for the user's simulated computer.
-import { type AppTarget, appFileName, type DirectoryFile } from '../../lab/charts'
+import { type AppTarget, appFileName, type DirectoryFile } from '../../lab/inspections/charts'
 import { bytesOf, fromByteArray } from '../../std/bytes'
 import { decodeText } from '../../std/decode-text'
 import type { Candidate } from './candidates'

@@ -1,9 +1,9 @@
 // The cluster spec of a copy: its Nodes, and only the add-ons that its objects need.
 import type { Node, Service } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { fieldsOfNodes } from '../../lab/listed-nodes'
-import { type ClusterSpec, defaultSpec, type ListedNode } from '../../lab/spec'
-import { GATEWAY_NAMESPACE, INGRESS_NAMESPACE } from '../../lab/system-namespaces'
+import { fieldsOfNodes } from '../../lab/spec/listed-nodes'
+import { type ClusterSpec, defaultSpec, type ListedNode } from '../../lab/spec/spec'
+import { GATEWAY_NAMESPACE, INGRESS_NAMESPACE } from '../../lab/spec/system-namespaces'
 import type { Notes } from './notes'
 import type { CopyOptions } from './plan'
 import { hasRoutes } from './selection'

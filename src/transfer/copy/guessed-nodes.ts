@@ -8,7 +8,7 @@ import {
   quantityMilliValue,
   quantityOf,
 } from '../../api/machinery/quantity'
-import { defaultSpec, workersMax } from '../../lab/spec'
+import { defaultSpec, workersMax } from '../../lab/spec/spec'
 import { groupBy } from '../../std/group-by'
 import { defaultResources } from './nodes'
 import { isPod, templateOf, type Workload } from './workloads'

@@ -1,8 +1,8 @@
 // A copy of a real cluster, as plain data: what `planCopy` returns and `applyCopy` carries out.
 import type { KubeObject } from '../../api/object'
 import type { ApiRequest } from '../../client/request'
-import type { LabCommand } from '../../lab/commands'
-import type { ClusterSpec } from '../../lab/spec'
+import type { LabCommand } from '../../lab/commands/commands'
+import type { ClusterSpec } from '../../lab/spec/spec'
 
 /** A list that the caller tried to read from the real cluster, and couldn't. */
 export interface UnreadResource {

@@ -3,7 +3,7 @@ import type { Secret } from '../../api/generated/core-v1'
 import type { Name } from '../../api/pki/name'
 import { deriveKey } from '../../api/pki/private-key'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
-import { isListedSecret } from '../../lab/attachment'
+import { isListedSecret } from '../../lab/host/attachment'
 import { encodeBase64 } from '../../std/base64'
 import { isPlainObject } from '../../std/plain-object'
 

@@ -2,8 +2,8 @@
 import type { Container, PodSpec, Service } from '../../api/generated/core-v1'
 import { validateImageReference } from '../../api/machinery/image-reference'
 import { type Labels, selectorMatches } from '../../api/machinery/selectors'
-import type { LabCommand } from '../../lab/commands'
-import type { StandInContainer, StandInExit } from '../../lab/stand-ins'
+import type { LabCommand } from '../../lab/commands/commands'
+import type { StandInContainer, StandInExit } from '../../lab/commands/stand-ins'
 import { isPort } from '../../std/ports'
 import { allContainersOf } from './pod-spec'
 

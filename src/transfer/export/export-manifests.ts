@@ -5,7 +5,7 @@ import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2
 import type { Pod, Secret, Service } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { applyMergePatch } from '../../api/patch/merge-patch'
-import type { UserObject } from '../../lab/user-objects'
+import type { UserObject } from '../../lab/runs/user-objects'
 import { encodeBase64 } from '../../std/base64'
 import { bytesOf } from '../../std/bytes'
 import { parseJson } from '../../std/json'

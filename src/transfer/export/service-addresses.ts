@@ -1,6 +1,6 @@
 // Separates the cluster IP and node ports that the user chose from those that were allocated.
 import type { Service, ServiceSpec } from '../../api/generated/core-v1'
-import type { UserObject } from '../../lab/user-objects'
+import type { UserObject } from '../../lab/runs/user-objects'
 import { type Fields, omitUndefined } from '../../std/plain-object'
 
 /** Returns a Service's spec with only those addresses and ports that the user's requests had. */

@@ -14,7 +14,7 @@ import {
   noProvisioner,
   requestedBytes,
 } from '../../api/storage/claims'
-import { fileServer, storageDriverOf } from '../../lab/storage-driver'
+import { fileServer, storageDriverOf } from '../../lab/spec/storage-driver'
 import { groupBy } from '../../std/group-by'
 import { isPlainObject } from '../../std/plain-object'
 import {

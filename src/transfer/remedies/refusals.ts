@@ -1,7 +1,7 @@
 // The objects that never reached the cluster, as the errors of kubectl and Helm show them.
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
 import { API_GROUPS } from '../../api/machinery/discovery'
-import { formatCount } from '../../lab/words'
+import { formatCount } from '../../lab/explanations/words'
 import { groupBy } from '../../std/group-by'
 import { type App, kubectl, listNames, type Obstacle } from './obstacle'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isReady } from '../../api/machinery/conditions'
 import { DEPLOYMENTS, GATEWAYS, INGRESSES, PODS, SERVICES } from '../../api/resources'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import { seconds } from '../../sim/time'
 import { appStateOf, fixAll } from '../../testing/fixtures/fix-all'
 import { scenario } from '../../testing/scenario/scenario'

@@ -1,9 +1,9 @@
 import { UserRound } from 'lucide-react'
 import { Unbroken } from '../base/unbroken'
 import { formatList } from '../base/words'
-import { actAs, useActingUser } from '../session/acting-user'
-import { useAll, useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
+import { useAll, useValue } from '../session/sources/hooks'
+import { actAs, useActingUser } from '../session/work/acting-user'
 
 const ADMINS = 'kubeadm:cluster-admins'
 const SUPER_ADMIN_KUBECTL = 'sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf'

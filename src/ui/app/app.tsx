@@ -1,11 +1,11 @@
 import { Suspense, useEffect } from 'react'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyComponent } from '../base/lazy-component'
-import { EngineFailure, type Failure } from '../runs/engine-failure'
+import { EngineFailure, type StoppedEngine } from '../runs/engine-failure'
 import { Restoring } from '../runs/restoring'
-import { isUp } from '../session/lab-store'
-import { useLessonTab } from '../session/lesson-tab'
-import { useStory } from '../session/story-state'
+import { isUp } from '../session/engine/lab-store'
+import { useLessonTab } from '../session/teaching/lesson-tab'
+import { useStory } from '../session/teaching/story-state'
 import { usePresenterAttribute } from '../session/view/presenter-mode'
 import { useThemeAttribute } from '../session/view/theme'
 import './replaying.css'
@@ -22,7 +22,7 @@ const StoryDriver = lazyComponent(() => import('../follow/story-driver'))
 const LessonDriver = lazyComponent(() => import('../lessons/lesson-driver'))
 
 /** The crash of a session's engine. `failure` is undefined while the engine runs. */
-const failureStore = sessionStore<{ readonly failure?: Failure }>(
+const failureStore = sessionStore<{ readonly failure?: StoppedEngine }>(
   () => ({}),
   (store, { page: { run }, engine, lab }) =>
     engine.onFailure((message, failed) => {

@@ -1,8 +1,8 @@
 import { directoryOf } from '../editor/tabs/tab-storage'
 import { findTab, isUnsaved, tabsStore } from '../editor/tabs/tabs'
-import { arrangementStore, parseArrangement } from '../session/arrangement-state'
 import type { Page } from '../session/owners/page'
 import type { RunStart } from '../session/runs/run-start'
+import { arrangementStore, parseArrangement } from '../session/view/arrangement-state'
 
 /** Opens the editor tabs and the view that come with a link or a run file. */
 export function applySharedPage(page: Page, next: RunStart): RunStart {

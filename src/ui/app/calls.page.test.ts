@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { appFileName } from '../../lab/charts'
-import { withoutAddOns } from '../../lab/spec'
+import { appFileName } from '../../lab/inspections/charts'
+import { withoutAddOns } from '../../lab/spec/spec'
 import { renderPage } from '../../testing/page/page'
 import { editCall } from '../commands/workloads/call-actions'
 import { openChartFile } from '../editor/chart/chart-tabs'

@@ -5,10 +5,10 @@ import { renderPage, type TestPage } from '../../testing/page/page'
 import { startProgram } from '../commands/kubectl'
 import { followNextInput, type StoryMove, stepStory } from '../commands/story'
 import { playbackStore } from '../follow/playback-state'
-import { directionStore } from '../session/direction-state'
 import { switchRun } from '../session/runs/switch-run'
 import { goBack } from '../session/runs/visit'
-import { storyStore } from '../session/story-state'
+import { storyStore } from '../session/teaching/story-state'
+import { directionStore } from '../session/view/direction-state'
 
 const CREATE = ['kubectl', 'create', 'deployment', 'web', '--image=nginx:1.27']
 

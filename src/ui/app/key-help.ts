@@ -1,9 +1,9 @@
-import { type Gated, supported } from '../session/capabilities'
+import { type NeedsCapability, supported } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { allActions } from './actions'
 
 /** One row of the keyboard help: the keys, and what they do. */
-export interface KeyHelp extends Gated {
+export interface KeyHelp extends NeedsCapability {
   readonly keys: string
   readonly description: string
 }

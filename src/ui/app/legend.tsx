@@ -4,7 +4,7 @@ import { PodIcon, podToneClass } from '../marks/pod-icon'
 import { UsageBar } from '../marks/usage-bar'
 import { supports } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
-import type { Capability } from '../session/session'
+import type { Capability } from '../session/owners/session'
 
 const PODS: readonly (readonly [state: PodState, word: string, meaning: string])[] = [
   ['unscheduled', 'waits', 'no node yet'],

@@ -1,16 +1,16 @@
 import { ChevronDown, GraduationCap } from 'lucide-react'
 import { useMemo } from 'react'
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { Tip } from '../base/tip'
 import { pluralize } from '../base/words'
 import { quorumText } from '../kinds/machine/etcd'
 import { Needs } from '../session/capabilities'
-import { derive } from '../session/derive'
-import { useValue } from '../session/hooks'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
-import { spoilersOf } from '../session/spoilers'
-import { openDialog } from '../session/ui-state'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
+import { spoilersOf } from '../session/teaching/spoilers'
+import { openDialog } from '../session/view/ui-state'
 
 function sizeOf(
   page: Page,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../lab/spec'
+import { withoutAddOns } from '../../lab/spec/spec'
 import { renderPage } from '../../testing/page/page'
-import { setExercise } from '../session/spoilers'
+import { setExercise } from '../session/teaching/spoilers'
 
 const site = (name: string, type: string, pod = 'containers: [{name: c, image: "nginx:1.27"}]') => `
 apiVersion: apps/v1

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { withoutAddOns } from '../../lab/spec'
+import { withoutAddOns } from '../../lab/spec/spec'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 

@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { requestEditorAction } from '../editor/editor-commands'
 import type { Page } from '../session/owners/page'
-import { pageFixture } from '../session/session-fixture'
-import { storyStore } from '../session/story-state'
-import { select } from '../session/ui-state'
+import { pageFixture } from '../session/owners/session-fixture'
+import { storyStore } from '../session/teaching/story-state'
 import { presenterStore } from '../session/view/presenter-mode'
-import { viewStore } from '../session/view-settings'
+import { select } from '../session/view/ui-state'
+import { viewStore } from '../session/view/view-settings'
 import { isPanelShown, toggleConnectionTest, toggleManifest, toggleTerminal } from './panels'
 
 let page: Page

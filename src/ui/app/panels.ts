@@ -3,10 +3,10 @@
 import { small } from '../base/window-width'
 import { closeConnectionTest, openConnectionTest } from '../commands/connection-test'
 import { shellStore, useShell } from '../commands/shell/shell-state'
-import { connectionTestStore, useConnectionTest } from '../session/connection-test'
-import { lessonTabStore, useLessonTab } from '../session/lesson-tab'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
+import { lessonTabStore, useLessonTab } from '../session/teaching/lesson-tab'
+import { storyStore, useStory } from '../session/teaching/story-state'
 import {
   type Panel,
   panelOrderStore,
@@ -14,11 +14,11 @@ import {
   removePanel,
   showManifest,
   usePanelOrder,
-} from '../session/panel-order'
-import { storyStore, useStory } from '../session/story-state'
-import { select, uiStore, useUi } from '../session/ui-state'
+} from '../session/view/panel-order'
 import { presenterStore, usePresenter } from '../session/view/presenter-mode'
-import { useView, viewStore } from '../session/view-settings'
+import { select, uiStore, useUi } from '../session/view/ui-state'
+import { useView, viewStore } from '../session/view/view-settings'
+import { connectionTestStore, useConnectionTest } from '../session/work/connection-test'
 
 /**
  * Returns the open panels, the latest last. In presenter mode, the manifest counts only once the

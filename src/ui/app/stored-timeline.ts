@@ -1,7 +1,7 @@
 import { activityOf } from '../kinds/activity/activity-of'
 import { parseStoredCaptions } from '../kinds/activity/stored-captions'
+import type { Session } from '../session/owners/session'
 import type { RunStart } from '../session/runs/run-start'
-import type { Session } from '../session/session'
 
 /** Adds the captions that an earlier version stored with a run to its timeline. */
 export function restoreTimeline(session: Session, { captions = [], past }: RunStart): void {

@@ -28,23 +28,23 @@ import { openSplitDialog } from '../commands/machines/network-split'
 import { openFilter, openSearch } from '../filter/search-tools'
 import { paletteStore } from '../palette/palette-state'
 import { saveRun } from '../runs/save-run'
-import { type Gated, needing, supported } from '../session/capabilities'
-import { stageView, toggleTables } from '../session/direction-state'
+import { type NeedsCapability, needing, supported } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
-import type { Session } from '../session/session'
-import { openDialog } from '../session/ui-state'
+import type { Session } from '../session/owners/session'
+import { stageView, toggleTables } from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { type Theme, useTheme } from '../session/view/theme'
 import { themeChoiceStore } from '../session/view/theme-choice'
-import { viewStore } from '../session/view-settings'
-import { xrayStore } from '../session/xray-state'
+import { openDialog } from '../session/view/ui-state'
+import { viewStore } from '../session/view/view-settings'
+import { xrayStore } from '../session/view/xray-state'
 import { pictureActions } from '../stage/picture/picture-actions'
 import { transferEntries } from '../transfer/transfer-actions'
 import { welcomeAction } from '../welcome/welcome-state'
 import { isPanelShown, toggleManifest, useOpenPanels } from './panels'
 
-type Entry = MenuEntry & Gated
+type Entry = MenuEntry & NeedsCapability
 
 /**
  * The right end of the top bar: Present and the menu. Manifest is there while the editor is closed,

@@ -1,11 +1,16 @@
 import { inGroup, type PageAction } from '../commands/action'
-import { type Arrangement, arrangements } from '../session/arrangement-state'
-import { chooseView, nextArrangement, stageView, toggleTables } from '../session/direction-state'
 import type { Page } from '../session/owners/page'
-import { openDialog } from '../session/ui-state'
+import { type Arrangement, arrangements } from '../session/view/arrangement-state'
+import {
+  chooseView,
+  nextArrangement,
+  stageView,
+  toggleTables,
+} from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { type ThemeChoice, themeChoiceStore } from '../session/view/theme-choice'
-import { viewStore } from '../session/view-settings'
+import { openDialog } from '../session/view/ui-state'
+import { viewStore } from '../session/view/view-settings'
 import { isPanelShown, toggleManifest, toggleTerminal } from './panels'
 
 const ARRANGEMENT_LABELS: { readonly [arrangement in Arrangement]: string } = {

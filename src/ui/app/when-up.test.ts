@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { createStore } from 'zustand'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 import { whenUp } from './when-up'
 
 it('calls each action once, also if a paused cluster is already up', () => {

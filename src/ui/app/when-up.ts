@@ -1,5 +1,5 @@
-import { isUp } from '../session/lab-store'
-import type { Session } from '../session/session'
+import { isUp } from '../session/engine/lab-store'
+import type { Session } from '../session/owners/session'
 
 /**
  * Calls `action` once the cluster has booted or finished replaying. That may be at once, because a

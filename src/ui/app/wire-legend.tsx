@@ -2,7 +2,7 @@ import { CircleX } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { supports } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
-import type { Capability } from '../session/session'
+import type { Capability } from '../session/owners/session'
 
 const LINE = 'M2,10H62'
 const BOX = { x: 2, y: 1, width: 60, height: 18, rx: 7, strokeDasharray: '4 3' }

@@ -1,5 +1,5 @@
 // The table of what the page saves in the browser, and access to the settings among it.
-import type { ClusterSpec } from '../../lab/spec'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import { isEmbedded } from './embedded'
 
 interface Saved {

@@ -1,4 +1,4 @@
-export { durationText } from '../../lab/words'
+export { durationText } from '../../lab/explanations/words'
 
 /** One second in microseconds, the unit of virtual time. */
 export const SECOND = 1_000_000

@@ -1,1 +1,1 @@
-export { capitalize, formatCount, formatList, pluralize } from '../../lab/words'
+export { capitalize, formatCount, formatList, pluralize } from '../../lab/explanations/words'

@@ -1,13 +1,13 @@
 // The clock's Next and its opposite. Both move through the story while Follow is open.
-import { isNews } from '../../lab/caption'
+import { isNews } from '../../lab/explanations/caption'
 import { fastForwardStore } from '../commands/clock'
 import { runToNextCaption } from '../commands/next-caption'
 import { stepStory } from '../commands/story'
 import type { Page } from '../session/owners/page'
-import { raisePanel } from '../session/panel-order'
+import { type Session, timeOf } from '../session/owners/session'
 import { goBack } from '../session/runs/visit'
-import { type Session, timeOf } from '../session/session'
-import { notify } from '../session/ui-state'
+import { raisePanel } from '../session/view/panel-order'
+import { notify } from '../session/view/ui-state'
 
 /** Moves to another row of Follow, and shows its panel. Returns false if Follow isn't open. */
 export function stepFollow(page: Page, move: 'next' | 'back'): boolean {

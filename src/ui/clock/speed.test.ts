@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { LabCommand } from '../../lab/commands'
+import type { LabCommand } from '../../lab/commands/commands'
 import { stopClock } from '../commands/clock'
-import type { Speed } from '../session/clock-mode'
-import { sessionWith } from '../session/session-fixture'
+import type { Speed } from '../session/engine/clock-mode'
+import { sessionWith } from '../session/owners/session-fixture'
 import { togglePause } from './speed'
 
 /** A fake session whose lab state follows the last `speed` command. */

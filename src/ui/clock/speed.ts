@@ -1,7 +1,7 @@
 import { resumeSpeedStore, stopClock } from '../commands/clock'
 import { runLab } from '../commands/lab'
-import { allSpeeds, isFastForwarding, type Speed } from '../session/clock-mode'
-import type { Session } from '../session/session'
+import { allSpeeds, isFastForwarding, type Speed } from '../session/engine/clock-mode'
+import type { Session } from '../session/owners/session'
 
 /** Formats a clock speed: `1/100×`, `10×`, `max`. */
 export function speedText(speed: Speed): string {

@@ -1,7 +1,7 @@
 // Builds the notice that describes a step to the next event of the simulation.
 import type { TraceRecord } from '../../lab/state'
+import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
-import type { Session } from '../session/session'
 
 /** The id of the newest trace record found in each session. The next search starts at that id. */
 const lastRecordOf = perSession(() => ({ id: 0 }))

@@ -1,8 +1,8 @@
 import type { LucideIcon } from 'lucide-react'
-import type { Gated } from '../session/capabilities'
+import type { NeedsCapability } from '../session/capabilities'
 
 /** An action that the user can trigger by keyboard, command palette, menu or button. */
-export interface Action extends Gated {
+export interface Action extends NeedsCapability {
   /** The action's id. It must be stable, because the palette saves recently used actions by id. */
   readonly id: string
   readonly label: string

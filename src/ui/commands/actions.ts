@@ -19,10 +19,10 @@ import { viewsOf } from '../kinds/cluster/views'
 import { containerViews, runningContainers, unpulledContainers } from '../kinds/pod/container-view'
 import { isRunning } from '../kinds/pod/phase'
 import { needing, supported } from '../session/capabilities'
-import { kindTitle, pathOfSubject } from '../session/object-path'
-import type { Session } from '../session/session'
+import { kindTitle, pathOfSubject } from '../session/objects/object-path'
+import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
-import { select } from '../session/ui-state'
+import { select } from '../session/view/ui-state'
 import { serviceAccountActions } from './access/access-actions'
 import { type ObjectAction, submenu } from './action'
 import { closeUpActions } from './close-up-actions'
@@ -89,7 +89,7 @@ function kindActions(session: Session, subject: Subject): readonly ObjectAction[
       const actions = workload ? workloadActions(session, workload) : []
       return [
         ...actions,
-        ...gateActions(session, key),
+        ...entryPointActions(session, key),
         ...needing('impersonation', serviceAccountActions(session, key)),
         ...storageActions(session, key),
         ...objectActions(session, subject),
@@ -255,10 +255,10 @@ function serviceActions(session: Session, key: string): readonly ObjectAction[] 
 }
 
 /** Offers to test a connection from the internet to an Ingress or a Gateway. */
-function gateActions(session: Session, path: string): readonly ObjectAction[] {
-  const gate = viewsOf(session).gates.get().get(path)
-  if (!gate) return []
-  const [to] = gate.urls
+function entryPointActions(session: Session, path: string): readonly ObjectAction[] {
+  const entryPoint = viewsOf(session).entryPoints.get().get(path)
+  if (!entryPoint) return []
+  const [to] = entryPoint.urls
   return [
     {
       ...connectionTestAction(

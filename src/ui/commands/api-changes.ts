@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object'
-import { pathOf } from '../session/object-path'
-import type { Session } from '../session/session'
+import { pathOf } from '../session/objects/object-path'
+import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
 import { recreateObject } from './objects/recreate-object'
 import { describeApiError, isSuccess, sendAsUser } from './requests'

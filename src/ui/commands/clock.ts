@@ -1,9 +1,9 @@
 // Pauses and fast-forwards the clock: the operations that the clock's buttons share with other features.
-import type { CommandResult, LabCommand } from '../../lab/commands'
+import type { CommandResult, LabCommand } from '../../lab/commands/commands'
 import { clockText } from '../base/time'
-import type { Speed } from '../session/clock-mode'
+import type { Speed } from '../session/engine/clock-mode'
+import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
 import { runLab } from './lab'
 import { virtualWait } from './virtual-wait'
 

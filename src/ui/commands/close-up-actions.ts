@@ -1,23 +1,23 @@
 // The actions that open a card's close-up.
 
 import { ScanSearch } from 'lucide-react'
-import type { CloseUp } from '../../lab/stage-direction'
+import type { CloseUp } from '../../lab/lessons/stage-direction'
 import { findObject } from '../kinds/cluster/related'
 import { parseComponentKey } from '../kinds/machine/component-catalog'
-import { concernsScript } from '../kinds/scripts'
+import { concernsScript } from '../kinds/others/scripts'
 import { supported } from '../session/capabilities'
+import { partsOfPath, pathOfSubject } from '../session/objects/object-path'
+import type { Session } from '../session/owners/session'
+import { sessionStore } from '../session/owners/stores'
+import type { Subject } from '../session/subject'
 import {
   directionStore,
   OPENED_COMPONENTS,
   openCloseUp,
   stageView,
   toggleTables,
-} from '../session/direction-state'
-import { partsOfPath, pathOfSubject } from '../session/object-path'
-import { sessionStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
-import type { Subject } from '../session/subject'
-import { select } from '../session/ui-state'
+} from '../session/view/direction-state'
+import { select } from '../session/view/ui-state'
 import type { ObjectAction } from './action'
 import { workloadAt } from './workloads/workload'
 

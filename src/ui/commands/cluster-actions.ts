@@ -1,6 +1,6 @@
 import { cutLinks } from '../kinds/machine/reach'
 import { needing } from '../session/capabilities'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 import { actAsActions } from './access/access-actions'
 import { inGroup, type PageAction } from './action'
 import { openConnectionTest } from './connection-test'

@@ -1,8 +1,8 @@
-import type { Arrangement } from '../session/arrangement-state'
-import { chooseView, showEverything, stageView } from '../session/direction-state'
 import type { Page } from '../session/owners/page'
 import type { Subject } from '../session/subject'
-import { select } from '../session/ui-state'
+import type { Arrangement } from '../session/view/arrangement-state'
+import { chooseView, showEverything, stageView } from '../session/view/direction-state'
+import { select } from '../session/view/ui-state'
 
 /**
  * Returns the stage layout that can show a selected item: `machines` for a machine or a component,

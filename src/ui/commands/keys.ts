@@ -1,11 +1,11 @@
 // Binds a page's keyboard shortcuts.
 import { type KeyBindingMap, tinykeys } from 'tinykeys'
 import { TypingGuard } from '../base/typing-guard'
-import { lessonTabStore } from '../session/lesson-tab'
 import type { Page } from '../session/owners/page'
 import { perPage } from '../session/owners/stores'
-import { notify, uiStore } from '../session/ui-state'
-import { viewStore } from '../session/view-settings'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { notify, uiStore } from '../session/view/ui-state'
+import { viewStore } from '../session/view/view-settings'
 
 function typingHint(page: Page): string {
   if (page.isPlayer) return 'Shortcuts pause while you type. To use them, press Esc.'

@@ -1,11 +1,11 @@
-// Every program of the page's actions starts here. On a real cluster, it must pass the gate first.
+// Every program of the page's actions starts here. On a real cluster, the user must review it first.
 
 import type { ProgramBody } from '../../lab/lab'
 import { formatCommandLine } from '../../std/command-line'
 import { anySignal } from '../base/any-signal'
-import { impersonationFlags } from '../session/acting-user'
-import type { Session } from '../session/session'
-import { notify } from '../session/ui-state'
+import type { Session } from '../session/owners/session'
+import { notify } from '../session/view/ui-state'
+import { impersonationFlags } from '../session/work/acting-user'
 import {
   connectProgram,
   type ProgramCallbacks,
@@ -70,7 +70,7 @@ export function startProgram(
   return connectProgram(session, { command, ...body }, callbacks)
 }
 
-/** Passes a write to the gate, which is loaded on first use. */
+/** Passes a write to the review, which is loaded on first use. */
 export function startReviewed(
   session: Session,
   write: Write,
@@ -78,7 +78,7 @@ export function startReviewed(
 ): RunningProgram {
   const stopped = new AbortController()
   const signal = anySignal([stopped.signal, session.ended])
-  const ended = import('./review/gate').then(
+  const ended = import('./review/review-writes').then(
     ({ reviewAndRun }) => reviewAndRun(session, write, { ...callbacks, signal }),
     () => ({
       code: 1,

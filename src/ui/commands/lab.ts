@@ -1,6 +1,6 @@
-import type { CommandResult, LabCommand } from '../../lab/commands'
-import type { Session } from '../session/session'
-import { notify } from '../session/ui-state'
+import type { CommandResult, LabCommand } from '../../lab/commands/commands'
+import type { Session } from '../session/owners/session'
+import { notify } from '../session/view/ui-state'
 
 /**
  * Runs lab commands, and shows a notice if one is rejected. Returns no results if the engine has

@@ -1,5 +1,5 @@
-import type { Session } from '../session/session'
-import { notify, uiStore } from '../session/ui-state'
+import type { Session } from '../session/owners/session'
+import { notify, uiStore } from '../session/view/ui-state'
 import { fastForward, stopClock, stoppedText } from './clock'
 
 /** Pauses the clock, then runs it to the next caption. Shows a notice if none comes. */

@@ -2,7 +2,7 @@ import { CircleCheck, CircleX, History, Info, ShieldX, Undo2 } from 'lucide-reac
 import { useEffect } from 'react'
 import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
-import { uiStore, useUi } from '../session/ui-state'
+import { uiStore, useUi } from '../session/view/ui-state'
 import { isAccessDenied } from './access/forbidden-help'
 import { setDialog } from './dialog-state'
 import { goBackBefore } from './go-back'

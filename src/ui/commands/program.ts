@@ -1,9 +1,9 @@
-// The connection to a program on the user's computer. Only `kubectl.ts` and the gate may open one.
+// The connection to a program on the user's computer. Only `kubectl.ts` and the review may open one.
 import type { Status } from '../../api/generated/meta-v1'
 import type { ObjectOutcome } from '../../client/connection'
-import type { AttachedProgramBody } from '../../lab/attached-program'
+import type { AttachedProgramBody } from '../../lab/host/attached-program'
 import { type ProgramBody, shellPath } from '../../lab/lab'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 
 export interface ProgramExit {
   readonly code: number

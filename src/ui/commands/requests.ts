@@ -2,9 +2,9 @@ import type { Status } from '../../api/generated/meta-v1'
 import type { KubeObject } from '../../api/object'
 import type { ObjectOutcome } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
-import { actingUserStore } from '../session/acting-user'
-import type { Session } from '../session/session'
-import { notify } from '../session/ui-state'
+import type { Session } from '../session/owners/session'
+import { notify } from '../session/view/ui-state'
+import { actingUserStore } from '../session/work/acting-user'
 import { startReviewed } from './kubectl'
 import { stripErrorPrefix } from './program'
 
@@ -27,7 +27,7 @@ export const declinedResponse: ApiResponse<never> = { status: 0, body: { message
 
 /**
  * Sends a request for one of the user's actions, as the acting user. A write to a real cluster goes
- * through the gate instead, as a kubectl command. For a PUT, `base` is the version that was edited.
+ * through the review instead, as a kubectl command. For a PUT, `base` is the version that was edited.
  */
 export function sendAsUser<T = unknown>(
   session: Session,

@@ -1,8 +1,8 @@
 import { splitKey } from '../../api/object'
-import type { TrafficResponse } from '../../lab/commands'
-import { respondingPod } from '../../lab/hop-text'
-import type { Session } from '../session/session'
-import { notify } from '../session/ui-state'
+import type { TrafficResponse } from '../../lab/commands/commands'
+import { respondingPod } from '../../lab/traffic/hop-text'
+import type { Session } from '../session/owners/session'
+import { notify } from '../session/view/ui-state'
 import { runLab } from './lab'
 import { recordServiceResponse } from './service-responses'
 

@@ -1,6 +1,6 @@
-import type { TrafficResponse } from '../../lab/commands'
+import type { TrafficResponse } from '../../lab/commands/commands'
+import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
 
 export interface ServiceResponse {
   /** How many requests the user has sent to this Service, including failed ones. */

@@ -2,16 +2,16 @@
 
 import { CircleHelp, Footprints } from 'lucide-react'
 import { useEffect } from 'react'
-import type { UserChange, UserChangesInspection } from '../../lab/inspection'
+import type { UserChange, UserChangesInspection } from '../../lab/inspections/inspection'
 import { supports } from '../session/capabilities'
-import { kindOfPlural, partsOfPath, pathOfSubject } from '../session/object-path'
+import { useInspection } from '../session/engine/use-inspection'
+import { kindOfPlural, partsOfPath, pathOfSubject } from '../session/objects/object-path'
 import { usePage } from '../session/owners/contexts'
+import type { Session } from '../session/owners/session'
 import { runStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
-import { hidesExplanations, spoilersOf } from '../session/spoilers'
-import { storyStore } from '../session/story-state'
 import type { Subject } from '../session/subject'
-import { useInspection } from '../session/use-inspection'
+import { hidesExplanations, spoilersOf } from '../session/teaching/spoilers'
+import { storyStore } from '../session/teaching/story-state'
 import type { ObjectAction } from './action'
 
 const knownChangesStore = runStore<{ readonly changes: readonly UserChange[] }>(() => ({

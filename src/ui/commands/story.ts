@@ -1,9 +1,9 @@
 // Opens and steps the story of the Follow panel, for the editor, the clock and the shortcuts.
-import type { Speed } from '../session/clock-mode'
+import type { Speed } from '../session/engine/clock-mode'
 import type { Page } from '../session/owners/page'
+import type { Session } from '../session/owners/session'
 import { pageStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
-import { storyStore } from '../session/story-state'
+import { storyStore } from '../session/teaching/story-state'
 import { stopClock } from './clock'
 
 /** A move by one row, or to the row with an index. */

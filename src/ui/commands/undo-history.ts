@@ -1,8 +1,8 @@
 import { supports } from '../session/capabilities'
+import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
 import type { Subject } from '../session/subject'
-import { type Notice, notify, uiStore } from '../session/ui-state'
+import { type Notice, notify, uiStore } from '../session/view/ui-state'
 
 /** A completed user action that can be undone. */
 export interface UndoableAction {

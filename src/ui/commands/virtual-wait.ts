@@ -1,4 +1,4 @@
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 
 /** Resolves after `micros` of virtual time, or immediately when the signal aborts. */
 export function virtualWait({ lab }: Session, micros: number, signal?: AbortSignal): Promise<void> {

@@ -1,7 +1,7 @@
 // Starts, changes and stops the traffic stream that the Visitors card shows.
 import { Users } from 'lucide-react'
 import { splitKey } from '../../api/object'
-import { anyWorker } from '../../lab/commands'
+import { anyWorker } from '../../lab/commands/commands'
 import type { TrafficState } from '../../lab/state'
 import { isEmbedded } from '../base/embedded'
 import type { MenuGroups } from '../base/menu-button'
@@ -15,10 +15,10 @@ import {
   otherUrlsOf,
   serviceUrl,
   visitorsOf,
-} from '../kinds/visitors'
-import { isLessonRun } from '../session/lesson-run'
+} from '../kinds/traffic/visitors'
+import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
+import { isLessonRun } from '../session/teaching/lesson-run'
 import type { ObjectAction, PageAction } from './action'
 import { openConnectionTest, stopTraffic } from './connection-test'
 import { runLab } from './lab'

@@ -1,8 +1,8 @@
 import { inGroup, type PageAction } from '../commands/action'
 import type { Page } from '../session/owners/page'
-import type { Session } from '../session/session'
-import { unlessHidden } from '../session/spoilers'
-import { viewStore } from '../session/view-settings'
+import type { Session } from '../session/owners/session'
+import { unlessHidden } from '../session/teaching/spoilers'
+import { viewStore } from '../session/view/view-settings'
 import { awaitedIn, discardAwaited, saveAwaited } from './awaited/awaited'
 import {
   openExampleTab,

@@ -1,6 +1,6 @@
 import type { Page } from '../session/owners/page'
-import { showManifest } from '../session/panel-order'
-import { notify, openDialog } from '../session/ui-state'
+import { showManifest } from '../session/view/panel-order'
+import { notify, openDialog } from '../session/view/ui-state'
 import type { Example } from './examples/example'
 import { type EditorAction, editorRequestsStore } from './requests'
 import { findTab, TABS_MAX, tabsStore } from './tabs/tabs'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import './editor.css'
-import type { Panel } from '../session/panel-order'
+import type { Panel } from '../session/view/panel-order'
 import { EditorPanel } from './editor-panel'
 import {
   FOLLOW_PANEL_ID,

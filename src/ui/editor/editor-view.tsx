@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
-import { useIsEngineLoaded } from '../session/engine-loaded'
+import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { useTypeScale } from '../session/view/presenter-mode'

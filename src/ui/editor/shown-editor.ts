@@ -1,7 +1,7 @@
 import type { Page } from '../session/owners/page'
 import { pageStore } from '../session/owners/stores'
-import { showManifest } from '../session/panel-order'
-import { waitFor } from '../session/wait-for'
+import { waitFor } from '../session/sources/wait-for'
+import { showManifest } from '../session/view/panel-order'
 import { tabsStore } from './tabs/tabs'
 import type { TextEditor } from './text/text-editor'
 

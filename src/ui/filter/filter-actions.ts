@@ -1,5 +1,5 @@
 import { inGroup, type PageAction } from '../commands/action'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 import { openFilter, openSearch } from './search-tools'
 
 export function filterActions(session: Session): readonly PageAction[] {

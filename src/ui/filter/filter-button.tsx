@@ -1,8 +1,8 @@
 import { SlidersHorizontal } from 'lucide-react'
 import { Suspense, useRef } from 'react'
 import { lazyComponent } from '../base/lazy-component'
-import { isFiltering, useFilter } from '../session/filter-state'
 import { useSession } from '../session/owners/contexts'
+import { isFiltering, useFilter } from '../session/view/filter-state'
 import { searchToolsStore, useSearchTools } from './search-tools'
 
 const FilterPanel = lazyComponent(() => import('./filter-panel'))

@@ -1,17 +1,17 @@
 import { X } from 'lucide-react'
 import { useMemo } from 'react'
+import { labelError, podMatcher } from '../kinds/cluster/matcher'
 import { viewsOf } from '../kinds/cluster/views'
 import { componentOf } from '../kinds/machine/components'
-import { labelError, podMatcher } from '../kinds/matcher'
+import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import type { PodState } from '../kinds/pod/state'
 import { podView } from '../kinds/pod/state'
-import { isSystemNamespace } from '../kinds/system-namespaces'
 import { stateWords } from '../marks/state-words'
-import { derive } from '../session/derive'
-import { type FilterValues, useFilter } from '../session/filter-state'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
-import { useView } from '../session/view-settings'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
+import { type FilterValues, useFilter } from '../session/view/filter-state'
+import { useView } from '../session/view/view-settings'
 
 interface Chip {
   readonly id: string

@@ -1,9 +1,9 @@
 import { ListFilter, Search } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { goTo } from '../commands/go-to'
-import { useFilter } from '../session/filter-state'
 import { usePage, useSession } from '../session/owners/contexts'
-import { useView } from '../session/view-settings'
+import { useFilter } from '../session/view/filter-state'
+import { useView } from '../session/view/view-settings'
 import { type SearchResult, searchByName } from './search'
 import { openSearch, searchToolsStore, useSearchTools } from './search-tools'
 

@@ -1,5 +1,5 @@
+import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
 
 interface SearchTools {
   /** Whether the user has opened Search or Filter. A small cluster shows their controls only then. */

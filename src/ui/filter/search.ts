@@ -1,8 +1,8 @@
 import { type KubeObject, keyOf } from '../../api/object'
 import type { MachineState } from '../../lab/state'
-import { isSystemNamespace } from '../kinds/system-namespaces'
-import { pathOf, subjectOfPath } from '../session/object-path'
-import type { Session } from '../session/session'
+import { isSystemNamespace } from '../kinds/objects/system-namespaces'
+import { pathOf, subjectOfPath } from '../session/objects/object-path'
+import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
 
 /** A machine or object whose name matches the search. */

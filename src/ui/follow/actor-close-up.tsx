@@ -1,13 +1,13 @@
 // Directs the stage during a story, and opens the close-up of each row's actor if the user asks.
 import { useEffect } from 'react'
-import type { CloseUp } from '../../lab/stage-direction'
-import type { StoryRow } from '../../lab/story'
+import type { StoryRow } from '../../lab/explanations/story'
+import type { CloseUp } from '../../lab/lessons/stage-direction'
 import { Toggle } from '../base/toggle'
-import { direct, directionStore, useDirection } from '../session/direction-state'
-import { targetOfObject } from '../session/object-path'
+import { targetOfObject } from '../session/objects/object-path'
 import { usePage } from '../session/owners/contexts'
 import { pageStore } from '../session/owners/stores'
-import { useStory } from '../session/story-state'
+import { useStory } from '../session/teaching/story-state'
+import { direct, directionStore, useDirection } from '../session/view/direction-state'
 import { playbackStore } from './playback-state'
 
 const actorCloseUpStore = pageStore(() => ({ isOn: false }))

@@ -1,5 +1,5 @@
 import { EVENTS, PODS } from '../../api/resources'
-import type { Story } from '../../lab/story'
+import type { Story } from '../../lab/explanations/story'
 import { useGap } from '../kinds/cluster/visibility'
 
 /** The note above a story of a real cluster: that it is inferred, and why steps may be missing. */

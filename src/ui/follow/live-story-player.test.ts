@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { Story, StoryRow } from '../../lab/story'
+import type { Story, StoryRow } from '../../lab/explanations/story'
 import { stepStory } from '../commands/story'
-import { sessionWith } from '../session/session-fixture'
-import { storyStore } from '../session/story-state'
+import { sessionWith } from '../session/owners/session-fixture'
+import { storyStore } from '../session/teaching/story-state'
 import { LiveStoryPlayer } from './live-story-player'
 import { playbackStore } from './playback-state'
 

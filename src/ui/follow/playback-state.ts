@@ -1,7 +1,7 @@
-import type { NextRowResult, Story, StoryRequest, StoryRow } from '../../lab/story'
+import type { NextRowResult, Story, StoryRequest, StoryRow } from '../../lab/explanations/story'
 import type { StoryMove } from '../commands/story'
+import type { Session } from '../session/owners/session'
 import { pageStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
 
 /** Loads one story, performs the user's moves in it, and publishes its `Playback`. */
 export interface Player {

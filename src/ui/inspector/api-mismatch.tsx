@@ -1,6 +1,6 @@
 import { Server, Waypoints } from 'lucide-react'
 import type { Mismatch } from '../kinds/kind'
-import { hidesExplanations, useSpoilers } from '../session/spoilers'
+import { hidesExplanations, useSpoilers } from '../session/teaching/spoilers'
 
 /** Shows the state that the API reports next to the actual simulated state, when the two differ. */
 export function ApiMismatch({ mismatch }: { readonly mismatch?: Mismatch }) {

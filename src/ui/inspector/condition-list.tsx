@@ -1,5 +1,5 @@
-import { type ConditionLike, conditionMeaning } from '../kinds/conditions'
 import type { Kind, Tone } from '../kinds/kind'
+import { type ConditionLike, conditionMeaning } from '../kinds/objects/conditions'
 import { Explanation } from '../marks/explanation'
 import { ToneIcon } from '../marks/tone-icon'
 import { Hint, timeText } from './parts'

@@ -1,7 +1,7 @@
 import { sessionStore } from '../session/owners/stores'
 import type { Subject } from '../session/subject'
 import { sameSubject } from '../session/subject'
-import { select } from '../session/ui-state'
+import { select } from '../session/view/ui-state'
 
 const HISTORY_MAX = 30
 

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { crashingPod, web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { type Queries, textOf } from '../../testing/page/queries'
-import { spoilersStore } from '../session/spoilers'
+import { spoilersStore } from '../session/teaching/spoilers'
 
 const largePod = `apiVersion: v1
 kind: Pod

@@ -1,5 +1,5 @@
 import { Funnel } from 'lucide-react'
-import { useFilter } from '../session/filter-state'
+import { useFilter } from '../session/view/filter-state'
 import { Breakable, ExpandableList, Hint } from './parts'
 
 type Pairs = { readonly [name: string]: string } | undefined

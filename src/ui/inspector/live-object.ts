@@ -2,13 +2,18 @@ import type { KubeObject } from '../../api/object'
 import { describeApiError } from '../commands/requests'
 import { tableOf } from '../kinds/cluster/related'
 import { supports } from '../session/capabilities'
-import type { Source } from '../session/derive'
-import { accessTo, isComplete } from '../session/kind-access'
-import { kindOfPlural, type PathParts, partsOfPath, resourceOfPath } from '../session/object-path'
+import { accessTo, isComplete } from '../session/objects/kind-access'
+import {
+  kindOfPlural,
+  type PathParts,
+  partsOfPath,
+  resourceOfPath,
+} from '../session/objects/object-path'
+import { schedule } from '../session/objects/reflector'
+import type { ObjectTable } from '../session/objects/table'
+import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
-import { schedule } from '../session/reflector'
-import type { Session } from '../session/session'
-import type { ObjectTable } from '../session/table'
+import type { Source } from '../session/sources/derive'
 
 /**
  * The state of one watched object. `since` is the virtual time, in microseconds, at which its

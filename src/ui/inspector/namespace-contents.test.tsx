@@ -5,7 +5,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import type { ApiRequest } from '../../client/request'
 import { lab } from '../kinds/machine/lab-fixture'
 import { PageProvider } from '../session/owners/page-provider'
-import { sessionFixture } from '../session/session-fixture'
+import { sessionFixture } from '../session/owners/session-fixture'
 import { NamespaceContents } from './namespace-contents'
 
 beforeEach(() => vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true))

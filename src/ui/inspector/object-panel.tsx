@@ -3,16 +3,16 @@ import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { lazyComponent } from '../base/lazy-component'
 import { clockText } from '../base/time'
+import { usePodInspection } from '../session/engine/use-inspection'
 import {
   kindOfPlural,
   partsOfPath,
   pathOfReference,
   pathOfSubject,
   subjectOfPath,
-} from '../session/object-path'
+} from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
 import type { Subject } from '../session/subject'
-import { usePodInspection } from '../session/use-inspection'
 import type { LiveObjectState } from './live-object'
 import { ObjectOverview } from './object-overview'
 import { PanelFrame, type PanelTab } from './panel-frame'

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
-import { type Gated, supported } from '../session/capabilities'
-import { type InspectorTab, useInspectorTab } from '../session/inspector-tab'
+import { type NeedsCapability, supported } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
+import { type InspectorTab, useInspectorTab } from '../session/view/inspector-tab'
 import { Breakable } from './parts'
 
-export interface PanelTab extends Gated {
+export interface PanelTab extends NeedsCapability {
   readonly id: InspectorTab
   readonly label: string
   /**

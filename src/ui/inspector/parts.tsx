@@ -7,9 +7,9 @@ import { actionsFor, type ObjectAction } from '../commands/actions'
 import { closeUpActions } from '../commands/close-up-actions'
 import { storyActions, useUserChanges } from '../commands/story-actions'
 import { usePage, useSession } from '../session/owners/contexts'
-import { hiddenReason, useSpoilers } from '../session/spoilers'
 import type { Subject } from '../session/subject'
-import { openMenu, select } from '../session/ui-state'
+import { hiddenReason, useSpoilers } from '../session/teaching/spoilers'
+import { openMenu, select } from '../session/view/ui-state'
 import { FoldedSection, useIsFolded } from './folded'
 
 /** A box that summarizes a subject's status in one sentence, colored by `tone`. */

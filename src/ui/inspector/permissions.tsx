@@ -15,11 +15,11 @@ import {
 import { CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES } from '../../api/resources'
 import { useGap } from '../kinds/cluster/visibility'
 import { Explanation } from '../marks/explanation'
-import { actAs } from '../session/acting-user'
 import { useCapability } from '../session/capabilities'
-import { useAll } from '../session/hooks'
-import { subjectOf, typedKeyOf } from '../session/object-path'
+import { subjectOf, typedKeyOf } from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
+import { useAll } from '../session/sources/hooks'
+import { actAs } from '../session/work/acting-user'
 import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
 interface Props<T> {

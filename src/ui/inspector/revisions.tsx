@@ -1,11 +1,11 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import { imagesOf } from '../kinds/pod/names'
-import { progressText } from '../kinds/progress'
-import { replicaSet } from '../kinds/replica-set'
-import { replicaSetsOf, revisionOf } from '../kinds/revisions'
-import { useAll } from '../session/hooks'
-import { subjectOf } from '../session/object-path'
+import { progressText } from '../kinds/workloads/progress'
+import { replicaSet } from '../kinds/workloads/replica-set'
+import { replicaSetsOf, revisionOf } from '../kinds/workloads/revisions'
+import { subjectOf } from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
+import { useAll } from '../session/sources/hooks'
 import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
 /** Lists a Deployment's ReplicaSets, newest revision first. */

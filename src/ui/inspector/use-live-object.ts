@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { KubeObject } from '../../api/object'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
+import { useValue } from '../session/sources/hooks'
 import { type LiveObjectState, liveObject } from './live-object'
 
 export type { LiveObjectState } from './live-object'

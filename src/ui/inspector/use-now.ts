@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import { SECOND } from '../base/time'
-import { derive } from '../session/derive'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
 
 /**
  * Returns virtual time in microseconds, rounded down to `step` so that the component re-renders

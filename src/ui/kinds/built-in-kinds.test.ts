@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { builtInKinds, comparisonOf, kindOf, plannedSteps, statusOf } from './built-in-kinds'
-import { conditionMeaning } from './conditions'
 import type { RelatedObjects } from './kind'
+import { conditionMeaning } from './objects/conditions'
 
 const epochMs = Date.parse('2026-01-01T00:00:00Z')
 const noRelated: RelatedObjects = {

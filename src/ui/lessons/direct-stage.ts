@@ -1,7 +1,7 @@
 // Applies the open step's `Show` to the stage.
 import { directionOf } from '../../lessons/play/direction'
-import { direct, directionStore } from '../session/direction-state'
 import type { Page } from '../session/owners/page'
+import { direct, directionStore } from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { isDiagnosing, lessonStore, type OpenLesson, phaseOf, stepOf } from './open-lesson'
 import { slideRequestsStore } from './presenter/slide-requests'

@@ -1,6 +1,6 @@
 // A step is earned if it has a proof. The lesson's menu and Save result both read the proofs.
 
-import type { RunFile } from '../../lab/run-file'
+import type { RunFile } from '../../lab/runs/run-file'
 import { revisionOf } from '../../lessons/format/revision'
 import { stepsBegunIn, stepsPlayedIn } from '../../lessons/results/run-steps'
 import { findRevision } from '../../lessons/revisions'

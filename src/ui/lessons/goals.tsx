@@ -1,7 +1,7 @@
 import { FastForward } from 'lucide-react'
 import { useSyncExternalStore } from 'react'
 import { usePage, useRun } from '../session/owners/contexts'
-import { raisePanel } from '../session/panel-order'
+import { raisePanel } from '../session/view/panel-order'
 import { GoalList } from './goal-list'
 import { resumeClock, setSpeed } from './lesson-actions'
 import { type OpenLesson, phaseOf } from './open-lesson'

@@ -1,7 +1,7 @@
 // The command palette's actions for lessons. This file loads with the page, so it imports no lesson.
 import { inGroup, type PageAction } from '../commands/action'
 import type { Page } from '../session/owners/page'
-import { openDialog } from '../session/ui-state'
+import { openDialog } from '../session/view/ui-state'
 
 export function learnActions(page: Page): readonly PageAction[] {
   return inGroup('View', [

@@ -3,8 +3,8 @@ import type { Lesson, LessonFile } from '../../lessons/format/lesson'
 import { filesOf, stepFiles } from '../../lessons/format/moves'
 import { readTabFiles } from '../commands/shell/tab-files'
 import type { Page } from '../session/owners/page'
-import type { Session } from '../session/session'
-import { notify } from '../session/ui-state'
+import type { Session } from '../session/owners/session'
+import { notify } from '../session/view/ui-state'
 import { lessonStore, type OpenLesson, phaseOf, stepOf, updateOpenLesson } from './open-lesson'
 
 /**

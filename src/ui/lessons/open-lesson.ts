@@ -1,9 +1,9 @@
 // The lesson that this browser tab shows. `opening.ts`, `lesson-actions.ts` and `track-lesson.ts` change it.
-import type { StepStatus } from '../../lab/lesson-step'
+import type { StepStatus } from '../../lab/lessons/lesson-step'
 import type { Lesson, Problem, Step } from '../../lessons/format/lesson'
 import type { Page } from '../session/owners/page'
+import type { Session } from '../session/owners/session'
 import { pageStore } from '../session/owners/stores'
-import type { Session } from '../session/session'
 
 export interface LessonSource {
   /** A built-in lesson's id, or the id that `ownLesson` derives from the text. */

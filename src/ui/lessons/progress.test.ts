@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import { pageFixture } from '../session/session-fixture'
+import { pageFixture } from '../session/owners/session-fixture'
 import * as progress from './progress'
 import { noStepProgress, parseProgress } from './progress-format'
 

@@ -1,8 +1,8 @@
 // The ways to bring a cluster to a lesson's step, in a session that the page doesn't show yet.
 
 import type { LabChannel } from '../../lab/lab'
-import { type RunHistory, stepBegunBy } from '../../lab/run'
-import { defaultSpec } from '../../lab/spec'
+import { type RunHistory, stepBegunBy } from '../../lab/runs/run'
+import { defaultSpec } from '../../lab/spec/spec'
 import type { Lesson, Problem } from '../../lessons/format/lesson'
 import { solutionMoves } from '../../lessons/format/moves'
 import { revisionOf } from '../../lessons/format/revision'
@@ -13,12 +13,12 @@ import { originOf, playStart, specForStart } from '../../lessons/play/start'
 import { beginStep, playMoves, waitForStep } from '../../lessons/play/step'
 import { stepsBegunIn } from '../../lessons/results/run-steps'
 import { jsonEqual } from '../../std/json-equal'
-import { isUp } from '../session/lab-store'
+import { isUp } from '../session/engine/lab-store'
+import type { Session } from '../session/owners/session'
 import type { Proof } from '../session/runs/proofs'
 import type { RunStart } from '../session/runs/run-start'
 import { claimNewRunId, claimStoredRun, ENGINE_VERSION } from '../session/runs/tab-run'
-import type { Session } from '../session/session'
-import { waitFor } from '../session/wait-for'
+import { waitFor } from '../session/sources/wait-for'
 import type { OpenLesson } from './open-lesson'
 
 export interface Setup {

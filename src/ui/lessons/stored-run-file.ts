@@ -1,8 +1,8 @@
 // Moves a lesson's runs between browser storage and files.
-import type { RunFile } from '../../lab/run-file'
+import type { RunFile } from '../../lab/runs/run-file'
+import type { Session } from '../session/owners/session'
 import { findRun, outcomeOf, pastOf, putRun } from '../session/runs/storage'
 import { THIS_BUILD } from '../session/runs/this-build'
-import type { Session } from '../session/session'
 
 export async function runFileOf({ engine }: Session): Promise<RunFile> {
   return { ...(await engine.lab.run()), ...THIS_BUILD }

@@ -2,12 +2,12 @@
 
 import type { Problem } from '../../lessons/format/lesson'
 import type { Page } from '../session/owners/page'
+import type { Session } from '../session/owners/session'
 import { postponedRunStore } from '../session/runs/postponed-run'
 import { findRun } from '../session/runs/storage'
 import { openRunSession, switchRun } from '../session/runs/switch-run'
 import { setTabRunId } from '../session/runs/tab-run'
 import { waitForReplay } from '../session/runs/wait-for-replay'
-import type { Session } from '../session/session'
 import { deleteReplacedRun, recordRun } from './attempt-runs'
 import { clearSitting } from './exam/sitting'
 import { setSpeed } from './lesson-actions'

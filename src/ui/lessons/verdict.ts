@@ -1,6 +1,6 @@
 // Decides whether a finished step's prediction is judged, or the experiment differed.
 import { startEngine } from '../../hosts/engine/client'
-import type { Caption } from '../../lab/caption'
+import type { Caption } from '../../lab/explanations/caption'
 import { actionsIn, describeDifference } from '../../lessons/predictions/actions'
 import {
   answerIn,

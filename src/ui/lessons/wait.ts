@@ -1,4 +1,4 @@
-import type { StepStatus } from '../../lab/lesson-step'
+import type { StepStatus } from '../../lab/lessons/lesson-step'
 import type { LabState } from '../../lab/state'
 
 /** The virtual time after the first action at which the step offers a faster clock, in microseconds. */

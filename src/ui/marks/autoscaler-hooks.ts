@@ -9,12 +9,12 @@ import {
   reportedOutlook,
 } from '../kinds/load/autoscaler-outlook'
 import { supports } from '../session/capabilities'
-import { derive } from '../session/derive'
-import { useValue } from '../session/hooks'
+import { useInspection } from '../session/engine/use-inspection'
 import { usePage, useSession } from '../session/owners/contexts'
-import { timeOf } from '../session/session'
-import { hidesExplanations, spoilersOf, spoilersStore } from '../session/spoilers'
-import { useInspection } from '../session/use-inspection'
+import { timeOf } from '../session/owners/session'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
 
 interface AutoscalerFacts {
   /** Undefined, like `chart`, until the active controller manager has synced the autoscaler. */

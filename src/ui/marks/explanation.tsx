@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { hidesExplanations, useSpoilers } from '../session/spoilers'
+import { hidesExplanations, useSpoilers } from '../session/teaching/spoilers'
 
 /** Wraps a cause, advice or a forecast. Renders nothing while a lesson or an exercise hides those. */
 export function Explanation({ children }: { readonly children: ReactNode }) {

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { Node } from '../../api/generated/core-v1'
 import type { BalancerTargetState, EtcdState, MachineState } from '../../lab/state'
+import { shownMachineView, withoutHiddenLinks } from '../kinds/cluster/symptoms'
 import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
 import {
   type ComponentView,
@@ -11,13 +12,12 @@ import {
 } from '../kinds/machine/components'
 import { machinesByName } from '../kinds/machine/lookup'
 import type { MachineView } from '../kinds/machine/state'
-import { shownMachineView, withoutHiddenLinks } from '../kinds/symptoms'
-import { type Derived, derive } from '../session/derive'
-import { useObject, useValue } from '../session/hooks'
 import { usePage, useSession } from '../session/owners/contexts'
-import type { Session } from '../session/session'
-import { spoilersOf, spoilersStore, useSpoilers } from '../session/spoilers'
-import { useXray } from '../session/xray-state'
+import type { Session } from '../session/owners/session'
+import { type Derived, derive } from '../session/sources/derive'
+import { useObject, useValue } from '../session/sources/hooks'
+import { spoilersOf, spoilersStore, useSpoilers } from '../session/teaching/spoilers'
+import { useXray } from '../session/view/xray-state'
 
 export interface MachineFacts {
   readonly machine: MachineState

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import type { ProviderState } from '../../lab/state'
-import { derive } from '../session/derive'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
 
 /** Returns the state of the cluster's cloud provider. Undefined on bare metal. */
 export function useProvider(): ProviderState | undefined {

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import { timersOf } from '../kinds/cluster/timers'
 import type { LabTimer } from '../kinds/kind'
-import { derive } from '../session/derive'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
 
 /**
  * Returns the next timer of each subject, keyed by subject ID, such as `machine:worker-1` or

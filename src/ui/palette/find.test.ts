@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
-import type { Session } from '../session/session'
-import { sessionWith } from '../session/session-fixture'
+import type { Session } from '../session/owners/session'
+import { sessionWith } from '../session/owners/session-fixture'
 import { searchCommands } from './find'
 import { paletteTargets } from './targets'
 

@@ -2,7 +2,7 @@
 import { readSetting, writeSetting } from '../base/saved-data'
 import type { PageAction } from '../commands/action'
 import type { Page } from '../session/owners/page'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 import { fuzzyScore, wordsOf } from './fuzzy'
 import { actionCommands, goCommand, type PaletteTarget, scaleCommands } from './targets'
 

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
-import { isExam } from '../../lab/spec'
+import { isExam } from '../../lab/spec/spec'
 import { ModalDialog } from '../base/modal-dialog'
 import type { PageAction } from '../commands/action'
 import { useUserChanges } from '../commands/story-actions'

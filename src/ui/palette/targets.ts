@@ -5,21 +5,21 @@ import { actionsFor } from '../commands/actions'
 import { leaveFocusFor } from '../commands/go-to'
 import { scaleTo } from '../commands/workloads/rollout'
 import { workloadOf } from '../commands/workloads/workload'
+import { providerSubject } from '../kinds/cluster/provider'
 import {
   componentCatalog,
   componentProcess,
   componentSubject,
 } from '../kinds/machine/component-catalog'
-import { providerSubject } from '../kinds/provider'
-import { isSystemNamespace } from '../kinds/system-namespaces'
-import { areMastersHidden } from '../session/curtain-state'
-import { OPENED_COMPONENTS } from '../session/direction-state'
-import { subjectOf } from '../session/object-path'
+import { isSystemNamespace } from '../kinds/objects/system-namespaces'
+import { subjectOf } from '../session/objects/object-path'
 import type { Page } from '../session/owners/page'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
-import { select } from '../session/ui-state'
-import { viewStore } from '../session/view-settings'
+import { areMastersHidden } from '../session/view/curtain-state'
+import { OPENED_COMPONENTS } from '../session/view/direction-state'
+import { select } from '../session/view/ui-state'
+import { viewStore } from '../session/view/view-settings'
 import { fuzzyScore } from './fuzzy'
 
 /** A machine, object or cloud provider that the command palette can go to and offer actions for. */

@@ -5,7 +5,7 @@ import type { StartEngine } from '../../hosts/engine/client'
 import { Engine } from '../../hosts/engine/engine'
 import { parseLesson } from '../../lessons/format/parse-lesson'
 import { commandOutputsStore } from '../lessons/command-output'
-import { pageFixture } from '../session/session-fixture'
+import { pageFixture } from '../session/owners/session-fixture'
 import { LessonPlayback, playbackStore } from './lesson-playback'
 
 const startEngine: StartEngine = (spec, { past, speed = 0 } = {}) => {

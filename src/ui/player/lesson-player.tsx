@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react'
-import type { Moment } from '../../lab/moment'
+import type { Moment } from '../../lab/runs/moment'
 import { backwardMove, factsOf, forwardMove } from '../lessons/presenter/slides'
 import { SessionContext } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'

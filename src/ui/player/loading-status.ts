@@ -1,6 +1,6 @@
-import { useValue } from '../session/hooks'
-import { MutableSource } from '../session/mutable-source'
 import { useSession } from '../session/owners/contexts'
+import { useValue } from '../session/sources/hooks'
+import { MutableSource } from '../session/sources/mutable-source'
 
 const NO_STATUS = new MutableSource<string | undefined>(undefined)
 

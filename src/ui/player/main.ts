@@ -1,6 +1,6 @@
 // The player's entry. Everything else loads when the player first scrolls into view.
 import { type StartEngine, startEngine, startEngineLater } from '../../hosts/engine/client'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import type { RecordedStory } from '../../lessons/recorded-story'
 import { trackModality } from '../base/modality'
 import { waitForModuleDownloads } from '../base/module-downloads'

@@ -7,7 +7,7 @@ import { ActionDialogs } from '../commands/dialogs/dialogs'
 import DownloadDialog from '../commands/dialogs/download-dialog'
 import { useDownloadPrompts } from '../session/downloads/prompts'
 import { usePage, useSession } from '../session/owners/contexts'
-import { uiStore, useUi } from '../session/ui-state'
+import { uiStore, useUi } from '../session/view/ui-state'
 
 interface Props {
   /** The position of the latest click on the stage. */

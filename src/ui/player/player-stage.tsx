@@ -2,8 +2,8 @@ import { type MouseEvent, type ReactNode, Suspense, useRef } from 'react'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyComponent } from '../base/lazy-component'
 import { useActionDialog } from '../commands/dialog-state'
-import { useIsEngineLoaded } from '../session/engine-loaded'
-import { useUi } from '../session/ui-state'
+import { useIsEngineLoaded } from '../session/engine/engine-loaded'
+import { useUi } from '../session/view/ui-state'
 
 const PlayerOverlays = lazyComponent(() => import('./player-overlays'))
 

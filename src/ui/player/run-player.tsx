@@ -1,21 +1,18 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import type { EngineClient } from '../../hosts/engine/client'
-import { defaultSpec } from '../../lab/spec'
+import { defaultSpec } from '../../lab/spec/spec'
 import { lazyComponent } from '../base/lazy-component'
 import { speedActions } from '../clock/clock-actions'
 import { setSpeed, togglePause } from '../clock/speed'
 import { bindKeys, shortcutHandler } from '../commands/keys'
 import { UndoButton } from '../commands/notice-line'
 import { undoLatest } from '../commands/undo-history'
-import { EngineFailure, type Failure } from '../runs/engine-failure'
+import { EngineFailure, type StoppedEngine } from '../runs/engine-failure'
 import { ExerciseBar } from '../runs/exercise-bar'
 import { isRunLink } from '../runs/link'
 import { RestoreProblems, showRestoreReport } from '../runs/restore-report'
-import { parseArrangement } from '../session/arrangement-state'
-import type { Speed } from '../session/clock-mode'
-import { chooseView, nextArrangement, toggleTables, useStageView } from '../session/direction-state'
-import { useValue } from '../session/hooks'
-import { isUp } from '../session/lab-store'
+import type { Speed } from '../session/engine/clock-mode'
+import { isUp } from '../session/engine/lab-store'
 import { openBootSession } from '../session/moments/boot-session'
 import { bootMomentFor } from '../session/moments/built-moments'
 import { Rewinder } from '../session/moments/rewinder'
@@ -24,11 +21,19 @@ import { useRun, useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { PageProvider } from '../session/owners/page-provider'
 import { Run } from '../session/owners/run'
+import type { Session } from '../session/owners/session'
 import { perRun } from '../session/owners/stores'
 import type { RunStart } from '../session/runs/run-start'
 import { withHistorySkipped } from '../session/runs/tab-run'
-import type { Session } from '../session/session'
-import { setExercise } from '../session/spoilers'
+import { useValue } from '../session/sources/hooks'
+import { setExercise } from '../session/teaching/spoilers'
+import { parseArrangement } from '../session/view/arrangement-state'
+import {
+  chooseView,
+  nextArrangement,
+  toggleTables,
+  useStageView,
+} from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { ArrangedStage, preloadMachinesStage } from '../stage/arranged-stage'
 import { StatusLine } from '../stage/status-line'
@@ -100,7 +105,7 @@ function RunPlayer({ first, hash }: { readonly first: RunStart; readonly hash: s
   const run = useRun((run) => run)
   const session = useSession()
   const rewinder = rewinderOf(run)
-  const [failure, setFailure] = useState<Failure>()
+  const [failure, setFailure] = useState<StoppedEngine>()
   const { canStepBack, caption } = useValue(rewinder)
   const view = useStageView()
   useEffect(() => pauseOutOfView(session), [session])

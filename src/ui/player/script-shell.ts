@@ -4,7 +4,7 @@ import { runLab } from '../commands/lab'
 import { PromptDetector } from '../commands/shell/prompt-detector'
 import { ShellConnection } from '../commands/shell/shell-connection'
 import { outputRecorder } from '../lessons/command-output'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 
 /** Returns a script's commands as whole lines, so that `a; b` is one command. */
 export function typedCommands(script: Script): readonly { text: string; line: number }[] {

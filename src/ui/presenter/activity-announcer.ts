@@ -1,11 +1,11 @@
 import { useEffect } from 'react'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
-import { isSystemNamespace } from '../kinds/system-namespaces'
+import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { useSession } from '../session/owners/contexts'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 import { announce } from '../session/view/announce'
-import { useView, viewStore } from '../session/view-settings'
+import { useView, viewStore } from '../session/view/view-settings'
 import { digest } from './digest'
 
 /**

@@ -1,7 +1,7 @@
 import './captions.css'
 import { ArrowRight, Check, Crown, type LucideIcon, TriangleAlert, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { type CaptionTone, textAt } from '../../lab/caption'
+import { type CaptionTone, textAt } from '../../lab/explanations/caption'
 import { Unbroken } from '../base/unbroken'
 import { showOnStage } from '../commands/go-to'
 import { NewsButtons, useNews } from '../commands/news'

@@ -4,12 +4,12 @@ import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { resourcePath } from '../../api/object'
 import { PODS } from '../../api/resources'
 import type { AppState } from '../../transfer/remedies/obstacle'
-import { accessKeyOf } from '../session/kind-access'
-import { lastApplyOf } from '../session/last-apply'
-import { MutableSource } from '../session/mutable-source'
-import { reflectOtherKinds } from '../session/other-kinds'
+import { accessKeyOf } from '../session/objects/kind-access'
+import { reflectOtherKinds } from '../session/objects/other-kinds'
+import { ObjectTable } from '../session/objects/table'
 import { perSession } from '../session/owners/stores'
-import { ObjectTable } from '../session/table'
+import { MutableSource } from '../session/sources/mutable-source'
+import { lastApplyOf } from '../session/work/last-apply'
 
 const LOG_LINES = 40
 /** The kinds that the page lists last. Without them, every class and account would seem missing. */

@@ -7,9 +7,9 @@ import { runLab } from '../commands/lab'
 import { shellKeyboardsStore, typeAndRead } from '../commands/shell/shell-keyboard'
 import { shellStore } from '../commands/shell/shell-state'
 import { virtualWait } from '../commands/virtual-wait'
-import { lastApplyOf } from '../session/last-apply'
+import { type Session, timeOf } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
-import { type Session, timeOf } from '../session/session'
+import { lastApplyOf } from '../session/work/last-apply'
 import { appStateOf } from './app-state'
 
 interface FixState {

@@ -1,13 +1,13 @@
 import { Suspense, useMemo } from 'react'
 import { lazyComponent } from '../base/lazy-component'
-import { isSystemNamespace } from '../kinds/system-namespaces'
-import { derive } from '../session/derive'
-import { useHasRemedies } from '../session/has-remedies'
-import { useValue } from '../session/hooks'
-import { lastApplyOf } from '../session/last-apply'
-import { isLessonRun } from '../session/lesson-run'
+import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { useSession } from '../session/owners/contexts'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
+import { isLessonRun } from '../session/teaching/lesson-run'
+import { useHasRemedies } from '../session/work/has-remedies'
+import { lastApplyOf } from '../session/work/last-apply'
 
 const RemedyList = lazyComponent(() => import('./remedy-list'))
 

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { findObstacles } from '../../transfer/remedies/find-obstacles'
 import type { Obstacle } from '../../transfer/remedies/obstacle'
 import { useSession } from '../session/owners/contexts'
-import { shareStructure } from '../session/structural-sharing'
+import { shareStructure } from '../session/sources/structural-sharing'
 import { appStateOf } from './app-state'
 
 const SCAN_INTERVAL_MS = 600

@@ -1,7 +1,7 @@
 import { Check, Copy, Server } from 'lucide-react'
 import { useState } from 'react'
 import { Heading } from 'react-aria-components/Heading'
-import type { Attachment } from '../../lab/attachment'
+import type { Attachment } from '../../lab/host/attachment'
 import { copyText } from '../base/clipboard'
 import { ModalDialog } from '../base/modal-dialog'
 import { capitalize } from '../base/words'

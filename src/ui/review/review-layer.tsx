@@ -1,5 +1,5 @@
 import { Suspense } from 'react'
-import type { Attachment } from '../../lab/attachment'
+import type { Attachment } from '../../lab/host/attachment'
 import { lazyComponent } from '../base/lazy-component'
 import { useReview } from '../commands/review/review-state'
 

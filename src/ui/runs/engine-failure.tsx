@@ -1,15 +1,15 @@
 import { RotateCcw, Save, TriangleAlert } from 'lucide-react'
-import type { Run } from '../../lab/run'
+import type { RecordedRun } from '../../lab/runs/run'
 import { usePage } from '../session/owners/contexts'
 import { saveFailedRun } from './save-run'
 
-export interface Failure {
+export interface StoppedEngine {
   readonly message: string
   /** The run that led to the crash. Undefined if the engine could not send it. */
-  readonly run?: Run | undefined
+  readonly run?: RecordedRun | undefined
 }
 
-interface Props extends Failure {
+interface Props extends StoppedEngine {
   onRestart(): void
 }
 

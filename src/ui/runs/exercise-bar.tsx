@@ -1,7 +1,12 @@
 import { EyeOff } from 'lucide-react'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
-import { hiddenReason, hidesMachineFaults, spoilersStore, useSpoilers } from '../session/spoilers'
+import {
+  hiddenReason,
+  hidesMachineFaults,
+  spoilersStore,
+  useSpoilers,
+} from '../session/teaching/spoilers'
 import { announce } from '../session/view/announce'
 
 /** Appears above the stage while a challenge or an exercise hides explanations. */

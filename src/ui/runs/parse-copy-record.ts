@@ -6,7 +6,7 @@ import {
   listOf,
   optional,
   validateFields,
-} from '../../lab/checks'
+} from '../../lab/commands/checks'
 import { isPlainObject } from '../../std/plain-object'
 import type { CopyRecord } from '../session/runs/copy-record'
 

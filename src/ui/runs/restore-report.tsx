@@ -1,11 +1,11 @@
 import { TriangleAlert, X } from 'lucide-react'
-import type { Outcome, RestoreProblem, RestoreReport } from '../../lab/outcome'
+import type { Outcome, RestoreProblem, RestoreReport } from '../../lab/runs/outcome'
 import { IconButton } from '../base/icon-button'
 import { formatCount } from '../base/words'
 import { useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { sessionStore } from '../session/owners/stores'
-import { notify } from '../session/ui-state'
+import { notify } from '../session/view/ui-state'
 
 const problemsStore = sessionStore<Pick<RestoreReport, 'problems'>>(() => ({ problems: [] }))
 const useProblems = problemsStore.use

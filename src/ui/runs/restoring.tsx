@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { clockText } from '../base/time'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
+import { useValue } from '../session/sources/hooks'
 
 /** The delay before the progress box appears, so that a short replay doesn't flash it. */
 const SHOWN_AFTER_MS = 300

@@ -1,8 +1,8 @@
 import { inGroup, type PageAction } from '../commands/action'
 import { goBackBefore, goBackStep } from '../commands/go-back'
 import { undoHistoryStore } from '../commands/undo-history'
-import type { Session } from '../session/session'
-import { notify, openDialog } from '../session/ui-state'
+import type { Session } from '../session/owners/session'
+import { notify, openDialog } from '../session/view/ui-state'
 import { saveRun } from './save-run'
 
 /** The page actions that apply to the whole run: go back, compare, save, share and open. */

@@ -1,11 +1,12 @@
 // Saves runs to files, and opens them.
 
-import type { Run } from '../../lab/run'
-import { parseRun, type RunFile, serializeRun } from '../../lab/run-file'
+import type { RecordedRun } from '../../lab/runs/run'
+import { parseRun, type RunFile, serializeRun } from '../../lab/runs/run-file'
 import { downloadText } from '../base/download'
 import { readTextFile } from '../base/text-file'
 import { clockText } from '../base/time'
 import type { Page } from '../session/owners/page'
+import type { Session } from '../session/owners/session'
 import type { RunStart } from '../session/runs/run-start'
 import {
   claimNewRunId,
@@ -15,7 +16,6 @@ import {
 } from '../session/runs/tab-run'
 import { taskStore } from '../session/runs/task'
 import { THIS_BUILD } from '../session/runs/this-build'
-import type { Session } from '../session/session'
 import { currentSharedPage, parseSharedPage, type SharedTask } from './shared-page'
 
 /**
@@ -29,7 +29,7 @@ const RUN_BYTES_MAX = 512 * 1024 * 1024
  */
 export function runFileOf(
   page: Page,
-  run: Run,
+  run: RecordedRun,
   task: SharedTask = taskStore(page.run).getState(),
 ): RunFile {
   return { ...run, ...THIS_BUILD, page: currentSharedPage(page, task) }

@@ -1,6 +1,6 @@
-import { type ParsedRun, parseRun, type RunFile, serializeRun } from '../../lab/run-file'
+import { type ParsedRun, parseRun, type RunFile, serializeRun } from '../../lab/runs/run-file'
+import type { Session } from '../session/owners/session'
 import { ENGINE_VERSION } from '../session/runs/tab-run'
-import type { Session } from '../session/session'
 import { decodeRunHash, encodeRunHash } from './link'
 import { runFileOf } from './run-files'
 import type { SharedTask } from './shared-page'

@@ -1,6 +1,6 @@
 import { Pencil, Trash2 } from 'lucide-react'
 import { useState } from 'react'
-import { describeSize } from '../../lab/listed-nodes'
+import { describeSize } from '../../lab/spec/listed-nodes'
 import { clockText } from '../base/time'
 import type { ListedRun } from '../session/runs/storage'
 

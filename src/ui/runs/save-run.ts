@@ -1,8 +1,8 @@
-import type { Run } from '../../lab/run'
+import type { RecordedRun } from '../../lab/runs/run'
 import { setDialog } from '../commands/dialog-state'
 import type { Page } from '../session/owners/page'
+import type { Session } from '../session/owners/session'
 import { SHARED_COPY_WARNING } from '../session/runs/copy-record'
-import type { Session } from '../session/session'
 
 /**
  * Downloads the session's run as a file, after a warning if it is a copy of a real cluster. The code
@@ -21,7 +21,7 @@ export async function saveRun(session: Session): Promise<void> {
 }
 
 /** Downloads a run whose simulation has failed as a file. */
-export async function saveFailedRun(page: Page, run: Run): Promise<void> {
+export async function saveFailedRun(page: Page, run: RecordedRun): Promise<void> {
   const files = await import('./run-files')
   files.downloadRun(files.runFileOf(page, run))
 }

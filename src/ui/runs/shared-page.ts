@@ -1,11 +1,15 @@
-import type { RunFile } from '../../lab/run-file'
+import type { RunFile } from '../../lab/runs/run-file'
 import { isPlainObject } from '../../std/plain-object'
-import { type Arrangement, arrangementStore, parseArrangement } from '../session/arrangement-state'
-import { subjectOfPath } from '../session/object-path'
+import { subjectOfPath } from '../session/objects/object-path'
 import type { Page } from '../session/owners/page'
 import type { CopyRecord } from '../session/runs/copy-record'
 import type { Subject } from '../session/subject'
-import { uiStore } from '../session/ui-state'
+import {
+  type Arrangement,
+  arrangementStore,
+  parseArrangement,
+} from '../session/view/arrangement-state'
+import { uiStore } from '../session/view/ui-state'
 import { parseCopyRecord } from './parse-copy-record'
 
 /** What the author of a link or a run file asks of its readers. */

@@ -2,7 +2,7 @@ import { GitCompare, History, Undo2 } from 'lucide-react'
 import { clockText } from '../base/time'
 import { usePage } from '../session/owners/contexts'
 import { continueFromVisit, endVisit, useVisit } from '../session/runs/visit'
-import { openDialog } from '../session/ui-state'
+import { openDialog } from '../session/view/ui-state'
 
 /**
  * The banner shown while the user visits an earlier moment. It offers to compare with the present,

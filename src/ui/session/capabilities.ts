@@ -1,10 +1,10 @@
 // What a connection offers beyond the Kubernetes API. The page leaves out whatever needs more.
 import type { ReactNode } from 'react'
 import { useSession } from './owners/contexts'
-import type { Capability, Session } from './session'
+import type { Capability, Session } from './owners/session'
 
 /** An action, menu entry, tab or section that exists only if the session has a capability. */
-export interface Gated {
+export interface NeedsCapability {
   /** Undefined if the Kubernetes API is enough. */
   readonly needs?: Capability | undefined
 }
@@ -15,12 +15,18 @@ export function supports(session: Session, capability: Capability | undefined): 
 }
 
 /** Returns the items whose `needs` the session meets. */
-export function supported<T extends Gated>(session: Session, items: readonly T[]): readonly T[] {
+export function supported<T extends NeedsCapability>(
+  session: Session,
+  items: readonly T[],
+): readonly T[] {
   return items.filter(({ needs }) => supports(session, needs))
 }
 
 /** Sets `needs` on each item. */
-export function needing<T extends Gated>(needs: Capability, items: readonly T[]): readonly T[] {
+export function needing<T extends NeedsCapability>(
+  needs: Capability,
+  items: readonly T[],
+): readonly T[] {
   return items.map((item) => ({ ...item, needs }))
 }
 

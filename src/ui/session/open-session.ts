@@ -1,10 +1,10 @@
 import type { EngineClient } from '../../hosts/engine/client'
-import type { RunHistory } from '../../lab/run'
-import type { ClusterSpec } from '../../lab/spec'
-import { openClusterStore } from './cluster-store'
-import { openLabStore } from './lab-store'
+import type { RunHistory } from '../../lab/runs/run'
+import type { ClusterSpec } from '../../lab/spec/spec'
+import { openLabStore } from './engine/lab-store'
+import { openClusterStore } from './objects/cluster-store'
 import type { Page } from './owners/page'
-import { Session } from './session'
+import { Session } from './owners/session'
 
 /** Connects a page to an engine that boots `start.spec`, and then replays `start.past`. */
 export function openSession(

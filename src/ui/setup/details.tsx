@@ -1,7 +1,7 @@
 import { Dices } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { managedBy } from '../../lab/presets'
-import { regions } from '../../lab/regions'
+import { managedBy } from '../../lab/spec/presets'
+import { regions } from '../../lab/spec/regions'
 import {
   type ClusterSpec,
   type ExpanderName,
@@ -12,11 +12,11 @@ import {
   type ProviderName,
   type RuntimeName,
   runtimeNames,
-} from '../../lab/spec'
+} from '../../lab/spec/spec'
 import { NumberInput, RadioButtons, TextField } from '../base/fields'
 import { Toggle } from '../base/toggle'
 import { workerRuntimes } from '../kinds/machine/runtimes'
-import { type QuantityField, validateSpecQuantity } from '../session/spec-validation'
+import { type QuantityField, validateSpecQuantity } from '../session/engine/spec-validation'
 import type { SetupForm } from './draft'
 import { latencyMaxMicros } from './explain'
 

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
-import { formatNodeGroup, parseNodeGroups } from '../../lab/node-groups'
-import { presets, specOf } from '../../lab/presets'
-import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
-import { usePage } from '../session/owners/contexts'
+import { formatNodeGroup, parseNodeGroups } from '../../lab/spec/node-groups'
+import { presets, specOf } from '../../lab/spec/presets'
+import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec/spec'
 import {
   type QuantityField,
   validateSpecQuantity,
   validateZoneNames,
-} from '../session/spec-validation'
+} from '../session/engine/spec-validation'
+import { usePage } from '../session/owners/contexts'
 import { parseZones } from './explain'
 import { setupStore } from './setup-state'
 

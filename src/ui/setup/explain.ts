@@ -1,6 +1,6 @@
 // The sentences in the New cluster dialog that explain the consequences of the chosen spec.
 
-import { type ClusterSpec, isExam, managedOf } from '../../lab/spec'
+import { type ClusterSpec, isExam, managedOf } from '../../lab/spec/spec'
 import { capitalize } from '../base/words'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven']

@@ -3,7 +3,7 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { DEPLOYMENTS, INGRESSCLASSES, NODES, PODS } from '../../api/resources'
 import { MachineStateCache } from '../../cluster/observe/machine-state-cache'
-import { presets, specOf } from '../../lab/presets'
+import { presets, specOf } from '../../lab/spec/presets'
 import { millis, minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 

@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
 import { lazyComponent } from '../base/lazy-component'
-import { useDirection, useStageView } from '../session/direction-state'
+import { useDirection, useStageView } from '../session/view/direction-state'
 import { useDoubleClick } from './close-ups/double-click'
 
 const MachinesStage = lazyComponent(() => import('./machines-stage'))

@@ -1,7 +1,7 @@
 import { ListTree, type LucideIcon, Server, Workflow } from 'lucide-react'
-import { type Arrangement, arrangements } from '../session/arrangement-state'
-import { chooseView, toggleTables, useStageView } from '../session/direction-state'
 import { usePage } from '../session/owners/contexts'
+import { type Arrangement, arrangements } from '../session/view/arrangement-state'
+import { chooseView, toggleTables, useStageView } from '../session/view/direction-state'
 
 const SEGMENTS: {
   readonly [name in Arrangement]: {

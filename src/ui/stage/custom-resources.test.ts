@@ -4,9 +4,9 @@ import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { KubeObject } from '../../api/object'
 import { objectArgs } from '../commands/objects/object-args'
 import * as kinds from '../kinds/built-in-kinds'
-import { customKindOf } from '../session/lazy-reflectors'
-import { type CustomKind, customKinds, pathOf } from '../session/object-path'
-import { emptyTables } from '../session/session-fixture'
+import { customKindOf } from '../session/objects/lazy-reflectors'
+import { type CustomKind, customKinds, pathOf } from '../session/objects/object-path'
+import { emptyTables } from '../session/owners/session-fixture'
 import { workloadChains } from './workloads/workload-chains'
 
 function define(kind: string, plural: string): void {

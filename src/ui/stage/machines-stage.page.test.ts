@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { withoutAddOns } from '../../lab/spec'
+import { withoutAddOns } from '../../lab/spec/spec'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
 import { goTo } from '../commands/go-to'
-import { direct } from '../session/direction-state'
-import { select } from '../session/ui-state'
+import { direct } from '../session/view/direction-state'
+import { select } from '../session/view/ui-state'
 
 let page: TestPage
 const heartbeats = () => page.all('heartbeat').map(({ dataset }) => dataset.state)

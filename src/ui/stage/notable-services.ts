@@ -2,9 +2,9 @@ import { keyOf } from '../../api/object'
 import { ENDPOINTSLICES } from '../../api/resources'
 import { viewsOf } from '../kinds/cluster/views'
 import { gapOf } from '../kinds/cluster/visibility'
-import { visitorsOf } from '../kinds/visitors'
-import { type Derived, derive } from '../session/derive'
-import type { Session } from '../session/session'
+import { visitorsOf } from '../kinds/traffic/visitors'
+import type { Session } from '../session/owners/session'
+import { type Derived, derive } from '../session/sources/derive'
 import { requestCounts } from './requests/flow-context'
 
 /** The keys of the Services that keep their cards when the others are folded. */
@@ -17,15 +17,15 @@ export interface NotableServices {
 
 export function notableServicesOf(session: Session): Derived<NotableServices> {
   const { services, access } = session.cluster
-  const [visitors, { gates, endpoints }] = [visitorsOf(session), viewsOf(session)]
+  const [visitors, { entryPoints, endpoints }] = [visitorsOf(session), viewsOf(session)]
   const counts = requestCounts(session)
   const requested = derive([counts], () =>
     [...new Set(counts.get().map(({ route }) => route.service))].sort(),
   )
-  return derive([visitors, gates, endpoints, services, access, requested], () => {
+  return derive([visitors, entryPoints, endpoints, services, access, requested], () => {
     const rank = (key: string) => Number(!requested.get().includes(key))
     const entered = visitors.get()?.entrances.flatMap(({ service }) => service ?? []) ?? []
-    const backends = [...gates.get().values()].flatMap((gate) => gate.backends)
+    const backends = [...entryPoints.get().values()].flatMap((entryPoint) => entryPoint.backends)
     const unready = services
       .all()
       .filter(

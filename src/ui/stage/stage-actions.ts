@@ -1,8 +1,8 @@
 import { inGroup, type PageAction } from '../commands/action'
-import { curtainStore } from '../session/curtain-state'
-import { directionStore, stageView } from '../session/direction-state'
-import type { Session } from '../session/session'
-import { xrayStore } from '../session/xray-state'
+import type { Session } from '../session/owners/session'
+import { curtainStore } from '../session/view/curtain-state'
+import { directionStore, stageView } from '../session/view/direction-state'
+import { xrayStore } from '../session/view/xray-state'
 import { focusToggle } from './focus/focus-button'
 import { pictureActions } from './picture/picture-actions'
 

@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react'
-import { useValue } from '../session/hooks'
+import { useValue } from '../session/sources/hooks'
 import { tierOf } from './layout/component-slots'
 import type { StageLayout } from './layout/stage-layout'
 import type { Cells } from './pods/cell-allocator'

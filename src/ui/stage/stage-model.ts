@@ -8,16 +8,16 @@ import { lazyKinds } from '../kinds/cluster/lazy-kinds'
 import { lazyStorage } from '../kinds/cluster/lazy-storage'
 import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
 import { gapOf } from '../kinds/cluster/visibility'
-import { gatePath } from '../kinds/gates'
 import type { ComponentId } from '../kinds/machine/component-catalog'
+import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import type { Disk } from '../kinds/storage/disks'
-import { isSystemNamespace } from '../kinds/system-namespaces'
-import { visitorsOf } from '../kinds/visitors'
+import { entryPointPath } from '../kinds/traffic/entry-points'
+import { visitorsOf } from '../kinds/traffic/visitors'
 import { supports } from '../session/capabilities'
-import { type Derived, derive, deriveAsIs } from '../session/derive'
-import { subjectOfPath } from '../session/object-path'
+import { subjectOfPath } from '../session/objects/object-path'
+import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
-import type { Session } from '../session/session'
+import { type Derived, derive, deriveAsIs } from '../session/sources/derive'
 import type { Subject } from '../session/subject'
 import { byAge } from './by-age'
 import { workerOf } from './layout/disk-row'
@@ -52,7 +52,7 @@ export interface StageModel extends Pick<TrafficInput, 'cloudBalancers' | 'hasVi
   /** The key of the cluster DNS Service, or '' if it or its endpoints aren't visible. */
   readonly dns: string
   /** The API paths of the Ingresses and Gateways. */
-  readonly gates: readonly string[]
+  readonly entryPoints: readonly string[]
   /** The zone of each worker, or '' for none. */
   readonly zones: readonly (readonly [worker: string, zone: string])[]
   /**
@@ -62,7 +62,7 @@ export interface StageModel extends Pick<TrafficInput, 'cloudBalancers' | 'hasVi
   readonly components?: { readonly [master: string]: readonly ComponentId[] } | undefined
 }
 
-type MachinesModel = Omit<StageModel, 'services' | 'dns' | 'gates' | 'components'>
+type MachinesModel = Omit<StageModel, 'services' | 'dns' | 'entryPoints' | 'components'>
 
 /** What the stage layout has to make room for, apart from machines and Services. */
 interface LayoutNeeds {
@@ -151,24 +151,27 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     return isShown && !gapOf(session, ENDPOINTSLICES, 'kube-system') ? DNS_SERVICE : ''
   })
   const { ingresses, gateways } = cluster
-  const gates = derive<readonly string[]>([ingresses, gateways, focus], () =>
+  const entryPoints = derive<readonly string[]>([ingresses, gateways, focus], () =>
     [
-      ...ingresses.all().map((object) => ({ object, path: gatePath('Ingress', object) })),
-      ...gateways.all().map((object) => ({ object, path: gatePath('Gateway', object) })),
+      ...ingresses.all().map((object) => ({ object, path: entryPointPath('Ingress', object) })),
+      ...gateways.all().map((object) => ({ object, path: entryPointPath('Gateway', object) })),
     ]
       .filter(({ object }) => visible(object))
       .sort((a, b) => byAge(a.object, b.object))
       .map(({ path }) => path),
   )
   const entries = entryCards(session, services)
-  const model = derive<StageModel>([machines, services, dns, gates, entries, components], () => ({
-    ...entries.get(),
-    ...machines.get(),
-    services: services.get(),
-    dns: dns.get(),
-    gates: gates.get(),
-    components: components.get(),
-  }))
+  const model = derive<StageModel>(
+    [machines, services, dns, entryPoints, entries, components],
+    () => ({
+      ...entries.get(),
+      ...machines.get(),
+      services: services.get(),
+      dns: dns.get(),
+      entryPoints: entryPoints.get(),
+      components: components.get(),
+    }),
+  )
   const podIndex = podIndexSource(session, showSystem)
   const masterLines = derive<number>([model, podIndex], () => {
     const { locations } = podIndex.get()
@@ -220,14 +223,14 @@ function appReplicasOf({ root: { key, progress } }: Chain): readonly number[] {
 
 /** A cloud load balancer gets a card if it leads to a visible Service, an Ingress or a Gateway. */
 function entryCards(session: Session, services: Derived<readonly string[]>) {
-  const [visitors, { gates }] = [visitorsOf(session), viewsOf(session)]
-  return derive([session.lab, services, gates, visitors], () => {
+  const [visitors, { entryPoints }] = [visitorsOf(session), viewsOf(session)]
+  return derive([session.lab, services, entryPoints, visitors], () => {
     const shown = session.lab
       .get()
       ?.provider?.balancers.filter(
         (balancer) =>
           services.get().includes(balancer.service) ||
-          [...gates.get().values()].some(({ address }) => hasAddress(balancer, address)),
+          [...entryPoints.get().values()].some(({ address }) => hasAddress(balancer, address)),
       )
     const cloudBalancers = shown?.map(({ service }) => service)
     return { cloudBalancers, hasVisitors: visitors.get() !== undefined }
@@ -286,7 +289,7 @@ function diskViews(
   return { disks, workers, diskNeeds }
 }
 
-/** Returns whether the scheduler has rejected a pending pod, or a gate or claim holds it back. */
+/** Returns whether the scheduler has rejected a pending pod, or a scheduling gate or claim holds it back. */
 function hasReason({ view }: StagePod): boolean {
   return view.state === 'unscheduled' && (view.word !== 'Pending' || view.isBlocked === true)
 }

@@ -23,11 +23,16 @@ import { viewsOf } from '../kinds/cluster/views'
 import { gapOf } from '../kinds/cluster/visibility'
 import { pressureOf } from '../kinds/load/pressure'
 import { supports } from '../session/capabilities'
-import { derive } from '../session/derive'
-import { useValue } from '../session/hooks'
-import { useLessonTab } from '../session/lesson-tab'
 import { usePage, useSession } from '../session/owners/contexts'
-import { hidesExplanations, spoilersOf, spoilersStore, useSpoilers } from '../session/spoilers'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
+import { useLessonTab } from '../session/teaching/lesson-tab'
+import {
+  hidesExplanations,
+  spoilersOf,
+  spoilersStore,
+  useSpoilers,
+} from '../session/teaching/spoilers'
 import { usePresenter } from '../session/view/presenter-mode'
 import { podTroubles } from './pods/pod-troubles'
 

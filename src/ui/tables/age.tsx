@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import { humanDuration } from '../../api/machinery/time'
-import { derive } from '../session/derive'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
-import { timeOf } from '../session/session'
+import { timeOf } from '../session/owners/session'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
 
 /** The time since `sinceMicros`, as in kubectl's AGE column. Only this cell renders as it grows. */
 export function Age({ sinceMicros }: { readonly sinceMicros: number }) {

@@ -1,6 +1,6 @@
 // The columns of the tables.
 import { supports } from '../session/capabilities'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 
 export type TableName =
   | 'machines'

@@ -2,8 +2,8 @@ import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
 import type { KubeObject } from '../../api/object'
 import { classNameOf } from '../../api/storage/claims'
 import { disksOf } from '../kinds/storage/disks'
-import { subjectOfPath } from '../session/object-path'
-import type { Session } from '../session/session'
+import { subjectOfPath } from '../session/objects/object-path'
+import type { Session } from '../session/owners/session'
 import { toneMark } from './workloads'
 
 /** Builds a row for each claim, and for each volume without one, that passes `isListed`. */

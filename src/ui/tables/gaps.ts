@@ -17,8 +17,8 @@ import {
 } from '../../api/resources'
 import { formatList } from '../base/words'
 import { gapText } from '../kinds/cluster/visibility'
-import { type AccessByKind, accessTo, isComplete } from '../session/kind-access'
-import type { Session } from '../session/session'
+import { type AccessByKind, accessTo, isComplete } from '../session/objects/kind-access'
+import type { Session } from '../session/owners/session'
 import type { TableName } from './columns'
 
 /** The kinds from which each table is built. Its rows are objects of the first ones. */

@@ -1,14 +1,14 @@
 // The rows of the tables of relations and requests: the text of the stage's wires.
-import type { RequestCount, RequestRoute } from '../../lab/requests'
+import type { RequestCount, RequestRoute } from '../../lab/traffic/requests'
 import { groupBy } from '../../std/group-by'
+import { objectMatcher } from '../kinds/cluster/matcher'
 import { type GraphEdge, type GraphNode, problemText } from '../kinds/graph/graph'
 import { relationSubject } from '../kinds/graph/relation-subject'
 import { graphOf } from '../kinds/graph/source'
-import { objectMatcher } from '../kinds/matcher'
 import type { Mark } from '../marks/mark'
 import type { Page } from '../session/owners/page'
-import type { Session } from '../session/session'
-import { hidesExplanations, spoilersOf } from '../session/spoilers'
+import type { Session } from '../session/owners/session'
+import { hidesExplanations, spoilersOf } from '../session/teaching/spoilers'
 import type { Row, TableOptions } from './rows'
 
 const FOUND: Mark = { sign: 'check', tone: 'green', word: 'found' }

@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react'
 import type { Page } from '../session/owners/page'
 import type { Subject } from '../session/subject'
-import { openMenu } from '../session/ui-state'
+import { openMenu } from '../session/view/ui-state'
 
 /** Opens a subject's action menu at the given point, or else below the element. */
 export function openMenuAt(

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
 import type { Page } from '../session/owners/page'
-import { pageFixture, sessionWith } from '../session/session-fixture'
+import { pageFixture, sessionWith } from '../session/owners/session-fixture'
 import { tablesStore, treeStore } from './tables-state'
 
 let page: Page

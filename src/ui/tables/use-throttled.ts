@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { Source } from '../session/derive'
-import { shareStructure } from '../session/structural-sharing'
+import type { Source } from '../session/sources/derive'
+import { shareStructure } from '../session/sources/structural-sharing'
 
 /** The minimum wall-clock time between updates. A table that changes more often is unreadable. */
 const PERIOD_MS = 250

@@ -3,7 +3,7 @@ import { kindOf, statusWithoutRelated } from '../kinds/built-in-kinds'
 import type { Tone } from '../kinds/kind'
 import { imagesOf } from '../kinds/pod/names'
 import type { Mark } from '../marks/mark'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 
 /** An object that creates pods, such as a Deployment or a Job, with a mark for its status. */
 export interface Workload {

@@ -1,7 +1,7 @@
 import type { ILink, ILinkProvider, Terminal } from '@xterm/xterm'
 import { keyOf } from '../../api/object'
 import { goTo } from '../commands/go-to'
-import type { Session } from '../session/session'
+import type { Session } from '../session/owners/session'
 
 const name = /[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?/g
 

@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import { syncedTabContents } from '../commands/shell/synced-tab-contents'
 import { lab } from '../kinds/machine/lab-fixture'
 import type { Editor } from '../session/owners/features'
-import { pageFixture, sessionFixture } from '../session/session-fixture'
+import { pageFixture, sessionFixture } from '../session/owners/session-fixture'
 import { SharedFiles } from './shared-files'
 
 let files: { name: string; text: string }[]

@@ -1,7 +1,7 @@
 import { syncedTabContents } from '../commands/shell/synced-tab-contents'
 import { readTabFiles } from '../commands/shell/tab-files'
+import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
-import type { Session } from '../session/session'
 
 /** How long after a command's last output the files are checked for changes. */
 const debounceMs = 300

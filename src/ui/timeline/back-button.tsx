@@ -2,8 +2,8 @@ import { History } from 'lucide-react'
 import { clockText } from '../base/time'
 import { Tip } from '../base/tip'
 import { goBackStep } from '../commands/go-back'
+import type { Session } from '../session/owners/session'
 import { goBack } from '../session/runs/visit'
-import type { Session } from '../session/session'
 import { useTimeline } from './timeline-state'
 
 /**

@@ -6,7 +6,7 @@ import type { Node } from '../../api/generated/core-v1'
 import { drainsStore } from '../commands/machines/drain'
 import { lab } from '../kinds/machine/lab-fixture'
 import { PageProvider } from '../session/owners/page-provider'
-import { sessionFixture } from '../session/session-fixture'
+import { sessionFixture } from '../session/owners/session-fixture'
 import { DrainRows } from './drain-rows'
 
 it('shows a finished drain for as long as its node is cordoned', async () => {

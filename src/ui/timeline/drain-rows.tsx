@@ -1,8 +1,8 @@
 import { LogOut, X } from 'lucide-react'
 import { formatCount, pluralize } from '../base/words'
 import { cancelDrain, type Drain, dismissDrain, useDrains } from '../commands/machines/drain'
-import { useObject } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
+import { useObject } from '../session/sources/hooks'
 
 const PHASES: { readonly [phase in Drain['phase']]: string } = {
   running: 'is being drained',

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { withoutAddOns } from '../../lab/spec'
+import { withoutAddOns } from '../../lab/spec/spec'
 import { normalizeCaptions } from '../../testing/captions/normalize-captions'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'

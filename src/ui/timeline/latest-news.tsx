@@ -1,10 +1,10 @@
-import { textAt } from '../../lab/caption'
+import { textAt } from '../../lab/explanations/caption'
 import { Unbroken } from '../base/unbroken'
 import { NewsButtons, useNews } from '../commands/news'
 import { NoticeText } from '../commands/notice-line'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
-import { useSpoilers } from '../session/spoilers'
+import { useValue } from '../session/sources/hooks'
+import { useSpoilers } from '../session/teaching/spoilers'
 import { NextTimer } from './next-timer'
 
 /** A longer caption needs both lines of the bar, which leaves none for the next timer. */

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import { durationText, SECOND } from '../base/time'
 import { timersOf } from '../kinds/cluster/timers'
-import { derive } from '../session/derive'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/owners/contexts'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
 
 /** Shows the cluster's next timer and the time until it fires. */
 export function NextTimer() {

@@ -1,4 +1,4 @@
-import type { MarkKind } from '../../lab/caption'
+import type { MarkKind } from '../../lab/explanations/caption'
 import type { ActivityItem } from '../kinds/activity/item'
 import { sessionStore } from '../session/owners/stores'
 

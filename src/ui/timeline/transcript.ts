@@ -3,7 +3,7 @@ import { clockText } from '../base/time'
 import { formatCount } from '../base/words'
 import type { ActivityItem } from '../kinds/activity/item'
 import type { Page } from '../session/owners/page'
-import { notify } from '../session/ui-state'
+import { notify } from '../session/view/ui-state'
 
 /** Copies the captions among `items` to the clipboard, one per line with its virtual time. */
 export async function copyTranscript(page: Page, items: readonly ActivityItem[]): Promise<void> {

@@ -1,11 +1,11 @@
 import { ClipboardList, FileInput, FileOutput } from 'lucide-react'
 import type { MenuEntry } from '../base/menu-button'
 import { inGroup, type PageAction } from '../commands/action'
-import { type Gated, supports } from '../session/capabilities'
-import type { Session } from '../session/session'
-import { openDialog } from '../session/ui-state'
+import { type NeedsCapability, supports } from '../session/capabilities'
+import type { Session } from '../session/owners/session'
+import { openDialog } from '../session/view/ui-state'
 
-type Entry = MenuEntry & Gated & Pick<PageAction, 'keywords'>
+type Entry = MenuEntry & NeedsCapability & Pick<PageAction, 'keywords'>
 
 /** The menu entries that move objects between the simulator and a real cluster. */
 export function transferEntries(session: Session): readonly Entry[] {

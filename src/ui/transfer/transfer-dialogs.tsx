@@ -2,7 +2,7 @@ import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { useCapability } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
-import { useUi } from '../session/ui-state'
+import { useUi } from '../session/view/ui-state'
 import { COPY_FRAGMENT_PREFIX, copyBuildStore, useCopyBuild } from './copy/copy-state'
 
 const ExportDialog = lazyComponent(() => import('./export/export-dialog'))

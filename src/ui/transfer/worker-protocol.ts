@@ -1,6 +1,6 @@
 // The messages between `TransferClient` and its worker.
 import type { KubeObject } from '../../api/object'
-import type { UserObject } from '../../lab/user-objects'
+import type { UserObject } from '../../lab/runs/user-objects'
 import type { CopyOptions, CopyPlan } from '../../transfer/copy/plan'
 import type { NamespaceChoice } from '../../transfer/copy/sources'
 

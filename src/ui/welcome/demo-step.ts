@@ -2,9 +2,9 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import type { MachineState } from '../../lab/state'
-import { workloadKeyOf } from '../kinds/hues'
 import { isAvailable } from '../kinds/pod/phase'
-import type { Session } from '../session/session'
+import { workloadKeyOf } from '../kinds/workloads/hues'
+import type { Session } from '../session/owners/session'
 
 /** The keys of the demo app's Deployments, which are also those of its Services. */
 export const DEMO_KEYS = ['default/shop', 'default/api']

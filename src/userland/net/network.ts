@@ -1,7 +1,7 @@
 // The network as programs use it: HTTP requests and responses, other protocols' messages, and
 // listening ports.
 import type { Certificate } from '../../api/pki/certificate'
-import type { HopSink } from '../../lab/hops'
+import type { HopSink } from '../../lab/traffic/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'

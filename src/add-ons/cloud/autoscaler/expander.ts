@@ -1,5 +1,5 @@
 // The cluster autoscaler's `expander` package, which chooses the node group to scale up.
-import type { ExpanderName } from '../../../lab/spec'
+import type { ExpanderName } from '../../../lab/spec/spec'
 import type { InstanceGroup } from '../provider/api'
 import type { ScaleUpPlan } from './scale-up'
 

@@ -1,4 +1,4 @@
-import type { ExpanderName } from '../../../lab/spec'
+import type { ExpanderName } from '../../../lab/spec/spec'
 import { type Micros, minutes, seconds } from '../../../sim/time'
 import type { AnnotationSupport } from '../unsimulated-annotations'
 

@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../../../lab/spec'
-import type { ExistingDisk } from '../../../lab/stand-ins'
+import type { ExistingDisk } from '../../../lab/commands/stand-ins'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import type { DiskState } from '../../../lab/state'
 import type { Machine } from '../../../sim/machine'
 import type { ProcessEnv, Timer } from '../../../sim/process'

@@ -7,7 +7,7 @@ import {
 import type { ApiClient } from '../../../client/api-client'
 import { InformerSet } from '../../../client/informer'
 import { candidateIdentity, LeaderElection } from '../../../client/leader-election'
-import { driverWorkloads, storageDriverOf } from '../../../lab/storage-driver'
+import { driverWorkloads, storageDriverOf } from '../../../lab/spec/storage-driver'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import type { Process, ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'

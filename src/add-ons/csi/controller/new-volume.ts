@@ -3,7 +3,7 @@ import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { StorageClass } from '../../../api/generated/storage-v1'
 import { formatQuantity, quantityOf } from '../../../api/machinery/quantity'
 import { storageAnnotations } from '../../../api/storage/claims'
-import type { StorageDriver } from '../../../lab/storage-driver'
+import type { StorageDriver } from '../../../lab/spec/storage-driver'
 import type { Disk } from '../backend/api'
 
 /** Keeps a PersistentVolume until its disk is deleted. */

@@ -1,4 +1,4 @@
-import type { HopSink } from '../../../lab/hops'
+import type { HopSink } from '../../../lab/traffic/hops'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { directResponseFields, HopRecorder, type ProxyLocation } from '../hop-recorder'
 import { hostnameCovers, planOf } from './attach'

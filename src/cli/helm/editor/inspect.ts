@@ -1,6 +1,6 @@
 // The entry point of the editor's requests to Helm. Nothing here writes a file or an object.
 
-import type { ChartInspection, ChartSource, HelmRequest } from '../../../lab/charts'
+import type { ChartInspection, ChartSource, HelmRequest } from '../../../lab/inspections/charts'
 import { bytesOf } from '../../../std/bytes'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { archiveOf } from '../chart/archive'

@@ -1,4 +1,4 @@
-import type { ChartPreview } from '../../../lab/charts'
+import type { ChartPreview } from '../../../lab/inspections/charts'
 import { readConfigFile } from '../../kubectl/kubeconfig'
 import type { Chart, ChartFile } from '../chart/chart'
 import { loadValues } from '../chart/decode'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ConfigMap } from '../../../api/generated/core-v1'
 import { kubeadmConfigMaps } from '../../../cluster/control-plane/kubeadm-config'
-import { defaultSpec } from '../../../lab/spec'
+import { defaultSpec } from '../../../lab/spec/spec'
 import { unreadOptions } from '../../../testing/rules/option-reads'
 import { argumentsOf, parseClusterConfiguration, withArguments } from './cluster-configuration'
 import { commands } from './kubeadm'

@@ -10,7 +10,7 @@ import {
 import type { ApiRequest } from '../../../client/request'
 import type { Player } from '../../../hosts/engine/player'
 import { repairObjects } from '../../../hosts/engine/restore/repair-objects'
-import type { Outcome } from '../../../lab/outcome'
+import type { Outcome } from '../../../lab/runs/outcome'
 import { minutes, seconds } from '../../../sim/time'
 import {
   anyFields,

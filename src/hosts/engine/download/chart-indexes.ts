@@ -3,7 +3,7 @@ import {
   downloadBytesMax,
   isChartIndex,
   tooLarge,
-} from '../../../lab/download'
+} from '../../../lab/host/download'
 import { type Bytes, bytesOf, textOf } from '../../../std/bytes'
 
 /** A smaller index enters the run unchanged. */

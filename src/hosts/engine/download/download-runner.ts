@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../../lab/commands'
-import { type DownloadResponse, notModified } from '../../../lab/download'
+import type { LabCommand } from '../../../lab/commands/commands'
+import { type DownloadResponse, notModified } from '../../../lab/host/download'
 import type { Micros } from '../../../sim/time'
 import { type Downloader, interrupted } from './downloader'
 

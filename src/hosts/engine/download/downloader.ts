@@ -1,4 +1,4 @@
-import type { DownloadResult } from '../../../lab/download'
+import type { DownloadResult } from '../../../lab/host/download'
 import { routeDownload } from './route'
 
 /** Fetches a URL for the simulation. It never rejects. `signal` aborts when no program waits anymore. */

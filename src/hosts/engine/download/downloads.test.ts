@@ -3,11 +3,11 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { builtInFile } from '../../../cli/helm/repository/built-in'
-import type { DownloadResult } from '../../../lab/download'
+import type { DownloadResult } from '../../../lab/host/download'
 import { shellPath } from '../../../lab/lab'
-import type { Run, RunHistory } from '../../../lab/run'
-import { parseRun, serializeRun } from '../../../lab/run-file'
-import { defaultSpec } from '../../../lab/spec'
+import type { RecordedRun, RunHistory } from '../../../lab/runs/run'
+import { parseRun, serializeRun } from '../../../lab/runs/run-file'
+import { defaultSpec } from '../../../lab/spec/spec'
 import { seconds } from '../../../sim/time'
 import { Engine } from '../engine'
 import { type Downloader, refuseDownload } from './downloader'
@@ -57,7 +57,7 @@ async function type(line: string, session = first): Promise<string> {
   return result?.ok ? `${result.typed?.stdout}${result.typed?.stderr}` : `${result?.error}`
 }
 
-function parse(text: string): Run {
+function parse(text: string): RecordedRun {
   const parsed = parseRun(text, 'this engine')
   return parsed.ok ? parsed.run : expect.fail(parsed.error)
 }

@@ -1,4 +1,4 @@
-import type { DownloadResult } from '../../../lab/download'
+import type { DownloadResult } from '../../../lab/host/download'
 import type { FromEngine } from '../protocol'
 import { shortenIfIndex } from './chart-indexes'
 import { type Downloader, interrupted, refuseDownload } from './downloader'

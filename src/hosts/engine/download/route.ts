@@ -1,6 +1,6 @@
 // Decides where a host fetches a URL: from a mirror, from an address that browsers may read, or not
 // at all. The page and the `kubarium` command share these rules.
-import type { DownloadFailure } from '../../../lab/download'
+import type { DownloadFailure } from '../../../lab/host/download'
 
 /** A `--mirror PREFIX=URL` flag. Neither part ends with a slash. */
 export interface DownloadMirror {

@@ -1,4 +1,4 @@
-import { type Action, isSpeed, type RunHistory } from '../../../lab/run'
+import { type Action, isSpeed, type RunHistory } from '../../../lab/runs/run'
 import { isPlainObject } from '../../../std/plain-object'
 import type { Player } from '../player'
 import { CatchUp, nothingPending } from './catch-up'

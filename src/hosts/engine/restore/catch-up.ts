@@ -1,5 +1,5 @@
-import type { Pending } from '../../../lab/outcome'
-import type { Action } from '../../../lab/run'
+import type { Pending } from '../../../lab/runs/outcome'
+import type { Action } from '../../../lab/runs/run'
 import { type Micros, seconds } from '../../../sim/time'
 import type { Player } from '../player'
 

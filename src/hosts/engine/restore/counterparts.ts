@@ -1,7 +1,7 @@
 import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import type { DrawnValues } from '../../../lab/run'
+import type { DrawnValues } from '../../../lab/runs/run'
 
 /** The five characters that the API server appends to a `generateName`. */
 const randomSuffix = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/

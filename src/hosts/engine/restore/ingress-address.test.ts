@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { defaultSpec } from '../../../lab/spec'
+import { defaultSpec } from '../../../lab/spec/spec'
 import { withIngressAddress } from './ingress-address'
 
 const spec = { ...defaultSpec, ingress: true }

@@ -1,6 +1,6 @@
 import { ingressAddress } from '../../../cluster/add-ons/ingress-nginx'
 import { masterIp } from '../../../cluster/addresses'
-import type { ClusterSpec } from '../../../lab/spec'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 
 /** Matches an IPv4 address on an HTTP port: in a URL, a nip.io name, or after `curl` or `wget`. */
 const httpHost =

@@ -1,5 +1,5 @@
 // Reassembles words from keystrokes. Over ssh and `kubectl exec -it`, each key is a separate input.
-import type { Action, Input } from '../../../lab/run'
+import type { Action, Input } from '../../../lab/runs/run'
 import { familyOf, tokensOf } from './counterparts'
 
 const backspace = '\x7f'

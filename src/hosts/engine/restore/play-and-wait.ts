@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../../lab/commands'
-import type { Action } from '../../../lab/run'
+import type { LabCommand } from '../../../lab/commands/commands'
+import type { Action } from '../../../lab/runs/run'
 import { minutes } from '../../../sim/time'
 import type { Player } from '../player'
 

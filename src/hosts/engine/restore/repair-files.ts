@@ -1,4 +1,4 @@
-import type { HomeFile, RestoreProblem } from '../../../lab/outcome'
+import type { HomeFile, RestoreProblem } from '../../../lab/runs/outcome'
 import { encodeBase64 } from '../../../std/base64'
 import type { Player } from '../player'
 import { shellQuote, typeLine } from './play-and-wait'

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../cluster/cluster'
-import type { LabCommand } from '../../../lab/commands'
-import type { MachineChanges, RestoreProblem } from '../../../lab/outcome'
+import type { LabCommand } from '../../../lab/commands/commands'
+import type { MachineChanges, RestoreProblem } from '../../../lab/runs/outcome'
 import type { LinkState } from '../../../lab/state'
 import type { Player } from '../player'
 import { nothingPending } from './catch-up'

@@ -1,6 +1,6 @@
-import type { DownloadResult } from '../../../lab/download'
-import { validateInput } from '../../../lab/input-checks'
-import type { Action, Input } from '../../../lab/run'
+import type { DownloadResult } from '../../../lab/host/download'
+import { validateInput } from '../../../lab/runs/input-checks'
+import type { Action, Input } from '../../../lab/runs/run'
 import { type Downloader, refuseDownload } from '../download/downloader'
 
 export const isDownload = (input: Action): boolean =>

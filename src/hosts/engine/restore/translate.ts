@@ -1,6 +1,6 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import type { ClusterSpec } from '../../../lab/spec'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import { isPlainObject } from '../../../std/plain-object'
 import { parseYamlDocuments } from '../../../std/yaml-text'
 import type { Counterparts, Usage } from './counterparts'

@@ -2,7 +2,7 @@
 import { findResource } from '../../../api/machinery/discovery'
 import { type RequestInfo, requestInfo } from '../../../api/machinery/request-info'
 import type { ApiRequest } from '../../../client/request'
-import { type Attachment, redactedValue } from '../../../lab/attachment'
+import { type Attachment, redactedValue } from '../../../lab/host/attachment'
 
 export type Permissions = Pick<Attachment, 'namespaces' | 'allowsWrites'>
 

@@ -8,7 +8,7 @@ import { createGunzip } from 'node:zlib'
 import { failure } from '../../../api/machinery/status'
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../../client/request'
 import type { AbortSignalLike, WatchHandle, WatchSink } from '../../../client/transport'
-import { foreignResponseReason, redactedValue } from '../../../lab/attachment'
+import { foreignResponseReason, redactedValue } from '../../../lab/host/attachment'
 import type { Credentials } from './credentials'
 import { describeResponse, isForeign, isHtml, isLogRequest } from './foreign-response'
 

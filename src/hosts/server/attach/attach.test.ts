@@ -16,7 +16,7 @@ import { type Certificate, issueCertificate } from '../../../api/pki/certificate
 import { subjectFor } from '../../../api/pki/name'
 import { type PrivateKey, parsePrivateKey } from '../../../api/pki/private-key'
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../../client/request'
-import { attachPath, attachSubprotocol, wrongTokenCloseCode } from '../../../lab/attachment'
+import { attachPath, attachSubprotocol, wrongTokenCloseCode } from '../../../lab/host/attachment'
 import { millis } from '../../../sim/time'
 import { EngineLink, transportOver } from '../../engine/link'
 import { loadHostCertificates } from '../host-certificates'

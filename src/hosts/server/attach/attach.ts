@@ -7,7 +7,7 @@ import {
   attachMetaName,
   attachTokenParameter,
   foreignResponseReason,
-} from '../../../lab/attachment'
+} from '../../../lab/host/attachment'
 import {
   CommandError,
   type FlagValues,

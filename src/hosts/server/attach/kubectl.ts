@@ -4,7 +4,7 @@ import { commandPathOf, runKubectl as kubectlTask } from '../../../cli/kubectl/k
 import type { Connection, ConnectionFrame, ObjectOutcome } from '../../../client/connection'
 import type { ApiRequest } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
-import type { AttachedProgramBody } from '../../../lab/attached-program'
+import type { AttachedProgramBody } from '../../../lab/host/attached-program'
 import { shellPath } from '../../../lab/lab'
 import type { Task } from '../../../sim/task'
 import { withForcedDryRun } from './kubectl-dry-run'

@@ -9,7 +9,7 @@ import {
   attachPath,
   attachSubprotocol,
   wrongTokenCloseCode,
-} from '../../../lab/attachment'
+} from '../../../lab/host/attachment'
 import { BatchingPort } from '../../engine/batching-port'
 import type { ClientRequest, FromEngine } from '../../engine/protocol'
 import { RequestHandler } from '../../engine/request-handler'

@@ -3,7 +3,7 @@
 import type { Secret } from '../../../api/generated/core-v1'
 import type { ObjectMeta, Status, StatusCause } from '../../../api/generated/meta-v1'
 import { failure } from '../../../api/machinery/status'
-import { redactedValue } from '../../../lab/attachment'
+import { redactedValue } from '../../../lab/host/attachment'
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 

@@ -2,7 +2,7 @@
 import { requestInfo } from '../../../api/machinery/request-info'
 import type { KubeObject } from '../../../api/object'
 import type { ApiRequest } from '../../../client/request'
-import type { ListedSecret } from '../../../lab/attachment'
+import type { ListedSecret } from '../../../lab/host/attachment'
 
 interface SecretRow {
   readonly cells?: readonly [name: string, type: string, keyCount: number]

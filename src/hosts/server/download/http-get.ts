@@ -2,7 +2,7 @@ import type { LookupAddress } from 'node:dns'
 import http from 'node:http'
 import https from 'node:https'
 import type { LookupFunction } from 'node:net'
-import { type DownloadResult, fetchLimitOf, tooLarge } from '../../../lab/download'
+import { type DownloadResult, fetchLimitOf, tooLarge } from '../../../lab/host/download'
 
 export interface GetOptions {
   /** The addresses to connect to, which the caller has checked. Undefined resolves the name. */

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { mirrorMetaName, mirrorPath } from '../../../lab/download-mirror'
+import { mirrorMetaName, mirrorPath } from '../../../lab/host/download-mirror'
 import type { DownloadMirror } from '../../engine/download/route'
 import { sendJson } from '../respond'
 import { nodeDownloader } from './node-downloader'

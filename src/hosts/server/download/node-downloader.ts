@@ -5,7 +5,7 @@ import {
   type DownloadResult,
   downloadTimeoutMs,
   timedOut,
-} from '../../../lab/download'
+} from '../../../lab/host/download'
 import { shortenIfIndex } from '../../engine/download/chart-indexes'
 import type { Downloader } from '../../engine/download/downloader'
 import { type DownloadRoute, routeDownload, stripPrefix } from '../../engine/download/route'

@@ -1,4 +1,8 @@
-import { type DockerfileError, type Instruction, parseDockerfile } from '../../../lab/dockerfile'
+import {
+  type DockerfileError,
+  type Instruction,
+  parseDockerfile,
+} from '../../../lab/commands/dockerfile'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'

@@ -1,4 +1,4 @@
-import type { Instruction } from '../../../lab/dockerfile'
+import type { Instruction } from '../../../lab/commands/dockerfile'
 import { FileSystem } from '../../../userland/files/file-system'
 import { makePath } from '../../../userland/files/make-path'
 import { FileTree } from '../../../userland/files/tree'

@@ -1,4 +1,4 @@
-import type { Instruction } from '../../../lab/dockerfile'
+import type { Instruction } from '../../../lab/commands/dockerfile'
 import type { ProcessEnv } from '../../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'

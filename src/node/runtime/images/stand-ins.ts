@@ -1,4 +1,4 @@
-import type { StandIns } from '../../../lab/stand-ins'
+import type { StandIns } from '../../../lab/commands/stand-ins'
 import type { Image } from '../../../userland/images/image'
 import type { ContainerConfig, SandboxConfig } from '../cri'
 import type { Userland } from '../userland'

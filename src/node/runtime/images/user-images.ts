@@ -1,4 +1,4 @@
-import type { StandIns } from '../../../lab/stand-ins'
+import type { StandIns } from '../../../lab/commands/stand-ins'
 import { guessedImage } from '../../../userland/images/guess'
 import { type Image, isPartial } from '../../../userland/images/image'
 import {

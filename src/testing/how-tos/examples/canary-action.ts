@@ -3,7 +3,7 @@ import { splitKey } from '../../../api/object'
 import type { ObjectAction } from '../../../ui/commands/action'
 import { inNamespace, kubectl } from '../../../ui/commands/kubectl'
 import { notifyDone } from '../../../ui/commands/undo-history'
-import type { Session } from '../../../ui/session/session'
+import type { Session } from '../../../ui/session/owners/session'
 
 export function canaryAction(session: Session, key: string): ObjectAction {
   const { namespace, name } = splitKey(key)

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ResourceRef } from '../../../api/object'
 import { DEPLOYMENTS, EVENTS, LEASES, NODES, PODS, SECRETS } from '../../../api/resources'
-import type { Attachment } from '../../../lab/attachment'
-import { type AccessByKind, accessKeyOf, type KindAccess } from '../../session/kind-access'
+import type { Attachment } from '../../../lab/host/attachment'
+import { type AccessByKind, accessKeyOf, type KindAccess } from '../../session/objects/kind-access'
 import { accessGaps, connectionProblem, gapsSummary, visibleNamespaces } from './banner-text'
 
 function accessOf(...kinds: readonly (readonly [ResourceRef, KindAccess])[]): AccessByKind {

@@ -1,10 +1,10 @@
 // What the banner says about the connection, and about the objects that the page can't see.
 import type { ResourceRef } from '../../../api/object'
 import { PODS } from '../../../api/resources'
-import type { Attachment } from '../../../lab/attachment'
+import type { Attachment } from '../../../lab/host/attachment'
 import { formatCount, formatList } from '../../base/words'
 import type { ConnectionHealth } from '../../session/attached/connection-monitor'
-import { type AccessByKind, accessTo, type KindAccess } from '../../session/kind-access'
+import { type AccessByKind, accessTo, type KindAccess } from '../../session/objects/kind-access'
 
 export interface ConnectionProblem {
   readonly tone: 'amber' | 'red'

@@ -14,10 +14,10 @@ import { lazyComponent } from '../../base/lazy-component'
 import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import type { AttachedSession } from '../../session/attached/session'
-import { useValue } from '../../session/hooks'
-import type { AccessByKind } from '../../session/kind-access'
+import type { AccessByKind } from '../../session/objects/kind-access'
 import { usePage } from '../../session/owners/contexts'
-import { openDialog } from '../../session/ui-state'
+import { useValue } from '../../session/sources/hooks'
+import { openDialog } from '../../session/view/ui-state'
 import { accessGaps, connectionProblem, gapsSummary, visibleNamespaces } from './banner-text'
 
 const AccessDialog = lazyComponent(() => import('./access-dialog'))

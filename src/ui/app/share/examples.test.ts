@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Engine } from '../../../hosts/engine/engine'
-import type { LabCommand } from '../../../lab/commands'
-import { defaultSpec } from '../../../lab/spec'
+import type { LabCommand } from '../../../lab/commands/commands'
+import { defaultSpec } from '../../../lab/spec/spec'
 import { User } from '../../../testing/stored/user'
 import { LINK_MAX } from '../../base/packed-text'
 import { startProgram } from '../../commands/kubectl'
@@ -10,9 +10,9 @@ import { parseManifest } from '../../commands/manifest/parse-manifest'
 import { examples } from '../../editor/examples'
 import { runStartFrom } from '../../runs/run-files'
 import { parseRunLink, runLink } from '../../runs/run-link'
+import type { Session as PageSession } from '../../session/owners/session'
+import { sessionWith } from '../../session/owners/session-fixture'
 import type { RunStart } from '../../session/runs/run-start'
-import type { Session as PageSession } from '../../session/session'
-import { sessionWith } from '../../session/session-fixture'
 
 const actions: readonly LabCommand[] = [
   { type: 'powerOff', machine: 'worker-1', how: 'abrupt' },

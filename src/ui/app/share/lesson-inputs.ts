@@ -5,7 +5,7 @@ import { readHead } from '../../base/text-file'
 import type { NamedFile } from '../../editor/files/open-files'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { notify, uiStore } from '../../session/ui-state'
+import { notify, uiStore } from '../../session/view/ui-state'
 import { postponeWelcome } from '../../welcome/welcome-state'
 
 function reportFailure(page: Page, error: unknown): void {

@@ -10,7 +10,7 @@ import { downloadRun } from '../../runs/run-files'
 import { runLink } from '../../runs/run-link'
 import { usePage, useRun, useSession } from '../../session/owners/contexts'
 import { SHARED_COPY_WARNING } from '../../session/runs/copy-record'
-import { notify, openDialog } from '../../session/ui-state'
+import { notify, openDialog } from '../../session/view/ui-state'
 
 /** The dialog that copies a link or embed code for the cluster in its current state. */
 export function ShareDialog() {

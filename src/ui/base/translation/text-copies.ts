@@ -104,12 +104,12 @@ function countChange(element: Element): void {
 }
 
 /** Adjacent text nodes, and their text as `splitAtVerbatim` returns it. */
-interface Run {
+interface TextRun {
   readonly nodes: readonly ChildNode[]
   readonly parts: readonly string[]
 }
 
-function splitRuns(element: Element, originals: readonly Original[]): Run[] {
+function splitRuns(element: Element, originals: readonly Original[]): TextRun[] {
   const groups: Original[][] = [[]]
   for (const original of originals) {
     if (original.text === null) groups.push([])
@@ -123,7 +123,7 @@ function splitRuns(element: Element, originals: readonly Original[]): Run[] {
   })
 }
 
-const wordingOf = (runs: readonly Run[]): string =>
+const wordingOf = (runs: readonly TextRun[]): string =>
   JSON.stringify(runs.map(({ parts }) => parts.filter((_, index) => index % 2 === 0)))
 
 /** Replaces each run of text with one `<span>`. Child elements stay in place. */

@@ -1,7 +1,7 @@
 import { UserRound } from 'lucide-react'
-import { actAs, actingUserStore } from '../../session/acting-user'
-import { partsOfPath } from '../../session/object-path'
-import type { Session } from '../../session/session'
+import { partsOfPath } from '../../session/objects/object-path'
+import type { Session } from '../../session/owners/session'
+import { actAs, actingUserStore } from '../../session/work/acting-user'
 import type { ObjectAction, PageAction } from '../action'
 import { setDialog } from '../dialog-state'
 

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { TextField } from '../../base/fields'
-import { actAs, actingUserStore } from '../../session/acting-user'
 import { useSession } from '../../session/owners/contexts'
+import { actAs, actingUserStore } from '../../session/work/acting-user'
 import { PromptDialog } from '../dialogs/prompt-dialog'
 import { ForbiddenHelp } from './forbidden-help'
 

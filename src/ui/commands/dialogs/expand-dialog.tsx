@@ -8,9 +8,9 @@ import {
   parseQuantity,
 } from '../../../api/machinery/quantity'
 import { TextField } from '../../base/fields'
-import { subjectOf } from '../../session/object-path'
+import { subjectOf } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
-import { type Session, timeOf } from '../../session/session'
+import { type Session, timeOf } from '../../session/owners/session'
 import { inNamespace, kubectl } from '../kubectl'
 import { notifyDone } from '../undo-history'
 import { PromptDialog } from './prompt-dialog'

@@ -1,20 +1,20 @@
 import { memo, useCallback, useState } from 'react'
 import { Label } from 'react-aria-components/Label'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
-import type { NetworkGroups } from '../../../lab/commands'
-import { groupSizeMax } from '../../../lab/parse-command'
+import type { NetworkGroups } from '../../../lab/commands/commands'
+import { groupSizeMax } from '../../../lab/commands/parse-command'
 import type { MachineRole, MachineState } from '../../../lab/state'
 import { formatCount } from '../../base/words'
 import { defaultGroups } from '../../kinds/machine/split'
-import { areMastersHidden } from '../../session/curtain-state'
 import { useSession } from '../../session/owners/contexts'
-import type { Session } from '../../session/session'
-import { hidesExplanations, spoilersOf } from '../../session/spoilers'
+import type { Session } from '../../session/owners/session'
+import { hidesExplanations, spoilersOf } from '../../session/teaching/spoilers'
+import { areMastersHidden } from '../../session/view/curtain-state'
 import { splitNetwork } from '../machines/network-split'
 import { PromptDialog } from './prompt-dialog'
 
 const SIDES = ['Left', 'Both', 'Right'] as const
-type Side = (typeof SIDES)[number]
+type NetworkSide = (typeof SIDES)[number]
 
 const ROLES: readonly MachineRole[] = ['master', 'etcd', 'worker', 'load-balancer']
 
@@ -29,7 +29,7 @@ function listedMachines(session: Session) {
   return { machines, omitted: byRole.flat().length - machines.length }
 }
 
-function sidesOf([left, right]: NetworkGroups): ReadonlyMap<string, Side> {
+function sidesOf([left, right]: NetworkGroups): ReadonlyMap<string, NetworkSide> {
   return new Map([
     ...left.map((id) => [id, 'Left'] as const),
     ...right.map((id) => [id, 'Right'] as const),
@@ -44,11 +44,11 @@ export function SplitDialog() {
     sidesOf(session.lab.get()?.split ?? defaultGroups(machines)),
   )
   const move = useCallback(
-    (id: string, side: Side) => setSides((before) => new Map(before).set(id, side)),
+    (id: string, side: NetworkSide) => setSides((before) => new Map(before).set(id, side)),
     [],
   )
   const ids = [...new Set([...machines.map(({ id }) => id), ...sides.keys()])]
-  const on = (side: Side) => ids.filter((id) => sides.get(id) === side)
+  const on = (side: NetworkSide) => ids.filter((id) => sides.get(id) === side)
   const groups = [on('Left'), on('Right')] as const
   const isComplete = groups.every((group) => group.length > 0)
   return (
@@ -100,9 +100,9 @@ function etcdText(session: Session, listed: readonly MachineState[], groups: Net
 
 interface RowProps {
   readonly id: string
-  readonly side: Side
+  readonly side: NetworkSide
   readonly isFirst: boolean
-  onMove(id: string, side: Side): void
+  onMove(id: string, side: NetworkSide): void
 }
 
 const MachineRow = memo(function MachineRow({ id, side, isFirst, onMove }: RowProps) {
@@ -110,7 +110,7 @@ const MachineRow = memo(function MachineRow({ id, side, isFirst, onMove }: RowPr
     <RadioGroup
       value={side}
       orientation="horizontal"
-      onChange={(next) => onMove(id, next as Side)}
+      onChange={(next) => onMove(id, next as NetworkSide)}
       className="flex items-center gap-1.5"
     >
       <Label className="min-w-0 flex-1 text-[13px] font-medium wrap-anywhere">{id}</Label>

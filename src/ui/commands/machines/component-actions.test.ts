@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest'
-import type { LabCommand } from '../../../lab/commands'
-import { managedBy } from '../../../lab/presets'
-import type { ClusterSpec } from '../../../lab/spec'
+import type { LabCommand } from '../../../lab/commands/commands'
+import { managedBy } from '../../../lab/spec/presets'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import { minutes } from '../../../sim/time'
 import { scenario } from '../../../testing/scenario/scenario'
 import { componentIds, componentProcess } from '../../kinds/machine/component-catalog'
 import { lab } from '../../kinds/machine/lab-fixture'
-import { sessionFixture } from '../../session/session-fixture'
+import { sessionFixture } from '../../session/owners/session-fixture'
 import { componentActions } from './component-actions'
 
 it.each<[string, Partial<ClusterSpec>, number]>([

@@ -7,7 +7,7 @@ import {
   componentProcess,
   parseComponentKey,
 } from '../../kinds/machine/component-catalog'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import { type ObjectAction, submenu } from '../action'
 import { etcdActions } from './etcd-actions'
 import { killProcess, shortProcessName } from './machine-commands'

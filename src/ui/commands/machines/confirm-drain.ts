@@ -1,6 +1,6 @@
 import { viewsOf } from '../../kinds/cluster/views'
 import { supports } from '../../session/capabilities'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import { setDialog } from '../dialog-state'
 import { drain, drainPlan } from './drain'
 

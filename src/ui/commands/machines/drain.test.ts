@@ -5,8 +5,8 @@ import type { ApiRequest } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
 import { lab } from '../../kinds/machine/lab-fixture'
 import type { Page } from '../../session/owners/page'
-import { pageFixture, sessionFixture } from '../../session/session-fixture'
-import { uiStore } from '../../session/ui-state'
+import { pageFixture, sessionFixture } from '../../session/owners/session-fixture'
+import { uiStore } from '../../session/view/ui-state'
 import { cancelDrain, drain, drainsStore } from './drain'
 
 let page: Page

@@ -1,8 +1,8 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import { lab, machine } from '../../kinds/machine/lab-fixture'
 import type { Page } from '../../session/owners/page'
-import { pageFixture, sessionFixture } from '../../session/session-fixture'
-import { uiStore } from '../../session/ui-state'
+import { pageFixture, sessionFixture } from '../../session/owners/session-fixture'
+import { uiStore } from '../../session/view/ui-state'
 import { killProcess, removeWorker } from './machine-commands'
 
 let page: Page

@@ -1,4 +1,4 @@
-import type { LabCommand } from '../../../lab/commands'
+import type { LabCommand } from '../../../lab/commands/commands'
 import type { LabState, LinkState, MachineState } from '../../../lab/state'
 import { cutLinks } from '../../kinds/machine/reach'
 import { isAcross } from '../../kinds/machine/split'

@@ -8,9 +8,9 @@ import {
   SquarePlus,
   Trash2,
 } from 'lucide-react'
-import { managedOf } from '../../../lab/spec'
+import { managedOf } from '../../../lab/spec/spec'
 import type { MachineState } from '../../../lab/state'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import type { ObjectAction } from '../action'
 import { setDialog } from '../dialog-state'
 import { isRented } from './machine-commands'

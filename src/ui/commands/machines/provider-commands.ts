@@ -1,7 +1,7 @@
-import type { LabCommand } from '../../../lab/commands'
+import type { LabCommand } from '../../../lab/commands/commands'
 import type { ProviderApiState, QuotaName } from '../../../lab/state'
-import { providerSubject, quotaLabels } from '../../kinds/provider'
-import type { Session } from '../../session/session'
+import { providerSubject, quotaLabels } from '../../kinds/cluster/provider'
+import type { Session } from '../../session/owners/session'
 import { runLabAction, subjectOfMachine, undoWith } from './machine-commands'
 
 const NOTICE_TEXTS: { readonly [state in ProviderApiState]: string } = {

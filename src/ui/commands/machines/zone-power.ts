@@ -1,9 +1,9 @@
 // Powers all machines of a zone off or on at once, as in a data center outage.
 import { Power, PowerOff } from 'lucide-react'
-import type { LabCommand } from '../../../lab/commands'
+import type { LabCommand } from '../../../lab/commands/commands'
 import type { MachineState } from '../../../lab/state'
 import { formatCount, formatList } from '../../base/words'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import { inGroup, type ObjectAction, type PageAction } from '../action'
 import { runLabAction, subjectOfMachine, undoWith } from './machine-commands'
 

@@ -1,4 +1,4 @@
-import type { ProviderName } from '../../../lab/spec'
+import type { ProviderName } from '../../../lab/spec/spec'
 import { startWorker } from '../../../site/workers'
 import type { FormatResult } from './format-manifest'
 import workerUrl from './manifest.worker?worker&url'

@@ -1,6 +1,6 @@
 import { controllerOf, type KubeObject } from '../../../api/object'
-import { kindTitle } from '../../session/object-path'
-import { type Session, timeOf } from '../../session/session'
+import { kindTitle } from '../../session/objects/object-path'
+import { type Session, timeOf } from '../../session/owners/session'
 import type { Subject } from '../../session/subject'
 import { kubectl } from '../kubectl'
 import { getApiObject } from '../requests'

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/object'
-import { customKindFor, pluralOf } from '../../session/object-path'
+import { customKindFor, pluralOf } from '../../session/objects/object-path'
 
 export interface KindCount {
   readonly kind: string

@@ -1,4 +1,9 @@
-import { customKinds, kindOfPlural, type PathParts, partsOfPath } from '../../session/object-path'
+import {
+  customKinds,
+  kindOfPlural,
+  type PathParts,
+  partsOfPath,
+} from '../../session/objects/object-path'
 
 /**
  * The kubectl arguments that identify an object: `pod web-1 -n shop`. A real cluster may have CRDs

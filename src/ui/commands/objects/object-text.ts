@@ -1,4 +1,4 @@
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 
 const ORIGIN_PREFIX = '# Read from the context '
 

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/object'
 import { SECOND } from '../../base/time'
-import type { Session } from '../../session/session'
-import { notify } from '../../session/ui-state'
+import type { Session } from '../../session/owners/session'
+import { notify } from '../../session/view/ui-state'
 import { describeApiError, isSuccess, sendAsUser } from '../requests'
 import { virtualWait } from '../virtual-wait'
 

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../api/object'
-import { kindTitle, pathOf, subjectOf } from '../../session/object-path'
-import type { Session } from '../../session/session'
+import { kindTitle, pathOf, subjectOf } from '../../session/objects/object-path'
+import type { Session } from '../../session/owners/session'
 import { setDialog } from '../dialog-state'
 import { kubectl } from '../kubectl'
 import { objectArgs } from './object-args'

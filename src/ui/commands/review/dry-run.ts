@@ -2,7 +2,7 @@
 import { requestInfo } from '../../../api/machinery/request-info'
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
-import { kindOfPlural } from '../../session/object-path'
+import { kindOfPlural } from '../../session/objects/object-path'
 import { definitionIn } from '../manifest/new-definitions'
 import { type ProgramExit, parseStderr } from '../program'
 import { isSecret, withWrittenValues } from './secrets'

@@ -1,4 +1,4 @@
-// Expresses the page's direct API requests as kubectl commands, so that they can pass the gate.
+// Expresses the page's direct API requests as kubectl commands, so that they can be reviewed.
 import { requestInfo } from '../../../api/machinery/request-info'
 import type { KubeObject } from '../../../api/object'
 import { mergeDiff } from '../../../api/patch/strategic-diff'

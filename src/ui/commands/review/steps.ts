@@ -1,13 +1,13 @@
 // Turns a write into the kubectl commands that the page runs, and into the text that the user copies.
 import { findResource } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
-import type { Attachment } from '../../../lab/attachment'
+import type { Attachment } from '../../../lab/host/attachment'
 import { formatCommandLine } from '../../../std/command-line'
-import { customKindFor, pluralOf } from '../../session/object-path'
+import { customKindFor, pluralOf } from '../../session/objects/object-path'
 import type { ManifestObject, Write } from './write'
 
 /** One kubectl command of a write. */
-export interface Step {
+export interface ReviewedCommand {
   readonly args: readonly string[]
   /** The input for `-f -`. Undefined if the command reads none. */
   readonly stdin?: string | undefined
@@ -46,7 +46,7 @@ interface DocumentGroup {
 export function stepsOf(
   { args, manifest, stdin }: Write,
   defaultNamespace: string,
-): readonly Step[] {
+): readonly ReviewedCommand[] {
   if (!manifest) return [{ args, stdin, firstIndex: 0 }]
   const lines = manifest.text.split('\n')
   return groupByNamespace(manifest.objects, defaultNamespace).map((group) => {
@@ -82,7 +82,10 @@ function groupByNamespace(
 }
 
 /** Formats the steps for a POSIX shell. Input goes in a here-document, in which nothing expands. */
-export function scriptOf(steps: readonly Step[], { context, kubeconfig }: Attachment): string {
+export function scriptOf(
+  steps: readonly ReviewedCommand[],
+  { context, kubeconfig }: Attachment,
+): string {
   const target = [...(kubeconfig ? ['--kubeconfig', kubeconfig] : []), '--context', context]
   const commands = steps.map(({ args, stdin }) => {
     const line = formatCommandLine(['kubectl', ...target, ...args])

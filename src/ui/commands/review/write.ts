@@ -16,7 +16,7 @@ export interface Manifest {
 export interface Write {
   /** kubectl's arguments. They include `-n` for a namespaced object, unless there is a `manifest`. */
   readonly args: readonly string[]
-  /** The manifest for `-f -`. The gate adds `-n` for the namespaces of its objects. */
+  /** The manifest for `-f -`. The review adds `-n` for the namespaces of its objects. */
   readonly manifest?: Manifest
   /** Other input for `-f -`. */
   readonly stdin?: string

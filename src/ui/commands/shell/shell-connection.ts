@@ -4,7 +4,7 @@ import type { Connection, ConnectionFrame, TextToEdit } from '../../../client/co
 import type { ApiRequest } from '../../../client/request'
 import { shellPath } from '../../../lab/lab'
 import { recordTerminalInput } from '../../session/downloads/consent-state'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import type { ShellContainer } from './shell-state'
 
 interface ShellCallbacks {

@@ -1,8 +1,8 @@
 // Lets other features type into the terminal's shells without importing the terminal.
 
+import type { Session } from '../../session/owners/session'
 import { sessionStore } from '../../session/owners/stores'
-import type { Session } from '../../session/session'
-import { waitFor } from '../../session/wait-for'
+import { waitFor } from '../../session/sources/wait-for'
 import { shellStore } from './shell-state'
 
 export interface ShellKeyboard {

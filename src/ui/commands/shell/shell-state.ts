@@ -1,9 +1,9 @@
 import type { Page } from '../../session/owners/page'
+import type { Session } from '../../session/owners/session'
 import type { Store } from '../../session/owners/stores'
 import { sessionStore } from '../../session/owners/stores'
-import { raisePanel } from '../../session/panel-order'
-import type { Session } from '../../session/session'
-import { uiStore } from '../../session/ui-state'
+import { raisePanel } from '../../session/view/panel-order'
+import { uiStore } from '../../session/view/ui-state'
 
 /** The container in which a shell runs. */
 export interface ShellContainer {

@@ -1,5 +1,5 @@
-import type { FilesInspection } from '../../../lab/inspection'
-import type { Session } from '../../session/session'
+import type { FilesInspection } from '../../../lab/inspections/inspection'
+import type { Session } from '../../session/owners/session'
 
 /**
  * Reads the home directory's top-level files, and the files in subdirectories that have an editor

@@ -8,7 +8,7 @@ import { graphOf } from '../../kinds/graph/source'
 import { supports } from '../../session/capabilities'
 import type { CallEdit } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import type { ObjectAction } from '../action'
 import { setDialog } from '../dialog-state'
 

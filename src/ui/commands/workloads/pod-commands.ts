@@ -1,5 +1,5 @@
 import { controllerOf, splitKey } from '../../../api/object'
-import { type Session, timeOf } from '../../session/session'
+import { type Session, timeOf } from '../../session/owners/session'
 import { runLab } from '../lab'
 import { sendApiRequest } from '../requests'
 import { notifyDone } from '../undo-history'

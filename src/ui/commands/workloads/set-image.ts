@@ -1,5 +1,5 @@
 import type { Deployment } from '../../../api/generated/apps-v1'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import { kubectl } from '../kubectl'
 import { changeTemplate } from './rollout'
 import { kubectlName, objectOf, type Workload, workloadArgs } from './workload'

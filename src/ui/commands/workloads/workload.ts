@@ -1,10 +1,10 @@
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../../api/generated/apps-v1'
 import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import { controllerOf, type KubeObject, splitKey } from '../../../api/object'
-import { partsOfPath, pathOfReference, subjectOfPath } from '../../session/object-path'
-import type { Session } from '../../session/session'
+import { partsOfPath, pathOfReference, subjectOfPath } from '../../session/objects/object-path'
+import type { ObjectTable } from '../../session/objects/table'
+import type { Session } from '../../session/owners/session'
 import type { Subject } from '../../session/subject'
-import type { ObjectTable } from '../../session/table'
 import { inNamespace } from '../kubectl'
 
 /** The kinds that create pods, directly or through another workload. */

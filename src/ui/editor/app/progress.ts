@@ -1,6 +1,6 @@
 import { OpenError } from '../../../transfer/app/limits'
 import type { Page } from '../../session/owners/page'
-import { notify } from '../../session/ui-state'
+import { notify } from '../../session/view/ui-state'
 import { type Opening, openingStore, type Progress } from './opening'
 
 /** Work that ends sooner shows no dialog. */

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { beforeEach, expect, it, vi } from 'vitest'
 import type { Page } from '../../session/owners/page'
-import { pageFixture } from '../../session/session-fixture'
+import { pageFixture } from '../../session/owners/session-fixture'
 import { tabsStore } from '../tabs/tabs'
 import { discardAwaited, fileTabs, saveAwaited, showAwaited, userFileTabs } from './awaited'
 

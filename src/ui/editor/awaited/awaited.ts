@@ -1,11 +1,11 @@
 // Lets the page's editor act as `$EDITOR` for terminal commands such as `vi` and `kubectl edit`.
 
-import { digestOf } from '../../../lab/charts'
-import { lessonTabStore } from '../../session/lesson-tab'
+import { digestOf } from '../../../lab/inspections/charts'
 import type { AwaitedText } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
-import { notify } from '../../session/ui-state'
+import { lessonTabStore } from '../../session/teaching/lesson-tab'
+import { notify } from '../../session/view/ui-state'
 import { controllerNames, isScriptName } from '../controller/names'
 import { requestEditorAction } from '../editor-commands'
 import { removeStoredTab, START_CURSOR, type Tab } from '../tabs/tab-storage'

@@ -1,6 +1,6 @@
 import { Toggle } from '../../base/toggle'
 import { usePage } from '../../session/owners/contexts'
-import { useView, viewStore } from '../../session/view-settings'
+import { useView, viewStore } from '../../session/view/view-settings'
 import { requestEditorAction } from '../editor-commands'
 
 export default function VimKeysOffer() {

@@ -1,8 +1,8 @@
 // Finds the file that has an object, among the editor's tabs and the files of their apps.
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
-import { type Draft, editorLinkOf } from '../../session/editor-link'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
+import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { awaitedIn } from '../awaited/awaited'
 import { sourceOf } from '../chart/chart-actions'
 import { openChartFile } from '../chart/chart-tabs'

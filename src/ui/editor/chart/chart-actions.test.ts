@@ -2,8 +2,8 @@
 import { expect, it, vi } from 'vitest'
 import { toByteArray } from '../../../std/bytes'
 import { lab } from '../../kinds/machine/lab-fixture'
-import { lastApplyOf } from '../../session/last-apply'
-import { sessionFixture } from '../../session/session-fixture'
+import { sessionFixture } from '../../session/owners/session-fixture'
+import { lastApplyOf } from '../../session/work/last-apply'
 import { installChart } from './chart-actions'
 
 const error = 'Error: INSTALLATION FAILED: namespaces "shop" not found'

@@ -1,6 +1,6 @@
 import { ChevronRight, CircleX, Download, Play } from 'lucide-react'
 import { type RefObject, Suspense, useEffect, useState } from 'react'
-import type { ChartPreview } from '../../../lab/charts'
+import type { ChartPreview } from '../../../lab/inspections/charts'
 import { lazyComponent } from '../../base/lazy-component'
 import { Tip } from '../../base/tip'
 import { bindKeys } from '../../commands/keys'

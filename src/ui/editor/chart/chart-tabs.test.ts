@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type ChartFilesRequest, digestOf } from '../../../lab/charts'
+import { type ChartFilesRequest, digestOf } from '../../../lab/inspections/charts'
 import { lab } from '../../kinds/machine/lab-fixture'
-import { sessionFixture } from '../../session/session-fixture'
+import { sessionFixture } from '../../session/owners/session-fixture'
 import { findTab, hasUserContent, tabsStore } from '../tabs/tabs'
 import { openChartFile, syncChartTabs } from './chart-tabs'
 import { chartsStore, saveChartTabs } from './charts'

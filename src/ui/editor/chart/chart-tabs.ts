@@ -1,8 +1,8 @@
 // Keeps the tabs of charts and apps in sync with the user's computer. A tab's `origin` is the digest
 // of its file: an unedited tab follows the file, and an edited one is saved before the next command.
-import { digestOf, type HomeChart } from '../../../lab/charts'
-import type { Session } from '../../session/session'
-import { notify } from '../../session/ui-state'
+import { digestOf, type HomeChart } from '../../../lab/inspections/charts'
+import type { Session } from '../../session/owners/session'
+import { notify } from '../../session/view/ui-state'
 import { awaitedIn } from '../awaited/awaited'
 import { notifyTabLimit } from '../editor-commands'
 import { directoryOf, type TabOwner } from '../tabs/tab-storage'

@@ -1,10 +1,10 @@
 // The part of the chart editor that is always loaded: it detects charts and apps, and saves their tabs.
-import { digestOf, type HomeChart } from '../../../lab/charts'
-import { isUp } from '../../session/lab-store'
+import { digestOf, type HomeChart } from '../../../lab/inspections/charts'
+import { isUp } from '../../session/engine/lab-store'
+import type { Session } from '../../session/owners/session'
 import { runStore } from '../../session/owners/stores'
-import type { Session } from '../../session/session'
-import { shareStructure } from '../../session/structural-sharing'
-import { notify } from '../../session/ui-state'
+import { shareStructure } from '../../session/sources/structural-sharing'
+import { notify } from '../../session/view/ui-state'
 import { awaitedIn } from '../awaited/awaited'
 import { activeTab, hasUserContent, isUnsaved, tabsStore } from '../tabs/tabs'
 

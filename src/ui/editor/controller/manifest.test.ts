@@ -4,7 +4,7 @@ import type { ConfigMap } from '../../../api/generated/core-v1'
 import type { ClusterRole } from '../../../api/generated/rbac-v1'
 import { NODES, PODS } from '../../../api/resources'
 import { parseManifest } from '../../commands/manifest/parse-manifest'
-import { LAST_APPLIED } from '../../kinds/last-applied'
+import { LAST_APPLIED } from '../../kinds/objects/last-applied'
 import { controllerManifest, type ManifestInput } from './manifest'
 import { controllerNames } from './names'
 

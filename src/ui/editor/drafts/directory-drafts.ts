@@ -1,6 +1,7 @@
 // The drafts of a whole app or chart. Only the active tab's drafts have lines.
-import type { Draft } from '../../session/editor-link'
-import type { Session } from '../../session/session'
+
+import type { Session } from '../../session/owners/session'
+import type { Draft } from '../../session/work/editor-link'
 import { sourceOf } from '../chart/chart-actions'
 import type { Tab } from '../tabs/tab-storage'
 

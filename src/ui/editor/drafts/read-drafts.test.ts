@@ -3,7 +3,7 @@ import shop from '../../../testing/fixtures/shop.yaml?raw'
 import type { FieldRef } from '../../commands/manifest/manifest-protocol'
 import { parseManifest } from '../../commands/manifest/parse-manifest'
 import { appGraph } from '../../kinds/graph/app-graph'
-import type { Draft } from '../../session/editor-link'
+import type { Draft } from '../../session/work/editor-link'
 import { readDrafts } from './read-drafts'
 
 function read(text: string, previous: readonly Draft[] = []) {

@@ -14,9 +14,9 @@ import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { originPaths } from '../../kinds/graph/calls'
 import { idOf, typeOf } from '../../kinds/graph/node-id'
 import { referencesOf } from '../../kinds/graph/references'
-import type { Draft } from '../../session/editor-link'
-import { customKindFor } from '../../session/object-path'
-import { BUILT_IN_RESOURCES } from '../../session/other-kinds'
+import { customKindFor } from '../../session/objects/object-path'
+import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
+import type { Draft } from '../../session/work/editor-link'
 import { flattenLists, type LocatedObject } from '../run/objects'
 
 interface ReadOptions {

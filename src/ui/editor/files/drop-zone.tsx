@@ -1,7 +1,7 @@
 import { FileDown } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { usePage, useSession } from '../../session/owners/contexts'
-import { notify } from '../../session/ui-state'
+import { notify } from '../../session/view/ui-state'
 import type { OpenOthers } from './open-chosen'
 
 /**

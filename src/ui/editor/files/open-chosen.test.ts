@@ -1,10 +1,10 @@
 // @vitest-environment jsdom
 import { strToU8, zipSync } from 'fflate'
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { LabCommand } from '../../../lab/commands'
+import type { LabCommand } from '../../../lab/commands/commands'
 import { lab } from '../../kinds/machine/lab-fixture'
-import { sessionFixture } from '../../session/session-fixture'
-import { uiStore } from '../../session/ui-state'
+import { sessionFixture } from '../../session/owners/session-fixture'
+import { uiStore } from '../../session/view/ui-state'
 import { openingStore } from '../app/opening'
 import { chartsStore } from '../chart/charts'
 import { findTab, tabsStore } from '../tabs/tabs'

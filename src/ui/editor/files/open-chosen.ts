@@ -1,7 +1,7 @@
 // Opens what the user dropped or picked: an app, or else each file in its own tab.
 import { supplyDroppedFile } from '../../session/downloads/prompts'
-import { showManifest } from '../../session/panel-order'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
+import { showManifest } from '../../session/view/panel-order'
 import { isArchive } from '../app/file-set'
 import { openApp } from '../app/open-app'
 import { withProgress } from '../app/progress'

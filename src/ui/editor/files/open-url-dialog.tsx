@@ -2,7 +2,7 @@ import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { DialogFrame } from '../../base/dialog-frame'
 import { TextField } from '../../base/fields'
 import { usePage, useSession } from '../../session/owners/contexts'
-import { openDialog } from '../../session/ui-state'
+import { openDialog } from '../../session/view/ui-state'
 import { openUrl } from './open-url'
 
 /** Asks for a URL, and opens its file in the editor. Closing the dialog aborts the download. */

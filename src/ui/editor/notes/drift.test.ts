@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../../../api/object'
-import { LAST_APPLIED } from '../../kinds/last-applied'
+import { LAST_APPLIED } from '../../kinds/objects/last-applied'
 import { driftOf } from './drift'
 
 const web = (replicas: number, image: string, cpu: string) => ({

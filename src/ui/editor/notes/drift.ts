@@ -1,7 +1,7 @@
 import { canonicalQuantity } from '../../../api/machinery/quantity'
 import type { KubeObject } from '../../../api/object'
 import { fieldOf, isPlainObject } from '../../../std/plain-object'
-import { lastApplied } from '../../kinds/last-applied'
+import { lastApplied } from '../../kinds/objects/last-applied'
 
 type Scalar = string | number | boolean
 

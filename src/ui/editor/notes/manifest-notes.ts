@@ -1,7 +1,7 @@
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { AnnotatedManifest } from '../../commands/manifest/manifest-protocol'
 import { balancerProvider } from '../../kinds/service/provider'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 
 /** Returns a manifest's objects and notes. On a real cluster, no field is "not simulated". */
 export async function manifestNotes(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { CommandResult, LabCommand } from '../../../lab/commands'
-import { sessionWith } from '../../session/session-fixture'
+import type { CommandResult, LabCommand } from '../../../lab/commands/commands'
+import { sessionWith } from '../../session/owners/session-fixture'
 import { START_CURSOR, type Tab } from '../tabs/tab-storage'
 import { buildImage } from './build'
 

@@ -1,8 +1,8 @@
-import type { CommandResult, LineNote } from '../../../lab/commands'
-import { parseDockerfile } from '../../../lab/dockerfile'
+import type { CommandResult, LineNote } from '../../../lab/commands/commands'
+import { parseDockerfile } from '../../../lab/commands/dockerfile'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { unpulledContainers } from '../../kinds/pod/container-view'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import type { Tab } from '../tabs/tab-storage'
 import type { Message } from './message'
 

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
 import { countDependents, type KindCount } from '../../commands/objects/dependents'
 import { watchedObjects } from '../../kinds/cluster/related'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 
 /**
  * One object of the manifest in a delete preview, with the objects that would be deleted along with

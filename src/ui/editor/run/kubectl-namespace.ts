@@ -1,8 +1,8 @@
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
-import { partsOfPath } from '../../session/object-path'
+import { partsOfPath } from '../../session/objects/object-path'
+import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
-import type { Session } from '../../session/session'
 import type { LocatedObject } from './objects'
 
 const latest = perSession(({ attachment }) => ({

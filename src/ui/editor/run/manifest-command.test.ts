@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
 import type { Page } from '../../session/owners/page'
-import { pageFixture } from '../../session/session-fixture'
+import { pageFixture } from '../../session/owners/session-fixture'
 import { commandFor } from './manifest-command'
 
 let page: Page

@@ -6,10 +6,10 @@ import { parseStderr } from '../../commands/program'
 import type { ManifestObject, Write } from '../../commands/review/write'
 import { shellHistoryStore } from '../../commands/shell/shell-history'
 import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
-import { impersonationFlags } from '../../session/acting-user'
-import { lastApplyOf } from '../../session/last-apply'
 import type { Page } from '../../session/owners/page'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
+import { impersonationFlags } from '../../session/work/acting-user'
+import { lastApplyOf } from '../../session/work/last-apply'
 import type { LineSpan } from '../text/text-editor'
 
 /** A tab's name and text, with the lines to act on. `lines` is undefined for the whole tab. */

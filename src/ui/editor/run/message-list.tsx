@@ -2,7 +2,7 @@ import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus, X } from 'luc
 import { useEffect, useEffectEvent, useState } from 'react'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { usePage } from '../../session/owners/contexts'
-import { select } from '../../session/ui-state'
+import { select } from '../../session/view/ui-state'
 import { type FileRange, type Message, needsAttention } from './message'
 
 interface Props {

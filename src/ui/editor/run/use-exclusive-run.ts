@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { usePage } from '../../session/owners/contexts'
-import { storyStore } from '../../session/story-state'
+import { storyStore } from '../../session/teaching/story-state'
 
 export type RunAction = 'apply' | 'dry-run' | 'delete'
 

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import type { Page } from '../../session/owners/page'
-import { pageFixture } from '../../session/session-fixture'
-import { uiStore } from '../../session/ui-state'
+import { pageFixture } from '../../session/owners/session-fixture'
+import { uiStore } from '../../session/view/ui-state'
 import { closeStarter, provideFile, restoreStarter, withdrawFile } from './lesson-files'
 import { tabsStore } from './tabs'
 

@@ -1,7 +1,7 @@
 // The tabs of the files that a lesson provides.
 
 import type { Page } from '../../session/owners/page'
-import { notify } from '../../session/ui-state'
+import { notify } from '../../session/view/ui-state'
 import { focusEditor } from '../editor-commands'
 import { firstExample } from '../examples/first'
 import { directoryOf } from './tab-storage'

@@ -1,12 +1,12 @@
 import { Ellipsis } from 'lucide-react'
 import { useRef } from 'react'
 import { MenuButton, type MenuEntry } from '../../base/menu-button'
-import { type Gated, supported } from '../../session/capabilities'
+import { type NeedsCapability, supported } from '../../session/capabilities'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { removePanel, showManifest } from '../../session/panel-order'
+import { removePanel, showManifest } from '../../session/view/panel-order'
 import { presenterStore } from '../../session/view/presenter-mode'
-import { viewStore } from '../../session/view-settings'
+import { viewStore } from '../../session/view/view-settings'
 import {
   openNewController,
   openNewTab,
@@ -34,7 +34,7 @@ export function TabMenu({ onRename, onClose }: Props) {
   }
   const groups = () => {
     const last = tabsStore(page).getState().closed.at(-1)
-    const tabEntries: (MenuEntry & Gated)[] = [
+    const tabEntries: (MenuEntry & NeedsCapability)[] = [
       { id: 'new-tab', label: 'New tab', run: () => openNewTab(page) },
       {
         id: 'new-controller',
@@ -51,8 +51,10 @@ export function TabMenu({ onRename, onClose }: Props) {
         ? [{ id: 'reopen-tab', label: `Reopen ${last.name}`, run: () => reopenTab(page) }]
         : []),
     ]
-    const gated = [manifestEntries(page), tabEntries].map((entries) => supported(session, entries))
-    return [...gated, hideEntries(page), openTabEntries(page)]
+    const offered = [manifestEntries(page), tabEntries].map((entries) =>
+      supported(session, entries),
+    )
+    return [...offered, hideEntries(page), openTabEntries(page)]
   }
   return (
     <>
@@ -78,7 +80,7 @@ export function TabMenu({ onRename, onClose }: Props) {
   )
 }
 
-function manifestEntries(page: Page): readonly (MenuEntry & Gated)[] {
+function manifestEntries(page: Page): readonly (MenuEntry & NeedsCapability)[] {
   const tab = activeTab(tabsStore(page).getState())
   if (textKind(tab) !== 'manifest' && !tab.app) return []
   const entry = (id: EditorAction, label: string) => ({

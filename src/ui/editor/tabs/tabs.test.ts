@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import { pageFixture } from '../../session/session-fixture'
+import { pageFixture } from '../../session/owners/session-fixture'
 import { exampleHintOf, isEdited, TABS_MAX, tabsStore } from './tabs'
 
 /** A fake `localStorage` with a quota in characters. */

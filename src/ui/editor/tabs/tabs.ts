@@ -1,4 +1,4 @@
-import { digestOf } from '../../../lab/charts'
+import { digestOf } from '../../../lab/inspections/charts'
 import { readSetting } from '../../base/saved-data'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'

@@ -1,6 +1,6 @@
 import { repairPasted } from '../../commands/manifest/pasted'
 import type { Page } from '../../session/owners/page'
-import { notify } from '../../session/ui-state'
+import { notify } from '../../session/view/ui-state'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import type { TextEditor } from './text-editor'
 import { textKind } from './text-kind'

@@ -1,5 +1,5 @@
-import { isDockerfile } from '../../../lab/dockerfile'
-import type { Capability } from '../../session/session'
+import { isDockerfile } from '../../../lab/commands/dockerfile'
+import type { Capability } from '../../session/owners/session'
 import { isScriptName } from '../controller/names'
 import type { Tab } from '../tabs/tab-storage'
 

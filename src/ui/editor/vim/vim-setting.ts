@@ -1,6 +1,6 @@
 import type { editor } from 'monaco-editor/editor'
 import type { Page } from '../../session/owners/page'
-import { viewStore } from '../../session/view-settings'
+import { viewStore } from '../../session/view/view-settings'
 
 /** Gives an editor Vim's keys whenever that setting is on. Their code loads on first use. */
 export function followVimSetting(

@@ -9,9 +9,9 @@ import { callSubject } from '../../kinds/graph/relation-subject'
 import { graphOf } from '../../kinds/graph/source'
 import { templateOf } from '../../kinds/graph/workloads'
 import { supports } from '../../session/capabilities'
-import { editorLinkOf } from '../../session/editor-link'
-import { useValue } from '../../session/hooks'
 import { usePage, useSession } from '../../session/owners/contexts'
+import { useValue } from '../../session/sources/hooks'
+import { editorLinkOf } from '../../session/work/editor-link'
 import { ExpandableList, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 
 const ERRORS_MAX = 3

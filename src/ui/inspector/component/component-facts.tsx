@@ -12,13 +12,13 @@ import {
 } from '../../kinds/machine/component-catalog'
 import { componentOf, usesLeaderElection } from '../../kinds/machine/components'
 import { useEtcd } from '../../marks/machine-hooks'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
-import { type InspectorTab, inspectorTabStore } from '../../session/inspector-tab'
+import { useMachineInspection } from '../../session/engine/use-inspection'
 import { usePage, useSession } from '../../session/owners/contexts'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
-import { select } from '../../session/ui-state'
-import { useMachineInspection } from '../../session/use-inspection'
+import { type InspectorTab, inspectorTabStore } from '../../session/view/inspector-tab'
+import { select } from '../../session/view/ui-state'
 import { type Fact, Facts, Section, SubjectLink } from '../parts'
 
 interface Props {

@@ -4,13 +4,13 @@ import type { Pod, Service } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import { compareText } from '../../../std/go-text'
 import { viewsOf } from '../../kinds/cluster/views'
+import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { podIp } from '../../kinds/pod/phase'
-import { canSendRequests, sourceLabel } from '../../kinds/request-source'
 import { balancerAddresses } from '../../kinds/service/endpoints'
-import { isSystemNamespace } from '../../kinds/system-namespaces'
-import { useAll, useValue } from '../../session/hooks'
+import { canSendRequests, sourceLabel } from '../../kinds/traffic/request-source'
 import { useSession } from '../../session/owners/contexts'
-import { useView } from '../../session/view-settings'
+import { useAll, useValue } from '../../session/sources/hooks'
+import { useView } from '../../session/view/view-settings'
 
 interface AddressOption {
   readonly value: string
@@ -63,12 +63,12 @@ export function useTargetOptions(): readonly AddressOption[] {
   const { cluster, lab } = session
   const services = useAll(cluster.services)
   const pods = useAll(cluster.pods)
-  const gates = useValue(viewsOf(session).gates)
+  const entryPoints = useValue(viewsOf(session).entryPoints)
   const workerIp = useValue(lab)?.machines.find(({ role }) => role === 'worker')?.ip
   return useMemo(() => {
     const userPods = pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
     return [
-      ...[...gates.values()].flatMap(({ kind, name, urls }) =>
+      ...[...entryPoints.values()].flatMap(({ kind, name, urls }) =>
         urls.map((value) => ({ value, label: `${kind} ${name}` })),
       ),
       ...services.flatMap((service) => serviceTargets(service, workerIp)),
@@ -77,7 +77,7 @@ export function useTargetOptions(): readonly AddressOption[] {
         return ip ? [{ value: ip, label: `Pod ${pod.metadata.name}` }] : []
       }),
     ]
-  }, [services, pods, gates, workerIp])
+  }, [services, pods, entryPoints, workerIp])
 }
 
 function serviceTargets(service: Service, workerIp: string | undefined): AddressOption[] {

@@ -2,10 +2,10 @@ import { Minus, Plus } from 'lucide-react'
 import { useMemo } from 'react'
 import type { TrafficState } from '../../../lab/state'
 import { setTrafficRate, stopTraffic } from '../../commands/connection-test'
-import { latencyText, TRAFFIC_RATES } from '../../kinds/traffic'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
+import { latencyText, TRAFFIC_RATES } from '../../kinds/traffic/traffic'
 import { useSession } from '../../session/owners/contexts'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 
 const NO_TRAFFIC: readonly TrafficState[] = []
 

@@ -8,10 +8,10 @@ import { allocationOf, amountText } from '../../kinds/machine/capacity'
 import { Explanation } from '../../marks/explanation'
 import { ShareBar } from '../../marks/usage-bar'
 import { useCapability } from '../../session/capabilities'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
-import { useNodeMetrics } from '../../session/metrics'
+import { useNodeMetrics } from '../../session/objects/metrics'
 import { useSession } from '../../session/owners/contexts'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 import { Hint, Section } from '../parts'
 
 /** Compares the requests of a Node's pods, and the Node's usage, with its allocatable resources. */

@@ -1,12 +1,12 @@
 import { Crown } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { EtcdInspection, MachineInspection } from '../../../lab/inspection'
+import type { EtcdInspection, MachineInspection } from '../../../lab/inspections/inspection'
 import type { EtcdState } from '../../../lab/state'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { Explanation } from '../../marks/explanation'
-import { useValue } from '../../session/hooks'
+import { useInspections } from '../../session/engine/use-inspection'
 import { useSession } from '../../session/owners/contexts'
-import { useInspections } from '../../session/use-inspection'
+import { useValue } from '../../session/sources/hooks'
 import { Hint, Section, SubjectLink } from '../parts'
 
 /** The rows after the role, with the figures of `etcdctl endpoint status`. */

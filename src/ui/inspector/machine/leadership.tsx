@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import { viewsOf } from '../../kinds/cluster/views'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 import { Facts, Section, SubjectLink } from '../parts'
 
 const COMPONENTS = [

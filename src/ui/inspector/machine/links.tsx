@@ -1,10 +1,10 @@
 import { Snail, Unplug } from 'lucide-react'
 import { useMemo } from 'react'
 import type { LinkState, MachineState } from '../../../lab/state'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
-import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
+import { hidesMachineFaults, useSpoilers } from '../../session/teaching/spoilers'
 import { ExpandableList, Section, SubjectLink } from '../parts'
 
 interface LinkFault extends LinkState {

@@ -1,5 +1,5 @@
 import { Skull } from 'lucide-react'
-import type { MachineInspection } from '../../../lab/inspection'
+import type { MachineInspection } from '../../../lab/inspections/inspection'
 import type { MachineState } from '../../../lab/state'
 import { durationText } from '../../base/time'
 import { formatCount } from '../../base/words'

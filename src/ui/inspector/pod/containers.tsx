@@ -1,7 +1,7 @@
 import { CircleHelp, PencilLine, SquareTerminal } from 'lucide-react'
 import type { Container, Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
-import type { PodInspection } from '../../../lab/inspection'
+import type { PodInspection } from '../../../lab/inspections/inspection'
 import { IconButton } from '../../base/icon-button'
 import { durationText } from '../../base/time'
 import { shellStore } from '../../commands/shell/shell-state'

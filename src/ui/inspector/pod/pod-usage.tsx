@@ -1,7 +1,7 @@
 import { Gauge } from 'lucide-react'
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
-import type { PodInspection } from '../../../lab/inspection'
+import type { PodInspection } from '../../../lab/inspections/inspection'
 import { pendingResizeOf } from '../../kinds/load/pressure'
 import {
   type ContainerUse,
@@ -14,7 +14,7 @@ import {
 import { runningContainers } from '../../kinds/pod/container-view'
 import { UsageBar } from '../../marks/usage-bar'
 import { useCapability } from '../../session/capabilities'
-import { usePodMetrics } from '../../session/metrics'
+import { usePodMetrics } from '../../session/objects/metrics'
 import { Hint, Section } from '../parts'
 
 interface Props {

@@ -1,5 +1,5 @@
 import { perSession } from '../../session/owners/stores'
-import { spoilersOf, spoilersStore } from '../../session/spoilers'
+import { spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { ActivityLog } from './activity-log'
 
 /** Returns the session's ActivityLog, creating it on the first call. */

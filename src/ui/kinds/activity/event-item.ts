@@ -1,7 +1,7 @@
 import type { Event } from '../../../api/generated/core-v1'
-import type { CaptionTone } from '../../../lab/caption'
+import type { CaptionTone } from '../../../lab/explanations/caption'
 import { microsOf, SECOND } from '../../base/time'
-import { pathOfReference, subjectOfPath } from '../../session/object-path'
+import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { ActivityItem } from './item'
 
 const GOOD_REASONS = ['Started', 'NodeReady', 'Scheduled', 'SuccessfulCreate', 'RegisteredNode']

@@ -1,5 +1,5 @@
-import type { Caption } from '../../../lab/caption'
-import { kindTitle, pathOfReference, subjectOfPath } from '../../session/object-path'
+import type { Caption } from '../../../lab/explanations/caption'
+import { kindTitle, pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'
 
 /** An entry of the activity log: a caption or an API Event. */

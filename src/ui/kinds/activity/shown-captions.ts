@@ -1,5 +1,5 @@
-import { requestsFailReason } from '../../../lab/caption'
-import { hidesMachineFaults, type Spoilers } from '../../session/spoilers'
+import { requestsFailReason } from '../../../lab/explanations/caption'
+import { hidesMachineFaults, type Spoilers } from '../../session/teaching/spoilers'
 import type { ActivityItem } from './item'
 
 /**

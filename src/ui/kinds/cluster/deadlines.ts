@@ -3,7 +3,7 @@ import type { Node, Pod } from '../../../api/generated/core-v1'
 import { noExecuteTaints, toleratedSeconds } from '../../../api/machinery/toleration'
 import { keyOf } from '../../../api/object'
 import { microsOf, SECOND } from '../../base/time'
-import type { ObjectTable } from '../../session/table'
+import type { ObjectTable } from '../../session/objects/table'
 import type { LabTimer } from '../kind'
 import { podTimer } from '../pod/timers'
 

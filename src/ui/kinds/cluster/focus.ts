@@ -6,18 +6,18 @@ import type { NetworkPolicy } from '../../../api/generated/networking-v1'
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../../api/object'
-import type { StageDirection, StageTarget } from '../../../lab/stage-direction'
-import { matchesMachine, resolveResource } from '../../../lab/stage-targets'
+import type { StageDirection, StageTarget } from '../../../lab/lessons/stage-direction'
+import { matchesMachine, resolveResource } from '../../../lab/lessons/stage-targets'
 import { groupBy } from '../../../std/group-by'
-import { derive, deriveAsIs } from '../../session/derive'
-import { directionStore, openedTarget } from '../../session/direction-state'
-import { customKindFor, pathOf } from '../../session/object-path'
+import { customKindFor, pathOf } from '../../session/objects/object-path'
+import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
-import type { Session } from '../../session/session'
+import { derive, deriveAsIs } from '../../session/sources/derive'
+import { directionStore, openedTarget } from '../../session/view/direction-state'
 import { idOf, nameOf, nodeId, typeOf } from '../graph/node-id'
-import { concernsScript, scriptTargetOf } from '../scripts'
-import { isSystemNamespace } from '../system-namespaces'
-import { visitorsOf } from '../visitors'
+import { isSystemNamespace } from '../objects/system-namespaces'
+import { concernsScript, scriptTargetOf } from '../others/scripts'
+import { visitorsOf } from '../traffic/visitors'
 import { targetObjects, targetTables } from './targets'
 import { viewsOf } from './views'
 
@@ -135,8 +135,8 @@ function ledTo(session: Session, object: KubeObject): readonly string[] {
     }
     case 'Ingress':
     case 'Gateway': {
-      const gate = viewsOf(session).gates.get().get(pathOf(object))
-      return gate?.backends.map(({ service }) => `Service ${service}`) ?? []
+      const entryPoint = viewsOf(session).entryPoints.get().get(pathOf(object))
+      return entryPoint?.backends.map(({ service }) => `Service ${service}`) ?? []
     }
     default:
       return []

@@ -9,22 +9,22 @@ import type { Node, PersistentVolumeClaim, Pod } from '../../../api/generated/co
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../api/object'
-import { imagesOf, shortImage } from '../../../lab/pod-names'
+import { imagesOf, shortImage } from '../../../lab/explanations/pod-names'
 import { durationText, microsOf, SECOND } from '../../base/time'
 import { formatCount } from '../../base/words'
-import { groupKindOf, pathOfReference } from '../../session/object-path'
-import type { Session } from '../../session/session'
-import { hasUnobservedGeneration } from '../comparison'
-import { trueCondition } from '../conditions'
+import { groupKindOf, pathOfReference } from '../../session/objects/object-path'
+import type { Session } from '../../session/owners/session'
 import { decidingMetric, metricValueText } from '../load/autoscaler-chart'
+import { trueCondition } from '../objects/conditions'
+import { hasUnobservedGeneration } from './comparison'
 import { findObject, ownedDirectly } from './related'
 
 /** A value in a word or two, and an optional note on it. */
-export type Side = readonly [value: string, note?: string]
+export type ComparedValue = readonly [value: string, note?: string]
 
 export interface Gap {
-  readonly wanted: Side
-  readonly seen: Side
+  readonly wanted: ComparedValue
+  readonly seen: ComparedValue
   /** Undefined if the two sides can't be compared. */
   readonly isClosed?: boolean | undefined
   readonly pods?: readonly Pod[]

@@ -1,4 +1,4 @@
-import { BaseSource } from '../../session/mutable-source'
+import { BaseSource } from '../../session/sources/mutable-source'
 
 type Kinds = typeof import('../built-in-kinds')
 

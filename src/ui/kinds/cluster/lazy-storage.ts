@@ -1,5 +1,5 @@
-import { type Derived, deriveAsIs } from '../../session/derive'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
+import { type Derived, deriveAsIs } from '../../session/sources/derive'
 import { lazyKinds } from './lazy-kinds'
 
 type Kinds = NonNullable<ReturnType<typeof lazyKinds.get>>

@@ -1,7 +1,7 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../../api/object'
 import { clockText, durationText } from '../../base/time'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
 import { kindOf, plannedSteps, statusOf } from '../built-in-kinds'

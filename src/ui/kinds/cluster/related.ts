@@ -2,15 +2,20 @@ import type { PersistentVolume, Pod } from '../../../api/generated/core-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import type { KubeObject } from '../../../api/object'
 import { PODS } from '../../../api/resources'
-import { derive, type Source } from '../../session/derive'
-import { kindOfPlural, type PathParts, partsOfPath, pathOfSubject } from '../../session/object-path'
+import {
+  kindOfPlural,
+  type PathParts,
+  partsOfPath,
+  pathOfSubject,
+} from '../../session/objects/object-path'
+import type { ObjectTable } from '../../session/objects/table'
+import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
-import type { Session } from '../../session/session'
+import { derive, type Source } from '../../session/sources/derive'
 import type { Subject } from '../../session/subject'
-import type { ObjectTable } from '../../session/table'
 import { kindOf } from '../built-in-kinds'
 import type { RelatedObjects } from '../kind'
-import { selectorOf } from '../relations'
+import { selectorOf } from '../objects/relations'
 import { canExplainStorage, storageObjectsOf } from '../storage/storage-index'
 import { viewsOf } from './views'
 import { gapOf } from './visibility'

@@ -1,16 +1,16 @@
 // Finds the live objects that the targets of a stage direction name.
 import { useMemo } from 'react'
 import type { KubeObject } from '../../../api/object'
-import type { ObjectsTarget } from '../../../lab/stage-direction'
-import { objectMatcher, resolveResource } from '../../../lab/stage-targets'
+import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
+import { objectMatcher, resolveResource } from '../../../lab/lessons/stage-targets'
 import { compareText } from '../../../std/go-text'
-import type { ClusterStore } from '../../session/cluster-store'
-import { deriveAsIs } from '../../session/derive'
-import { useValue } from '../../session/hooks'
+import type { ClusterStore } from '../../session/objects/cluster-store'
+import { ObjectTable } from '../../session/objects/table'
 import { useSession } from '../../session/owners/contexts'
-import { ObjectTable } from '../../session/table'
-import { createdAt } from '../created-at'
+import { deriveAsIs } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 import { typeOf } from '../graph/node-id'
+import { createdAt } from '../objects/created-at'
 
 /** Returns all tables but those that change with every heartbeat or event. */
 export function targetTables({

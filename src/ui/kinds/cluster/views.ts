@@ -1,16 +1,16 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { lacksPodNetwork } from '../../../api/machinery/conditions'
 import { supports } from '../../session/capabilities'
-import { type Derived, derive } from '../../session/derive'
+import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
-import type { Session } from '../../session/session'
-import { type Gate, gatesOf } from '../gates'
+import { type Derived, derive } from '../../session/sources/derive'
 import { type ComponentName, type ComponentView, componentOf } from '../machine/components'
 import { leaseMachine, nodeOfHost } from '../machine/lease-holder'
 import { reportedComponents } from '../machine/reported-components'
 import { isNotReadyYet, readyStatusOf } from '../machine/state'
 import { NODE_HIDDEN } from '../pod/state'
 import { endpointsByService, type ServiceEndpoint } from '../service/endpoints'
+import { type EntryPoint, entryPointsOf } from '../traffic/entry-points'
 
 type LeaderElectedComponent = ComponentName | 'cloud-controller-manager'
 
@@ -31,7 +31,7 @@ export interface ClusterViews {
   readonly acting: Derived<{ readonly [component: string]: readonly string[] }>
   readonly endpoints: Derived<ReadonlyMap<string, readonly ServiceEndpoint[]>>
   /** The Ingresses and Gateways, keyed by API path. */
-  readonly gates: Derived<ReadonlyMap<string, Gate>>
+  readonly entryPoints: Derived<ReadonlyMap<string, EntryPoint>>
 }
 
 function readinessOf(node: Node): string {
@@ -99,10 +99,10 @@ export const viewsOf = perSession((session): ClusterViews => {
       return acting
     }),
     endpoints: derive([endpointSlices], () => endpointsByService(endpointSlices.all())),
-    gates: derive([ingresses, gateways, httpRoutes, grpcRoutes], () => {
+    entryPoints: derive([ingresses, gateways, httpRoutes, grpcRoutes], () => {
       const routes = [...httpRoutes.all(), ...grpcRoutes.all()]
-      const all = gatesOf({ ingresses: ingresses.all(), gateways: gateways.all(), routes })
-      return new Map(all.map((gate) => [gate.path, gate]))
+      const all = entryPointsOf({ ingresses: ingresses.all(), gateways: gateways.all(), routes })
+      return new Map(all.map((entryPoint) => [entryPoint.path, entryPoint]))
     }),
   }
 })

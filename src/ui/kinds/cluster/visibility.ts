@@ -2,11 +2,11 @@
 import { useMemo } from 'react'
 import type { ResourceRef } from '../../../api/object'
 import { formatCount, formatList } from '../../base/words'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
-import { accessTo, isComplete, type KindAccess } from '../../session/kind-access'
+import { accessTo, isComplete, type KindAccess } from '../../session/objects/kind-access'
 import { useSession } from '../../session/owners/contexts'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 
 const NAMED_NAMESPACES_MAX = 3
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { apiVersionOf, type KubeObject } from '../../../api/object'
-import { BUILT_IN_RESOURCES } from '../../session/other-kinds'
-import { LAST_APPLIED } from '../last-applied'
+import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
+import { LAST_APPLIED } from '../objects/last-applied'
 import { appGraph, type GraphOptions } from './app-graph'
 import { toMermaid } from './mermaid'
 

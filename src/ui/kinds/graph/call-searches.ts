@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/object'
-import { BaseSource } from '../../session/mutable-source'
+import { BaseSource } from '../../session/sources/mutable-source'
 import { cachedSearch, type Search, searchCalls } from './calls'
 import type { ObjectIndex } from './object-index'
 

@@ -3,7 +3,7 @@ import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling
 import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
 import { formatCount } from '../../base/words'
-import { customKindFor } from '../../session/object-path'
+import { customKindFor } from '../../session/objects/object-path'
 import { kindOf, statusWithoutRelated, summaryOf } from '../built-in-kinds'
 import type { RelatedObjects, Tone } from '../kind'
 import { targetsText } from '../load/autoscaler-outlook'

@@ -1,8 +1,8 @@
 import type { Job } from '../../../api/generated/batch-v1'
 import { keyOf } from '../../../api/object'
-import { type Derived, derive } from '../../session/derive'
-import { editorLinkOf } from '../../session/editor-link'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
+import { type Derived, derive } from '../../session/sources/derive'
+import { editorLinkOf } from '../../session/work/editor-link'
 import { idOf } from './node-id'
 
 /**

@@ -1,6 +1,6 @@
 // The App view's model: the user's objects and their relations, as plain data.
 import type { Call } from '../../../lab/calls/call'
-import type { HelmRelease, HelmRevision } from '../../../lab/helm-release'
+import type { HelmRelease, HelmRevision } from '../../../lab/inspections/helm-release'
 import type { CallOrigin } from '../../session/owners/features'
 import type { Subject } from '../../session/subject'
 

@@ -1,6 +1,6 @@
 // Resolves references against a set of objects.
 import type { StatefulSet } from '../../../api/generated/apps-v1'
-import { selectorText } from '../relations'
+import { selectorText } from '../objects/relations'
 import type { GraphEdge, Presence, Relation } from './graph'
 import {
   type Mistake,

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/object'
-import { kindOfPlural, pluralOf } from '../../session/object-path'
+import { kindOfPlural, pluralOf } from '../../session/objects/object-path'
 
 /** Identifies an object in any API version. `namespace` is empty if it is cluster-scoped. */
 export interface ObjectName {

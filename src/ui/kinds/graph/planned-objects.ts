@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../api/object'
 import { fieldOf, isPlainObject } from '../../../std/plain-object'
-import { lastApplied } from '../last-applied'
+import { lastApplied } from '../objects/last-applied'
 import { idOf } from './node-id'
 import { ObjectIndex } from './object-index'
 import { templateOf } from './workloads'

@@ -6,8 +6,8 @@ import type {
 } from '../../../api/generated/networking-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { formatList, pluralize } from '../../base/words'
-import { directionsOf, peerText } from '../network-policy'
-import { selectorText } from '../relations'
+import { selectorText } from '../objects/relations'
+import { directionsOf, peerText } from '../service/network-policy'
 import type { Entry, ObjectIndex } from './object-index'
 
 /** A peer that matches more workloads than this is shown as its selector. */

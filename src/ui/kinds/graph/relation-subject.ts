@@ -1,4 +1,4 @@
-import { pathOfSubject } from '../../session/object-path'
+import { pathOfSubject } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'
 import type { GraphEdge, GraphNode } from './graph'
 

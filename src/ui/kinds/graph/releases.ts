@@ -1,4 +1,8 @@
-import { type HelmRelease, managingRelease, storedRevision } from '../../../lab/helm-release'
+import {
+  type HelmRelease,
+  managingRelease,
+  storedRevision,
+} from '../../../lab/inspections/helm-release'
 import type { GraphEdge, GraphNode } from './graph'
 import type { LinkScope } from './links'
 

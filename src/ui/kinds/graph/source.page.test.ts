@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import shop from '../../../testing/fixtures/shop.yaml?raw'
 import { renderPage } from '../../../testing/page/page'
-import { spoilersStore } from '../../session/spoilers'
-import { viewStore } from '../../session/view-settings'
+import { spoilersStore } from '../../session/teaching/spoilers'
+import { viewStore } from '../../session/view/view-settings'
 import { graphOf } from './source'
 
 it('follows a manifest from the editor into the cluster', async () => {

@@ -1,8 +1,8 @@
 // Separates the user's objects from the cluster's own, mostly by their field managers.
 import type { KubeObject } from '../../../api/object'
-import { isBuiltInObject } from '../built-in-objects'
-import { LAST_APPLIED } from '../last-applied'
-import { isSystemNamespace } from '../system-namespaces'
+import { isBuiltInObject } from '../objects/built-in-objects'
+import { LAST_APPLIED } from '../objects/last-applied'
+import { isSystemNamespace } from '../objects/system-namespaces'
 import { idOf, typeOf } from './node-id'
 
 const INSTALLERS = /^(kubeadm|minikube|kube-apiserver)/

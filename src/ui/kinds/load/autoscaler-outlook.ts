@@ -3,13 +3,13 @@
 import type { AutoscalerDecision, AutoscalerReport } from '../../../api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import { formatTargets } from '../../../api/tables/autoscaling'
-import { countdownText } from '../../../lab/caption'
-import { metricFailureOf } from '../../../lab/metric-failures'
+import { countdownText } from '../../../lab/explanations/caption'
+import { metricFailureOf } from '../../../lab/explanations/metric-failures'
 import { formatCount } from '../../base/words'
-import { type ConditionLike, conditionOf } from '../conditions'
-import { horizontalPodAutoscaler } from '../horizontal-pod-autoscaler'
 import type { Tone } from '../kind'
+import { type ConditionLike, conditionOf } from '../objects/conditions'
 import { decidingMetric, metricValueText } from './autoscaler-chart'
+import { horizontalPodAutoscaler } from './horizontal-pod-autoscaler'
 
 export interface Outlook {
   readonly tone: Tone

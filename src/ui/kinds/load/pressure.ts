@@ -1,6 +1,6 @@
 // Explains a node's pressure conditions, a pod's eviction and a resize that waits.
 import type { Node, Pod } from '../../../api/generated/core-v1'
-import { trueCondition, withReason } from '../conditions'
+import { trueCondition, withReason } from '../objects/conditions'
 
 /** A pressure condition that is True. */
 export interface Pressure {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../../api/generated/core-v1'
-import type { Sample } from '../../session/metrics-query'
+import type { Sample } from '../../session/objects/metrics-query'
 import { leadingUse, podUseOf, resourceUseText } from './usage'
 
 const MIB = 1024 ** 2

@@ -1,5 +1,5 @@
 // The Kubernetes components that the stage draws on machines: their names, jobs and processes.
-import { type ComponentId, componentIds } from '../../../lab/stage-direction'
+import { type ComponentId, componentIds } from '../../../lab/lessons/stage-direction'
 import type { MachineState, ProcessState } from '../../../lab/state'
 import type { Subject } from '../../session/subject'
 

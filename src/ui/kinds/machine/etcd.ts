@@ -1,7 +1,7 @@
 import type { EtcdState, LabState, MachineState } from '../../../lab/state'
 import { capitalize, formatCount } from '../../base/words'
-import type { Spoilers } from '../../session/spoilers'
-import { hidesExplanations } from '../../session/spoilers'
+import type { Spoilers } from '../../session/teaching/spoilers'
+import { hidesExplanations } from '../../session/teaching/spoilers'
 import type { Mismatch } from '../kind'
 import { machinesByName } from './lookup'
 

@@ -1,5 +1,5 @@
 // Describes a network split: which machines are on each side, and whether etcd can write there.
-import type { NetworkGroups } from '../../../lab/commands'
+import type { NetworkGroups } from '../../../lab/commands/commands'
 import type { EtcdState, LabState, MachineRole, MachineState } from '../../../lab/state'
 import { formatCount, formatList } from '../../base/words'
 import { quorumView, voters } from './etcd'

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import type { PodInspection } from '../../../lab/inspection'
+import type { PodInspection } from '../../../lab/inspections/inspection'
 import type { MachineState } from '../../../lab/state'
 import type { Mismatch } from '../kind'
 import { podView } from './state'

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import { imagesOf, shortImage, workloadNameOf } from '../../../lab/pod-names'
+import { imagesOf, shortImage, workloadNameOf } from '../../../lab/explanations/pod-names'
 
 export { imagesOf, workloadNameOf }
 

@@ -1,6 +1,7 @@
 // Pods on a machine that is off, which the API goes on reporting as before.
-import { derive } from '../../session/derive'
+
 import { perSession } from '../../session/owners/stores'
+import { derive } from '../../session/sources/derive'
 import type { PodView } from './state'
 
 /** The machines that run no containers, because they are off or still booting. */

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
 import { volumeWait } from '../../../explain/storage/volume-wait'
-import { equalityRow } from '../comparison'
+import { equalityRow } from '../cluster/comparison'
 import type { Comparison, Kind, RelatedObjects, Tone } from '../kind'
 import { pendingResizeOf } from '../load/pressure'
 import { readyContainers } from './containers'

@@ -1,8 +1,8 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
-import type { Derived } from '../../session/derive'
-import { MutableSource } from '../../session/mutable-source'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
+import type { Derived } from '../../session/sources/derive'
+import { MutableSource } from '../../session/sources/mutable-source'
 import type { LabTimer } from '../kind'
 import { podTimer } from './timers'
 

@@ -1,6 +1,6 @@
 import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
-import type { SchedulingDecision } from '../../../lab/inspection'
+import type { SchedulingDecision } from '../../../lab/inspections/inspection'
 import { formatList } from '../../base/words'
 import { allocationOf, amountText, type NodeAllocation, podRequests } from '../machine/capacity'
 

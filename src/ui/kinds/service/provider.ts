@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../../../lab/spec'
-import type { Session } from '../../session/session'
+import type { ClusterSpec } from '../../../lab/spec/spec'
+import type { Session } from '../../session/owners/session'
 
 /** What assigns addresses to load balancers. The user can install MetalLB after the cluster's start. */
 export function balancerProvider({ spec, cluster }: Session): ClusterSpec['provider'] {

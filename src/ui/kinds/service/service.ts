@@ -2,7 +2,7 @@ import type { Service, ServicePort } from '../../../api/generated/core-v1'
 import { matchesLabels } from '../../../api/machinery/selectors'
 import { ENDPOINTSLICES } from '../../../api/resources'
 import { formatCount } from '../../base/words'
-import { equalityRow } from '../comparison'
+import { equalityRow } from '../cluster/comparison'
 import type { Kind, RelatedObjects, Status } from '../kind'
 import { endpointsText } from './endpoints'
 

@@ -12,8 +12,8 @@ import {
   type StorageWait,
 } from '../../../explain/storage/storage-objects'
 import { formatCount } from '../../base/words'
-import { trueCondition } from '../conditions'
 import type { Tone } from '../kind'
+import { trueCondition } from '../objects/conditions'
 
 export interface DiskView {
   readonly tone: Tone

@@ -15,12 +15,12 @@ import {
 import { forcedDetachTime } from '../../../api/storage/attachments'
 import { claimKeysOf } from '../../../api/storage/claims'
 import type { StorageObjects } from '../../../explain/storage/storage-objects'
-import { driverWorkloads, storageDriverOf } from '../../../lab/storage-driver'
+import { driverWorkloads, storageDriverOf } from '../../../lab/spec/storage-driver'
 import { supports } from '../../session/capabilities'
-import { type Derived, derive, deriveAsIs } from '../../session/derive'
+import type { ObjectTable } from '../../session/objects/table'
+import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
-import type { Session } from '../../session/session'
-import type { ObjectTable } from '../../session/table'
+import { type Derived, derive, deriveAsIs } from '../../session/sources/derive'
 import { gapOf } from '../cluster/visibility'
 
 type PodsByKey = ReadonlyMap<string, Pod>

@@ -10,8 +10,8 @@ import {
 } from '../../../api/storage/claims'
 import { attachmentWait } from '../../../explain/storage/attachment-wait'
 import { claimOfVolume, type StorageObjects } from '../../../explain/storage/storage-objects'
-import { pathOfReference, subjectOfPath } from '../../session/object-path'
-import { equalityRow, limitRow } from '../comparison'
+import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
+import { equalityRow, limitRow } from '../cluster/comparison'
 import type { Detail, Kind } from '../kind'
 import { claimView, type DiskView, unclaimedVolumeView } from './disk-view'
 

@@ -1,5 +1,5 @@
 import type { LabState } from '../../../lab/state'
-import type { LabStore } from '../../session/lab-store'
+import type { LabStore } from '../../session/engine/lab-store'
 
 type History = Map<string, { readonly state: string; readonly since: number }>
 

@@ -1,6 +1,6 @@
 import type { LabState, LinkState, MachineState } from '../../../lab/state'
 import { clockText } from '../../base/time'
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 import { linkFaultSince } from './link-history'
 import type { WireView } from './wire-view'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Service } from '../../../api/generated/core-v1'
-import { sessionFixture } from '../../session/session-fixture'
+import { sessionFixture } from '../../session/owners/session-fixture'
 import { cut, lab, machine } from '../machine/lab-fixture'
 import { trafficService } from '../service/traffic-model'
 import { wireView } from './wire-view'

@@ -5,14 +5,14 @@ import { splitKey } from '../../../api/object'
 import { clockText, microsOf } from '../../base/time'
 import { capitalize, formatCount, formatList } from '../../base/words'
 import { supports } from '../../session/capabilities'
-import { kindTitle, subjectOfPath } from '../../session/object-path'
-import type { Session } from '../../session/session'
+import { kindTitle, subjectOfPath } from '../../session/objects/object-path'
+import type { Session } from '../../session/owners/session'
 import type { Subject } from '../../session/subject'
 import { findObject } from '../cluster/related'
 import { viewsOf } from '../cluster/views'
 import { gapOf } from '../cluster/visibility'
+import { selectorOf, selectorText } from '../objects/relations'
 import { podView } from '../pod/state'
-import { selectorOf, selectorText } from '../relations'
 import { balancerProvider } from '../service/provider'
 import { externalAddresses, portText, trafficService } from '../service/traffic-model'
 import { machineWireView } from './machine-wire-view'
@@ -55,7 +55,7 @@ export function wireView(session: Session, key: string): WireView {
     case 'exposed':
       return exposedView(session, to)
     case 'gate':
-      return from === 'client' ? entryView(session, to) : gateView(session, from, to)
+      return from === 'client' ? entryView(session, to) : ruleView(session, from, to)
     default:
       return machineWireView(session, from, to)
   }
@@ -180,12 +180,12 @@ function serviceView(session: Session, key: string): WireView {
 
 /** Describes how external requests reach an Ingress or a Gateway. */
 function entryView(session: Session, path: string): WireView {
-  const gate = viewsOf(session).gates.get().get(path)
+  const entryPoint = viewsOf(session).entryPoints.get().get(path)
   const end = endOf(subjectOfPath(path))
   const title = `${clientName(session)} → ${end.label}`
   const sub = 'Requests from outside'
-  if (!gate) return missingEndView(title, sub, [end])
-  const { address, kind, urls } = gate
+  if (!entryPoint) return missingEndView(title, sub, [end])
+  const { address, kind, urls } = entryPoint
   const proxy = kind === 'Ingress' ? 'the ingress controller' : "the Gateway's proxy"
   return {
     title,
@@ -193,7 +193,7 @@ function entryView(session: Session, path: string): WireView {
     tone: address ? 'tone-green' : 'tone-amber',
     sentence: address
       ? `Requests to ${address} reach ${proxy}, ${isSimulated(session) ? 'a pod that' : 'which'} reads their host and path.`
-      : noAddressText(session, gate.name),
+      : noAddressText(session, entryPoint.name),
     facts: [
       ['Address', address || 'none'],
       ...urls.slice(0, 4).map((url) => ['Answers to', url] as const),
@@ -208,20 +208,20 @@ function noAddressText(session: Session, name: string): string {
     : `No controller has reported an address for ${name}.`
 }
 
-function gateView(session: Session, path: string, service: string): WireView {
-  const gate = viewsOf(session).gates.get().get(path)
-  const backend = gate?.backends.find((gateBackend) => gateBackend.service === service)
+function ruleView(session: Session, path: string, service: string): WireView {
+  const entryPoint = viewsOf(session).entryPoints.get().get(path)
+  const backend = entryPoint?.backends.find((one) => one.service === service)
   const ends = [endOf(subjectOfPath(path)), endOf({ kind: 'service', key: service })]
   const title = ends.map(({ label }) => label).join(' → ')
   const sub = 'Requests by host and path'
-  if (!gate || !backend) return missingEndView(title, sub, ends)
+  if (!entryPoint || !backend) return missingEndView(title, sub, ends)
   const { name } = splitKey(service)
-  const via = gate.kind === 'Ingress' ? 'ingress controller' : "Gateway's proxy"
-  const rule = gate.kind === 'Ingress' ? 'a rule of the Ingress' : 'a route'
+  const via = entryPoint.kind === 'Ingress' ? 'ingress controller' : "Gateway's proxy"
+  const rule = entryPoint.kind === 'Ingress' ? 'a rule of the Ingress' : 'a route'
   const bypass = isSimulated(session) ? ", past the Service's own address" : ''
-  const closed = gate.address
+  const closed = entryPoint.address
     ? `Its controller doesn't pass requests on to ${name} yet.`
-    : noAddressText(session, gate.name)
+    : noAddressText(session, entryPoint.name)
   return {
     title,
     sub,
@@ -229,7 +229,7 @@ function gateView(session: Session, path: string, service: string): WireView {
     sentence: backend.open
       ? `The ${via} sends requests that match ${rule} to the ready endpoints of ${name}${bypass}.`
       : closed,
-    facts: [['Address', gate.address || 'none']],
+    facts: [['Address', entryPoint.address || 'none']],
     ends,
   }
 }

@@ -1,6 +1,6 @@
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
-import { openDialog } from '../../session/ui-state'
+import { openDialog } from '../../session/view/ui-state'
 
 /** The content of the dialog `lesson-error`. */
 export const classErrorStore = pageStore(() => ({ title: '', message: '' }))

@@ -1,6 +1,6 @@
 import { DialogFrame } from '../../base/dialog-frame'
 import { usePage } from '../../session/owners/contexts'
-import { openDialog, useUi } from '../../session/ui-state'
+import { openDialog, useUi } from '../../session/view/ui-state'
 import { useLesson } from '../open-lesson'
 import { closeDialog, useClassError } from './class-dialog'
 import { LinkDialog } from './link-dialog'

@@ -1,7 +1,7 @@
 // Boots a lesson link's cluster before the page's code and the lesson parser have loaded.
 import { type EngineClient, startEngine } from '../../../hosts/engine/client'
-import { lessonSpecOf, presets } from '../../../lab/presets'
-import { type ClusterSpec, defaultSpec } from '../../../lab/spec'
+import { lessonSpecOf, presets } from '../../../lab/spec/presets'
+import { type ClusterSpec, defaultSpec } from '../../../lab/spec/spec'
 import { jsonEqual } from '../../../std/json-equal'
 import { decodeLessonHash } from './lesson-link'
 

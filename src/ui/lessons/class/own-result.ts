@@ -1,4 +1,4 @@
-import type { RunFile } from '../../../lab/run-file'
+import type { RunFile } from '../../../lab/runs/run-file'
 import { revisionOf } from '../../../lessons/format/revision'
 import { originOf } from '../../../lessons/play/start'
 import type { Result, ResultRun } from '../../../lessons/results/result-file'

@@ -1,5 +1,5 @@
 // The file that moves progress to another computer. `docs/develop/stored-formats.md` describes it.
-import { parseRunValue, type RunFile, serializeRun } from '../../../lab/run-file'
+import { parseRunValue, type RunFile, serializeRun } from '../../../lab/runs/run-file'
 import { variantOf } from '../../../lessons/format/variant-number'
 import { stepsBegunIn } from '../../../lessons/results/run-steps'
 import type { Proof } from '../../session/runs/proofs'

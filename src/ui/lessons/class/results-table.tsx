@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a step is identified by its position
 
 import { Check, CircleHelp, X } from 'lucide-react'
-import { capitalize, durationText } from '../../../lab/words'
+import { capitalize, durationText } from '../../../lab/explanations/words'
 import { formatScore, percentOf } from '../../../lessons/exam/score'
 import type { VerifiedExam } from '../../../lessons/exam/verify-exam'
 import type { ResultRow, Scores } from '../../../lessons/results/result-rows'

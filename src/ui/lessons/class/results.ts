@@ -6,8 +6,8 @@ import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-f
 import { formatCount } from '../../base/words'
 import type { Page } from '../../session/owners/page'
 import { pageStore, perPage } from '../../session/owners/stores'
-import { openDialog } from '../../session/ui-state'
 import { announce } from '../../session/view/announce'
+import { openDialog } from '../../session/view/ui-state'
 import { pageVerifier } from './page-verifier'
 
 /** The teacher's copy of a lesson. */

@@ -1,4 +1,4 @@
-import type { Run } from '../../../lab/run'
+import type { RecordedRun } from '../../../lab/runs/run'
 import type { Page } from '../../session/owners/page'
 import { switchRun } from '../../session/runs/switch-run'
 import { claimNewRunId } from '../../session/runs/tab-run'
@@ -7,7 +7,7 @@ import { leaveLesson } from '../track-lesson'
 import { showResults } from './results'
 
 /** Shows the end of a student's run on the stage, paused, with a button that returns to the table. */
-export async function openStudentRun(page: Page, name: string, run: Run): Promise<void> {
+export async function openStudentRun(page: Page, name: string, run: RecordedRun): Promise<void> {
   const { spec, inputs, time } = run
   const id = await claimNewRunId()
   leaveLesson(page)

@@ -1,6 +1,6 @@
 import { Timer, TriangleAlert } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
-import { formatCount } from '../../../lab/words'
+import { formatCount } from '../../../lab/explanations/words'
 import { setDialog } from '../../commands/dialog-state'
 import { NoticeText } from '../../commands/notice-line'
 import { shellStore, useShell } from '../../commands/shell/shell-state'

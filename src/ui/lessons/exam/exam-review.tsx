@@ -1,5 +1,5 @@
 import { ChevronDown, CircleCheck, CircleX, RotateCcw, TriangleAlert } from 'lucide-react'
-import type { TaskResult } from '../../../lab/lesson-step'
+import type { TaskResult } from '../../../lab/lessons/lesson-step'
 import {
   formatScore,
   isFullScore,

@@ -1,4 +1,4 @@
-import { durationText, formatCount } from '../../../lab/words'
+import { durationText, formatCount } from '../../../lab/explanations/words'
 import { pointsOf } from '../../../lessons/exam/score'
 import { MenuButton } from '../../base/menu-button'
 import { NoticeText } from '../../commands/notice-line'

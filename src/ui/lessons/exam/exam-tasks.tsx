@@ -1,6 +1,6 @@
 import { Flag } from 'lucide-react'
 import type { MouseEvent } from 'react'
-import { formatCount } from '../../../lab/words'
+import { formatCount } from '../../../lab/explanations/words'
 import { pointsOf } from '../../../lessons/exam/score'
 import { LessonText } from '../lesson-text'
 import type { OpenLesson } from '../open-lesson'

@@ -1,9 +1,9 @@
 // Speeds the clock up until the open step is done, so that a class doesn't wait for a timeout.
 import { durationText } from '../../base/time'
+import { timeOf } from '../../session/owners/session'
 import { pageStore } from '../../session/owners/stores'
-import { timeOf } from '../../session/session'
-import { notify } from '../../session/ui-state'
-import { waitFor } from '../../session/wait-for'
+import { waitFor } from '../../session/sources/wait-for'
+import { notify } from '../../session/view/ui-state'
 import { resumeClock, setSpeed } from '../lesson-actions'
 import { lessonStore, type OpenLesson, phaseOf } from '../open-lesson'
 

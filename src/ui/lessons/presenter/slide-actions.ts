@@ -1,7 +1,7 @@
 // Performs the moves that `slides.ts` chooses.
 import { readingTime } from '../../../lessons/play/step'
 import { shellStore } from '../../commands/shell/shell-state'
-import { select } from '../../session/ui-state'
+import { select } from '../../session/view/ui-state'
 import { answerQuestion, runSolution } from '../lesson-actions'
 import type { OpenLesson } from '../open-lesson'
 import { nextStep, openStep, retryStep } from '../opening'

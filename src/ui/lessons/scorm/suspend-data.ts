@@ -1,6 +1,6 @@
 // The progress that the LMS stores. `docs/develop/stored-formats.md` describes the format.
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
-import { defaultSpec } from '../../../lab/spec'
+import { defaultSpec } from '../../../lab/spec/spec'
 import { fromByteArray, toByteArray } from '../../../std/bytes'
 import { fnv1a32 } from '../../../std/hash'
 import type { Proof } from '../../session/runs/proofs'

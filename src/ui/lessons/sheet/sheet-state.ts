@@ -2,16 +2,16 @@
 import { closeConnectionTest } from '../../commands/connection-test'
 import { shellStore } from '../../commands/shell/shell-state'
 import type { Page } from '../../session/owners/page'
+import { storyStore } from '../../session/teaching/story-state'
 import {
   type Panel,
   panelOrderStore,
   raisePanel,
   removePanel,
   usePanelOrder,
-} from '../../session/panel-order'
-import { storyStore } from '../../session/story-state'
-import { select } from '../../session/ui-state'
-import { viewStore } from '../../session/view-settings'
+} from '../../session/view/panel-order'
+import { select } from '../../session/view/ui-state'
+import { viewStore } from '../../session/view/view-settings'
 
 export function useIsSheetUp(): boolean {
   return usePanelOrder(({ order }) => order.at(-1) === 'lesson')

@@ -1,6 +1,6 @@
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { openDialog } from '../../session/ui-state'
+import { openDialog } from '../../session/view/ui-state'
 import template from './template.md?raw'
 
 function openTemplate(page: Page): void {

@@ -1,7 +1,7 @@
 // Normalizes Kubernetes objects before they are diffed.
 
 import { type Fields, isPlainObject } from '../../../std/plain-object'
-import { LAST_APPLIED } from '../../kinds/last-applied'
+import { LAST_APPLIED } from '../../kinds/objects/last-applied'
 
 /** The metadata fields that the API server sets, and that users don't write. */
 const SERVER_FIELDS = [

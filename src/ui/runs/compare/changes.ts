@@ -2,7 +2,7 @@ import type { Node } from '../../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../../api/object'
 import { statusOf } from '../../kinds/built-in-kinds'
 import { readyStatusOf } from '../../kinds/machine/state'
-import { isSystemNamespace } from '../../kinds/system-namespaces'
+import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { type FieldChange, fieldChanges, pathText } from '../../marks/diff/field-changes'
 import { withoutServerFields } from '../../marks/diff/normalize'
 

@@ -4,8 +4,8 @@ import { NAMESPACES } from '../../../api/resources'
 import type { ApiRequest, ApiResponse } from '../../../client/request'
 import type { AbortSignalLike, Transport, WatchSink } from '../../../client/transport'
 import type { AttachedClient } from '../../../hosts/engine/attached-client'
-import type { Derived } from '../derive'
-import { MutableSource } from '../mutable-source'
+import type { Derived } from '../sources/derive'
+import { MutableSource } from '../sources/mutable-source'
 import { isIntercepted, messageOf, retryAfterMs } from './retry-policy'
 
 export type ConnectionHealth =

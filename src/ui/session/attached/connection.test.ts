@@ -16,8 +16,8 @@ import type { ApiRequest } from '../../../client/request'
 import { connectAttached } from '../../../hosts/engine/attached-client'
 import { startAttachServer } from '../../../hosts/server/attach/attach'
 import { serveHeadless } from '../../../hosts/server/headless'
-import { attachPath } from '../../../lab/attachment'
-import { accessTo } from '../kind-access'
+import { attachPath } from '../../../lab/host/attachment'
+import { accessTo } from '../objects/kind-access'
 import { type ClusterConnection, openConnection } from './connection'
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-attach-'))

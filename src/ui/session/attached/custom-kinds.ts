@@ -1,9 +1,9 @@
 // Chooses the custom kinds of a real cluster that are watched without the user's asking. A cluster
 // can have hundreds of CRDs, whose objects mostly have nothing to do with the stage.
 import { controllerOf, type KubeObject } from '../../../api/object'
-import type { ClusterTables } from '../cluster-store'
-import { groupKindOf } from '../object-path'
-import type { Change } from '../table'
+import type { ClusterTables } from '../objects/cluster-store'
+import { groupKindOf } from '../objects/object-path'
+import type { Change } from '../objects/table'
 import type { AttachedReflectorFactory } from './reflector-factory'
 
 /** In a cluster with at most this many CRDs, every custom kind is watched. */

@@ -2,10 +2,10 @@
 import { machinesOfNodes, machinesOfPods } from '../../../explain/inferred/machines'
 import { forwardCalls } from '../../../hosts/engine/lab-calls'
 import type { LabChannel } from '../../../lab/lab'
-import { type ClusterSpec, defaultSpec } from '../../../lab/spec'
+import { type ClusterSpec, defaultSpec } from '../../../lab/spec/spec'
 import type { LabState } from '../../../lab/state'
-import type { ClusterStore } from '../cluster-store'
-import { derive } from '../derive'
+import type { ClusterStore } from '../objects/cluster-store'
+import { derive } from '../sources/derive'
 
 /**
  * The `Session.spec` of a real cluster. It enables nothing that only the simulator provides. The page

@@ -4,9 +4,9 @@ import { ArrivalQueue } from '../../../explain/inferred/arrival-queue'
 import { InferredStories } from '../../../explain/inferred/inferred-stories'
 import type { Observations } from '../../../explain/inferred/observations'
 import { ObservedNarration } from '../../../explain/inferred/observed-narration'
-import type { Caption } from '../../../lab/caption'
-import type { ClusterStore } from '../cluster-store'
-import { ObjectTable } from '../table'
+import type { Caption } from '../../../lab/explanations/caption'
+import type { ClusterStore } from '../objects/cluster-store'
+import { ObjectTable } from '../objects/table'
 import type { Narration } from './lab'
 
 interface NarrationOptions {

@@ -3,13 +3,18 @@ import type { KubeObject, ResourceRef } from '../../../api/object'
 import { CONFIGMAPS, SECRETS } from '../../../api/resources'
 import type { ApiRequest } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
-import type { Attachment } from '../../../lab/attachment'
-import type { ReflectorFactory, ReflectorTarget } from '../cluster-store'
-import { deriveAsIs } from '../derive'
-import { type AccessByKind, type AccessSource, accessKeyOf, type GroupKind } from '../kind-access'
-import { MutableSource } from '../mutable-source'
-import { shareStructure } from '../structural-sharing'
-import { hasSameVersion } from '../table'
+import type { Attachment } from '../../../lab/host/attachment'
+import type { ReflectorFactory, ReflectorTarget } from '../objects/cluster-store'
+import {
+  type AccessByKind,
+  type AccessSource,
+  accessKeyOf,
+  type GroupKind,
+} from '../objects/kind-access'
+import { hasSameVersion } from '../objects/table'
+import { deriveAsIs } from '../sources/derive'
+import { MutableSource } from '../sources/mutable-source'
+import { shareStructure } from '../sources/structural-sharing'
 import { Discovery } from './discovery'
 import { type ClientContext, KindReflector } from './kind-reflector'
 import type { Closable } from './scope-reflector'

@@ -2,8 +2,8 @@
 // The counterpart of the back-off and error handling in client-go's `Reflector.watch`.
 import type { Status } from '../../../api/generated/meta-v1'
 import type { ApiResponse } from '../../../client/request'
-import { foreignResponseReason } from '../../../lab/attachment'
-import type { Attempt, NextAttempt } from '../reflector'
+import { foreignResponseReason } from '../../../lab/host/attachment'
+import type { Attempt, NextAttempt } from '../objects/reflector'
 
 /** The wait before the page retries a kind that is forbidden or not served. */
 export const REFUSED_RETRY_MS = 600_000

@@ -3,8 +3,8 @@ import type { ListMeta } from '../../../api/generated/meta-v1'
 import { type KubeObject, keyOf, resourcePath } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
-import type { ReflectorTarget } from '../cluster-store'
-import { type Attempt, reflect, schedule } from '../reflector'
+import type { ReflectorTarget } from '../objects/cluster-store'
+import { type Attempt, reflect, schedule } from '../objects/reflector'
 import { isRefusal, POLL_PERIOD_MS, REFUSED_RETRY_MS, RetryPolicy } from './retry-policy'
 
 export interface ScopeOptions extends Omit<ReflectorTarget<KubeObject>, 'onHealth'> {

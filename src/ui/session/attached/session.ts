@@ -1,9 +1,9 @@
 // The session of a real cluster: the socket to `kubarium attach`, and a lab that is inferred.
 import type { AttachedClient } from '../../../hosts/engine/attached-client'
-import type { Attachment } from '../../../lab/attachment'
-import { openLabStore } from '../lab-store'
+import type { Attachment } from '../../../lab/host/attachment'
+import { openLabStore } from '../engine/lab-store'
 import type { Page } from '../owners/page'
-import { Session } from '../session'
+import { Session } from '../owners/session'
 import { apiProbeOf, type ClusterConnection, openConnection } from './connection'
 import { withoutDirectWrites } from './direct-writes'
 import { attachedSpec, openAttachedLab } from './lab'

@@ -1,5 +1,5 @@
 import type { Transport } from '../../../client/transport'
-import { schedule } from '../reflector'
+import { schedule } from '../objects/reflector'
 
 /** client-go's `defaultMinWatchTimeout`. Each watch asks for a random time of up to twice this. */
 const WATCH_SECONDS_MIN = 300

@@ -6,8 +6,8 @@ import {
   fetchLimitOf,
   timedOut,
   tooLarge,
-} from '../../../lab/download'
-import { mirrorMetaName, mirrorPath } from '../../../lab/download-mirror'
+} from '../../../lab/host/download'
+import { mirrorMetaName, mirrorPath } from '../../../lab/host/download-mirror'
 import { fromByteArray } from '../../../std/bytes'
 import { anySignal } from '../../base/any-signal'
 

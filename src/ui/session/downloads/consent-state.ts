@@ -1,5 +1,5 @@
+import type { Session } from '../owners/session'
 import { perSession } from '../owners/stores'
-import type { Session } from '../session'
 
 interface ConsentState {
   /**

@@ -1,11 +1,11 @@
 // The page's downloader: asks for consent, fetches, and falls back to a file from the user.
 
 import { type DownloadRoute, routeDownload } from '../../../hosts/engine/download/route'
-import { type DownloadResult, fetchLimitOf, tooLarge } from '../../../lab/download'
+import { type DownloadResult, fetchLimitOf, tooLarge } from '../../../lab/host/download'
 import { fromByteArray } from '../../../std/bytes'
 import { anySignal } from '../../base/any-signal'
+import type { Session } from '../owners/session'
 import { perPage } from '../owners/stores'
-import type { Session } from '../session'
 import { allowedSites, allowSite } from './allowed-sites'
 import { announcedMirrors, browserFetch } from './browser-fetch'
 import { consentStateOf } from './consent-state'

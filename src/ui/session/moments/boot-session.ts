@@ -1,8 +1,8 @@
 import type { EngineClient } from '../../../hosts/engine/client'
 import { WaitingClient } from '../../../hosts/engine/waiting-client'
-import type { Moment } from '../../../lab/moment'
+import type { Moment } from '../../../lab/runs/moment'
 import type { Page } from '../owners/page'
-import type { Session } from '../session'
+import type { Session } from '../owners/session'
 import { announce } from '../view/announce'
 import { openWaitingSession, trackLoading } from './waiting-session'
 

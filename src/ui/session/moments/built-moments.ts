@@ -1,6 +1,6 @@
 // The moments that `src/tools/moments-plugin.ts` has recorded. The dev server has none.
-import type { Moment } from '../../../lab/moment'
-import type { ClusterSpec } from '../../../lab/spec'
+import type { Moment } from '../../../lab/runs/moment'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import type { RecordedStory } from '../../../lessons/recorded-story'
 import { fetchSiteFile } from '../../../site/site-files'
 

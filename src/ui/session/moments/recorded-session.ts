@@ -1,9 +1,9 @@
 import { WaitingClient } from '../../../hosts/engine/waiting-client'
-import type { Moment } from '../../../lab/moment'
-import { reflectOtherKinds } from '../other-kinds'
+import type { Moment } from '../../../lab/runs/moment'
+import { reflectOtherKinds } from '../objects/other-kinds'
 import type { Page } from '../owners/page'
-import type { Session } from '../session'
-import { notify, uiStore } from '../ui-state'
+import type { Session } from '../owners/session'
+import { notify, uiStore } from '../view/ui-state'
 import { openWaitingSession, trackLoading } from './waiting-session'
 
 /** Records a session's present. Rejects if its engine has stopped. */

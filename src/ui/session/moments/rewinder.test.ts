@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import type { StartEngine } from '../../../hosts/engine/client'
 import { Engine } from '../../../hosts/engine/engine'
-import { defaultSpec } from '../../../lab/spec'
+import { defaultSpec } from '../../../lab/spec/spec'
 import { openSession } from '../open-session'
 import { Run } from '../owners/run'
-import { timeOf } from '../session'
-import { pageFixture } from '../session-fixture'
+import { timeOf } from '../owners/session'
+import { pageFixture } from '../owners/session-fixture'
 import { Rewinder } from './rewinder'
 
 it('steps through captions without an engine, and continues from a moment that gets an input', async () => {

@@ -1,10 +1,10 @@
 import type { StartEngine } from '../../../hosts/engine/client'
-import { type Caption, isNews } from '../../../lab/caption'
-import type { Moment } from '../../../lab/moment'
-import { BaseSource } from '../mutable-source'
+import { type Caption, isNews } from '../../../lab/explanations/caption'
+import type { Moment } from '../../../lab/runs/moment'
 import type { Run } from '../owners/run'
-import type { Session } from '../session'
-import { spoilersOf } from '../spoilers'
+import type { Session } from '../owners/session'
+import { BaseSource } from '../sources/mutable-source'
+import { spoilersOf } from '../teaching/spoilers'
 import { openMoment } from './recorded-session'
 
 interface RewinderState {

@@ -1,17 +1,17 @@
 import { type KubeObject, keyOf } from '../../../api/object'
 import { watchAfter } from '../../../hosts/engine/delayed-transport'
 import type { WaitingClient } from '../../../hosts/engine/waiting-client'
+import { openLabStore } from '../engine/lab-store'
 import {
   createClusterStore,
   type ReflectorFactory,
   type ReflectorTarget,
   simulatorReflectors,
-} from '../cluster-store'
-import { openLabStore } from '../lab-store'
-import { MutableSource } from '../mutable-source'
+} from '../objects/cluster-store'
 import { serveDownloads } from '../open-session'
 import type { Page } from '../owners/page'
-import { Session, type SessionParts } from '../session'
+import { Session, type SessionParts } from '../owners/session'
+import { MutableSource } from '../sources/mutable-source'
 
 /** Returns the `loadingStatus` for a moment from the build, whose engine has yet to be downloaded. */
 export function trackLoading(engine: WaitingClient): MutableSource<string | undefined> {

@@ -1,8 +1,8 @@
 // How a component gets its owners. `PageProvider` supplies them.
 import { createContext, useContext, useSyncExternalStore } from 'react'
-import type { Session } from '../session'
 import type { Page } from './page'
 import type { Run } from './run'
+import type { Session } from './session'
 
 export const PageContext = createContext<Page | undefined>(undefined)
 export const SessionContext = createContext<Session | undefined>(undefined)

@@ -1,4 +1,4 @@
-import { BaseSource } from '../mutable-source'
+import { BaseSource } from '../sources/mutable-source'
 
 /** How an owner creates one of its values, and starts that value's effects. */
 export interface Definition<O, T> {

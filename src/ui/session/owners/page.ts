@@ -1,8 +1,8 @@
 import type { StartEngine } from '../../../hosts/engine/client'
-import type { Session } from '../session'
 import type { Features, StageCommands } from './features'
 import { Owner } from './owner'
 import type { Run } from './run'
+import type { Session } from './session'
 
 export interface PageOptions {
   readonly startEngine: StartEngine

@@ -1,7 +1,7 @@
 import type { RunStart } from '../runs/run-start'
-import type { Session } from '../session'
 import { Owner } from './owner'
 import type { Page } from './page'
+import type { Session } from './session'
 
 /**
  * One execution of a cluster, with the earlier moment of it that the user may be visiting. It owns

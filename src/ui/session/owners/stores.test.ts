@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import { beforeEach, expect, it, vi } from 'vitest'
 import { lab } from '../../kinds/machine/lab-fixture'
-import { derive } from '../derive'
-import { pageFixture, sessionFixture } from '../session-fixture'
+import { derive } from '../sources/derive'
+import { pageFixture, sessionFixture } from './session-fixture'
 import { pageStore, runStore, savedStore, sessionStore } from './stores'
 
 const counter = () => ({ count: 0 })

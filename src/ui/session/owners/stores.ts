@@ -3,12 +3,12 @@
 import { createStore, type StoreApi, useStore } from 'zustand'
 import { jsonEqual } from '../../../std/json-equal'
 import { readSetting, type SettingName, type Settings, writeSetting } from '../../base/saved-data'
-import type { Source } from '../derive'
-import type { Session } from '../session'
+import type { Source } from '../sources/derive'
 import { usePage, useRun, useSession } from './contexts'
 import type { Definition, Owner } from './owner'
 import type { Page } from './page'
 import type { Run } from './run'
+import type { Session } from './session'
 
 /** A zustand store, which is also a source for `derive`. */
 export type Store<T> = StoreApi<T> & Source

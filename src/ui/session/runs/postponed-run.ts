@@ -1,5 +1,5 @@
+import type { Session } from '../owners/session'
 import { pageStore } from '../owners/stores'
-import type { Session } from '../session'
 import type { RunStart } from './run-start'
 
 /** All are undefined unless the page has started from a lesson link whose outcome is still open. */

@@ -1,4 +1,4 @@
-import type { Session } from '../session'
+import type { Session } from '../owners/session'
 
 /**
  * Like `setInterval`, but lab state updates also trigger an overdue action: a background tab may

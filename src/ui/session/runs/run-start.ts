@@ -1,7 +1,7 @@
-import type { Moment } from '../../../lab/moment'
-import type { Outcome } from '../../../lab/outcome'
-import type { RunHistory } from '../../../lab/run'
-import type { ClusterSpec } from '../../../lab/spec'
+import type { Moment } from '../../../lab/runs/moment'
+import type { Outcome } from '../../../lab/runs/outcome'
+import type { RunHistory } from '../../../lab/runs/run'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import type { Subject } from '../subject'
 import type { CopyRecord } from './copy-record'
 

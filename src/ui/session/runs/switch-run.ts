@@ -1,13 +1,13 @@
 // Replaces a page's run with another.
 
-import type { ClusterSpec } from '../../../lab/spec'
-import { restoreDirection } from '../direction-state'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import { openSession } from '../open-session'
 import type { Page } from '../owners/page'
 import { Run } from '../owners/run'
-import type { Session } from '../session'
-import { setExercise } from '../spoilers'
-import { storyStore } from '../story-state'
+import type { Session } from '../owners/session'
+import { setExercise } from '../teaching/spoilers'
+import { storyStore } from '../teaching/story-state'
+import { restoreDirection } from '../view/direction-state'
 import { flushRun } from './persist-run'
 import type { RunStart } from './run-start'
 import { claimNewRunId, engineNameFor, withHistorySkipped } from './tab-run'

@@ -1,11 +1,11 @@
 // Decides which run a tab starts with, and holds the lock that makes the tab its only writer.
 
-import { type RunHistory, withoutHistory } from '../../../lab/run'
-import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/spec'
+import { type RunHistory, withoutHistory } from '../../../lab/runs/run'
+import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/spec/spec'
 import { isEmbedded } from '../../base/embedded'
 import { randomUuid } from '../../base/random-uuid'
 import { readSetting, storageKey } from '../../base/saved-data'
-import { hasStoredLesson } from '../lesson-tab'
+import { hasStoredLesson } from '../teaching/lesson-tab'
 import { lockManager } from './locks'
 import type { RunStart } from './run-start'
 import {

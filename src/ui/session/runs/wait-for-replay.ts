@@ -1,5 +1,5 @@
-import { isUp } from '../lab-store'
-import type { Session } from '../session'
+import { isUp } from '../engine/lab-store'
+import type { Session } from '../owners/session'
 
 const POLL_INTERVAL_MS = 16
 

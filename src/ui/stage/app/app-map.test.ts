@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { RequestRoute } from '../../../lab/requests'
+import type { RequestRoute } from '../../../lab/traffic/requests'
 import type { GraphEdge, GraphNode, NodeRole, Relation } from '../../kinds/graph/graph'
 import { appMap } from './app-map'
 import { groupsOf, unfoldedNodes } from './groups'

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../std/group-by'
 import type { AppGraph, GraphEdge, GraphNode, Problem, Relation } from '../../kinds/graph/graph'
 import { releaseKey } from '../../kinds/graph/releases'
-import type { Entrance } from '../../kinds/visitors'
+import type { Entrance } from '../../kinds/traffic/visitors'
 import type { Group } from './groups'
 import type { AppMap, CardRole, MapCard, MapLink } from './layout/map'
 import { endsOf } from './layout/order'

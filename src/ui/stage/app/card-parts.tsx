@@ -4,9 +4,9 @@ import type { KubeObject } from '../../../api/object'
 import { widthOf } from '../../base/text-width'
 import { type GraphNode, objectAttribute } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
-import { useHue } from '../../kinds/hues'
-import { useValue } from '../../session/hooks'
+import { useHue } from '../../kinds/workloads/hues'
 import { useSession } from '../../session/owners/contexts'
+import { useValue } from '../../session/sources/hooks'
 import type { ObjectCard } from './app-map'
 
 export const TITLE_FONT_SIZE = 13

@@ -1,6 +1,6 @@
-import type { RequestRoute } from '../../../lab/requests'
+import type { RequestRoute } from '../../../lab/traffic/requests'
 import { groupBy } from '../../../std/group-by'
-import { isSystemNamespace } from '../../kinds/system-namespaces'
+import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { type AppLink, VISITORS } from './app-map'
 import { carriesRequests } from './layout/map'
 
@@ -17,22 +17,22 @@ export function routeLinks(
     const link = outgoing.get(from ?? '')?.find((candidate) => candidate.to === to)
     return link ? [link.id] : []
   }
-  const gates = (outgoing.get(VISITORS) ?? []).filter(({ to }) => !to.startsWith('Service '))
+  const entryPoints = (outgoing.get(VISITORS) ?? []).filter(({ to }) => !to.startsWith('Service '))
   return ({ caller, stream, gate, service, pod }) => {
     const serviceId = service && `Service ${service}`
     const toPod = between(serviceId, pod && workloadOfPod(pod))
-    const fromGate = between(gate, serviceId)
-    if (fromGate.length > 0) return [...fromGate, ...toPod]
+    const fromEntryPoint = between(gate, serviceId)
+    if (fromEntryPoint.length > 0) return [...fromEntryPoint, ...toPod]
     if (caller.startsWith('pod/')) {
       return [...between(workloadOfPod(caller.slice('pod/'.length)), serviceId), ...toPod]
     }
     if (caller !== 'internet' && stream === undefined) return toPod
     // The leg into a proxy names an Ingress, or else a route, which is behind its Gateway.
-    const entry = gates.find(({ to }) => to === gate || between(to, gate).length > 0)
+    const entry = entryPoints.find(({ to }) => to === gate || between(to, gate).length > 0)
     if (entry) return [entry.id, ...between(entry.to, gate)]
     // A leg that fails before a rule matches names only the proxy's Service.
     const isToProxy = !gate && isSystemNamespace(service?.split('/')[0]) && caller === 'internet'
-    if (isToProxy && gates.length === 1) return [gates[0]!.id]
+    if (isToProxy && entryPoints.length === 1) return [entryPoints[0]!.id]
     return [...between(VISITORS, serviceId), ...toPod]
   }
 }

@@ -6,9 +6,9 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { statusDetail } from '../../kinds/graph/card-state'
 import type { GraphNode } from '../../kinds/graph/graph'
 import { KindIcon } from '../../marks/kind-icon'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 import { StageItem } from '../stage-item'
 import { isDefined, type ObjectCard } from './app-map'
 import { CardTitle, kindFits, kindLabel, useCardAttributes, useLiveObject } from './card-parts'
@@ -75,11 +75,11 @@ function detailOf({ node, usage }: ObjectCard, object: KubeObject | undefined): 
 function useWarning({ subject, role }: GraphNode, object: KubeObject | undefined) {
   const session = useSession()
   const warning = useMemo(() => {
-    const { endpoints, gates } = viewsOf(session)
-    return derive([endpoints, gates], () => {
+    const { endpoints, entryPoints } = viewsOf(session)
+    return derive([endpoints, entryPoints], () => {
       if (object?.metadata.deletionTimestamp) return 'Terminating'
-      const gate = gates.get().get(subject.key)
-      if (gate && !gate.address) return 'No address yet'
+      const entryPoint = entryPoints.get().get(subject.key)
+      if (entryPoint && !entryPoint.address) return 'No address yet'
       if (!object || role !== 'service') return undefined
       if (
         endpoints

@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
 import { quorumView } from '../../kinds/machine/etcd'
 import { supports } from '../../session/capabilities'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { usePage, useSession } from '../../session/owners/contexts'
-import type { Session } from '../../session/session'
-import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
+import type { Session } from '../../session/owners/session'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 
 export const STALE_NOTE_HEIGHT = 24
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { RequestCount, RequestOutcome } from '../../../lab/requests'
+import type { RequestCount, RequestOutcome } from '../../../lab/traffic/requests'
 import type { PodState } from '../../kinds/pod/state'
 import { failuresIn, troubleOf } from './trouble'
 

@@ -1,5 +1,5 @@
 // Finds the workloads that are down, and those that suffer from it, in the engine's request counts.
-import type { RequestCount } from '../../../lab/requests'
+import type { RequestCount } from '../../../lab/traffic/requests'
 import type { GraphEdge } from '../../kinds/graph/graph'
 import type { PodState } from '../../kinds/pod/state'
 import { UNANSWERED } from '../requests/flows'

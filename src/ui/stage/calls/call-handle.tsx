@@ -8,7 +8,7 @@ import { callableServices } from '../../kinds/graph/call-edit'
 import type { AppGraph, GraphNode } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
 import { usePage, useSession } from '../../session/owners/contexts'
-import { notify } from '../../session/ui-state'
+import { notify } from '../../session/view/ui-state'
 
 /** A press that moves less than this is a click. */
 const DRAG_MIN_PX = 6

@@ -2,9 +2,9 @@ import { useMemo } from 'react'
 import { formatCount } from '../../base/words'
 import { unsimulatedCalls } from '../../kinds/graph/calls'
 import { graphOf } from '../../kinds/graph/source'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 
 /** The Visitors card's note on the gray calls of the workloads that a traffic stream reaches. */
 export default function UnsimulatedCalls({ stream }: { readonly stream: string }) {
@@ -14,9 +14,9 @@ export default function UnsimulatedCalls({ stream }: { readonly stream: string }
     const { observed } = graphOf(session)
     const entered = derive([lab], () => {
       const routes = lab.get()?.requests?.map(({ route }) => route) ?? []
-      const gates = routes.flatMap((route) => (route.stream === stream && route.gate) || [])
+      const entryPoints = routes.flatMap((route) => (route.stream === stream && route.gate) || [])
       const first = routes.filter(
-        (route) => route.stream === stream || gates.includes(route.gate ?? ''),
+        (route) => route.stream === stream || entryPoints.includes(route.gate ?? ''),
       )
       return [...new Set(first.map(({ service }) => `Service ${service}`))].sort()
     })

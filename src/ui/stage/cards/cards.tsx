@@ -11,10 +11,10 @@ import { ControlPlaneCard } from './control-plane-card'
 import { CurtainCard } from './curtain-card'
 import { DnsCard } from './dns-card'
 import { BalancerCard, ClientCard } from './entrance-cards'
+import { EntryPointCard } from './entry-point-card'
 import { EtcdCard } from './etcd-card'
 import { FoldedMasters } from './folded-masters'
 import { FoldedServices } from './folded-services'
-import { GateCard } from './gate-card'
 import { MasterCard } from './master-card'
 import type { MountedParts } from './mounted-parts'
 import { ProviderCard } from './provider-card'
@@ -69,7 +69,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
       {[...services.keys()].filter(isMounted).map((key) => (
         <Card key={key} rect={services.get(key)} isMagnified>
           {key.startsWith('/') ? (
-            <GateCard path={key} />
+            <EntryPointCard path={key} />
           ) : key === model.dns ? (
             <DnsCard id={key} />
           ) : (

@@ -10,7 +10,7 @@ import {
 import { componentWord } from '../../kinds/machine/component-word'
 import type { ComponentStatus } from '../../kinds/machine/components'
 import { usePage, useSession } from '../../session/owners/contexts'
-import { hidesExplanations, spoilersOf, useSpoilers } from '../../session/spoilers'
+import { hidesExplanations, spoilersOf, useSpoilers } from '../../session/teaching/spoilers'
 import { tierOf, WORDED_WIDTH } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'

@@ -1,10 +1,10 @@
 import './machine.css'
 import { CloudCog, Eye, EyeOff } from 'lucide-react'
 import { memo } from 'react'
-import { managedOf } from '../../../lab/spec'
-import { managerName } from '../../kinds/provider'
-import { useCurtain } from '../../session/curtain-state'
+import { managedOf } from '../../../lab/spec/spec'
+import { managerName } from '../../kinds/cluster/provider'
 import { useSession } from '../../session/owners/contexts'
+import { useCurtain } from '../../session/view/curtain-state'
 import { StageButton } from '../stage-item'
 
 /**

@@ -3,9 +3,9 @@ import { CircleX, Signpost } from 'lucide-react'
 import { memo, useMemo } from 'react'
 import { viewsOf } from '../../kinds/cluster/views'
 import { offMachinesOf } from '../../kinds/pod/off'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 import { StageItem } from '../stage-item'
 
 /** The card of the cluster DNS Service, which pods use to resolve Service names. */

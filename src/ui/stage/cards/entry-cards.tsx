@@ -2,10 +2,10 @@ import './service.css'
 import { useViewport, ViewportPortal } from '@xyflow/react'
 import { Cloud } from 'lucide-react'
 import { centre, type Rect } from '../../base/rect'
-import { providerSubject } from '../../kinds/provider'
+import { providerSubject } from '../../kinds/cluster/provider'
 import { useProvider } from '../../marks/provider-hooks'
 import { usePage } from '../../session/owners/contexts'
-import { select } from '../../session/ui-state'
+import { select } from '../../session/view/ui-state'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import { VisitorsCard } from '../requests/visitors-card'
 import { useStageContext } from '../stage-context'
@@ -33,7 +33,7 @@ export default function EntryCards() {
           <Card key={name} rect={rect} isMagnified>
             <StageButton
               id={balancerKey(service)}
-              className="service-pill gate-pill"
+              className="service-pill entry-point-pill"
               title={`Cloud load balancer ${ip} for Service ${service}. ${healthy} pass its health check.`}
               onClick={() => select(page, providerSubject)}
               data-testid="cloud-balancer"

@@ -3,11 +3,11 @@ import { useMemo } from 'react'
 import type { EtcdState, MachineState } from '../../../lab/state'
 import { etcdRoleView, isEtcdSteady } from '../../kinds/machine/etcd'
 import { useDeposed } from '../../marks/machine-hooks'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
-import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
-import { useXray } from '../../session/xray-state'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
+import { hidesMachineFaults, useSpoilers } from '../../session/teaching/spoilers'
+import { useXray } from '../../session/view/xray-state'
 
 /** Returns whether Raft's details are shown: in X-ray, and until all members follow one leader. */
 function useShowsRaft(): boolean {

@@ -9,7 +9,7 @@ import {
   XrayBadge,
 } from '../../marks/machine-badges'
 import { type MachineFacts, useComponents, useEtcd, useMachine } from '../../marks/machine-hooks'
-import { useXray } from '../../session/xray-state'
+import { useXray } from '../../session/view/xray-state'
 import { MachineTraits } from '../focus/machine-traits'
 import { masterSlots } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'

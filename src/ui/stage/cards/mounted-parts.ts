@@ -43,9 +43,9 @@ interface Part {
 
 /** Returns whether the cluster is small enough to keep all cards mounted. */
 export function mountsAllCards(model: StageModel): boolean {
-  const { clients, balancers, masters, etcd, workers, services, gates } = model
+  const { clients, balancers, masters, etcd, workers, services, entryPoints } = model
   const machines = [clients, balancers, masters, etcd, workers].flat().length
-  return machines <= MOUNT_ALL_MAX && services.length + gates.length <= MOUNT_ALL_MAX
+  return machines <= MOUNT_ALL_MAX && services.length + entryPoints.length <= MOUNT_ALL_MAX
 }
 
 /**

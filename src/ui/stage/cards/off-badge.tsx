@@ -1,6 +1,6 @@
 import type { MachineView } from '../../kinds/machine/state'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
+import { useValue } from '../../session/sources/hooks'
 
 /** The state of a machine that is off, and its Node's status while the API responds. */
 export function OffBadge({ view }: { readonly view: MachineView }) {

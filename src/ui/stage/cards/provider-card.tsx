@@ -2,7 +2,7 @@ import './machine.css'
 import './provider.css'
 import { Cloud, CloudAlert, CloudOff } from 'lucide-react'
 import { memo } from 'react'
-import { providerSubject, providerView } from '../../kinds/provider'
+import { providerSubject, providerView } from '../../kinds/cluster/provider'
 import { useProvider } from '../../marks/provider-hooks'
 import { StageItem } from '../stage-item'
 

@@ -4,10 +4,9 @@ import type { Pod, Service } from '../../../api/generated/core-v1'
 import { splitKey } from '../../../api/object'
 import { ENDPOINTSLICES, PODS } from '../../../api/resources'
 import { widthOf } from '../../base/text-width'
+import { objectMatcher } from '../../kinds/cluster/matcher'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
-import { useHue } from '../../kinds/hues'
-import { objectMatcher } from '../../kinds/matcher'
 import {
   balancerAddresses,
   endpointsText,
@@ -15,12 +14,13 @@ import {
   type ServiceEndpoint,
   UNKNOWN_ENDPOINTS,
 } from '../../kinds/service/endpoints'
+import { useHue } from '../../kinds/workloads/hues'
 import { KindIcon } from '../../marks/kind-icon'
-import { deriveAsIs } from '../../session/derive'
-import { useFilter } from '../../session/filter-state'
-import { useObject, useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
-import { hidesExplanations, useSpoilers } from '../../session/spoilers'
+import { deriveAsIs } from '../../session/sources/derive'
+import { useObject, useValue } from '../../session/sources/hooks'
+import { hidesExplanations, useSpoilers } from '../../session/teaching/spoilers'
+import { useFilter } from '../../session/view/filter-state'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'

@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react'
-import type { CloseUp } from '../../../lab/stage-direction'
+import type { CloseUp } from '../../../lab/lessons/stage-direction'
 import { lazyComponent } from '../../base/lazy-component'
 
 export interface CloseUpProps {

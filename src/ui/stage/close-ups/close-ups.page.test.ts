@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { renderPage } from '../../../testing/page/page'
-import { direct } from '../../session/direction-state'
-import { spoilersStore } from '../../session/spoilers'
-import { uiStore } from '../../session/ui-state'
+import { spoilersStore } from '../../session/teaching/spoilers'
+import { direct } from '../../session/view/direction-state'
+import { uiStore } from '../../session/view/ui-state'
 
 const manifest = `
 apiVersion: v1

@@ -1,10 +1,10 @@
 // Compares the close-ups of the controllers and the scheduler with the engine.
 import { expect, it } from 'vitest'
-import type { PodInspection } from '../../../lab/inspection'
-import { withoutAddOns } from '../../../lab/spec'
-import type { CloseUp } from '../../../lab/stage-direction'
+import type { PodInspection } from '../../../lab/inspections/inspection'
+import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import { withoutAddOns } from '../../../lab/spec/spec'
 import { renderPage } from '../../../testing/page/page'
-import { openCloseUp } from '../../session/direction-state'
+import { openCloseUp } from '../../session/view/direction-state'
 
 async function start(kind: CloseUp['kind']) {
   const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })

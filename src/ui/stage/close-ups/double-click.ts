@@ -7,7 +7,7 @@ import { useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { perPage } from '../../session/owners/stores'
 import type { Subject } from '../../session/subject'
-import { select } from '../../session/ui-state'
+import { select } from '../../session/view/ui-state'
 
 /** Browsers count a mouse's clicks in `detail`, but not all of them count taps. */
 const DOUBLE_TAP_MS = 400

@@ -9,12 +9,12 @@ import {
   useRef,
   useState,
 } from 'react'
-import type { CloseUp } from '../../../lab/stage-direction'
+import type { CloseUp } from '../../../lab/lessons/stage-direction'
 import { ErrorBoundary } from '../../base/error-boundary'
 import { centre } from '../../base/rect'
 import { useCloseUpOpener } from '../../commands/close-up-actions'
-import { OPENED_COMPONENTS, openCloseUp } from '../../session/direction-state'
 import { usePage } from '../../session/owners/contexts'
+import { OPENED_COMPONENTS, openCloseUp } from '../../session/view/direction-state'
 import { subjectId } from '../surface/surface-geometry'
 import { type CloseUpProps, closeUpBodies } from './bodies'
 import { Cone, findCard } from './cone'

@@ -1,9 +1,9 @@
 // The title line of the two components that elect a leader, and work on one object at a time.
 import type { KubeObject } from '../../../api/object'
-import type { CloseUp } from '../../../lab/stage-direction'
-import { openCloseUp } from '../../session/direction-state'
-import { targetOfObject } from '../../session/object-path'
+import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import { targetOfObject } from '../../session/objects/object-path'
 import { usePage, useSession } from '../../session/owners/contexts'
+import { openCloseUp } from '../../session/view/direction-state'
 import { Chooser, Status } from './parts'
 
 interface Props {

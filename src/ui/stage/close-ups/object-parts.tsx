@@ -1,9 +1,9 @@
 // The parts of the close-ups that draw one API object.
 import type { KubeObject } from '../../../api/object'
-import type { ObjectsTarget } from '../../../lab/stage-direction'
-import { openCloseUp } from '../../session/direction-state'
-import { useValue } from '../../session/hooks'
+import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
 import { usePage, useSession } from '../../session/owners/contexts'
+import { useValue } from '../../session/sources/hooks'
+import { openCloseUp } from '../../session/view/direction-state'
 import { Chooser, Empty, Status } from './parts'
 
 interface Props {

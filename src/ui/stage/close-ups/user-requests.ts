@@ -1,6 +1,6 @@
 // What the close-ups of the API server and etcd share about the user's requests.
-import { useSpoilers } from '../../session/spoilers'
-import { useStory } from '../../session/story-state'
+import { useSpoilers } from '../../session/teaching/spoilers'
+import { useStory } from '../../session/teaching/story-state'
 
 export const outcomeTones = { pending: 'amber', succeeded: 'green', failed: 'red' } as const
 

@@ -1,18 +1,23 @@
 import './disks.css'
 import { HardDrive, Network } from 'lucide-react'
 import { memo, useMemo } from 'react'
-import { countdownText } from '../../../lab/caption'
-import { objectMatcher } from '../../kinds/matcher'
+import { countdownText } from '../../../lab/explanations/caption'
+import { objectMatcher } from '../../kinds/cluster/matcher'
 import type { Disk } from '../../kinds/storage/disks'
 import { diskMismatch } from '../../kinds/storage/mismatch'
 import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
-import { derive } from '../../session/derive'
-import { useFilter } from '../../session/filter-state'
-import { useValue } from '../../session/hooks'
-import { subjectOfPath } from '../../session/object-path'
+import { subjectOfPath } from '../../session/objects/object-path'
 import { usePage, useSession } from '../../session/owners/contexts'
-import { hidesExplanations, spoilersOf, spoilersStore, useSpoilers } from '../../session/spoilers'
-import { openMenu, useUi } from '../../session/ui-state'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
+import {
+  hidesExplanations,
+  spoilersOf,
+  spoilersStore,
+  useSpoilers,
+} from '../../session/teaching/spoilers'
+import { useFilter } from '../../session/view/filter-state'
+import { openMenu, useUi } from '../../session/view/ui-state'
 import { Card } from '../cards/card'
 import type { MountedParts } from '../cards/mounted-parts'
 import type { PlacedDisk } from '../layout/disk-row'

@@ -1,5 +1,5 @@
 import type { Disk } from '../../kinds/storage/disks'
-import { useValue } from '../../session/hooks'
+import { useValue } from '../../session/sources/hooks'
 import { type PlacedDisks, placeDisks } from '../layout/disk-row'
 import type { StageLayout } from '../layout/stage-layout'
 import { type StageContextValue, useStageContext } from '../stage-context'

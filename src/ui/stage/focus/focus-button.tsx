@@ -1,8 +1,8 @@
 import { Expand, Focus } from 'lucide-react'
 import { Tip } from '../../base/tip'
-import type { DirectionState } from '../../session/direction-state'
-import { restoreDirection, showEverything, useDirection } from '../../session/direction-state'
 import { usePage } from '../../session/owners/contexts'
+import type { DirectionState } from '../../session/view/direction-state'
+import { restoreDirection, showEverything, useDirection } from '../../session/view/direction-state'
 
 const LEAVE = { label: 'Show everything', Icon: Expand, run: showEverything }
 const RETURN = { label: 'Focus on this step', Icon: Focus, run: restoreDirection }

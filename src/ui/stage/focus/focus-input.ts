@@ -5,8 +5,8 @@ import {
   type ComponentId,
   componentIds,
   type StageTarget,
-} from '../../../lab/stage-direction'
-import { matchesMachine } from '../../../lab/stage-targets'
+} from '../../../lab/lessons/stage-direction'
+import { matchesMachine } from '../../../lab/lessons/stage-targets'
 import type { TrafficInput } from '../layout/service-row'
 import type { StageInput } from '../layout/stage-layout'
 import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
@@ -138,7 +138,7 @@ export function focusInput(stage: StageInput, request: FocusRequest): FocusInput
     expected: {
       hasVisitors,
       services: atLeast(stage.services, 'Service'),
-      gates: atLeast(stage.gates, 'Ingress', 'Gateway'),
+      entryPoints: atLeast(stage.entryPoints, 'Ingress', 'Gateway'),
     },
   }
 }
@@ -156,7 +156,7 @@ const onlyNamed = ({ named }: Tier) => ({ components: named })
 const emptied = () => ({ components: [], hasPods: false })
 const removed = () => ({ form: 'none' }) as const
 const noEntrance = () => ({ clients: [], balancers: [], hasProvider: false })
-const noEntries = () => ({ hasVisitors: false, cloudBalancers: [], gates: [], expected: {} })
+const noEntries = () => ({ hasVisitors: false, cloudBalancers: [], entryPoints: [], expected: {} })
 const noServices = () => ({ services: [], dns: '', diskColumns: 0 })
 const noWorkloads = () => ({ hasWorkloadRow: false })
 const noEmptyRow: Reduction = ({ hasWorkloadRow, chains = [], hasWaitingPods }) => ({

@@ -1,7 +1,7 @@
 import { ChevronDown, CircleCheck } from 'lucide-react'
 import { formatCount } from '../../base/words'
-import { widenFocus } from '../../session/direction-state'
 import { usePage } from '../../session/owners/contexts'
+import { widenFocus } from '../../session/view/direction-state'
 import { Card } from '../cards/card'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'

@@ -14,7 +14,7 @@ export interface TrafficInput {
   /** The Services that keep their cards as far as the row has room, the most important first. */
   readonly notableServices?: readonly string[]
   /** The API paths of the Ingresses and Gateways. */
-  readonly gates?: readonly string[]
+  readonly entryPoints?: readonly string[]
   /** The keys of the Services whose cloud load balancers have a card. */
   readonly cloudBalancers?: readonly string[]
   readonly hasVisitors?: boolean
@@ -115,18 +115,18 @@ function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
   const { cloudBalancers = [] } = input
   const { service, entry } = PLANE_SIZES[geometry.density]
   const { full, label } = roomOf(input, geometry)
-  const gates = sized(input.gates ?? [], { min: 124, max: 250, height: service })
+  const entryPoints = sized(input.entryPoints ?? [], { min: 124, max: 250, height: service })
   const balancers = sized(cloudBalancers.map(balancerKey), {
     min: 130,
     max: input.isBare ? 250 : 220,
     height: service,
   })
   const visitors = sized(input.hasVisitors ? [VISITORS] : [], { min: 258, max: 440, height: entry })
-  const line = { items: [...visitors, ...balancers, ...gates], gap: WIRE_GAP }
+  const line = { items: [...visitors, ...balancers, ...entryPoints], gap: WIRE_GAP }
   const isOneLine = line.items.length > 0 && widthOf(line, 'min') <= full - label
   const entries = isOneLine
     ? [line]
-    : [gates, balancers, visitors].flatMap((one) => wrap(one, full))
+    : [entryPoints, balancers, visitors].flatMap((one) => wrap(one, full))
   const rows = [...serviceRows(input, geometry), ...entries]
   const last = rows.at(-1)
   if (!last || widthOf(last, 'min') <= full - label) return rows
@@ -163,7 +163,7 @@ export function placeTraffic(input: TrafficInput, geometry: RowGeometry): Traffi
     }
     top += heightOf(row) + PLANE_SIZES[density].rowGap
   }
-  const objects = new Set([input.dns, ...input.services, ...(input.gates ?? [])])
+  const objects = new Set([input.dns, ...input.services, ...(input.entryPoints ?? [])])
   const services = new Map([...cards].filter(([key]) => objects.has(key)))
   return { services, trafficCards: cards, unattachedDisks: cards.get(DISKS) }
 }

@@ -20,13 +20,13 @@ const shop: StageInput = {
   masterLines: 0,
   dns: 'kube-system/kube-dns',
   services: names('default/service', 3),
-  gates: ['/ingresses/shop'],
+  entryPoints: ['/ingresses/shop'],
   hasVisitors: true,
   hasDisks: true,
 }
 const many = {
   services: names('default/service', 11),
-  gates: names('/ingresses/gate', 3),
+  entryPoints: names('/ingresses/gate', 3),
   cloudBalancers: names('default/service', 2),
   diskColumns: 2,
 }
@@ -51,7 +51,7 @@ it.each<[string, Partial<StageInput>]>([
   ['beside the inspector', { width: 600 }],
   ['above the terminal', { width: 1020, height: 330 }],
   ['on a phone', { width: 390, height: 640 }],
-  ['two Ingresses', { gates: names('/ingresses/gate', 2) }],
+  ['two Ingresses', { entryPoints: names('/ingresses/gate', 2) }],
   ['several rows of Services', many],
   ['several rows of workers', { workers: names('worker', 12) }],
 ])('routes no wire through a master or another unrelated card: %s', (_, changes) => {

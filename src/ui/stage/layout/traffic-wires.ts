@@ -19,7 +19,7 @@ export interface WireEnd {
 }
 
 /** Wires with the same index share their tracks, and so form one trunk. */
-export interface Track {
+export interface WireTrack {
   readonly index: number
   readonly count: number
 }
@@ -35,7 +35,7 @@ const bottomOf = ({ y, height }: Rect) => y + height
 const rightOf = ({ x, width }: Rect) => x + width
 
 /** Returns a track's position from 0 to 1 across a gap that has room for `capacity` tracks. */
-function across({ index, count }: Track, capacity = GUTTER_TRACKS): number {
+function across({ index, count }: WireTrack, capacity = GUTTER_TRACKS): number {
   const tracks = Math.max(1, Math.min(count, capacity))
   return ((index % tracks) + 0.5) / tracks
 }
@@ -44,12 +44,12 @@ function across({ index, count }: Track, capacity = GUTTER_TRACKS): number {
 export function trafficWire(
   layout: StageLayout,
   [from, to]: readonly [from: WireEnd, to: WireEnd],
-  track: Track,
+  track: WireTrack,
 ): Pick<StageEdge, 'points' | 'captionsAt'> {
   const channel = layout.traffic.y - layout.channelTop - 2
   const level =
     layout.channelTop + 3 + channel * across(track, Math.floor(channel / CHANNEL_PITCH_MIN))
-  const toChannel = ({ rect, machine, hasDisks }: WireEnd, side: Side) =>
+  const toChannel = ({ rect, machine, hasDisks }: WireEnd, side: GutterSide) =>
     machine
       ? descend(layout, { rect, machine, hasDisks, side }, { track, level })
       : climb(layout, { x: centre(rect).x, y: rect.y }, { track, level })
@@ -84,10 +84,10 @@ const rowBottomOf = ({ workerGrid }: StageLayout, machine: Rect) =>
   workerGrid.bottoms.find((bottom) => machine.y < bottom)
 
 /** Requests arrive at the left of a pod, and its own calls leave at the right. */
-type Side = 'left' | 'right'
+type GutterSide = 'left' | 'right'
 
-interface Run {
-  readonly track: Track
+interface WireRun {
+  readonly track: WireTrack
   /** The y coordinate at which the run ends. */
   readonly level: number
 }
@@ -95,8 +95,13 @@ interface Run {
 /** Routes from a cell or machine down to the channel, around the meters, disks and cards below it. */
 function descend(
   layout: StageLayout,
-  { rect, machine, hasDisks, side }: WireEnd & { readonly machine: Rect; readonly side: Side },
-  { track, level }: Run,
+  {
+    rect,
+    machine,
+    hasDisks,
+    side,
+  }: WireEnd & { readonly machine: Rect; readonly side: GutterSide },
+  { track, level }: WireRun,
 ): Point[] {
   const [sign, edgeOf] = side === 'left' ? [-1, ({ x }: Rect) => x] : [1, rightOf]
   const shift = across(track) - 0.5
@@ -128,7 +133,7 @@ function descend(
 }
 
 /** Returns the y coordinate of a track in the gap above (-1) or below (1) a card's row. */
-function gapLevel(layout: StageLayout, card: Rect, sign: number, track: Track): number {
+function gapLevel(layout: StageLayout, card: Rect, sign: number, track: WireTrack): number {
   const { y } = centre(card)
   const row = [...layout.trafficCards.values()].filter((other) => Math.abs(centre(other).y - y) < 1)
   const gap = PLANE_SIZES[layout.density].rowGap * layout.magnification
@@ -137,7 +142,7 @@ function gapLevel(layout: StageLayout, card: Rect, sign: number, track: Track): 
 }
 
 /** Routes from a point of the traffic plane upward, through the gaps between its cards. */
-function climb(layout: StageLayout, start: Point, { track, level }: Run): Point[] {
+function climb(layout: StageLayout, start: Point, { track, level }: WireRun): Point[] {
   const points = [start]
   let { x } = start
   for (const card of [...layout.trafficCards.values()].reverse()) {
@@ -156,7 +161,11 @@ function climb(layout: StageLayout, start: Point, { track, level }: Run): Point[
 const CORNER = 20
 
 /** Routes between two cards of the traffic plane. */
-function planeWire(layout: StageLayout, [from, to]: readonly [Rect, Rect], track: Track): Point[] {
+function planeWire(
+  layout: StageLayout,
+  [from, to]: readonly [Rect, Rect],
+  track: WireTrack,
+): Point[] {
   const [a, b] = [centre(from), centre(to)]
   const isSameRow = Math.abs(a.y - b.y) < 1
   if (isSameRow ? a.x > b.x : a.y < b.y) return planeWire(layout, [to, from], track).reverse()

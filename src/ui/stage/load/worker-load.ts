@@ -1,8 +1,8 @@
 import { pressureOf } from '../../kinds/load/pressure'
 import { capacityOf } from '../../kinds/machine/capacity'
-import { type Derived, derive } from '../../session/derive'
-import { canListNodeMetrics, nodeMetricsOf } from '../../session/metrics'
-import type { Session } from '../../session/session'
+import { canListNodeMetrics, nodeMetricsOf } from '../../session/objects/metrics'
+import type { Session } from '../../session/owners/session'
+import { type Derived, derive } from '../../session/sources/derive'
 
 /** The shares of a node's CPU and memory from which its usage is worth showing. */
 const BUSY_CPU_SHARE = 0.2

@@ -1,12 +1,12 @@
-import { isUp } from '../../session/lab-store'
+import { isUp } from '../../session/engine/lab-store'
 import './messages.css'
 import { Suspense, useEffect, useMemo } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
 import { useFastForward } from '../../commands/clock'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
-import { useStory } from '../../session/story-state'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
+import { useStory } from '../../session/teaching/story-state'
 import { slowModeStore } from './slow-mode'
 
 const SlowMessages = lazyComponent(() => import('./slow-messages'))

@@ -1,4 +1,4 @@
-import type { Session } from '../../session/session'
+import type { Session } from '../../session/owners/session'
 
 /**
  * The engine publishes the virtual time ten times a second. Between updates, the time is

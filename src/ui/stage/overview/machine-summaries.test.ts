@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { EtcdState } from '../../../lab/state'
 import { componentNames } from '../../kinds/machine/components'
 import { lab, machine } from '../../kinds/machine/lab-fixture'
-import { sessionFixture } from '../../session/session-fixture'
+import { sessionFixture } from '../../session/owners/session-fixture'
 import { machineSummaries } from './machine-summaries'
 
 it("has the components' states of a master without a quorum, whose processes all run", () => {

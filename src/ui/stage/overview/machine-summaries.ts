@@ -1,14 +1,14 @@
 import type { Node } from '../../../api/generated/core-v1'
 import type { MachineState } from '../../../lab/state'
+import { shownMachineView } from '../../kinds/cluster/symptoms'
 import { viewsOf } from '../../kinds/cluster/views'
 import type { ComponentView } from '../../kinds/machine/components'
 import type { MachineView } from '../../kinds/machine/state'
-import { shownMachineView } from '../../kinds/symptoms'
 import { componentsOn } from '../../marks/machine-hooks'
-import { type Derived, derive } from '../../session/derive'
-import type { Session } from '../../session/session'
-import { spoilersStore } from '../../session/spoilers'
-import { shareStructure } from '../../session/structural-sharing'
+import type { Session } from '../../session/owners/session'
+import { type Derived, derive } from '../../session/sources/derive'
+import { shareStructure } from '../../session/sources/structural-sharing'
+import { spoilersStore } from '../../session/teaching/spoilers'
 
 /** The state of a machine that the overview displays. */
 export interface MachineSummary {

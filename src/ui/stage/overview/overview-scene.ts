@@ -1,6 +1,6 @@
 import { contains, type Rect } from '../../base/rect'
-import { providerSubject } from '../../kinds/provider'
-import { kindTitle, subjectOfPath } from '../../session/object-path'
+import { providerSubject } from '../../kinds/cluster/provider'
+import { kindTitle, subjectOfPath } from '../../session/objects/object-path'
 import { waitingLabelWidth } from '../layout/cell-grid'
 import type { PlacedDisks } from '../layout/disk-row'
 import { type FineGrid, fineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'

@@ -278,18 +278,19 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
     const at = toScreen(view, rect)
     if (!isVisible(view, at)) continue
     const { ready = 0, total = 0, isUnknown } = scene.services.get(key) ?? {}
-    const isGate = key.startsWith('/')
+    const isEntryPoint = key.startsWith('/')
     const outline =
       ready > 0 ? { stroke: palette.accent } : { stroke: palette.lineStrong, dash: DASHED }
     paintBox(target, at, {
-      radius: at.height / (isGate ? 4 : 2),
+      radius: at.height / (isEntryPoint ? 4 : 2),
       fill: palette.surface,
       ...outline,
     })
     const bounds = inset(at, at.height * 0.4)
     const name = key === scene.model.dns ? 'DNS' : key.slice(key.lastIndexOf('/') + 1)
-    const none = isGate ? 'no address' : 'no endpoints'
-    const share = ready === 0 && (isGate || total === 0) ? none : isGate ? '' : `${ready}/${total}`
+    const none = isEntryPoint ? 'no address' : 'no endpoints'
+    const share =
+      ready === 0 && (isEntryPoint || total === 0) ? none : isEntryPoint ? '' : `${ready}/${total}`
     const style = { bounds, color: palette.accent, weight: 600 }
     paintNameAndCount(target, [name, isUnknown ? '' : share], style)
   }

@@ -3,10 +3,10 @@ import { keyOf } from '../../../api/object'
 import { ENDPOINTSLICES } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
 import { gapOf } from '../../kinds/cluster/visibility'
-import { type HueMap, huesOf } from '../../kinds/hues'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
+import { type HueMap, huesOf } from '../../kinds/workloads/hues'
 import { useSession } from '../../session/owners/contexts'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 import { useControlPlaneText } from '../cards/control-plane-card'
 import { usePlacedDisks } from '../disks/placed-disks'
 import { useEmptyText } from '../empty-text'
@@ -24,15 +24,15 @@ export function useOverviewScene(): OverviewScene {
   const { views, model, layout } = useStageContext()
   const cells = useCells()
   const sources = useMemo(() => {
-    const { endpoints, gates: gatesByPath } = viewsOf(session)
+    const { endpoints, entryPoints: entryPointsByPath } = viewsOf(session)
     const { services, access } = session.cluster
     return {
       summaries: machineSummaries(session),
-      services: derive([endpoints, gatesByPath, services, access], () => {
+      services: derive([endpoints, entryPointsByPath, services, access], () => {
         const serviceEntries = [...endpoints.get()].map(([key, all]): OverviewService => {
           return { key, total: all.length, ready: all.filter((e) => e.ready).length }
         })
-        const gates = [...gatesByPath.get().values()].map(
+        const entryPoints = [...entryPointsByPath.get().values()].map(
           ({ path, backends, address }): OverviewService => {
             return { key: path, total: backends.length, ready: address ? backends.length : 0 }
           },
@@ -41,7 +41,9 @@ export function useOverviewScene(): OverviewScene {
           .all()
           .filter(({ metadata }) => gapOf(session, ENDPOINTSLICES, metadata.namespace))
           .map((one): OverviewService => ({ key: keyOf(one), total: 0, ready: 0, isUnknown: true }))
-        return new Map([...serviceEntries, ...gates, ...unknown].map((entry) => [entry.key, entry]))
+        return new Map(
+          [...serviceEntries, ...entryPoints, ...unknown].map((entry) => [entry.key, entry]),
+        )
       }),
     }
   }, [session])

@@ -1,9 +1,9 @@
 import { ImageDown, Workflow } from 'lucide-react'
 import { copyPendingText } from '../../base/clipboard'
 import { downloadText } from '../../base/download'
-import { stageView } from '../../session/direction-state'
-import type { Session } from '../../session/session'
-import { notify } from '../../session/ui-state'
+import type { Session } from '../../session/owners/session'
+import { stageView } from '../../session/view/direction-state'
+import { notify } from '../../session/view/ui-state'
 
 /** The entries of the palette and the menu that export the stage. Their code loads on first use. */
 export function pictureActions(session: Session) {

@@ -9,11 +9,16 @@ import {
   storesHeartbeats,
 } from '../../kinds/machine/heartbeat'
 import { type MachineFacts, useMachine } from '../../marks/machine-hooks'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
 import { perSession } from '../../session/owners/stores'
-import { hidesExplanations, spoilersOf, spoilersStore, useSpoilers } from '../../session/spoilers'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
+import {
+  hidesExplanations,
+  spoilersOf,
+  spoilersStore,
+  useSpoilers,
+} from '../../session/teaching/spoilers'
 import { tierOf } from '../layout/component-slots'
 import { heartbeatPath } from '../layout/heartbeat-path'
 import { roundedPath } from '../layout/polyline'

@@ -1,8 +1,8 @@
 import type { Rect } from '../../base/rect'
 import { quorumView } from '../../kinds/machine/etcd'
-import { derive } from '../../session/derive'
 import { perSession } from '../../session/owners/stores'
-import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
+import { derive } from '../../session/sources/derive'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { MARGIN, PHONE_WIDTH, PLANE_LABEL } from '../layout/sizes'
 import type { StageLayout } from '../layout/stage-layout'
 

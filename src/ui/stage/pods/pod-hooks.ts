@@ -1,13 +1,13 @@
 import { useMemo, useSyncExternalStore } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
+import { shownPodView } from '../../kinds/cluster/symptoms'
 import { viewsOf } from '../../kinds/cluster/views'
 import { offMachinesOf, offView } from '../../kinds/pod/off'
 import type { PodView } from '../../kinds/pod/state'
-import { shownPodView } from '../../kinds/symptoms'
-import { derive } from '../../session/derive'
-import { useObject, useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
-import { useSpoilers } from '../../session/spoilers'
+import { derive } from '../../session/sources/derive'
+import { useObject, useValue } from '../../session/sources/hooks'
+import { useSpoilers } from '../../session/teaching/spoilers'
 
 /**
  * Returns a pod and its display state, and re-renders only when the pod or its node's readiness

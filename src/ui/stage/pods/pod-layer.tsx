@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Rect } from '../../base/rect'
 import { useTimers } from '../../marks/timer-hooks'
-import { usePodSamples } from '../../session/metrics'
+import { usePodSamples } from '../../session/objects/metrics'
 import type { MountedParts } from '../cards/mounted-parts'
 import { StackCell } from '../stacks/stack-cell'
 import { useCells } from '../stage-context'

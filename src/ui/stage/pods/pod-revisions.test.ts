@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import { sessionWith } from '../../session/session-fixture'
-import { ObjectTable } from '../../session/table'
+import { ObjectTable } from '../../session/objects/table'
+import { sessionWith } from '../../session/owners/session-fixture'
 import { revisionMarks, templateOf } from './pod-revisions'
 
 function controlledBy(kind: string, uid: string) {

@@ -1,9 +1,9 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
-import { revisionOf } from '../../kinds/revisions'
-import { type Derived, derive } from '../../session/derive'
+import { revisionOf } from '../../kinds/workloads/revisions'
+import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
-import type { Session } from '../../session/session'
+import { type Derived, derive } from '../../session/sources/derive'
 
 /** The badge that shows a pod's revision during a rollout. */
 export interface RevisionMark {

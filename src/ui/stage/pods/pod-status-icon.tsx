@@ -4,9 +4,9 @@ import type { PullState } from '../../../lab/state'
 import type { LabTimer } from '../../kinds/kind'
 import { CountdownRing, TimerRing } from '../../marks/countdown'
 import { PodIcon, ProgressRing } from '../../marks/pod-icon'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/owners/contexts'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 import type { ShownPod } from './pod-index'
 
 interface Props {

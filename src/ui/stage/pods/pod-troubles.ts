@@ -1,11 +1,11 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import type { PodTroubleCounts } from '../../kinds/cluster/status'
-import { workloadKeyOf } from '../../kinds/hues'
+import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { podView } from '../../kinds/pod/state'
-import { isSystemNamespace } from '../../kinds/system-namespaces'
-import { type Derived, derive } from '../../session/derive'
-import type { ObjectTable } from '../../session/table'
+import { workloadKeyOf } from '../../kinds/workloads/hues'
+import type { ObjectTable } from '../../session/objects/table'
+import { type Derived, derive } from '../../session/sources/derive'
 
 export type Trouble = keyof PodTroubleCounts
 

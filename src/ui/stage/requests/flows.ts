@@ -1,9 +1,9 @@
 // Sums the engine's request counts for each wire of the stage.
-import type { RequestCount, RequestOutcome, RequestResult } from '../../../lab/requests'
+import type { RequestCount, RequestOutcome, RequestResult } from '../../../lab/traffic/requests'
 import type { StageEdge, SurfaceGeometry } from '../surface/surface-geometry'
 
 /** A failure that a leg caused itself, and its position on the leg's last edge. */
-export interface Failure {
+export interface RequestFailure {
   readonly word: string
   /** Replaces `word` where there is room. Undefined if there is no more to say. */
   readonly phrase?: string
@@ -17,7 +17,7 @@ export interface Failure {
 export interface LegPath {
   readonly edges: readonly string[]
   /** Undefined if the leg succeeded, or only returned the failure of a later leg. */
-  readonly failure?: Failure
+  readonly failure?: RequestFailure
 }
 
 /** The recent requests on one edge. */
@@ -28,7 +28,7 @@ export interface Flow {
   /** The rate of those that failed on this edge. */
   readonly failedHerePerSecond: number
   /** The most frequent failure on this edge. Undefined if there was none. */
-  readonly failure?: Failure
+  readonly failure?: RequestFailure
 }
 
 /** The flows by edge id. An idle edge has no entry. */
@@ -69,8 +69,10 @@ export function legPath(
 }
 
 /** In a compact map, a failed DNS lookup is drawn at the caller, because its target may be healthy. */
-export const failurePlace = ({ at, outcome }: Failure, { crowded }: StageEdge): Failure['at'] =>
-  crowded && outcome === 'no name' ? 'start' : at
+export const failurePlace = (
+  { at, outcome }: RequestFailure,
+  { crowded }: StageEdge,
+): RequestFailure['at'] => (crowded && outcome === 'no name' ? 'start' : at)
 
 export function sumFlows(
   counts: readonly RequestCount[],

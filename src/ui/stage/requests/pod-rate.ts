@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react'
-import { deriveAsIs } from '../../session/derive'
 import { useSession } from '../../session/owners/contexts'
 import { perSession } from '../../session/owners/stores'
+import { deriveAsIs } from '../../session/sources/derive'
 import { requestCounts } from './flow-context'
 import { perSecondText, sumPodRates } from './flows'
 

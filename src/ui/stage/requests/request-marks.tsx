@@ -1,7 +1,7 @@
 import './request-marks.css'
 import { ViewportPortal } from '@xyflow/react'
 import { X } from 'lucide-react'
-import { useUi } from '../../session/ui-state'
+import { useUi } from '../../session/view/ui-state'
 import { positionOf } from '../surface/placement'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { type FailureMark, placeFailureMarks } from './failure-marks'

@@ -13,11 +13,11 @@ import {
   useVisitorChoice,
   visitorsMenu,
 } from '../../commands/visitors'
-import { sourceLabel } from '../../kinds/request-source'
-import { addressText, isAtAnyWorker, visitorsOf, visitSummary } from '../../kinds/visitors'
-import { deriveAsIs } from '../../session/derive'
-import { useValue } from '../../session/hooks'
+import { sourceLabel } from '../../kinds/traffic/request-source'
+import { addressText, isAtAnyWorker, visitorsOf, visitSummary } from '../../kinds/traffic/visitors'
 import { useSession } from '../../session/owners/contexts'
+import { deriveAsIs } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
 
 const UnsimulatedCalls = lazyComponent(() => import('../calls/unsimulated-calls'))
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { NetworkGroups } from '../../../lab/commands'
+import type { NetworkGroups } from '../../../lab/commands/commands'
 import { layOutStage } from '../layout/stage-layout'
 import { layOutSplit, orderBySide } from './split-layout'
 

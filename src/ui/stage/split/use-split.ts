@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
-import type { NetworkGroups } from '../../../lab/commands'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
+import type { NetworkGroups } from '../../../lab/commands/commands'
 import { useSession } from '../../session/owners/contexts'
-import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
+import { derive } from '../../session/sources/derive'
+import { useValue } from '../../session/sources/hooks'
+import { hidesMachineFaults, useSpoilers } from '../../session/teaching/spoilers'
 
 /** Returns the two groups of the network split. Undefined if the network isn't split, or the page hides that. */
 export function useSplit(): NetworkGroups | undefined {

@@ -1,6 +1,6 @@
-import type { Place } from '../../../lab/story'
-import type { ClusterStore } from '../../session/cluster-store'
-import { pathOfReference, subjectOfPath } from '../../session/object-path'
+import type { Place } from '../../../lab/explanations/story'
+import type { ClusterStore } from '../../session/objects/cluster-store'
+import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'
 
 type StoryObject = Extract<Place, { type: 'object' }>['object']

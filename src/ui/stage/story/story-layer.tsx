@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
-import { useStory } from '../../session/story-state'
+import { useStory } from '../../session/teaching/story-state'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 
 const StoryMarks = lazyComponent(() => import('./story-marks'))

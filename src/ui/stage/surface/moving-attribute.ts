@@ -1,7 +1,7 @@
 import { useStoreApi } from '@xyflow/react'
 import { type RefObject, useEffect } from 'react'
 import { usePage } from '../../session/owners/contexts'
-import { setInteracting } from '../../session/refresh-rate'
+import { setInteracting } from '../../session/sources/refresh-rate'
 import { setSettledZoom } from './zoom-level'
 
 const IDLE_MS = 140

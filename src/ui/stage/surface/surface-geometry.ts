@@ -1,6 +1,6 @@
-import type { RequestOutcome, RequestRoute } from '../../../lab/requests'
+import type { RequestOutcome, RequestRoute } from '../../../lab/traffic/requests'
 import { centre, type Point, type Rect } from '../../base/rect'
-import type { Source } from '../../session/derive'
+import type { Source } from '../../session/sources/derive'
 import type { Subject } from '../../session/subject'
 
 /** The size and item positions that an arrangement passes to the surface, in stage pixels. */

@@ -4,7 +4,7 @@ import { isEmbedded } from '../../base/embedded'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { usePage } from '../../session/owners/contexts'
 import type { Subject } from '../../session/subject'
-import { openMenu, select } from '../../session/ui-state'
+import { openMenu, select } from '../../session/view/ui-state'
 
 interface HitProps {
   readonly path: string

@@ -1,14 +1,15 @@
 // Decides which cards of the machines arrangement a request passes.
-import type { RequestOutcome, RequestRoute } from '../../../lab/requests'
+
 import type { BalancerState } from '../../../lab/state'
-import type { Gate } from '../../kinds/gates'
+import type { RequestOutcome, RequestRoute } from '../../../lab/traffic/requests'
+import type { EntryPoint } from '../../kinds/traffic/entry-points'
 import { balancerKey, VISITORS } from '../layout/service-row'
 
 export const podStop = (key: string): string => `pod:${key}`
 export const machineStop = (id: string): string => `machine:${id}`
 
 export interface StopContext {
-  readonly gates: readonly Gate[]
+  readonly entryPoints: readonly EntryPoint[]
   readonly balancers: readonly Pick<BalancerState, 'ip' | 'service'>[]
   /** The key of the cluster DNS Service. */
   readonly dns: string
@@ -26,7 +27,7 @@ export const hasAddress = ({ ip }: Pick<BalancerState, 'ip'>, address: string | 
 export function stopsOfRoute(
   route: RequestRoute,
   outcome: RequestOutcome | undefined,
-  { gates, balancers, dns }: StopContext,
+  { entryPoints, balancers, dns }: StopContext,
 ): readonly string[] {
   const { caller, service, pod, entry } = route
   const isFromPod = caller.startsWith('pod/')
@@ -46,17 +47,19 @@ export function stopsOfRoute(
     entry && !pod && (isLost || !service)
       ? [machineStop(entry)]
       : [service, pod && podStop(pod)].filter((stop) => stop !== undefined)
-  const isAtAddress = ({ address }: Gate) =>
+  const isAtAddress = ({ address }: EntryPoint) =>
     address === route.balancer || (balancer !== undefined && hasAddress(balancer, address))
-  const matching = gates.filter(({ ruleOwners }) => route.gate && ruleOwners.includes(route.gate))
-  const gate = matching.find(isAtAddress) ?? matching[0]
-  if (gate) {
-    const isBackend = !service || gate.backends.some((backend) => backend.service === service)
+  const matching = entryPoints.filter(
+    ({ ruleOwners }) => route.gate && ruleOwners.includes(route.gate),
+  )
+  const entryPoint = matching.find(isAtAddress) ?? matching[0]
+  if (entryPoint) {
+    const isBackend = !service || entryPoint.backends.some((backend) => backend.service === service)
     return isFromPod && isBackend
-      ? [gate.path, ...target]
-      : [...entrance, gate.path, ...(isLost ? target : [])]
+      ? [entryPoint.path, ...target]
+      : [...entrance, entryPoint.path, ...(isLost ? target : [])]
   }
   // Ingresses of one class share an address, and an unmatched leg belongs to none in particular.
-  const addressed = gates.filter(isAtAddress).map(({ path }) => path)
+  const addressed = entryPoints.filter(isAtAddress).map(({ path }) => path)
   return [...entrance, ...(addressed.length === 1 ? addressed : []), ...target]
 }

@@ -1,6 +1,6 @@
 // Chooses the wires that the traffic plane draws.
 import type { ServiceEndpoint } from '../../kinds/service/endpoints'
-import type { Entrance } from '../../kinds/visitors'
+import type { Entrance } from '../../kinds/traffic/visitors'
 import type { Subject } from '../../session/subject'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import { hasAddress, podStop } from './route-stops'
@@ -29,13 +29,13 @@ interface Options {
 }
 
 export function listWires(wiring: Wiring, options: Options): readonly TrafficWire[] {
-  const { gates, balancers } = wiring.input
+  const { entryPoints, balancers } = wiring.input
   const wires = endpointWires(wiring, options)
   const add = (edges: readonly TrafficEdge[], kind: TrafficWire['kind'], isReady = true) => {
     for (const edge of edges) if (!wires.has(edge.id)) wires.set(edge.id, { edge, kind, isReady })
   }
   for (const { key, isBalanced } of options.entrances) {
-    const address = gates.find(({ path }) => path === key)?.address
+    const address = entryPoints.find(({ path }) => path === key)?.address
     const balancer = balancers.find((one) => one.service === key || hasAddress(one, address))
     add(
       wiring.along([VISITORS, ...(balancer ? [balancerKey(balancer.service)] : []), key]),
@@ -44,7 +44,7 @@ export function listWires(wiring: Wiring, options: Options): readonly TrafficWir
     const direct = isBalanced && wires.get(wiring.along([VISITORS, key])[0]?.id ?? '')
     if (direct) wires.set(direct.edge.id, { ...direct, isAtAnyWorker: true })
   }
-  for (const { path, backends } of gates) {
+  for (const { path, backends } of entryPoints) {
     for (const { service, open } of backends) add(wiring.along([path, service]), 'gate', open)
   }
   for (const edge of options.used) {

@@ -1,11 +1,11 @@
 // Joins the stops of requests with wires, in the machines arrangement.
-import type { RequestOutcome, RequestRoute } from '../../../lab/requests'
+import type { RequestOutcome, RequestRoute } from '../../../lab/traffic/requests'
 import { viewsOf } from '../../kinds/cluster/views'
-import { type HueMap, huesOf } from '../../kinds/hues'
 import type { ServiceEndpoint } from '../../kinds/service/endpoints'
-import { derive, deriveAsIs } from '../../session/derive'
-import type { Session } from '../../session/session'
-import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/spoilers'
+import { type HueMap, huesOf } from '../../kinds/workloads/hues'
+import type { Session } from '../../session/owners/session'
+import { derive, deriveAsIs } from '../../session/sources/derive'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { FOLDED_SERVICES, VISITORS } from '../layout/service-row'
 import type { StageLayout } from '../layout/stage-layout'
 import { trafficWire, type WireEnd } from '../layout/traffic-wires'
@@ -117,11 +117,11 @@ export function wiringOf(session: Session, stage: StageContextValue) {
 /** Derives a stage's wiring, and the wires that recent requests and the connection test used. */
 function wiringSources(session: Session, stage: StageContextValue) {
   const { lab } = session
-  const { endpoints, gates } = viewsOf(session)
+  const { endpoints, entryPoints } = viewsOf(session)
   const [hues, counts] = [huesOf(session), requestCounts(session)]
   const balancers = derive([lab], () => lab.get()?.provider?.balancers ?? [])
   const wiring = deriveAsIs(
-    [stage.views.podIndex, stage.views.disks, endpoints, gates, hues, balancers],
+    [stage.views.podIndex, stage.views.disks, endpoints, entryPoints, hues, balancers],
     () =>
       new Wiring({
         layout: stage.layout,
@@ -131,7 +131,7 @@ function wiringSources(session: Session, stage: StageContextValue) {
         dns: stage.model.dns,
         hues: hues.get().services,
         endpoints: endpoints.get(),
-        gates: [...gates.get().values()],
+        entryPoints: [...entryPoints.get().values()],
         balancers: balancers.get(),
       }),
   )

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { useSession } from '../../session/owners/contexts'
-import { useXray } from '../../session/xray-state'
+import { useXray } from '../../session/view/xray-state'
 import { useIsSlow } from '../messages/messages'
 
 /**

@@ -1,5 +1,5 @@
 import { ScanEye } from 'lucide-react'
-import { useXray } from '../../session/xray-state'
+import { useXray } from '../../session/view/xray-state'
 
 /**
  * Toggles the X-ray, which switches the stage between the state that the API reports and the

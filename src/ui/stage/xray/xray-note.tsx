@@ -1,5 +1,5 @@
 import './xray-note.css'
-import { useXray } from '../../session/xray-state'
+import { useXray } from '../../session/view/xray-state'
 
 /** The note below the stage that explains the X-ray's marks. */
 export function XrayNote() {

@@ -3,7 +3,7 @@ import type { CopyProgress } from '../../../transfer/copy/plan'
 import type { Page } from '../../session/owners/page'
 import { openRunSession, switchRun } from '../../session/runs/switch-run'
 import { claimNewRunId } from '../../session/runs/tab-run'
-import { openDialog } from '../../session/ui-state'
+import { openDialog } from '../../session/view/ui-state'
 import type { PlannedCopy } from './copy-state'
 
 interface BuildOptions {

@@ -1,7 +1,7 @@
 // Recognizes a dump, the output of `kubectl get -o yaml` or `-o json`, among dropped files.
 import { readHead } from '../../base/text-file'
 import type { Page } from '../../session/owners/page'
-import { openDialog, uiStore } from '../../session/ui-state'
+import { openDialog, uiStore } from '../../session/view/ui-state'
 import { chosenFilesStore, type SourceFile } from './copy-state'
 
 /** How much of a file is searched. A ConfigMap's metadata can follow a megabyte of its data. */

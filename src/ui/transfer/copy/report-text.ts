@@ -1,4 +1,4 @@
-import { formatCount } from '../../../lab/words'
+import { formatCount } from '../../../lab/explanations/words'
 import type { CopyNote, ReplicaComparison } from '../../../transfer/copy/plan'
 import type { CopyRecord } from '../../session/runs/copy-record'
 

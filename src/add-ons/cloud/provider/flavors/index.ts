@@ -1,4 +1,4 @@
-import { type ClusterSpec, type ManagedName, managedOf } from '../../../../lab/spec'
+import { type ClusterSpec, type ManagedName, managedOf } from '../../../../lab/spec/spec'
 import { aks } from './aks'
 import { eks } from './eks'
 import type { ProviderFlavor } from './flavor'

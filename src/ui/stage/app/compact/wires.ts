@@ -19,14 +19,14 @@ const PORT_INSET = 11
 const VERTICAL_INSET = 34
 
 type Route = readonly string[]
-type Side = 1 | -1
+type CardSide = 1 | -1
 
 interface Stops extends Untangled {
   /** The rectangles of the cards and lanes. A lane has no height. */
   readonly stops: ReadonlyMap<string, Rect>
 }
 
-const edgeOf = ({ x, width }: Rect, side: Side) => (side > 0 ? x + width : x)
+const edgeOf = ({ x, width }: Rect, side: CardSide) => (side > 0 ? x + width : x)
 
 export function drawWires(
   placement: Placement,
@@ -59,8 +59,8 @@ function pathsOf({ cards, columns, width }: Placement, { routes, stops }: Stops)
     return a.x === b.x && cardsBetween(a, b) === 0
   }
   // A wire within a column goes around on the right, where no Service is, unless the left is free.
-  const sideOf = (id: string, other: string): Side =>
-    (Math.sign(at(other).x - at(id).x) as Side) || (at(id).x === columns[0]!.x ? -1 : 1)
+  const sideOf = (id: string, other: string): CardSide =>
+    (Math.sign(at(other).x - at(id).x) as CardSide) || (at(id).x === columns[0]!.x ? -1 : 1)
   const portOf = portsOf(
     routes.filter((route) => !isVertical(route)),
     at,
@@ -87,7 +87,7 @@ function pathsOf({ cards, columns, width }: Placement, { routes, stops }: Stops)
     const lanes = route.slice(1, -1).map(at)
     const exits = [start, ...lanes.map((lane) => ({ x: edgeOf(lane, side), y: lane.y }))]
     const entries = [
-      ...lanes.map((lane) => ({ x: edgeOf(lane, -side as Side), y: lane.y })),
+      ...lanes.map((lane) => ({ x: edgeOf(lane, -side as CardSide), y: lane.y })),
       { x: end.x - side * TIP, y: end.y },
     ]
     // The outer wires of a fan turn first, so that they stay apart.
@@ -104,7 +104,7 @@ function pathsOf({ cards, columns, width }: Placement, { routes, stops }: Stops)
 function portsOf(
   routes: readonly Route[],
   at: (id: string) => Rect,
-  sideOf: (id: string, other: string) => Side,
+  sideOf: (id: string, other: string) => CardSide,
 ): (route: Route, end: 'start' | 'end') => Point {
   const ends = routes.flatMap((route) => [
     { route, end: 'start', card: route[0]!, next: route[1]! },

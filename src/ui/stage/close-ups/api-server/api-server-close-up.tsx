@@ -1,23 +1,23 @@
 import './api-server.css'
 import { Check, Hourglass, X } from 'lucide-react'
 import type { CSSProperties } from 'react'
-import type { CloseUp } from '../../../../lab/stage-direction'
 import {
   type ApiRequestsInspection,
   mainStages,
   type RequestTrack,
-} from '../../../../lab/store-inspection'
+} from '../../../../lab/inspections/store-inspection'
+import type { CloseUp } from '../../../../lab/lessons/stage-direction'
 import { componentSubject } from '../../../kinds/machine/component-catalog'
-import { useValue } from '../../../session/hooks'
+import { useInspection } from '../../../session/engine/use-inspection'
 import { useSession } from '../../../session/owners/contexts'
-import { hidesMachineFaults, useSpoilers } from '../../../session/spoilers'
-import { useInspection } from '../../../session/use-inspection'
+import { useValue } from '../../../session/sources/hooks'
+import { hidesMachineFaults, useSpoilers } from '../../../session/teaching/spoilers'
 import { Heading, Status } from '../parts'
 import { elapsedText, outcomeTones, useShownSince } from '../user-requests'
 import { shownTracks } from './api-server-model'
 
-/** The gates' names, with the places where a narrow frame may hyphenate them. */
-const GATE_LABELS = mainStages.map((name) => name.replace(/[cz]ation/, '\u00ad$&'))
+/** The stages' names, with the places where a narrow frame may hyphenate them. */
+const STAGE_LABELS = mainStages.map((name) => name.replace(/[cz]ation/, '\u00ad$&'))
 
 const at = (position: number) => ({ '--at': position }) as CSSProperties
 
@@ -31,10 +31,10 @@ export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseU
   const ofStep = stepBeganAt ? shownTracks(requests, { ...options, since: stepBeganAt }) : []
   const tracks = ofStep.length > 0 ? ofStep : shownTracks(requests, options)
   return (
-    <div className="gates">
+    <div className="api-stages">
       <Servers latest={tracks[0]?.server ?? closeUp.machine} />
-      <div className="gates-posts" aria-hidden>
-        {GATE_LABELS.map((label) => (
+      <div className="stage-posts" aria-hidden>
+        {STAGE_LABELS.map((label) => (
           <b key={label}>{label}</b>
         ))}
       </div>
@@ -71,7 +71,7 @@ function Servers({ latest }: { readonly latest: string | undefined }) {
 function Track({ track }: { readonly track: RequestTrack }) {
   const { text, client, user, server, outcome, stop, note, message, durationMicros } = track
   const who = user && !track.isComponent ? `${client} as ${user}` : client
-  const gate = mainStages[stop ?? -1]
+  const stoppedAt = mainStages[stop ?? -1]
   const duration = durationMicros === undefined ? '' : `, ${elapsedText(durationMicros)}`
   return (
     <li className="track" data-testid="request-track" data-tone={outcomeTones[outcome]}>
@@ -104,7 +104,7 @@ function Track({ track }: { readonly track: RequestTrack }) {
           <span
             className="track-stop"
             role="img"
-            aria-label={gate ? `Stopped at ${gate}` : 'Stopped'}
+            aria-label={stoppedAt ? `Stopped at ${stoppedAt}` : 'Stopped'}
             style={at(stop)}
           >
             {outcome === 'pending' ? <Hourglass aria-hidden /> : <X aria-hidden />}

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { requestsPerClassMax } from '../../../../control-plane/apiserver/request-log'
-import type { ApiRequestsInspection } from '../../../../lab/store-inspection'
+import type { ApiRequestsInspection } from '../../../../lab/inspections/store-inspection'
 import { seconds } from '../../../../sim/time'
 import { StoryRunner } from '../../../../testing/stories/story-runner'
 import { shownTracks } from './api-server-model'
@@ -81,10 +81,10 @@ describe("the API server's close-up", () => {
     ['kubectl create cm a', '++++-', 4, '409 AlreadyExists', undefined],
     ['kubectl replace -f old.yaml', '+++--', 4, '409 Conflict', undefined],
     ['kubectl delete cm missing', '++---', 4, '404 NotFound', undefined],
-  ])('draws “%s” as %s', (...[line, gates, stop, status, note]) => {
+  ])('draws “%s” as %s', (...[line, stages, stop, status, note]) => {
     const [track] = run(line)
     expect(track).toMatchObject({ stop, status, note })
-    expect(track?.passed.map((text) => (text === null ? '-' : '+')).join('')).toBe(gates)
+    expect(track?.passed.map((text) => (text === null ? '-' : '+')).join('')).toBe(stages)
   })
 
   it("leaves out kubectl's lookups and the page's reads", () => {
@@ -118,7 +118,7 @@ describe("the API server's close-up", () => {
     expect(logged().length).toBeLessThanOrEqual(2 * requestsPerClassMax)
   })
 
-  it('stops at etcd without a quorum, and before the gates without a server', () => {
+  it('stops at etcd without a quorum, and before the stages without a server', () => {
     runner.scenario.machine('master-2').powerOff('abrupt')
     expect(run('kubectl create ns x -s https://master-1:6443')).toMatchObject([
       { outcome: 'pending', stop: 4, server: 'master-1' },

@@ -2,12 +2,12 @@
 import type { AutoscalerReport } from '../../../../api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '../../../../api/generated/autoscaling-v2'
 import { controllerOf, type KubeObject } from '../../../../api/object'
-import type { ControllerAction, ControllerInspection } from '../../../../lab/inspection'
+import type { ControllerAction, ControllerInspection } from '../../../../lab/inspections/inspection'
 import { agoText, type Gap, reconcilerOf, scaleTargetOf } from '../../../kinds/cluster/gaps'
 import { findObject, ownedDirectly } from '../../../kinds/cluster/related'
-import { revisionOf } from '../../../kinds/revisions'
-import { pathOfReference } from '../../../session/object-path'
-import type { Session } from '../../../session/session'
+import { revisionOf } from '../../../kinds/workloads/revisions'
+import { pathOfReference } from '../../../session/objects/object-path'
+import type { Session } from '../../../session/owners/session'
 import { byAge } from '../../by-age'
 
 const LOOPS_MAX = 3

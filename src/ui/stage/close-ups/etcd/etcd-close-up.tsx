@@ -1,16 +1,16 @@
 import './etcd.css'
 import { Crown, Database, Hand, Power, Snail } from 'lucide-react'
 import { type CSSProperties, Fragment, useMemo } from 'react'
+import type { RaftInspection, RaftMember } from '../../../../lab/inspections/store-inspection'
 import type { MachineState } from '../../../../lab/state'
-import type { RaftInspection, RaftMember } from '../../../../lab/store-inspection'
 import { formatCount } from '../../../base/words'
-import { derive } from '../../../session/derive'
-import { useValue } from '../../../session/hooks'
+import { useInspection } from '../../../session/engine/use-inspection'
 import { useSession } from '../../../session/owners/contexts'
-import { hidesMachineFaults, useSpoilers } from '../../../session/spoilers'
-import { useInspection } from '../../../session/use-inspection'
+import { derive } from '../../../session/sources/derive'
+import { useValue } from '../../../session/sources/hooks'
+import { hidesMachineFaults, useSpoilers } from '../../../session/teaching/spoilers'
 import { Box, Heading, Status } from '../parts'
-import { delayText, electionText, majorityOf, type Side, sidesOf } from './etcd-model'
+import { delayText, electionText, majorityOf, type PartitionSide, sidesOf } from './etcd-model'
 import { Logs } from './logs'
 
 const ROLE_ICONS = {
@@ -117,7 +117,7 @@ function Member({ member, row, power, delay }: MemberProps) {
 }
 
 interface TallyProps extends ReturnType<typeof majorityOf> {
-  readonly side: Side
+  readonly side: PartitionSide
   readonly gridRow: string
 }
 

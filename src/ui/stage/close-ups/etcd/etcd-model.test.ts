@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { memberOn } from '../../../../cluster/etcd-members'
-import type { RaftInspection } from '../../../../lab/store-inspection'
+import type { RaftInspection } from '../../../../lab/inspections/store-inspection'
 import { millis, seconds } from '../../../../sim/time'
 import { type Scenario, scenario } from '../../../../testing/scenario/scenario'
 import { electionText, sidesOf } from './etcd-model'

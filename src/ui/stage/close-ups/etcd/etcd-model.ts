@@ -1,10 +1,11 @@
 // Groups etcd's members into the sides of a partition, and counts each side against the majority.
+
+import type { RaftMember } from '../../../../lab/inspections/store-inspection'
 import type { MachineState } from '../../../../lab/state'
-import type { RaftMember } from '../../../../lab/store-inspection'
 import { formatCount } from '../../../base/words'
 import { slowLinkOf } from '../../../kinds/machine/reach'
 
-export interface Side {
+export interface PartitionSide {
   readonly members: readonly RaftMember[]
   /** The number of votes or pre-votes during a campaign, and otherwise of connected voters. */
   readonly count: number
@@ -19,13 +20,16 @@ export function majorityOf(members: readonly RaftMember[]) {
 }
 
 /** `machines` is the source of the cut links. Without any, all members are on one side. */
-export function sidesOf(all: readonly RaftMember[], machines: readonly MachineState[]): Side[] {
+export function sidesOf(
+  all: readonly RaftMember[],
+  machines: readonly MachineState[],
+): PartitionSide[] {
   const isCut = (from: RaftMember, { machine }: RaftMember) =>
     machines
       .find(({ id }) => id === from.machine)
       ?.links.some(({ to, state }) => to === machine && state === 'cut')
   const isLinked = (a: RaftMember, b: RaftMember) => !isCut(a, b) && !isCut(b, a)
-  const sides: Side[] = []
+  const sides: PartitionSide[] = []
   for (const first of all) {
     if (sides.some(({ members }) => members.includes(first))) continue
     const reached = new Set([first])
@@ -50,7 +54,7 @@ function tally(
   all: readonly RaftMember[],
   voting: readonly RaftMember[],
   connected: number,
-): Omit<Side, 'members'> {
+): Omit<PartitionSide, 'members'> {
   const { needed } = majorityOf(all)
   const [leader, candidate, preCandidate] = ['leader', 'candidate', 'pre-candidate'].map(
     (role) =>

@@ -1,5 +1,9 @@
 import { type CSSProperties, useMemo, useRef } from 'react'
-import type { RaftInspection, RaftMember, RaftWrite } from '../../../../lab/store-inspection'
+import type {
+  RaftInspection,
+  RaftMember,
+  RaftWrite,
+} from '../../../../lab/inspections/store-inspection'
 import { useElementSize } from '../../surface/element-size'
 import { Box, Status } from '../parts'
 import { elapsedText, outcomeTones, useShownSince } from '../user-requests'

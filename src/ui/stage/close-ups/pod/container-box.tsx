@@ -1,6 +1,6 @@
 import { Container, File, FileX, Folder, RotateCw } from 'lucide-react'
-import type { ProbeInspection } from '../../../../lab/inspection'
-import { shortImage } from '../../../../lab/pod-names'
+import { shortImage } from '../../../../lab/explanations/pod-names'
+import type { ProbeInspection } from '../../../../lab/inspections/inspection'
 import { formatCount } from '../../../base/words'
 import { ToneIcon } from '../../../marks/tone-icon'
 import { Box, Status } from '../parts'

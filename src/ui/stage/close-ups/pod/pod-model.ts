@@ -4,7 +4,7 @@ import type {
   ContainerInspection,
   PodInspection,
   ProbeInspection,
-} from '../../../../lab/inspection'
+} from '../../../../lab/inspections/inspection'
 import { type ContainerView, containerViews } from '../../../kinds/pod/container-view'
 
 export interface ContainerModel extends Omit<ContainerView, 'probes'> {

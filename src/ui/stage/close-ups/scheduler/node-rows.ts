@@ -1,6 +1,6 @@
 // The model of the scheduler's close-up: what a pod asks for, and a decision as a few rows of nodes.
 import type { Pod } from '../../../../api/generated/core-v1'
-import type { SchedulingDecision } from '../../../../lab/inspection'
+import type { SchedulingDecision } from '../../../../lab/inspections/inspection'
 import { groupBy } from '../../../../std/group-by'
 import { compareNaturally } from '../../../../std/natural-order'
 import { formatCount } from '../../../base/words'

@@ -1,6 +1,6 @@
 // Folds a script's latest reconciles into the few rows that the close-up has room for.
 import { countOf, displayName, shortenPodNames } from '../../../../explain/stories/names'
-import type { Reconcile, ScriptCall, ScriptReport } from '../../../../lab/scripts'
+import type { Reconcile, ScriptCall, ScriptReport } from '../../../../lab/inspections/scripts'
 import { groupBy } from '../../../../std/group-by'
 
 const ROWS_MAX = 6

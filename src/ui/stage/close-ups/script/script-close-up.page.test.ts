@@ -1,9 +1,9 @@
 // Compares the close-up, the stories and the captions of a user's controller with what it did.
 import { expect, it } from 'vitest'
-import { controllerImage } from '../../../../lab/scripts'
-import { withoutAddOns } from '../../../../lab/spec'
+import { controllerImage } from '../../../../lab/inspections/scripts'
+import { withoutAddOns } from '../../../../lab/spec/spec'
 import { renderPage } from '../../../../testing/page/page'
-import { openCloseUp } from '../../../session/direction-state'
+import { openCloseUp } from '../../../session/view/direction-state'
 
 const source = `export const watches = { for: "websites", owns: ["deployments"] }
 export async function reconcile({ name }, k8s) {

@@ -1,8 +1,8 @@
 import { splitKey } from '../../../../api/object'
-import type { NodeRules, ServiceInspection } from '../../../../lab/inspection'
+import type { NodeRules, ServiceInspection } from '../../../../lab/inspections/inspection'
 import { shortMachineName } from '../../../kinds/machine/names'
 import { ToneIcon } from '../../../marks/tone-icon'
-import { useInspection } from '../../../session/use-inspection'
+import { useInspection } from '../../../session/engine/use-inspection'
 import { Arrow, Box } from '../parts'
 import { compareNames, LINES_MAX, splitAddress } from './service-model'
 

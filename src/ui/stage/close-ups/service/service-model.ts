@@ -1,7 +1,7 @@
 // The rows of the close-up of a Service: each pod's labels, endpoint and requests.
 import type { Pod, Service } from '../../../../api/generated/core-v1'
 import { keyOf } from '../../../../api/object'
-import type { RequestCount } from '../../../../lab/requests'
+import type { RequestCount } from '../../../../lab/traffic/requests'
 import { nearMatch } from '../../../kinds/graph/mistakes'
 import type { ServiceEndpoint } from '../../../kinds/service/endpoints'
 import { perSecondText } from '../../requests/flows'

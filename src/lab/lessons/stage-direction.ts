@@ -1,0 +1,66 @@
+// What the stage should show: the value of a lesson's `### Show`.
+import type { MachineState } from '../state'
+
+/** The components in the order of the stage and the menus. `runtime` is the container runtime. */
+export const componentIds = [
+  'kube-apiserver',
+  'etcd',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'kubelet',
+  'runtime',
+  'kube-proxy',
+] as const
+
+export type ComponentId = (typeof componentIds)[number]
+
+/** API objects, as `kubectl get` selects them: `service/web`, `pods -l app=web -n shop`, `pods`. */
+export interface ObjectsTarget {
+  readonly type: 'objects'
+  /** The resource as the author typed it, in lowercase: `deploy`, `pods`, `widgets.example.com`. */
+  readonly resource: string
+  readonly name?: string
+  /** A label selector. */
+  readonly selector?: string
+  /** Undefined means `default`, and `*` all namespaces. Cluster-scoped resources ignore it. */
+  readonly namespace?: string
+}
+
+/** One machine, the machines with a role, or all machines. */
+export interface MachinesTarget {
+  readonly type: 'machines'
+  readonly id?: string
+  readonly role?: MachineState['role']
+}
+
+export interface ComponentTarget {
+  readonly type: 'component'
+  readonly component: ComponentId
+  /** Undefined means every machine that has the component. */
+  readonly machine?: string
+}
+
+export type StageTarget =
+  | ObjectsTarget
+  | MachinesTarget
+  | ComponentTarget
+  | { readonly type: 'visitors' }
+  /** The user's computer and the API load balancer. */
+  | { readonly type: 'kubectl' }
+  | { readonly type: 'cloud' }
+
+export interface CloseUp {
+  readonly kind: 'pod' | 'api-server' | 'etcd' | 'controller' | 'scheduler' | 'service'
+  /** What the close-up is about. Undefined lets the close-up choose. */
+  readonly objects?: ObjectsTarget
+  /** The machine whose component is opened. Undefined lets the close-up choose. */
+  readonly machine?: string
+}
+
+export interface StageDirection {
+  /** Undefined keeps the user's view. */
+  readonly view?: 'machines' | 'app'
+  /** Empty if nothing is folded or dimmed. */
+  readonly focus: readonly StageTarget[]
+  readonly open?: CloseUp
+}

@@ -1,0 +1,49 @@
+// The views of pods and machines as the page shows them: complete, or reduced to what kubectl would
+// print while `session/spoilers.ts` hides explanations.
+import type { Node, Pod } from '../../../api/generated/core-v1'
+import type { MachineState } from '../../../lab/state'
+import { formatCount } from '../../base/words'
+import type { Spoilers } from '../../session/teaching/spoilers'
+import { hidesExplanations, hidesMachineFaults } from '../../session/teaching/spoilers'
+import { type MachineView, machineView } from '../machine/state'
+import { readyContainers } from '../pod/containers'
+import { type PodView, type PodViewContext, podView } from '../pod/state'
+
+/** `podView`, reduced to the columns STATUS, READY and RESTARTS of `kubectl get pods`. */
+export function shownPodView(spoilers: Spoilers, pod: Pod, context: PodViewContext): PodView {
+  const view = podView(pod, context)
+  if (!hidesExplanations(spoilers)) return view
+  const { state, word, progress, restarts } = view
+  const { ready, total } = readyContainers(pod)
+  const sentence = `${ready} of ${formatCount(total, 'container')} ready, ${formatCount(restarts, 'restart')}.`
+  return { state, word, progress, restarts, sentence }
+}
+
+/** `machineView`, reduced to the machine's power and the STATUS column of `kubectl get nodes`. */
+export function shownMachineView(
+  spoilers: Spoilers,
+  machine: MachineState,
+  node: Node | undefined,
+  machines: readonly MachineState[],
+): MachineView {
+  if (!hidesExplanations(spoilers)) return machineView(machine, node, machines)
+  const view = machineView(
+    withoutHiddenLinks(spoilers, [machine])[0]!,
+    node,
+    withoutHiddenLinks(spoilers, machines),
+  )
+  const status = node ? ` Its Node is ${view.readyWord}.` : ''
+  const sentence = `${machine.id} is ${machine.power.replace('-', ' ')}.${status}`
+  const disagreement = view.disagreement && { ...view.disagreement, sentence }
+  return { ...view, sentence, disagreement }
+}
+
+/** Removes the cut and slow links while the page hides network faults. */
+export function withoutHiddenLinks(
+  spoilers: Spoilers,
+  machines: readonly MachineState[],
+): readonly MachineState[] {
+  if (!hidesMachineFaults(spoilers) || machines.every(({ links }) => links.length === 0))
+    return machines
+  return machines.map((machine) => ({ ...machine, links: [] }))
+}

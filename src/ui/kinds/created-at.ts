@@ -1,6 +1,0 @@
-import type { KubeObject } from '../../api/object'
-
-/** Returns an object's `creationTimestamp`, as a sort key that never changes. */
-export function createdAt(object: KubeObject): string {
-  return object.metadata.creationTimestamp ?? ''
-}

@@ -1,0 +1,52 @@
+// The one-line summaries of RBAC objects, admission policies and webhooks.
+import type {
+  ValidatingAdmissionPolicy,
+  ValidatingAdmissionPolicyBinding,
+  ValidatingWebhookConfiguration,
+} from '../../../api/generated/admissionregistration-v1'
+import type { Role, RoleBinding } from '../../../api/generated/rbac-v1'
+import type { KubeObject } from '../../../api/object'
+import { formatCount } from '../../base/words'
+
+/** The number of names that a summary lists. */
+const NAMES_MAX = 3
+
+function listOf(names: readonly string[]): string {
+  const unique = [...new Set(names)]
+  if (unique.length <= NAMES_MAX) return unique.join(', ')
+  return `${unique.slice(0, NAMES_MAX - 1).join(', ')} and ${unique.length - NAMES_MAX + 1} more`
+}
+
+function rulesSummary({ rules }: Role): string {
+  const [rule, ...others] = rules ?? []
+  if (!rule || others.length > 0) return formatCount(rules?.length ?? 0, 'rule')
+  return `${listOf(rule.verbs)} ${listOf(rule.resources ?? rule.nonResourceURLs ?? [])}`
+}
+
+function bindingSummary({ roleRef, subjects = [] }: RoleBinding): string {
+  const names = listOf(subjects.map(({ name }) => name))
+  return names === '' ? 'no subjects' : `${roleRef.name} for ${names}`
+}
+
+function targetsOf(rules: readonly { readonly resources?: readonly string[] }[] = []): string {
+  return listOf(rules.flatMap(({ resources = [] }) => resources)) || 'nothing'
+}
+
+/** Undefined for an object of another kind. */
+export function policySummary(object: KubeObject): string | undefined {
+  const { kind = '' } = object
+  const verb = kind.startsWith('Mutating') ? 'mutates' : 'validates'
+  if (kind === 'ServiceAccount') return 'an identity for pods'
+  if (kind === 'Role' || kind === 'ClusterRole') return rulesSummary(object as Role)
+  if (kind.endsWith('RoleBinding')) return bindingSummary(object as RoleBinding)
+  if (kind.endsWith('WebhookConfiguration')) {
+    const { webhooks = [] } = object as ValidatingWebhookConfiguration
+    return `${verb} ${targetsOf(webhooks.flatMap(({ rules = [] }) => rules))}`
+  }
+  if (kind.endsWith('AdmissionPolicy')) {
+    const { spec } = object as ValidatingAdmissionPolicy
+    return `${verb} ${targetsOf(spec?.matchConstraints?.resourceRules)}`
+  }
+  if (!kind.endsWith('AdmissionPolicyBinding')) return undefined
+  return `enables ${(object as ValidatingAdmissionPolicyBinding).spec?.policyName}`
+}

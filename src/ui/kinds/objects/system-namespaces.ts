@@ -1,0 +1,1 @@
+export { isSystemNamespace } from '../../../lab/spec/system-namespaces'

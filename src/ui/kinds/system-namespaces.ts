@@ -1,1 +1,0 @@
-export { isSystemNamespace } from '../../lab/system-namespaces'

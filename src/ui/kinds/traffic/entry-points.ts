@@ -1,0 +1,150 @@
+import type { Gateway, GRPCRoute, HTTPRoute } from '../../../api/generated/gateway-v1'
+import type { Ingress, IngressBackend } from '../../../api/generated/networking-v1'
+import { type KubeObject, keyOf } from '../../../api/object'
+import { compareText } from '../../../std/go-text'
+import { pathOfReference } from '../../session/objects/object-path'
+import { conditionOf } from '../objects/conditions'
+import { gatewayAddresses, routeServices } from '../service/gateway'
+import { ingressAddresses, ingressServices } from '../service/ingress'
+
+/** An Ingress or a Gateway: an entry point that routes requests to Services by host and path. */
+export interface EntryPoint {
+  /** The API path of the Ingress or Gateway. */
+  readonly path: string
+  readonly kind: 'Ingress' | 'Gateway'
+  readonly namespace: string
+  readonly name: string
+  /** The external address of the Ingress or Gateway. Empty until a controller assigns one. */
+  readonly address: string
+  readonly backends: readonly EntryBackend[]
+  /** The objects that hold its rules, such as `Ingress default/shop` or `HTTPRoute default/shop`. */
+  readonly ruleOwners: readonly string[]
+  /**
+   * Distinct example URLs that match the rules, without a scheme, such as `shop.example.com/api`.
+   */
+  readonly urls: readonly string[]
+  /** The backend Service of each of `urls`, as `namespace/name`. */
+  readonly serviceByUrl: { readonly [url: string]: string | undefined }
+}
+
+export interface EntryBackend {
+  /** The backend Service, as `namespace/name`. */
+  readonly service: string
+  /**
+   * Whether requests are forwarded to this backend, according to the status that the controller
+   * wrote.
+   */
+  readonly open: boolean
+}
+
+export interface EntryObjects {
+  readonly ingresses: readonly Ingress[]
+  readonly gateways: readonly Gateway[]
+  readonly routes: readonly (HTTPRoute | GRPCRoute)[]
+}
+
+const versions = {
+  Ingress: 'networking.k8s.io/v1',
+  Gateway: 'gateway.networking.k8s.io/v1',
+} as const
+
+/** Returns the API path of an Ingress or a Gateway. */
+export function entryPointPath(kind: EntryPoint['kind'], { metadata }: KubeObject): string {
+  const { namespace = '', name = '' } = metadata
+  return pathOfReference({ apiVersion: versions[kind], kind, namespace, name })
+}
+
+/** Returns the Ingresses and Gateways with their backend Services, sorted by name. */
+export function entryPointsOf({
+  ingresses,
+  gateways,
+  routes,
+}: EntryObjects): readonly EntryPoint[] {
+  const entryPoints = [
+    ...ingresses.map(ingressEntryPoint),
+    ...gateways.map((gateway) => gatewayEntryPoint(gateway, routes)),
+  ]
+  return entryPoints.sort((a, b) => compareText(a.name, b.name) || compareText(a.path, b.path))
+}
+
+/**
+ * Builds an example URL for a rule. A wildcard host becomes `www`, and a rule without a host uses
+ * the address. Empty if there is neither. A pattern such as `/api/?(.*)` is cut to its literal start.
+ */
+function urlOf(host: string | undefined, address: string, pattern = '/'): readonly string[] {
+  const name = host?.replace(/^\*/, 'www') || address
+  const path = pattern.replace(/(\.[*+]|[(*+?[\\$|{]).*/, '')
+  return name === '' ? [] : [`${name}${path === '/' ? '' : path}`]
+}
+
+type Rule = readonly [url: string, service: string | undefined]
+
+function urlsOf(rules: readonly Rule[]): Pick<EntryPoint, 'urls' | 'serviceByUrl'> {
+  const urls = [...new Set(rules.map(([url]) => url))]
+  return { urls, serviceByUrl: Object.fromEntries(rules.toReversed()) }
+}
+
+function ingressEntryPoint(object: Ingress): EntryPoint {
+  const { namespace = '', name = '' } = object.metadata
+  const [address = ''] = ingressAddresses(object)
+  const backends = ingressServices(object).map((service) => {
+    return { service: `${namespace}/${service}`, open: address !== '' }
+  })
+  const rule = (backend: IngressBackend | undefined, host?: string, path?: string) =>
+    urlOf(host, address, path).map((url): Rule => [url, `${namespace}/${backend?.service?.name}`])
+  const rules = (object.spec?.rules ?? []).flatMap(({ host, http }) =>
+    (http?.paths ?? []).flatMap(({ path, backend }) => rule(backend, host, path)),
+  )
+  const { defaultBackend } = object.spec ?? {}
+  const urls = urlsOf(
+    defaultBackend || rules.length === 0 ? [...rules, ...rule(defaultBackend)] : rules,
+  )
+  const path = entryPointPath('Ingress', object)
+  const ruleOwners = [`Ingress ${keyOf(object)}`]
+  return { path, kind: 'Ingress', namespace, name, address, backends, ruleOwners, ...urls }
+}
+
+function gatewayEntryPoint(object: Gateway, routes: EntryObjects['routes']): EntryPoint {
+  const { namespace = '', name = '' } = object.metadata
+  const [address = ''] = gatewayAddresses(object)
+  const isProgrammed = conditionOf(object, 'Programmed')?.status === 'True'
+  const backends = new Map<string, boolean>()
+  const rules: Rule[] = []
+  const ruleOwners: string[] = []
+  for (const route of routes) {
+    const parents = (route.status?.parents ?? []).filter(
+      ({ parentRef }) =>
+        `${parentRef.namespace ?? route.metadata.namespace}/${parentRef.name}` === keyOf(object),
+    )
+    const hasCondition = (type: string) =>
+      parents.some(({ conditions = [] }) =>
+        conditions.some((condition) => condition.type === type && condition.status === 'True'),
+      )
+    if (!hasCondition('Accepted')) continue
+    ruleOwners.push(`${route.kind} ${keyOf(route)}`)
+    rules.push(...routeRules(route as HTTPRoute, address))
+    for (const service of routeServices(route)) {
+      backends.set(service, backends.get(service) || (isProgrammed && hasCondition('ResolvedRefs')))
+    }
+  }
+  return {
+    path: entryPointPath('Gateway', object),
+    kind: 'Gateway',
+    namespace,
+    name,
+    address,
+    backends: [...backends].map(([service, open]) => ({ service, open })),
+    ruleOwners,
+    ...urlsOf(rules),
+  }
+}
+
+function routeRules({ metadata, spec }: HTTPRoute, address: string): readonly Rule[] {
+  return (spec.hostnames ?? ['']).flatMap((host) =>
+    (spec.rules ?? [{}]).flatMap(({ matches = [{}], backendRefs: [backend] = [] }) => {
+      const service = backend && `${backend.namespace ?? metadata.namespace}/${backend.name}`
+      const urls = matches.flatMap(({ path }) => urlOf(host, address, path?.value))
+      return urls.map((url): Rule => [url, service])
+    }),
+  )
+}

@@ -1,0 +1,49 @@
+// Formats the traffic generator's statistics for display.
+import { recentSeconds, type TrafficState } from '../../../lab/state'
+
+/**
+ * Formats the success rate of generated traffic. The rate is rounded down, so that any failure
+ * keeps it below 100%.
+ */
+export function rateText({ answered, failed }: Pick<TrafficState, 'answered' | 'failed'>): string {
+  const all = answered + failed
+  if (all === 0) return 'No response yet'
+  if (failed === 0) return `All ${answered} answered`
+  const tenths = Math.min(999, Math.floor((answered / all) * 1000))
+  return `${tenths / 10}% answered, ${failed} failed`
+}
+
+/** Formats the present state of generated traffic: `12 failed in the last 10 s`. */
+export function recentText({ recent }: Pick<TrafficState, 'recent'>): string {
+  if (recent.answered + recent.failed === 0) return 'No response yet'
+  return `${recent.failed || 'None'} failed in the last ${recentSeconds} s`
+}
+
+/**
+ * The request rates that the page offers, per second. 200 catches very brief outages, and the low
+ * rates suit an app that computes for each request.
+ */
+export const TRAFFIC_RATES = [1, 2, 5, 10, 20, 50, 100, 200]
+
+/** Formats a latency: `2.1 ms`, `150 ms` or `1.2 s`. */
+export function responseTimeText(micros: number): string {
+  if (micros >= 999_500) return `${Math.round(micros / 100_000) / 10} s`
+  return `${micros < 10_000 ? Math.round(micros / 100) / 10 : Math.round(micros / 1000)} ms`
+}
+
+/** Formats the latency of the last seconds. Empty if no request has ended in them. */
+export function latencyText({ latency }: Pick<TrafficState['recent'], 'latency'>): string {
+  if (!latency) return ''
+  const [median, p95] = [latency.medianMicros, latency.p95Micros].map(responseTimeText)
+  return `Latency ${median} (median), ${p95} (p95)`
+}
+
+/** Returns each pod's share of the responses in percent, largest first. */
+export function sharesOf({
+  pods,
+  answered,
+}: Pick<TrafficState, 'pods' | 'answered'>): readonly (readonly [pod: string, percent: number])[] {
+  return Object.entries(pods)
+    .sort(([, a], [, b]) => b - a)
+    .map(([pod, count]) => [pod, Math.round((count / answered) * 100)])
+}

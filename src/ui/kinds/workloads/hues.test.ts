@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest'
+import type { Service } from '../../../api/generated/core-v1'
+import { assignHues, type HueWorkload } from './hues'
+
+function workload(name: string, more: Partial<HueWorkload> = {}): HueWorkload {
+  return { namespace: 'default', name, createdAt: '1', podLabels: { app: name }, ...more }
+}
+
+function service(name: string, selector: { app?: string }, namespace = 'default'): Service {
+  return { metadata: { namespace, name }, spec: { selector } } as Service
+}
+
+const six = ['web', 'api', 'db', 'cache', 'queue', 'report'].map((name) => workload(name))
+
+it('gives six workloads six hues, in whatever order they are listed', () => {
+  const { workloads } = assignHues(six, [])
+  expect(Object.values(workloads).sort()).toEqual([1, 2, 3, 4, 5, 6])
+  expect(assignHues(six.toReversed(), []).workloads).toEqual(workloads)
+})
+
+it('keeps the hues when other workloads come and go', () => {
+  const { workloads } = assignHues(six, [])
+  const newer = workload('admin', { createdAt: '2' })
+  expect(assignHues([newer, ...six], []).workloads).toMatchObject(workloads)
+  for (const last of six) {
+    expect(workloads).toMatchObject(assignHues([last], [], workloads).workloads)
+  }
+})
+
+it("shares a hue with a workload's Jobs and Services, and leaves the rest neutral", () => {
+  const { workloads, services } = assignHues(
+    [
+      workload('report'),
+      workload('report-29000000', { parent: 'report' }),
+      workload('coredns', { namespace: 'kube-system' }),
+    ],
+    [
+      service('reports', { app: 'report' }),
+      service('reports', { app: 'report' }, 'other'),
+      service('typo', { app: 'reprot' }),
+      service('external', {}),
+    ],
+  )
+  const hue = workloads['default/report']
+  expect(workloads).toEqual({ 'default/report': hue, 'default/report-29000000': hue })
+  expect(services).toEqual({ 'default/reports': hue })
+})

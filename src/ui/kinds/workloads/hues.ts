@@ -1,0 +1,122 @@
+// The hue that a workload shares with its pods, its Services and their wires. `data-hue` on an
+// element sets `--hue` and `--hue-soft`; a canvas uses `hueColors`.
+import { useSyncExternalStore } from 'react'
+import type { Pod, Service } from '../../../api/generated/core-v1'
+import type { Labels } from '../../../api/machinery/selectors'
+import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
+import { fnv1a32 } from '../../../std/hash'
+import type { ClusterTables } from '../../session/objects/cluster-store'
+import { useSession } from '../../session/owners/contexts'
+import { perSession } from '../../session/owners/stores'
+import { type Derived, derive } from '../../session/sources/derive'
+import { HUE_COUNT } from '../../session/view/palette'
+import { isSystemNamespace } from '../objects/system-namespaces'
+import { workloadNameOf } from '../pod/names'
+
+/** Hues by `namespace/name`. An object without an entry is neutral, which is hue 0. */
+export type HueMap = { readonly [key: string]: number }
+
+export interface Hues {
+  /** Also has bare pods, and the ReplicaSets and Jobs of workloads. */
+  readonly workloads: HueMap
+  /** A Service has the hue of the oldest workload that it selects. */
+  readonly services: HueMap
+}
+
+export interface HueWorkload {
+  readonly namespace: string
+  readonly name: string
+  readonly createdAt: string
+  readonly podLabels?: Labels
+  /** The Deployment or CronJob whose hue it shares. Undefined if it has its own hue. */
+  readonly parent?: string
+}
+
+/** A name hashes to one of the first hues. The others are less distinct, so they are used last. */
+const PREFERRED_HUES = 3
+
+/**
+ * Gives each workload the hue of its name, or the least used hue if an older workload has that one.
+ * A workload keeps its `previous` hue, so no other workload's arrival or deletion changes it.
+ */
+export function assignHues(
+  workloads: readonly HueWorkload[],
+  services: readonly Service[],
+  previous: HueMap = {},
+): Hues {
+  const oldestFirst = workloads
+    .filter(({ namespace }) => !isSystemNamespace(namespace))
+    .map((workload) => ({ ...workload, key: `${workload.namespace}/${workload.name}` }))
+    .sort((a, b) => (a.createdAt + a.key < b.createdAt + b.key ? -1 : 1))
+  const hues: { [key: string]: number } = {}
+  const uses = Array<number>(HUE_COUNT).fill(0)
+  const assign = (key: string, hue: number | undefined) => {
+    if (hue === undefined || key in hues) return
+    hues[key] = hue
+    uses[hue - 1]! += 1
+  }
+  const roots = oldestFirst.filter(({ parent }) => parent === undefined)
+  for (const { key } of roots) assign(key, previous[key])
+  for (const { key } of roots) {
+    const [preferred, fewest] = [fnv1a32(key) % PREFERRED_HUES, Math.min(...uses)]
+    assign(key, 1 + (uses[preferred] === fewest ? preferred : uses.indexOf(fewest)))
+  }
+  for (const { key, namespace, parent } of oldestFirst) {
+    if (parent !== undefined) assign(key, hues[`${namespace}/${parent}`])
+  }
+  const serviceHues = services.flatMap((service) => {
+    const selector = Object.entries(service.spec?.selector ?? {})
+    const selected = oldestFirst.find(
+      ({ namespace, podLabels }) =>
+        namespace === service.metadata.namespace &&
+        selector.every(([label, value]) => podLabels?.[label] === value),
+    )
+    return selected && selector.length > 0 ? [[keyOf(service), hues[selected.key] ?? 0]] : []
+  })
+  return { workloads: hues, services: Object.fromEntries(serviceHues) }
+}
+
+function hueWorkload(object: KubeObject, podLabels: Labels | undefined): HueWorkload {
+  const { namespace = '', name, creationTimestamp: createdAt = '' } = object.metadata
+  const owner = controllerOf(object)
+  const parent = owner?.kind === 'Deployment' || owner?.kind === 'CronJob' ? owner.name : undefined
+  return { namespace, name, createdAt, podLabels, parent }
+}
+
+const POD_CONTROLLERS = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']
+
+/** Derives the hues in two steps, so that a change of a status doesn't assign them again. */
+function deriveHues(cluster: ClusterTables): Derived<Hues> {
+  const { deployments, replicaSets, statefulSets, daemonSets, jobs, cronJobs, pods } = cluster
+  const tables = [deployments, replicaSets, statefulSets, daemonSets, jobs]
+  const controllers = derive([...tables, cronJobs], () => [
+    ...tables.flatMap((table) =>
+      table.all().map((object) => hueWorkload(object, object.spec?.template?.metadata?.labels)),
+    ),
+    ...cronJobs.all().map((cronJob) => hueWorkload(cronJob, undefined)),
+  ])
+  const otherPods = derive([pods], () =>
+    pods
+      .all()
+      .filter((pod) => !POD_CONTROLLERS.includes(controllerOf(pod)?.kind ?? ''))
+      .map((pod) => ({ ...hueWorkload(pod, pod.metadata.labels), name: workloadNameOf(pod) })),
+  )
+  return derive([controllers, otherPods, cluster.services], (previous) => {
+    const workloads = [...controllers.get(), ...otherPods.get()]
+    return assignHues(workloads, cluster.services.all(), previous?.workloads)
+  })
+}
+
+/** The session's hues. The value keeps its identity while no hue changes. */
+export const huesOf = perSession(({ cluster }) => deriveHues(cluster))
+
+/** Returns a pod's key in `Hues.workloads`. */
+export function workloadKeyOf(pod: Pod): string {
+  return `${pod.metadata.namespace}/${workloadNameOf(pod)}`
+}
+
+/** Returns the hue of the workload or Service `namespace/name`, or 0 if it is neutral. */
+export function useHue(group: keyof Hues, key: string): number {
+  const hues = huesOf(useSession())
+  return useSyncExternalStore(hues.subscribe, () => hues.get()[group][key] ?? 0)
+}

@@ -1,0 +1,10 @@
+// The `progress` of the kinds that have `spec.replicas`.
+import type { KubeObject } from '../../../api/object'
+
+interface Replicated extends KubeObject {
+  readonly spec?: { readonly replicas?: number }
+  readonly status?: { readonly readyReplicas?: number }
+}
+
+export const replicaProgress = ({ spec, status }: Replicated) =>
+  ({ done: status?.readyReplicas ?? 0, desired: spec?.replicas ?? 1, label: 'ready' }) as const

@@ -1,0 +1,33 @@
+import { useEffect } from 'react'
+import { useCapability } from '../capabilities'
+import { usePage, useSession } from '../owners/contexts'
+import { pageStore } from '../owners/stores'
+
+/** The longest wait. A large cluster or a long replay takes longer, but not for downloads. */
+const TIMEOUT_MS = 10_000
+
+const engineLoadedStore = pageStore<{ readonly isLoaded: boolean }>(() => ({ isLoaded: false }))
+const useLoaded = engineLoadedStore.use
+
+/**
+ * Whether the page's first cluster accepts writes, has failed, or has taken too long. Downloads that
+ * aren't urgent wait for this, so that the engine's scripts have the network to themselves.
+ */
+export function useIsEngineLoaded(): boolean {
+  const page = usePage()
+  const { engine } = useSession()
+  const hasEngine = useCapability('clock')
+  const isLoaded = useLoaded((state) => state.isLoaded) || !hasEngine
+  useEffect(() => {
+    if (isLoaded) return
+    let isCurrent = true
+    const finish = () => isCurrent && engineLoadedStore(page).setState({ isLoaded: true })
+    const timer = setTimeout(finish, TIMEOUT_MS)
+    engine.lab.whenReady().then(finish, finish)
+    return () => {
+      isCurrent = false
+      clearTimeout(timer)
+    }
+  }, [engine, isLoaded])
+  return isLoaded
+}

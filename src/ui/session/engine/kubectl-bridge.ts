@@ -1,0 +1,82 @@
+// The page's end of the kubectl bridge: a WebSocket over which the local server relays requests
+// from a real kubectl to the cluster in this tab.
+import type { ClientRequest } from '../../../hosts/engine/protocol'
+import { RequestHandler } from '../../../hosts/engine/request-handler'
+import {
+  type KubectlBridgeGreeting,
+  kubectlBridgeMetaName,
+  kubectlBridgePath,
+} from '../../../lab/host/kubectl-bridge'
+import { isLoopback } from '../../base/loopback'
+import type { Session } from '../owners/session'
+import { pageStore } from '../owners/stores'
+
+const RETRY_DELAY_MS = 5_000
+
+interface KubectlBridgeState {
+  /**
+   * The shell command that points the user's real kubectl at this cluster. Undefined if the bridge
+   * is unavailable.
+   */
+  readonly line?: string
+  /**
+   * Whether the bridge's WebSocket has ever connected. Only then does the page reconnect, as after a
+   * server restart. Behind a proxy that drops WebSockets, no retry would succeed.
+   */
+  readonly hasConnected?: boolean
+}
+
+/** The state of the bridge from the user's real kubectl to the cluster in this tab. */
+const kubectlBridgeStore = pageStore<KubectlBridgeState>(() => ({}))
+export const useKubectlBridge = kubectlBridgeStore.use
+
+/**
+ * The bridge's WebSocket URL. Undefined on a static host, and wherever the server would reject this
+ * origin.
+ */
+function bridgeUrl(): URL | undefined {
+  const isAnnounced = document.querySelector(`meta[name="${kubectlBridgeMetaName}"]`) !== null
+  if (!isAnnounced || !isLoopback(location.hostname)) return undefined
+  const url = new URL(`.${kubectlBridgePath}`, location.href)
+  url.protocol = url.protocol.replace('http', 'ws')
+  return url
+}
+
+/**
+ * Connects the kubectl bridge to this session's cluster, if the page's server offers a bridge.
+ * Returns the function that closes it.
+ */
+export function openKubectlBridge({ page, engine }: Session): () => void {
+  const url = bridgeUrl()
+  if (!url) return () => {}
+  let socket: WebSocket | undefined
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let isClosed = false
+  const open = () => {
+    const connection = new WebSocket(url)
+    socket = connection
+    const handler = new RequestHandler(engine, (message) => {
+      if (connection.readyState === WebSocket.OPEN) connection.send(JSON.stringify(message))
+    })
+    connection.onopen = () => kubectlBridgeStore(page).setState({ hasConnected: true })
+    connection.onmessage = ({ data }: MessageEvent<string>) => {
+      const message = JSON.parse(data) as ClientRequest | KubectlBridgeGreeting
+      if (message.type === 'door')
+        kubectlBridgeStore(page).setState({ line: message.line || undefined })
+      else handler.handle(message)?.catch(() => connection.close())
+    }
+    connection.onclose = () => {
+      handler.closeWatches()
+      handler.hangUpConnections()
+      if (isClosed) return
+      kubectlBridgeStore(page).setState({ line: undefined })
+      if (kubectlBridgeStore(page).getState().hasConnected) timer = setTimeout(open, RETRY_DELAY_MS)
+    }
+  }
+  open()
+  return () => {
+    isClosed = true
+    clearTimeout(timer)
+    socket?.close()
+  }
+}

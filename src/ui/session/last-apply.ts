@@ -1,6 +1,0 @@
-import type { LastApply } from '../../transfer/remedies/obstacle'
-import { MutableSource } from './mutable-source'
-import { perSession } from './owners/stores'
-
-/** The editor's latest apply. The remedies read it to find refused objects, and to apply them again. */
-export const lastApplyOf = perSession(() => new MutableSource<LastApply | undefined>(undefined))

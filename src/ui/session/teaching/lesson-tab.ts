@@ -1,0 +1,27 @@
+import { isEmbedded } from '../../base/embedded'
+import { storageKey } from '../../base/saved-data'
+import { pageStore } from '../owners/stores'
+
+/** Null if the tab has no lesson, or its record is damaged. */
+function readStoredLesson(): { readonly isExamRunning?: unknown } | null {
+  try {
+    return isEmbedded ? null : JSON.parse(sessionStorage.getItem(storageKey('lesson')) ?? 'null')
+  } catch {
+    return null
+  }
+}
+
+export const hasStoredLesson = (): boolean => readStoredLesson() !== null
+
+interface LessonTab {
+  /** Whether the left panel has a Lesson tab. No code for lessons loads while it has none. */
+  readonly isOpen: boolean
+  /** An exam's `screen` replaces the page, and its `review` is in the tab. Undefined without an exam. */
+  readonly examView: 'screen' | 'review' | undefined
+}
+
+export const lessonTabStore = pageStore<LessonTab>(() => ({
+  isOpen: hasStoredLesson(),
+  examView: readStoredLesson()?.isExamRunning ? 'screen' : undefined,
+}))
+export const useLessonTab = lessonTabStore.use

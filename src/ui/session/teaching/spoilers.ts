@@ -1,0 +1,64 @@
+// What the page hides so that a learner can work it out. `kinds/symptoms.ts` reduces the stage's
+// views to what remains.
+
+import type { Page } from '../owners/page'
+import { pageStore } from '../owners/stores'
+import { notify } from '../view/ui-state'
+
+/** The reasons to hide something. They outlive a session, because Back opens another one. */
+export interface Spoilers {
+  /** Whether a lesson waits for a prediction. */
+  readonly isQuestionOpen: boolean
+  /** Whether a challenge is open and unsolved, and the user has taken no hint. */
+  readonly isDiagnosing: boolean
+  /** Whether a link opened in exercise mode, and the user hasn't revealed the explanations. */
+  readonly isExercise: boolean
+  /**
+   * The virtual time at which the setup of the lesson or exercise ended, or 0. The page does not list
+   * the actions of the setup, and Back stops here.
+   */
+  readonly startEndedAt: number
+}
+
+export const spoilersStore = pageStore<Spoilers>(() => ({
+  isQuestionOpen: false,
+  isDiagnosing: false,
+  isExercise: false,
+  startEndedAt: 0,
+}))
+export const useSpoilers = spoilersStore.use
+
+export const spoilersOf = (page: Page): Spoilers => spoilersStore(page).getState()
+
+/** Begins an exercise whose setup ended at `from`. Ends the exercise, if any, if it is undefined. */
+export function setExercise(page: Page, from: number | undefined): void {
+  if (from === undefined && !spoilersOf(page).isExercise) return
+  spoilersStore(page).setState({ isExercise: from !== undefined, startEndedAt: from ?? 0 })
+}
+
+/** Whether the page hides causes, advice and forecasts. */
+export function hidesExplanations(state: Spoilers): boolean {
+  return state.isQuestionOpen || hidesMachineFaults(state)
+}
+
+/**
+ * Whether the page also hides cut and slow links and a worker's processes, which no real dashboard
+ * shows. A question keeps them, because it may be about them.
+ */
+export function hidesMachineFaults(state: Spoilers): boolean {
+  return state.isDiagnosing || state.isExercise
+}
+
+/** Why an action that explains is unavailable. Undefined if the page hides no explanations. */
+export function hiddenReason(state: Spoilers): string | undefined {
+  if (state.isQuestionOpen) return 'Explanations are hidden until you predict.'
+  if (state.isDiagnosing) return 'Causes and advice are hidden until you take a hint.'
+  return state.isExercise ? 'Explanations are hidden in this exercise.' : undefined
+}
+
+/** Runs an action that explains, or shows a notice with the reason why it is unavailable. */
+export function unlessHidden(page: Page, explain: () => void): void {
+  const reason = hiddenReason(spoilersOf(page))
+  if (reason) notify(page, reason)
+  else explain()
+}

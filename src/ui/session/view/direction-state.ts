@@ -1,0 +1,127 @@
+// What a lesson or Follow asks the stage to show, and what the user has changed about it. None of
+// it is saved. It outlives a session, because Back opens another one.
+import type {
+  CloseUp,
+  ComponentId,
+  StageDirection,
+  StageTarget,
+} from '../../../lab/lessons/stage-direction'
+import type { Page } from '../owners/page'
+import { pageStore } from '../owners/stores'
+import { shareStructure } from '../sources/structural-sharing'
+import { type Arrangement, arrangementStore, useArrangement } from './arrangement-state'
+import { filterStore } from './filter-state'
+import { useView, viewStore } from './view-settings'
+
+export interface DirectionState {
+  readonly lesson?: StageDirection | undefined
+  /** Takes precedence over the lesson's direction. */
+  readonly follow?: StageDirection | undefined
+  /** The direction in effect. Its unchanged parts keep their identity. */
+  readonly shown: StageDirection
+}
+
+const UNDIRECTED: StageDirection = { focus: [] }
+
+export const directionStore = pageStore<DirectionState>(() => ({ shown: UNDIRECTED }))
+export const useDirection = directionStore.use
+
+function show(page: Page, changes: Partial<StageDirection>): void {
+  directionStore(page).setState(({ shown }) => ({
+    shown: shareStructure(shown, { ...shown, ...changes }),
+  }))
+}
+
+/**
+ * Sets or withdraws the direction of a source, and discards the user's changes. While Follow moves
+ * from row to row, the user's choice of view stays.
+ */
+export function direct(
+  page: Page,
+  source: 'lesson' | 'follow',
+  direction: StageDirection | undefined,
+): void {
+  const before = directionStore(page).getState()
+  if (direction === before[source]) return
+  directionStore(page).setState({ [source]: direction })
+  if (source === 'lesson' && before.follow) return
+  if (before.follow && direction) show(page, { focus: direction.focus, open: direction.open })
+  else restoreDirection(page)
+}
+
+/** Shows what Follow or the lesson asks for, in front of the tables and without a filter. */
+export function restoreDirection(page: Page): void {
+  const { lesson, follow } = directionStore(page).getState()
+  const { view, focus, open } = follow ?? lesson ?? UNDIRECTED
+  const needsStage = focus.length > 0 || open !== undefined
+  if (needsStage) filterStore(page.shown).getState().clear()
+  const saved = needsStage ? arrangementStore(page).getState().arrangement : undefined
+  show(page, { view: view ?? saved, focus, open })
+}
+
+/** Opens a close-up for the user, or closes the open one. */
+export function openCloseUp(page: Page, open: CloseUp | undefined): void {
+  show(page, { open })
+}
+
+export function widenFocus(page: Page, target: StageTarget): void {
+  show(page, { focus: [...directionStore(page).getState().shown.focus, target] })
+}
+
+/** Drops the focus and the close-up until the next direction. */
+export function showEverything(page: Page): void {
+  show(page, { focus: [], open: undefined })
+}
+
+export const OPENED_COMPONENTS: { readonly [kind in CloseUp['kind']]?: ComponentId } = {
+  'api-server': 'kube-apiserver',
+  etcd: 'etcd',
+  controller: 'kube-controller-manager',
+  scheduler: 'kube-scheduler',
+}
+
+/** Returns the target for the card that a close-up grows out of. */
+export function openedTarget({ kind, objects }: CloseUp): StageTarget {
+  const component = OPENED_COMPONENTS[kind]
+  if (component) return { type: 'component', component }
+  return objects ?? { type: 'objects', resource: kind }
+}
+
+export type StageView = Arrangement | 'tables'
+
+/** Returns the view in effect: the direction's, or else the saved one. */
+export function stageView(page: Page): StageView {
+  const saved = viewStore(page).getState().tablesOpen
+    ? 'tables'
+    : arrangementStore(page).getState().arrangement
+  return directionStore(page).getState().shown.view ?? saved
+}
+
+export function useStageView(): StageView {
+  const directed = useDirection(({ shown }) => shown.view)
+  const tablesOpen = useView((state) => state.tablesOpen)
+  const arrangement = useArrangement((state) => state.arrangement)
+  return directed ?? (tablesOpen ? 'tables' : arrangement)
+}
+
+/** Switches to the view that the user chose, and saves it. */
+export function chooseView(page: Page, view: StageView): void {
+  if (view !== 'tables') arrangementStore(page).getState().set(view)
+  viewStore(page)
+    .getState()
+    .set({ tablesOpen: view === 'tables' })
+  show(page, { view: undefined })
+}
+
+export function toggleTables(page: Page): void {
+  chooseView(
+    page,
+    stageView(page) === 'tables' ? arrangementStore(page).getState().arrangement : 'tables',
+  )
+}
+
+/** Switches between Machines and App. If the tables are open, it only closes them. */
+export function nextArrangement(page: Page): void {
+  if (stageView(page) === 'tables') toggleTables(page)
+  else chooseView(page, stageView(page) === 'app' ? 'machines' : 'app')
+}

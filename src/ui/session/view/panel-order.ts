@@ -1,0 +1,44 @@
+import type { Page } from '../owners/page'
+import { pageStore } from '../owners/stores'
+import { presenterStore } from './presenter-mode'
+import { viewStore } from './view-settings'
+
+/** A panel next to the stage. The connection test counts as the inspector, whose place it takes. */
+export type Panel = 'lesson' | 'manifest' | 'follow' | 'terminal' | 'inspector'
+
+/**
+ * The panels in the order in which the user opened them, the latest last. Where several open panels
+ * share one place, the latest is shown.
+ */
+export const panelOrderStore = pageStore<{ readonly order: readonly Panel[] }>(
+  () => ({ order: [] }),
+  (_store, page) => {
+    viewStore(page).subscribe(({ editorOpen }, before) => {
+      if (editorOpen && !before.editorOpen) raisePanel(page, 'manifest')
+    })
+    presenterStore(page).subscribe(({ on }) => on && removePanel(page, 'manifest'))
+  },
+)
+export const usePanelOrder = panelOrderStore.use
+
+/** Whether the editor's tab is a script, whose lines are longer than a manifest's. */
+export const scriptTabStore = pageStore(() => ({ isShown: false }))
+export const useScriptTab = scriptTabStore.use
+
+export function raisePanel(page: Page, panel: Panel): void {
+  const { order } = panelOrderStore(page).getState()
+  if (order.at(-1) === panel) return
+  panelOrderStore(page).setState({ order: [...order.filter((other) => other !== panel), panel] })
+}
+
+export function removePanel(page: Page, panel: Panel): void {
+  panelOrderStore(page).setState(({ order }) => ({
+    order: order.filter((other) => other !== panel),
+  }))
+}
+
+/** Opens the manifest editor, in front of the panels that share its place. */
+export function showManifest(page: Page): void {
+  viewStore(page).getState().set({ editorOpen: true })
+  raisePanel(page, 'manifest')
+}

@@ -1,0 +1,92 @@
+import type { Page } from '../owners/page'
+import { runStore } from '../owners/stores'
+import type { Subject } from '../subject'
+import { raisePanel } from './panel-order'
+
+/** A menu item for a subject that did not fit on the stage. */
+export interface MenuChoice {
+  readonly subject: Subject
+  readonly label: string
+}
+
+export interface OpenMenu {
+  /**
+   * The machine or object whose actions the menu lists. If undefined, the menu lists `choices`,
+   * which the user can open in the inspector.
+   */
+  readonly subject?: Subject
+  readonly choices?: readonly MenuChoice[]
+  /** The menu's position in the viewport, in CSS pixels. */
+  readonly x: number
+  readonly y: number
+  /** The element that gets keyboard focus back when the menu closes. */
+  readonly opener: HTMLElement | null
+}
+
+export interface Notice {
+  readonly id: number
+  readonly tone: 'plain' | 'good' | 'bad'
+  readonly text: string
+  /** When the notice was posted, as `performance.now()`. */
+  readonly atMs: number
+}
+
+export const CLASS_DIALOGS = ['lesson-link', 'save-result', 'results', 'lesson-error'] as const
+type ClassDialog = (typeof CLASS_DIALOGS)[number]
+
+/** The current selection, menu, dialog and notice.  */
+export interface UiState {
+  readonly selection?: Subject
+  readonly menu?: OpenMenu
+  readonly dialog?:
+    | 'set-up'
+    | 'keys'
+    | 'settings'
+    | 'runs'
+    | 'share'
+    | 'compare'
+    | 'learn'
+    | 'open-url'
+    | 'export'
+    | 'copy'
+    | 'copy-report'
+    | ClassDialog
+  /** The notice that reports the outcome of the latest action. */
+  readonly notice?: Notice
+}
+
+export const uiStore = runStore<UiState>(
+  () => ({}),
+  (store, run) => {
+    // Only the selection stays when the run shows another moment.
+    let { shown } = run
+    run.subscribe(() => {
+      if (run.shown !== shown) store.setState(({ selection }) => ({ selection }), true)
+      shown = run.shown
+    })
+  },
+)
+export const useUi = uiStore.use
+
+export function select(page: Page, selection: Subject | undefined): void {
+  const store = uiStore(page.run)
+  if (selection && selection !== store.getState().selection) raisePanel(page, 'inspector')
+  store.setState({ selection })
+}
+
+export function openMenu(page: Page, menu: OpenMenu | undefined): void {
+  // A draft or a loose end has no actions, so it opens in the inspector instead.
+  if (menu?.subject?.kind === 'graph') select(page, menu.subject)
+  else uiStore(page.run).setState({ menu })
+}
+
+export function openDialog(page: Page, dialog: UiState['dialog']): void {
+  uiStore(page.run).setState({ dialog })
+}
+
+let lastNoticeId = 0
+
+export function notify(page: Page, text: string, tone: Notice['tone'] = 'plain'): void {
+  lastNoticeId += 1
+  uiStore(page.run).setState({ notice: { id: lastNoticeId, tone, text, atMs: performance.now() } })
+}

@@ -1,0 +1,24 @@
+// The state that the manifest editor shares with the views of the app's graph.
+import type { KubeObject } from '../../../api/object'
+import { perSession } from '../owners/stores'
+import { MutableSource } from '../sources/mutable-source'
+
+/** An object in the editor's active tab or its app, whether it is applied or not. */
+export interface Draft {
+  /** Has a name, its namespace, and only fields of the correct types. */
+  readonly object: KubeObject
+  /** Undefined if the object is in another file, or while its text has a syntax error. */
+  readonly lines?: { readonly first: number; readonly last: number } | undefined
+  /** The index of its YAML document, and its path in a List. Undefined if `lines` is. */
+  readonly place?: { readonly document: number; readonly path: readonly (string | number)[] }
+  /** The lines of the fields that refer to other objects, by their path joined with dots. */
+  readonly fieldLines?: { readonly [path: string]: number | undefined }
+}
+
+export const editorLinkOf = perSession(() => ({
+  /** The number of subscribers to the graph. The editor publishes drafts only if there are any. */
+  viewers: new MutableSource(0),
+  drafts: new MutableSource<readonly Draft[]>([]),
+  /** Undefined unless the editor has the focus. */
+  cursorLine: new MutableSource<number | undefined>(undefined),
+}))
