@@ -3,7 +3,7 @@ import { Unbroken } from '../base/unbroken'
 import { formatList } from '../base/words'
 import { useSession } from '../session/owners/contexts'
 import { useAll, useValue } from '../session/sources/hooks'
-import { actAs, useActingUser } from '../session/work/acting-user'
+import { actAs, actingUserStore } from '../session/work/acting-user'
 
 const ADMINS = 'kubeadm:cluster-admins'
 const SUPER_ADMIN_KUBECTL = 'sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf'
@@ -14,7 +14,7 @@ const BAR_CLASS = 'flex items-center gap-2 px-4 py-1 text-[13px] leading-[17px]'
 export function AccessBar() {
   const session = useSession()
   const isLockedOut = useValue(session.api).state === 'forbidden'
-  const actingAs = useActingUser((state) => state.actingAs)
+  const actingAs = actingUserStore.use((state) => state.actingAs)
   if (isLockedOut) return <LockedOut />
   if (!actingAs) return null
   const { user, groups } = actingAs

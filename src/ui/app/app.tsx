@@ -4,8 +4,6 @@ import { lazyComponent } from '../base/lazy-component'
 import { EngineFailure, type StoppedEngine } from '../runs/engine-failure'
 import { Restoring } from '../runs/restoring'
 import { isUp } from '../session/engine/lab-store'
-import { useLessonTab } from '../session/teaching/lesson-tab'
-import { useStory } from '../session/teaching/story-state'
 import { usePresenterAttribute } from '../session/view/presenter-mode'
 import { useThemeAttribute } from '../session/view/theme'
 import './replaying.css'
@@ -15,7 +13,9 @@ import { PageProvider } from '../session/owners/page-provider'
 import { sessionStore } from '../session/owners/stores'
 import { postponedRunStore } from '../session/runs/postponed-run'
 import { restartRun, skipHistory } from '../session/runs/switch-run'
-import { cancelReplay, useVisit } from '../session/runs/visit'
+import { cancelReplay, visitStore } from '../session/runs/visit'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { storyStore } from '../session/teaching/story-state'
 import { AppShell } from './shell'
 
 const StoryDriver = lazyComponent(() => import('../follow/story-driver'))
@@ -47,8 +47,8 @@ function Simulator() {
   useThemeAttribute()
   usePresenterAttribute()
   const presentId = useRun((run) => run.present.id)
-  const isStoryOpen = useStory((state) => state.request !== undefined)
-  const isLessonOpen = useLessonTab((state) => state.isOpen)
+  const isStoryOpen = storyStore.use((state) => state.request !== undefined)
+  const isLessonOpen = lessonTabStore.use((state) => state.isOpen)
   return (
     <>
       <ErrorBoundary key={presentId} what="The page">
@@ -65,7 +65,7 @@ function Simulator() {
 function RunStatus() {
   const run = useRun((run) => run)
   const session = useSession()
-  const replay = useVisit((state) => state.replay)
+  const replay = visitStore.use((state) => state.replay)
   const isPostponed = postponedRunStore.use((state) => state.session === session)
   const failure = failureStore.use((state) => state.failure)
   const { past, outcome } = run.start

@@ -1,7 +1,7 @@
 import '../editor/editor.css'
 import { useEffect, useState } from 'react'
 import { lazyComponent } from '../base/lazy-component'
-import { useAwaited } from '../editor/awaited/awaited'
+import { awaitedStore } from '../editor/awaited/awaited'
 import ExamScreen from '../lessons/exam/exam-screen'
 import TerminalPanel from '../terminal/terminal-panel'
 import { loadExamReview } from './load-exam-review'
@@ -15,7 +15,7 @@ const EditorPanel = lazyComponent(() =>
 export default function ExamWorkspace() {
   const [isReviewLoaded, setIsReviewLoaded] = useState(false)
   useEffect(() => void loadExamReview().then(() => setIsReviewLoaded(true)), [])
-  const editor = useAwaited(({ awaited }) => awaited.length > 0) && (
+  const editor = awaitedStore.use(({ awaited }) => awaited.length > 0) && (
     <Lazy what="The editor" fallback={null}>
       <div className="editor-panel h-full">
         <EditorPanel isInFront />

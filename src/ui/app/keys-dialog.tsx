@@ -2,7 +2,7 @@ import { DialogFrame } from '../base/dialog-frame'
 import { Toggle } from '../base/toggle'
 import { usePage } from '../session/owners/contexts'
 import { openDialog } from '../session/view/ui-state'
-import { useView } from '../session/view/view-settings'
+import { viewStore } from '../session/view/view-settings'
 import { type KeyHelp, useKeyHelp } from './key-help'
 import { MachineLegend, PodLegend } from './legend'
 import { WireLegend } from './wire-legend'
@@ -17,7 +17,7 @@ const TOUCH_HELP: readonly KeyHelp[] = [
 export function KeysDialog() {
   const page = usePage()
   const help = useKeyHelp()
-  const { singleKeys, set } = useView()
+  const { singleKeys, set } = viewStore.use()
   return (
     <DialogFrame
       title="Keyboard shortcuts and symbols"

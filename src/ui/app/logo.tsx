@@ -1,5 +1,4 @@
 import { ChevronDown, GraduationCap } from 'lucide-react'
-import { useMemo } from 'react'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { Tip } from '../base/tip'
 import { pluralize } from '../base/words'
@@ -7,8 +6,7 @@ import { quorumText } from '../kinds/machine/etcd'
 import { Needs } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
-import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useLab } from '../session/sources/hooks'
 import { spoilersOf } from '../session/teaching/spoilers'
 import { openDialog } from '../session/view/ui-state'
 
@@ -52,8 +50,8 @@ export function Logo() {
 
 function ClusterChip() {
   const page = usePage()
-  const { spec, lab } = useSession()
-  const voterCount = useValue(useMemo(() => derive([lab], () => lab.get()?.etcdVoterCount), [lab]))
+  const { spec } = useSession()
+  const voterCount = useLab((state) => state?.etcdVoterCount, [])
   const current = spec.nodes ? 'a simulated copy of a real cluster' : sizeOf(page, spec, voterCount)
   return (
     <Tip text={`New cluster… Current: ${current}`} keys="n">

@@ -1,23 +1,23 @@
 import { Suspense, useCallback, useEffect, useState } from 'react'
 import { lazyComponent } from '../base/lazy-component'
-import { useActionDialog } from '../commands/dialog-state'
+import { actionDialogStore } from '../commands/dialog-state'
 import { typingGuardOf } from '../commands/keys'
-import { useOpening } from '../editor/app/opening'
+import { openingStore } from '../editor/app/opening'
 import { bindApplyShortcut } from '../editor/apply-shortcut'
 import { chartsStore, watchCharts } from '../editor/chart/charts'
 import { exampleActions } from '../editor/editor-actions'
 import { DropZone } from '../editor/files/drop-zone'
 import type { NamedFile } from '../editor/files/open-files'
 import { useOpenLinks } from '../editor/files/use-open-links'
-import { usePalette } from '../palette/palette-state'
+import { paletteStore } from '../palette/palette-state'
 import { ActivityAnnouncer } from '../presenter/activity-announcer'
 import { isRunLink } from '../runs/link'
 import { supported, supports } from '../session/capabilities'
-import { useDownloadPrompts } from '../session/downloads/prompts'
+import { downloadPromptsStore } from '../session/downloads/prompts'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
-import { useLessonTab } from '../session/teaching/lesson-tab'
-import { useUi } from '../session/view/ui-state'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { uiStore } from '../session/view/ui-state'
 import { openDroppedDump } from '../transfer/copy/dropped-dump'
 import { TransferDialogs } from '../transfer/transfer-dialogs'
 import { closeWelcome, postponeWelcome } from '../welcome/welcome-state'
@@ -36,12 +36,12 @@ const DownloadDialog = lazyComponent(() => import('../commands/dialogs/download-
 export default function Overlays() {
   const page = usePage()
   const needsDialogs = useNeedsDialogs()
-  const dialog = useUi((state) => state.dialog)
-  const palette = usePalette((state) => state.open)
-  const downloadPrompt = useDownloadPrompts((state) => state.prompts[0])
-  const opening = useOpening((state) => state.opening)
+  const dialog = uiStore.use((state) => state.dialog)
+  const palette = paletteStore.use((state) => state.open)
+  const downloadPrompt = downloadPromptsStore.use((state) => state.prompts[0])
+  const opening = openingStore.use((state) => state.opening)
   const session = useSession()
-  const isExam = useLessonTab((state) => state.examView === 'screen')
+  const isExam = lessonTabStore.use((state) => state.examView === 'screen')
   // Keyboard shortcuts are bound here, so that their actions' code loads after the first paint.
   useEffect(() => (isExam ? undefined : bindShortcuts(session)), [session, isExam])
   useEffect(() => void typingGuardOf(page), [])
@@ -91,8 +91,8 @@ export default function Overlays() {
 /** Whether the engine has loaded, or a menu, a dialog or a shared link was opened before that. */
 function useNeedsDialogs(): boolean {
   const isEngineLoaded = useIsEngineLoaded()
-  const isOpen = useUi(({ menu, dialog }) => Boolean(menu ?? dialog))
-  const hasActionDialog = useActionDialog(({ dialog }) => Boolean(dialog))
+  const isOpen = uiStore.use(({ menu, dialog }) => Boolean(menu ?? dialog))
+  const hasActionDialog = actionDialogStore.use(({ dialog }) => Boolean(dialog))
   const [hadRunLink] = useState(() => isRunLink(location.hash))
   return isEngineLoaded || isOpen || hasActionDialog || hadRunLink
 }

@@ -2,23 +2,22 @@
 
 import { small } from '../base/window-width'
 import { closeConnectionTest, openConnectionTest } from '../commands/connection-test'
-import { shellStore, useShell } from '../commands/shell/shell-state'
+import { shellStore } from '../commands/shell/shell-state'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
-import { lessonTabStore, useLessonTab } from '../session/teaching/lesson-tab'
-import { storyStore, useStory } from '../session/teaching/story-state'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { storyStore } from '../session/teaching/story-state'
 import {
   type Panel,
   panelOrderStore,
   raisePanel,
   removePanel,
   showManifest,
-  usePanelOrder,
 } from '../session/view/panel-order'
-import { presenterStore, usePresenter } from '../session/view/presenter-mode'
-import { select, uiStore, useUi } from '../session/view/ui-state'
-import { useView, viewStore } from '../session/view/view-settings'
-import { connectionTestStore, useConnectionTest } from '../session/work/connection-test'
+import { presenterStore } from '../session/view/presenter-mode'
+import { select, uiStore } from '../session/view/ui-state'
+import { viewStore } from '../session/view/view-settings'
+import { connectionTestStore } from '../session/work/connection-test'
 
 /**
  * Returns the open panels, the latest last. In presenter mode, the manifest counts only once the
@@ -47,15 +46,15 @@ function openPanels(page: Page): readonly Panel[] {
 /** Returns the open panels like `openPanels`, and renders the component again when they change. */
 export function useOpenPanels(): readonly Panel[] {
   const page = usePage()
-  usePanelOrder((state) => state.order)
-  usePresenter((state) => state.on)
-  useView((state) => state.editorOpen)
-  useLessonTab((state) => state.examView ?? state.isOpen)
+  panelOrderStore.use((state) => state.order)
+  presenterStore.use((state) => state.on)
+  viewStore.use((state) => state.editorOpen)
+  lessonTabStore.use((state) => state.examView ?? state.isOpen)
   small.use()
-  useStory((state) => state.request !== undefined)
-  useShell((state) => state.isOpen)
-  useUi((state) => state.selection !== undefined)
-  useConnectionTest((state) => state.isOpen)
+  storyStore.use((state) => state.request !== undefined)
+  shellStore.use((state) => state.isOpen)
+  uiStore.use((state) => state.selection !== undefined)
+  connectionTestStore.use((state) => state.isOpen)
   return openPanels(page)
 }
 

@@ -9,9 +9,9 @@ import { usePage } from '../session/owners/contexts'
 import { deleteAllProofs } from '../session/runs/proofs'
 import { deleteUnlockedRuns } from '../session/runs/tab-run'
 import { THIS_BUILD } from '../session/runs/this-build'
-import { type ThemeChoice, themeChoiceStore, useThemeChoice } from '../session/view/theme-choice'
+import { type ThemeChoice, themeChoiceStore } from '../session/view/theme-choice'
 import { notify, openDialog } from '../session/view/ui-state'
-import { useView, viewStore } from '../session/view/view-settings'
+import { viewStore } from '../session/view/view-settings'
 import { AllowedSitesList } from './downloads/allowed-sites-list'
 
 const THEMES = [
@@ -37,8 +37,8 @@ const SWITCHES = [
 /** The Settings dialog: theme, view options, and clearing the data saved in this browser. */
 export function SettingsDialog() {
   const page = usePage()
-  const view = useView()
-  const { theme, choose } = useThemeChoice()
+  const view = viewStore.use()
+  const { theme, choose } = themeChoiceStore.use()
   const [clearCount, setClearCount] = useState(0)
   return (
     <DialogFrame title="Settings" onClose={() => openDialog(page, undefined)}>

@@ -11,13 +11,13 @@ import { VisitBar } from '../runs/visit-bar'
 import { useCapability } from '../session/capabilities'
 import { usePage } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
-import { useLessonTab } from '../session/teaching/lesson-tab'
-import { useStory } from '../session/teaching/story-state'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { storyStore } from '../session/teaching/story-state'
 import { Announcer } from '../session/view/announcer'
-import { usePresenter } from '../session/view/presenter-mode'
-import { useView } from '../session/view/view-settings'
+import { presenterStore } from '../session/view/presenter-mode'
+import { viewStore } from '../session/view/view-settings'
 import { Welcome } from '../welcome/welcome'
-import { useWelcome } from '../welcome/welcome-state'
+import { welcomeStore } from '../welcome/welcome-state'
 import { isPanelShown, useOpenPanels } from './panels'
 import { TopBar } from './top-bar'
 import { EditorTabs, Lazy, Workspace } from './workspace'
@@ -35,7 +35,7 @@ const Overlays = lazyComponent(() => import('./overlays'))
 const deployDemo = async (session: Session) => (await import('./deploy-demo')).deployDemo(session)
 
 export function AppShell() {
-  const isExam = useLessonTab((state) => state.examView === 'screen')
+  const isExam = lessonTabStore.use((state) => state.examView === 'screen')
   useRenderWhenPanelsLoad()
   return (
     <div className="flex h-full flex-col" data-testid="page">
@@ -69,15 +69,16 @@ function useRenderWhenPanelsLoad(): void {
 /** The page layout: the top bar, the stage with its panels, and the timeline or the captions. */
 function Layout() {
   const page = usePage()
-  const isPresenting = usePresenter((state) => state.on)
-  const showsTimeline = useView(({ timelineOpen }) => timelineOpen) && !isPresenting
+  const isPresenting = presenterStore.use((state) => state.on)
+  const showsTimeline = viewStore.use(({ timelineOpen }) => timelineOpen) && !isPresenting
   // Back and Next lead to the past and the present, so the visit's own bar would only shift the layout.
   const isFollowShown = isPanelShown(page, 'follow', useOpenPanels())
-  const isSteppingStory = useStory((state) => state.ownsMoment) && isFollowShown
+  const isSteppingStory = storyStore.use((state) => state.ownsMoment) && isFollowShown
   const hasWelcome = useCapability('lessons')
-  const isFirstScreen = useWelcome((state) => state.open && !state.isOpenedByUser) && hasWelcome
-  const hasLesson = useLessonTab((state) => state.isOpen)
-  const hasSlides = useLessonTab((state) => state.isOpen && !state.examView)
+  const isFirstScreen =
+    welcomeStore.use((state) => state.open && !state.isOpenedByUser) && hasWelcome
+  const hasLesson = lessonTabStore.use((state) => state.isOpen)
+  const hasSlides = lessonTabStore.use((state) => state.isOpen && !state.examView)
   const isSmall = small.use()
   const captions = (
     <Captions>

@@ -6,7 +6,7 @@ import { lazyComponent } from '../base/lazy-component'
 import { Tip } from '../base/tip'
 import { FilterButton } from '../filter/filter-button'
 import { SearchBox } from '../filter/search-box'
-import { useSearchTools } from '../filter/search-tools'
+import { searchToolsStore } from '../filter/search-tools'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { trackLinkFaults } from '../kinds/wire/link-history'
 import { Needs } from '../session/capabilities'
@@ -15,9 +15,9 @@ import type { Session } from '../session/owners/session'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
 import { useStageView } from '../session/view/direction-state'
-import { isFiltering, useFilter } from '../session/view/filter-state'
-import { usePresenter } from '../session/view/presenter-mode'
-import { useXray } from '../session/view/xray-state'
+import { filterStore, isFiltering } from '../session/view/filter-state'
+import { presenterStore } from '../session/view/presenter-mode'
+import { xrayStore } from '../session/view/xray-state'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { FocusButton } from '../stage/focus/focus-button'
 import { StatusLine } from '../stage/status-line'
@@ -36,14 +36,14 @@ const SMALL_CLUSTER_ITEMS_MAX = 30
  */
 export function StageBar() {
   const session = useSession()
-  const isPresenting = usePresenter((state) => state.on)
+  const isPresenting = presenterStore.use((state) => state.on)
   const showsMachines = useStageView() === 'machines'
-  const isXrayOn = useXray((state) => state.on)
+  const isXrayOn = xrayStore.use((state) => state.on)
   const isLarge = useValue(useMemo(() => isLargeCluster(session), [session])) && !isPresenting
-  const isRequested = useSearchTools((state) =>
+  const isRequested = searchToolsStore.use((state) =>
     isPresenting ? state.isSearching || state.isFilterOpen : state.isRequested,
   )
-  const hasFilter = useFilter(isFiltering)
+  const hasFilter = filterStore.use(isFiltering)
   const hasSearch = (hasFilter && !isPresenting) || isRequested || isLarge
   useEffect(() => trackLinkFaults(session.lab), [session])
   return (

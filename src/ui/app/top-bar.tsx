@@ -4,7 +4,7 @@ import { Tip } from '../base/tip'
 import { ClockControls } from '../clock/clock-controls'
 import { Needs } from '../session/capabilities'
 import { usePage } from '../session/owners/contexts'
-import { presenterStore, usePresenter } from '../session/view/presenter-mode'
+import { presenterStore } from '../session/view/presenter-mode'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { FocusButton } from '../stage/focus/focus-button'
 import { Logo } from './logo'
@@ -21,7 +21,7 @@ import './top-bar.css'
 
 /** The top bar: the cluster, the clock and the menu. In a narrow window the clock has its own line. */
 export function TopBar() {
-  const isPresenting = usePresenter((state) => state.on)
+  const isPresenting = presenterStore.use((state) => state.on)
   if (isPresenting) return <PresenterBar />
   return (
     <header className="top-bar">

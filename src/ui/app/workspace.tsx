@@ -4,15 +4,15 @@ import { lazyComponent } from '../base/lazy-component'
 import { readSetting, writeSetting } from '../base/saved-data'
 import { type SidePanel, Split } from '../base/split'
 import { narrow, small, useWindowWidth } from '../base/window-width'
-import { useShell } from '../commands/shell/shell-state'
+import { shellStore } from '../commands/shell/shell-state'
 import { Remedies } from '../remedies/remedies'
 import { Needs } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
-import { useLessonTab } from '../session/teaching/lesson-tab'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { useStageView } from '../session/view/direction-state'
-import { type Panel, useScriptTab } from '../session/view/panel-order'
-import { usePresenter } from '../session/view/presenter-mode'
+import { type Panel, scriptTabStore } from '../session/view/panel-order'
+import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
 import { AccessBar } from './access-bar'
@@ -61,9 +61,9 @@ export function Workspace() {
   const open = useOpenPanels()
   const isSmall = small.use()
   const isNarrow = narrow.use()
-  const isPresenting = usePresenter((state) => state.on) && !isSmall
+  const isPresenting = presenterStore.use((state) => state.on) && !isSmall
   const windowWidth = useWindowWidth()
-  const hasLesson = useLessonTab((state) => state.isOpen)
+  const hasLesson = lessonTabStore.use((state) => state.isOpen)
   useEffect(() => {
     viewStore(page).setState({ editorOpen: !isSmall && readSetting('editorOpen') })
   }, [isSmall])
@@ -152,7 +152,7 @@ export function Workspace() {
 /** The left panel is wider with a lesson beside the editor, and with a script in it. */
 function useTabsPanel({ isLessonBeside = false, canWiden = false }) {
   const share = Math.round(useWindowWidth() / 4)
-  const isScript = useScriptTab(({ isShown }) => isShown) && canWiden
+  const isScript = scriptTabStore.use(({ isShown }) => isShown) && canWiden
   const saved = savedPanel('editor-panel', 'Manifest width', 'manifestWidth', 340)
   const { label, min, width } = saved
   if (isLessonBeside)
@@ -212,7 +212,7 @@ interface TabsProps {
 
 /** The lesson, the manifests and Follow, as tabs. */
 function Tabs({ open, front, isLessonBeside }: TabsProps) {
-  const isPresenting = usePresenter((state) => state.on)
+  const isPresenting = presenterStore.use((state) => state.on)
   const follow = open.includes('follow') && (
     <Lazy what="Follow" fallback={<div className="h-full bg-surface" />}>
       <FollowPanel />
@@ -254,7 +254,7 @@ interface TerminalProps {
 
 /** The terminal is hidden rather than unmounted, so that its shells keep running. */
 function Terminal({ isShown, width }: TerminalProps) {
-  const hasShell = useShell((state) => state.tabs.length > 0)
+  const hasShell = shellStore.use((state) => state.tabs.length > 0)
   if (!hasShell) return null
   const placeholder = <div className="h-[clamp(170px,26vh,420px)] bg-surface" />
   return (

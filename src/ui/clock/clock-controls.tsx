@@ -4,12 +4,12 @@ import { IconButton } from '../base/icon-button'
 import { MenuButton, type MenuGroups } from '../base/menu-button'
 import { clockText, durationText } from '../base/time'
 import { Tip } from '../base/tip'
-import { FAST_SPEED, useFastForward } from '../commands/clock'
+import { FAST_SPEED, fastForwardStore } from '../commands/clock'
 import { allSpeeds, type ClockMode, clockModeOf, type Speed } from '../session/engine/clock-mode'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { useValue } from '../session/sources/hooks'
-import { useStory } from '../session/teaching/story-state'
+import { storyStore } from '../session/teaching/story-state'
 import { clockActions, SPEED_KEYS } from './clock-actions'
 import { cancelFastForward } from './fast-forward'
 import { stepForward } from './next'
@@ -137,7 +137,7 @@ function clockMenu(session: Session, mode: ClockMode): MenuGroups {
 /** The Next button. During a long fast-forward, a Stop button with a progress bar covers it. */
 function NextButton({ session }: { readonly session: Session }) {
   const isLong = useIsLongFastForward()
-  const isFollowing = useStory((state) => state.request !== undefined)
+  const isFollowing = storyStore.use((state) => state.request !== undefined)
   return (
     <div className="relative flex shrink-0">
       <Tip text={isFollowing ? 'Next step in Follow' : 'Run to the next caption'} keys="Page Down">
@@ -162,7 +162,7 @@ const STOP_BUTTON_DELAY_MS = 250
  * from flickering.
  */
 function useIsLongFastForward(): boolean {
-  const fastForward = useFastForward((state) => state.active)
+  const fastForward = fastForwardStore.use((state) => state.active)
   const [long, setLong] = useState<typeof fastForward>()
   useEffect(() => {
     if (!fastForward) return
@@ -173,7 +173,7 @@ function useIsLongFastForward(): boolean {
 }
 
 function StopButton({ session }: { readonly session: Session }) {
-  const fastForward = useFastForward((state) => state.active)
+  const fastForward = fastForwardStore.use((state) => state.active)
   const now = useValue(session.lab)?.time ?? 0
   if (!fastForward) return null
   const { from, to, label } = fastForward

@@ -18,7 +18,6 @@ export interface FastForward {
 }
 
 export const fastForwardStore = sessionStore<{ readonly active?: FastForward }>(() => ({}))
-export const useFastForward = fastForwardStore.use
 
 /** The speed at which the clock ran before it was paused. */
 export const resumeSpeedStore = sessionStore<{ readonly speed: Speed }>(() => ({ speed: 1 }))

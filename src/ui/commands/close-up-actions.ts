@@ -25,8 +25,7 @@ import { workloadAt } from './workloads/workload'
 const API_ONLY_KINDS: readonly CloseUp['kind'][] = ['pod', 'service']
 
 /** The latest close-up that the user opened, and its card. Only that one takes the keyboard focus. */
-const closeUpOpenerStore = sessionStore<{ closeUp?: CloseUp; card?: Subject }>(() => ({}))
-export const useCloseUpOpener = closeUpOpenerStore.use
+export const closeUpOpenerStore = sessionStore<{ closeUp?: CloseUp; card?: Subject }>(() => ({}))
 
 /** Undefined if the subject has no close-up. */
 function closeUpOf(session: Session, subject: Subject): CloseUp | undefined {

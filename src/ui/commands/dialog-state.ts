@@ -41,7 +41,6 @@ export type ActionDialog =
     }
 
 export const actionDialogStore = sessionStore<{ readonly dialog?: ActionDialog }>(() => ({}))
-export const useActionDialog = actionDialogStore.use
 
 export function setDialog(page: Page, dialog: ActionDialog | undefined): void {
   actionDialogStore(page.shown).setState({ dialog })

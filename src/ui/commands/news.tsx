@@ -8,10 +8,10 @@ import { usePage, useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { useValue } from '../session/sources/hooks'
 import { sameSubject } from '../session/subject'
-import { hidesExplanations, useSpoilers } from '../session/teaching/spoilers'
+import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { storyStore } from '../session/teaching/story-state'
 import type { Notice } from '../session/view/ui-state'
-import { useView } from '../session/view/view-settings'
+import { viewStore } from '../session/view/view-settings'
 import { UndoButton, useShownNotice } from './notice-line'
 import { undoHistoryStore } from './undo-history'
 
@@ -34,7 +34,7 @@ export function useNews(): News {
   const session = useSession()
   const log = activityOf(session)
   const captions = useSyncExternalStore(log.subscribe, log.captions)
-  const showSystem = useView((view) => view.showSystem)
+  const showSystem = viewStore.use((view) => view.showSystem)
   const [latest, previous] = useMemo(
     () =>
       captions
@@ -94,7 +94,7 @@ interface StoryButtonsProps {
 /** The buttons that ask what led to a caption, and what it caused. An Event has none. */
 export function StoryButtons({ item: { step, text }, only }: StoryButtonsProps) {
   const page = usePage()
-  const isHidden = useSpoilers(hidesExplanations)
+  const isHidden = spoilersStore.use(hidesExplanations)
   if (step === undefined || isHidden) return null
   const anchor = { type: 'step', id: step } as const
   const className = 'btn btn-quiet h-[1.85em] px-1.5 text-[length:inherit] text-accent'

@@ -2,11 +2,11 @@ import { CircleCheck, CircleX, History, Info, ShieldX, Undo2 } from 'lucide-reac
 import { useEffect } from 'react'
 import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
-import { uiStore, useUi } from '../session/view/ui-state'
+import { uiStore } from '../session/view/ui-state'
 import { isAccessDenied } from './access/forbidden-help'
 import { setDialog } from './dialog-state'
 import { goBackBefore } from './go-back'
-import { undoAction, undoableOf, useUndoHistory } from './undo-history'
+import { undoAction, undoableOf, undoHistoryStore } from './undo-history'
 
 const SHOWN_MS = 8000
 /** How long a notice stays visible if it has a button. */
@@ -20,9 +20,9 @@ const TONES = { plain: 'text-muted', good: 'text-green', bad: 'text-red' }
  */
 export function useShownNotice() {
   const page = usePage()
-  const notice = useUi((state) => state.notice)
-  const undoable = useUndoHistory(undoableOf(notice?.id))
-  const past = useUndoHistory(({ past }) => (past?.notice === notice?.id ? past : undefined))
+  const notice = uiStore.use((state) => state.notice)
+  const undoable = undoHistoryStore.use(undoableOf(notice?.id))
+  const past = undoHistoryStore.use(({ past }) => (past?.notice === notice?.id ? past : undefined))
   const hasButton = undoable || past || isAccessDenied(notice?.text ?? '')
   const durationMs = hasButton ? SHOWN_WITH_UNDO_MS : SHOWN_MS
   const remainingMs = notice ? notice.atMs + durationMs - performance.now() : 0

@@ -15,7 +15,6 @@ const serviceResponsesStore = sessionStore<{
 }>(() => ({
   answers: new Map(),
 }))
-const useServiceResponses = serviceResponsesStore.use
 
 /**
  * Records the response to a request that the user sent to a Service, so that the stage can show it.
@@ -34,5 +33,5 @@ export function recordServiceResponse(
 }
 
 export function useServiceResponse(service: string): ServiceResponse | undefined {
-  return useServiceResponses(({ answers: responses }) => responses.get(service))
+  return serviceResponsesStore.use(({ answers: responses }) => responses.get(service))
 }

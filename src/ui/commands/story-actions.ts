@@ -17,7 +17,6 @@ import type { ObjectAction } from './action'
 const knownChangesStore = runStore<{ readonly changes: readonly UserChange[] }>(() => ({
   changes: [],
 }))
-const useKnownChanges = knownChangesStore.use
 
 /**
  * Polls the engine for the user's changes while the caller is mounted, and renders it again when
@@ -29,7 +28,7 @@ export function useUserChanges(): void {
   useEffect(() => {
     if (changes) knownChangesStore(page.run).setState({ changes })
   }, [changes])
-  useKnownChanges()
+  knownChangesStore.use()
 }
 
 /**

@@ -46,7 +46,6 @@ interface UndoState {
 const ACTIONS_MAX = 50
 
 export const undoHistoryStore = sessionStore<UndoState>(() => ({ actions: [] }))
-export const useUndoHistory = undoHistoryStore.use
 
 interface DoneNotice {
   /** The sentence that reports the completed action. */

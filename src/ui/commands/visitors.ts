@@ -43,7 +43,6 @@ interface VisitorChoice {
 }
 
 export const visitorChoiceStore = sessionStore<VisitorChoice>(() => ({ stopped: [] }))
-export const useVisitorChoice = visitorChoiceStore.use
 
 const openEntrances = (session: Session) =>
   visitorsOf(session)

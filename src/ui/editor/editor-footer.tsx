@@ -2,7 +2,7 @@ import { FlaskConical, Footprints, Package, Play } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { HomeChart } from '../../lab/inspections/charts'
 import { Tip } from '../base/tip'
-import { useReview } from '../commands/review/review-state'
+import { reviewStore } from '../commands/review/review-state'
 import { Explanation } from '../marks/explanation'
 import { Needs, supports } from '../session/capabilities'
 import { clockModeOf } from '../session/engine/clock-mode'
@@ -178,7 +178,7 @@ const SHOW_AFTER_MS = 400
 function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void }) {
   const { lab } = useSession()
   const paused = clockModeOf(useValue(lab)) === 'paused'
-  const isInReview = useReview((state) => state.review !== undefined)
+  const isInReview = reviewStore.use((state) => state.review !== undefined)
   const [isSlow, setIsSlow] = useState(false)
   useEffect(() => {
     const timer = setTimeout(() => setIsSlow(true), SHOW_AFTER_MS)

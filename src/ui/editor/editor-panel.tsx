@@ -6,21 +6,21 @@ import { useCapability } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
-import { hidesExplanations, useSpoilers } from '../session/teaching/spoilers'
+import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { scriptTabStore } from '../session/view/panel-order'
 import { editorLinkOf } from '../session/work/editor-link'
 import { useHasRemedies } from '../session/work/has-remedies'
-import { awaitedIn, saveAwaited, useAwaited } from './awaited/awaited'
+import { awaitedIn, awaitedStore, saveAwaited } from './awaited/awaited'
 import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
-import { appOf, chartsStore, useCharts } from './chart/charts'
+import { appOf, chartsStore } from './chart/charts'
 import { EditorFooter } from './editor-footer'
 import { EditorView } from './editor-view'
 import { firstExample } from './examples/first'
 import { HintText } from './examples/hint-text'
-import { useYamlWorkerStatus } from './monaco/checks'
+import { yamlWorkerStatusStore } from './monaco/checks'
 import { DriftNote } from './notes/drift-note'
 import { useNotes } from './notes/use-notes'
-import { type EditorAction, editorRequestsStore, useEditorRequests } from './requests'
+import { type EditorAction, editorRequestsStore } from './requests'
 import type { FileRange } from './run/message'
 import { MessageList } from './run/message-list'
 import type { Preview } from './run/submit'
@@ -28,7 +28,7 @@ import type { Busy } from './run/use-exclusive-run'
 import { outcomeKeyOf } from './run/use-outcomes'
 import { useRuns } from './run/use-runs'
 import { TAB_PANEL_ID } from './tabs/tab-strip'
-import { activeTab, exampleHintOf, tabElementId, useTabs } from './tabs/tabs'
+import { activeTab, exampleHintOf, tabElementId, tabsStore } from './tabs/tabs'
 import { documentsTouched, selectedSpan } from './text/documents'
 import type { TextEditor } from './text/text-editor'
 import { textKind } from './text/text-kind'
@@ -53,17 +53,17 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const [previews, setPreviews] = useState<readonly Preview[]>()
   const [checked, setChecked] = useState(true)
   const runs = useRuns(editor, setPreviews)
-  const active = useTabs((state) => state.active)
-  const awaited = useAwaited((state) => state.awaited.find(({ tab }) => tab === active))
-  const kind = useTabs((state) => textKind(activeTab(state)))
+  const active = tabsStore.use((state) => state.active)
+  const awaited = awaitedStore.use((state) => state.awaited.find(({ tab }) => tab === active))
+  const kind = tabsStore.use((state) => textKind(activeTab(state)))
   const isController = useCapability('xray') && kind === 'script' && !awaited
   useEffect(() => scriptTabStore(page).setState({ isShown: isController }), [isController])
-  const chart = useTabs((state) => activeTab(state).chart)
-  const appDirectory = useTabs((state) => activeTab(state).app)
-  const app = useCharts((state) => appOf(state, appDirectory))
-  const outcomeKey = useTabs((state) => outcomeKeyOf(activeTab(state)))
-  const hasCharts = useCharts(({ charts = [] }) => charts.length > 0)
-  const { galleryOpen, setGallery, request, enqueue, take } = useEditorRequests()
+  const chart = tabsStore.use((state) => activeTab(state).chart)
+  const appDirectory = tabsStore.use((state) => activeTab(state).app)
+  const app = chartsStore.use((state) => appOf(state, appDirectory))
+  const outcomeKey = tabsStore.use((state) => outcomeKeyOf(activeTab(state)))
+  const hasCharts = chartsStore.use(({ charts = [] }) => charts.length > 0)
+  const { galleryOpen, setGallery, request, enqueue, take } = editorRequestsStore.use()
   const { selected, updateSelection } = useSelection(editor)
   const objects = useNotes(editor, runs.client)
   const session = useSession()
@@ -87,7 +87,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   }
   useEffect(() => editorRequestsStore(page).subscribe(handleRequest))
   // The first example has no errors to mark, so its Apply doesn't wait for Monaco's download.
-  const isFirstExample = useTabs((state) => activeTab(state).text === firstExample.yaml)
+  const isFirstExample = tabsStore.use((state) => activeTab(state).text === firstExample.yaml)
   const appliesEarly = useIsEngineLoaded() && isFirstExample && !isReady && !awaited
   useEffect(() => {
     if (appliesEarly && request === 'apply' && take()) runs.start('apply')
@@ -251,8 +251,8 @@ function useSelection(editor: React.RefObject<TextEditor | undefined>) {
 
 /** The hint that says what to watch in an example. */
 function ExampleHint() {
-  const hint = useTabs((state) => exampleHintOf(activeTab(state)))
-  const isHidden = useSpoilers(hidesExplanations)
+  const hint = tabsStore.use((state) => exampleHintOf(activeTab(state)))
+  const isHidden = spoilersStore.use(hidesExplanations)
   if (!hint || isHidden) return null
   return (
     <p
@@ -269,8 +269,8 @@ function ExampleHint() {
 
 /** The warnings that a tab is not persisted or not validated, the most serious first. */
 function TabWarnings({ id, checked }: { readonly id: string; readonly checked: boolean }) {
-  const unkept = useTabs((state) => state.unpersisted.includes(id))
-  const failed = useYamlWorkerStatus((state) => state.failed)
+  const unkept = tabsStore.use((state) => state.unpersisted.includes(id))
+  const failed = yamlWorkerStatusStore.use((state) => state.failed)
   return (
     <>
       {unkept && (

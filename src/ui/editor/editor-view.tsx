@@ -4,10 +4,10 @@ import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { useTypeScale } from '../session/view/presenter-mode'
 import { type Theme, useTheme } from '../session/view/theme'
-import { useEditorRequests } from './requests'
+import { editorRequestsStore } from './requests'
 import { shownEditorStore } from './shown-editor'
 import { directoryOf } from './tabs/tab-storage'
-import { activeTab, tabsStore, useTabs } from './tabs/tabs'
+import { activeTab, tabsStore } from './tabs/tabs'
 import { InterimText } from './text/interim-text'
 import { createPlainEditor } from './text/plain-editor'
 import { repairPastes } from './text/repair-pastes'
@@ -55,10 +55,10 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
   const isEngineLoaded = useIsEngineLoaded()
   const [loaded, setLoaded] = useState<EditorModule>()
   const [failure, setFailure] = useState<string>()
-  const active = useTabs((state) => state.active)
+  const active = tabsStore.use((state) => state.active)
   const shownTabId = useRef(active)
-  const order = useTabs((state) => state.tabs.map(({ id }) => id).join(' '))
-  const awaitsFocus = useEditorRequests((state) => state.request === 'focus')
+  const order = tabsStore.use((state) => state.tabs.map(({ id }) => id).join(' '))
+  const awaitsFocus = editorRequestsStore.use((state) => state.request === 'focus')
   const theme = useTheme()
   const typeScale = useTypeScale()
 
@@ -170,7 +170,7 @@ const PREVIEW_CHARACTERS_MAX = 4_000
 
 /** The start of the active tab's text, in the place where Monaco will draw it. */
 function TextPreview() {
-  const text = useTabs((state) => activeTab(state).text.slice(0, PREVIEW_CHARACTERS_MAX))
+  const text = tabsStore.use((state) => activeTab(state).text.slice(0, PREVIEW_CHARACTERS_MAX))
   return (
     <pre className="absolute inset-0 cursor-progress overflow-hidden pt-2.5 pl-13 font-mono text-[13px] leading-5 text-muted">
       {text}

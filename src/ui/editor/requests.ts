@@ -24,4 +24,3 @@ export const editorRequestsStore = pageStore<EditorRequests>((set, get) => ({
   },
   setGallery: (galleryOpen) => set({ galleryOpen }),
 }))
-export const useEditorRequests = editorRequestsStore.use

@@ -2,18 +2,18 @@ import { SlidersHorizontal } from 'lucide-react'
 import { Suspense, useRef } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { useSession } from '../session/owners/contexts'
-import { isFiltering, useFilter } from '../session/view/filter-state'
-import { searchToolsStore, useSearchTools } from './search-tools'
+import { filterStore, isFiltering } from '../session/view/filter-state'
+import { searchToolsStore } from './search-tools'
 
 const FilterPanel = lazyComponent(() => import('./filter-panel'))
 
 /** The button that opens the filter panel for namespaces, labels, kinds and pod states. */
 export function FilterButton() {
   const session = useSession()
-  const open = useSearchTools((state) => state.isFilterOpen)
+  const open = searchToolsStore.use((state) => state.isFilterOpen)
   const setOpen = (isFilterOpen: boolean) => searchToolsStore(session).setState({ isFilterOpen })
   const button = useRef<HTMLButtonElement>(null)
-  const active = useFilter(isFiltering)
+  const active = filterStore.use(isFiltering)
   return (
     <>
       <button

@@ -10,8 +10,8 @@ import { stateWords } from '../marks/state-words'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
-import { type FilterValues, useFilter } from '../session/view/filter-state'
-import { useView } from '../session/view/view-settings'
+import { type FilterValues, filterStore } from '../session/view/filter-state'
+import { viewStore } from '../session/view/view-settings'
 
 interface Chip {
   readonly id: string
@@ -46,7 +46,7 @@ function chipsOf(filter: FilterValues): readonly Chip[] {
 
 /** Shows each active filter as a removable chip, with the number of pods that match. */
 export default function FilterChips() {
-  const filter = useFilter()
+  const filter = filterStore.use()
   return (
     <ul className="filter-chips" aria-label="Active filters" data-testid="filter-chips">
       <li>
@@ -80,7 +80,7 @@ function PodCount({ filter }: { readonly filter: FilterValues }) {
   const session = useSession()
   const { cluster } = session
   const views = viewsOf(session)
-  const showSystem = useView(({ showSystem }) => showSystem)
+  const showSystem = viewStore.use(({ showSystem }) => showSystem)
   const source = useMemo(() => {
     const matches = podMatcher(filter)
     return derive([cluster.pods, views.nodeReady], () => {

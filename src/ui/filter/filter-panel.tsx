@@ -10,8 +10,8 @@ import { stateWords } from '../marks/state-words'
 import { namespaceNames } from '../session/objects/namespace-names'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
-import { type FilterValues, isFiltering, useFilter } from '../session/view/filter-state'
-import { useView } from '../session/view/view-settings'
+import { type FilterValues, filterStore, isFiltering } from '../session/view/filter-state'
+import { viewStore } from '../session/view/view-settings'
 
 interface Props {
   readonly anchor: RefObject<HTMLElement | null>
@@ -35,7 +35,7 @@ const KINDS = [
  * the filters.
  */
 export default function FilterPanel({ anchor, onClose }: Props) {
-  const filter = useFilter()
+  const filter = filterStore.use()
   const { kinds, states, set, clear } = filter
   return (
     <Popover
@@ -95,8 +95,8 @@ export default function FilterPanel({ anchor, onClose }: Props) {
 }
 
 function LabelField() {
-  const label = useFilter((state) => state.label)
-  const set = useFilter((state) => state.set)
+  const label = filterStore.use((state) => state.label)
+  const set = filterStore.use((state) => state.set)
   const error = labelError(label)
   const id = useId()
   return (
@@ -133,9 +133,9 @@ function LabelField() {
 
 function Namespaces() {
   const { cluster } = useSession()
-  const showSystem = useView(({ showSystem }) => showSystem)
-  const namespaces = useFilter((state) => state.namespaces)
-  const set = useFilter((state) => state.set)
+  const showSystem = viewStore.use(({ showSystem }) => showSystem)
+  const namespaces = filterStore.use((state) => state.namespaces)
+  const set = filterStore.use((state) => state.set)
   const choices = useValue(useMemo(() => namespaceNames(cluster), [cluster]))
   const existing = choices.filter((name) => showSystem || !isSystemNamespace(name))
   const all = [...new Set([...existing, ...namespaces])]

@@ -2,10 +2,10 @@ import { ListFilter, Search } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { goTo } from '../commands/go-to'
 import { usePage, useSession } from '../session/owners/contexts'
-import { useFilter } from '../session/view/filter-state'
-import { useView } from '../session/view/view-settings'
+import { filterStore } from '../session/view/filter-state'
+import { viewStore } from '../session/view/view-settings'
 import { type SearchResult, searchByName } from './search'
-import { openSearch, searchToolsStore, useSearchTools } from './search-tools'
+import { openSearch, searchToolsStore } from './search-tools'
 
 /**
  * The search box above the stage, which finds machines and objects by name. Arrow keys and Enter go
@@ -14,14 +14,14 @@ import { openSearch, searchToolsStore, useSearchTools } from './search-tools'
 export function SearchBox() {
   const page = usePage()
   const session = useSession()
-  const showSystem = useView(({ showSystem }) => showSystem)
-  const setFilter = useFilter((state) => state.set)
+  const showSystem = viewStore.use(({ showSystem }) => showSystem)
+  const setFilter = filterStore.use((state) => state.set)
   const [text, setText] = useState('')
   const [open, setOpen] = useState(false)
   const [activeIndex, setActiveIndex] = useState(0)
   const listId = useId()
   const input = useRef<HTMLInputElement>(null)
-  const isSearching = useSearchTools((state) => state.isSearching)
+  const isSearching = searchToolsStore.use((state) => state.isSearching)
   useEffect(() => {
     if (!isSearching || document.activeElement === input.current) return
     input.current?.focus()

@@ -14,7 +14,6 @@ export const searchToolsStore = sessionStore<SearchTools>(() => ({
   isSearching: false,
   isFilterOpen: false,
 }))
-export const useSearchTools = searchToolsStore.use
 
 export function openSearch(session: Session): void {
   searchToolsStore(session).setState({ isRequested: true, isSearching: true })

@@ -6,12 +6,11 @@ import { Toggle } from '../base/toggle'
 import { targetOfObject } from '../session/objects/object-path'
 import { usePage } from '../session/owners/contexts'
 import { pageStore } from '../session/owners/stores'
-import { useStory } from '../session/teaching/story-state'
-import { direct, directionStore, useDirection } from '../session/view/direction-state'
+import { storyStore } from '../session/teaching/story-state'
+import { direct, directionStore } from '../session/view/direction-state'
 import { playbackStore } from './playback-state'
 
 const actorCloseUpStore = pageStore(() => ({ isOn: false }))
-const useActorCloseUp = actorCloseUpStore.use
 
 /**
  * Returns the close-up that shows a row. A kubelet's work is shown by its pod, kube-proxy's by its
@@ -46,9 +45,9 @@ function closeUpOfRow({ from, to, object, reconciled, isRefused }: StoryRow): Cl
 
 export function useFollowDirection(): void {
   const page = usePage()
-  const { isOn } = useActorCloseUp()
-  const ownsMoment = useStory((state) => state.ownsMoment)
-  const number = useStory((state) => state.arrow?.number)
+  const { isOn } = actorCloseUpStore.use()
+  const ownsMoment = storyStore.use((state) => state.ownsMoment)
+  const number = storyStore.use((state) => state.arrow?.number)
   useEffect(() => {
     // Only Machines shows components.
     const open = isOn ? directionStore(page).getState().follow?.open : undefined
@@ -60,7 +59,7 @@ export function useFollowDirection(): void {
     const row = isOn && number && playbackStore(page).getState().story?.rows[number - 1]
     if (row) direct(page, 'follow', { view: 'machines', focus: [], open: closeUpOfRow(row) })
   }, [isOn, number])
-  const isClosedByUser = useDirection(({ follow, shown }) => !!follow?.open && !shown.open)
+  const isClosedByUser = directionStore.use(({ follow, shown }) => !!follow?.open && !shown.open)
   useEffect(() => {
     if (isClosedByUser) actorCloseUpStore(page).setState({ isOn: false })
   }, [isClosedByUser])
@@ -69,7 +68,7 @@ export function useFollowDirection(): void {
 
 export function CloseUpToggle() {
   const page = usePage()
-  const { isOn } = useActorCloseUp()
+  const { isOn } = actorCloseUpStore.use()
   return (
     <div className="px-3 py-1.5">
       <Toggle isOn={isOn} onChange={(next) => actorCloseUpStore(page).setState({ isOn: next })}>

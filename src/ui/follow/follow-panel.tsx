@@ -6,19 +6,19 @@ import { IconButton } from '../base/icon-button'
 import { stepStory } from '../commands/story'
 import { useCapability } from '../session/capabilities'
 import { usePage } from '../session/owners/contexts'
-import { storyStore, useStory } from '../session/teaching/story-state'
+import { storyStore } from '../session/teaching/story-state'
 import { CloseUpToggle } from './actor-close-up'
 import { InferenceNote } from './inference-note'
-import { hasLastRow, playbackStore, usePlayback } from './playback-state'
+import { hasLastRow, playbackStore } from './playback-state'
 import { StoryList } from './story-list'
 import { missingText, originText, questionText } from './story-text'
 
 /** The panel that shows what an action caused (Follow), or what led to an object (Why). */
 export default function FollowPanel() {
   const page = usePage()
-  const request = useStory((state) => state.request)
-  const { story, isMoving, position } = usePlayback()
-  const isLoaded = usePlayback((state) => state.isLoaded && state.request === request)
+  const request = storyStore.use((state) => state.request)
+  const { story, isMoving, position } = playbackStore.use()
+  const isLoaded = playbackStore.use((state) => state.isLoaded && state.request === request)
   const hasRecord = useCapability('runs')
   if (!request) return null
   const { question, anchor } = request
@@ -66,7 +66,7 @@ const focusedRequests = new WeakSet<StoryRequest>()
 /** The buttons use `aria-disabled`, because a disabled button would lose the keyboard focus. */
 function Controls({ request }: { readonly request: StoryRequest }) {
   const page = usePage()
-  const { story, position, end, isPlaying, stop } = usePlayback()
+  const { story, position, end, isPlaying, stop } = playbackStore.use()
   const isLast = hasLastRow(request.question, end)
   const isAtEnd = isLast && position >= (story?.rows.length ?? 0)
   useEffect(() => {

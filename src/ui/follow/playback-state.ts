@@ -51,7 +51,6 @@ export const playbackStore = pageStore<Playback>(() => ({
   isMoving: false,
   isPlaying: false,
 }))
-export const usePlayback = playbackStore.use
 
 /** Whether Next can't lead beyond the known rows. */
 export function hasLastRow(question: StoryRequest['question'], end: Playback['end']): boolean {

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { Evidence, FieldChange, StepDetails, StoryRow } from '../../lab/explanations/story'
 import { useSession } from '../session/owners/contexts'
-import { usePlayback } from './playback-state'
+import { playbackStore } from './playback-state'
 import { RequestStages } from './request-stages'
 
 type Section = 'stages' | 'table' | 'written' | 'messages' | 'evidence'
@@ -57,7 +57,7 @@ export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefus
 /** Loads a step's details. Undefined until they arrive, and if the step is no longer recorded. */
 function useStepDetails(step: StoryRow['step']): StepDetails | undefined {
   const shown = useSession()
-  const source = usePlayback((state) => state.source)
+  const source = playbackStore.use((state) => state.source)
   const session = source && !source.ended.aborted ? source : shown
   const [details, setDetails] = useState<StepDetails>()
   useEffect(() => {

@@ -4,10 +4,10 @@ import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { endVisit } from '../session/runs/visit'
-import { useStory } from '../session/teaching/story-state'
+import { storyStore } from '../session/teaching/story-state'
 import { useFollowDirection } from './actor-close-up'
 import { LiveStoryPlayer } from './live-story-player'
-import { type Player, usePlayback } from './playback-state'
+import { type Player, playbackStore } from './playback-state'
 import { StoryPlayer } from './story-player'
 
 /** How long "Play the rest" stays at each row, which is about the time needed to read its sentence. */
@@ -16,7 +16,7 @@ const ROW_DURATION_MS = 2500
 /** Runs the player of the open story, and renders nothing. */
 export default function StoryDriver(): null {
   const session = useSession()
-  const request = useStory((state) => state.request)
+  const request = storyStore.use((state) => state.request)
   const player = useRef<Player>(undefined)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a player outlives the session that it starts in
   useEffect(() => {
@@ -55,8 +55,8 @@ async function resume(session: Session): Promise<void> {
 
 function useAutoplay(): void {
   const page = usePage()
-  const isDue = usePlayback(({ isPlaying, isMoving }) => isPlaying && !isMoving)
-  const position = usePlayback((state) => state.position)
+  const isDue = playbackStore.use(({ isPlaying, isMoving }) => isPlaying && !isMoving)
+  const position = playbackStore.use((state) => state.position)
   // biome-ignore lint/correctness/useExhaustiveDependencies: each row restarts the timer
   useEffect(() => {
     if (!isDue) return

@@ -7,7 +7,7 @@ import { stepStory } from '../commands/story'
 import { usePage, useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
 import { storyStore } from '../session/teaching/story-state'
-import { hasLastRow, usePlayback } from './playback-state'
+import { hasLastRow, playbackStore } from './playback-state'
 import { RowDetails } from './row-details'
 import { coarseGapText, endText, gapText } from './story-text'
 
@@ -19,7 +19,7 @@ type Question = StoryRequest['question']
 /** The story's numbered rows, and after them an entry for the present. */
 export function StoryList({ question }: { readonly question: Question }) {
   const page = usePage()
-  const { story, earlierRows, position, listedCount, isMoving } = usePlayback()
+  const { story, earlierRows, position, listedCount, isMoving } = playbackStore.use()
   const all = story?.rows ?? []
   const rows = all.slice(0, listedCount).map((row, index) => earlierRows?.[index] ?? row)
   const list = useRef<HTMLOListElement>(null)
@@ -52,7 +52,7 @@ interface RowProps {
 function Row({ row, index, previous, position }: RowProps) {
   const page = usePage()
   const isCurrent = index === position
-  const isInferred = usePlayback(({ story }) => story?.origin === 'inferred')
+  const isInferred = playbackStore.use(({ story }) => story?.origin === 'inferred')
   const formatGap = isInferred ? coarseGapText : gapText
   return (
     <li
@@ -91,7 +91,7 @@ interface EndProps {
 
 function End({ question, index, isPresent }: EndProps) {
   const page = usePage()
-  const { position, end, waitingSince } = usePlayback()
+  const { position, end, waitingSince } = playbackStore.use()
   const isCurrent = position >= index
   const isOver = isPresent && hasLastRow(question, end)
   const isPending = !isOver && waitingSince !== undefined
@@ -116,7 +116,7 @@ function End({ question, index, isPresent }: EndProps) {
 
 /** The progress of a long wait for the current entry, with a button that cancels it. */
 function Wait() {
-  const { waitingSince, stop } = usePlayback()
+  const { waitingSince, stop } = playbackStore.use()
   const time = useValue(useSession().lab)?.time ?? 0
   const isSlow = useIsSlow(waitingSince !== undefined)
   if (!isSlow || waitingSince === undefined) return null

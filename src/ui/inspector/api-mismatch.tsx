@@ -1,10 +1,10 @@
 import { Server, Waypoints } from 'lucide-react'
 import type { Mismatch } from '../kinds/kind'
-import { hidesExplanations, useSpoilers } from '../session/teaching/spoilers'
+import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 
 /** Shows the state that the API reports next to the actual simulated state, when the two differ. */
 export function ApiMismatch({ mismatch }: { readonly mismatch?: Mismatch }) {
-  const isHidden = useSpoilers(hidesExplanations)
+  const isHidden = spoilersStore.use(hidesExplanations)
   if (!mismatch || isHidden) return null
   const { title = 'The API is out of date', reportedBy = 'API', reported, actual } = mismatch
   return (

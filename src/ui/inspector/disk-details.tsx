@@ -1,5 +1,4 @@
 // The inspector's sections about disks: for a claim or volume, a pod, and a machine.
-import { useMemo } from 'react'
 import type { KubeObject } from '../../api/object'
 import { memoryText } from '../kinds/machine/capacity'
 import { type Disk, diskOfObject, disksOf } from '../kinds/storage/disks'
@@ -8,14 +7,14 @@ import { ToneIcon } from '../marks/tone-icon'
 import { subjectOf, subjectOfPath } from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useAll, useValue } from '../session/sources/hooks'
+import { useAll, useDerived, useValue } from '../session/sources/hooks'
 import { ApiMismatch } from './api-mismatch'
 import { ExpandableList, type Fact, Facts, Section, SubjectLink } from './parts'
 
 /** Shows where the disk of a claim or volume is attached, and how full it is. */
 export function DiskDetails({ object }: { readonly object: KubeObject }) {
   const session = useSession()
-  const source = useMemo(
+  const { volume, actual, mismatch } = useDerived(
     () =>
       derive([disksOf(session), session.lab], () => {
         const [disk, lab] = [diskOfObject(session, object), session.lab.get()]
@@ -25,7 +24,6 @@ export function DiskDetails({ object }: { readonly object: KubeObject }) {
       }),
     [session, object],
   )
-  const { volume, actual, mismatch } = useValue(source)
   const attachments = useAll(session.cluster.volumeAttachments).filter(
     ({ spec }) => spec.source.persistentVolumeName === volume,
   )

@@ -7,7 +7,6 @@ const IsFoldedContext = createContext(false)
 
 /** Which folded sections the user has expanded, by title. They stay expanded for the next subject. */
 const expandedSectionsStore = pageStore<{ readonly [title: string]: boolean }>(() => ({}))
-const useExpandedSections = expandedSectionsStore.use
 
 /** Shows each section inside it as a heading that the user can expand. */
 export function Folded({ children }: { readonly children: ReactNode }) {
@@ -31,7 +30,7 @@ export function FoldedSection({
 }) {
   const page = usePage()
   const titleWithoutCount = title.replace(/ \(.*\)$/, '')
-  const isExpanded = useExpandedSections((expanded) => expanded[titleWithoutCount] === true)
+  const isExpanded = expandedSectionsStore.use((expanded) => expanded[titleWithoutCount] === true)
   return (
     <section className="border-b border-line" aria-label={title}>
       <h3 className="text-[13px] font-semibold text-muted">

@@ -19,7 +19,7 @@ interface History {
 }
 
 /** The inspector's back and forward history, which works like a browser's. */
-const historyStore = sessionStore<History>((set, get, { page }) => ({
+export const historyStore = sessionStore<History>((set, get, { page }) => ({
   session: 0,
   past: [],
   future: [],
@@ -45,4 +45,3 @@ const historyStore = sessionStore<History>((set, get, { page }) => ({
     select(page, target)
   },
 }))
-export const useHistory = historyStore.use

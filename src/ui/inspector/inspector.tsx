@@ -5,11 +5,11 @@ import { callEdgeId } from '../kinds/graph/relation-subject'
 import { kindTitle } from '../session/objects/object-path'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Subject } from '../session/subject'
-import { select, useUi } from '../session/view/ui-state'
-import { useConnectionTest } from '../session/work/connection-test'
+import { select, uiStore } from '../session/view/ui-state'
+import { connectionTestStore } from '../session/work/connection-test'
 import { ComponentPanel } from './component/component-panel'
 import { ConnectionPanel } from './connection/connection-panel'
-import { useHistory } from './history'
+import { historyStore } from './history'
 import { MachinePanel } from './machine/machine-panel'
 import { ObjectPanel } from './object-panel'
 import { ProviderPanel } from './provider/provider-panel'
@@ -25,9 +25,9 @@ const GraphPanel = lazyComponent(() => import('./graph-panel'))
  */
 export default function Inspector() {
   const { id } = useSession()
-  const selection = useUi((state) => state.selection)
-  const isTesting = useConnectionTest((state) => state.isOpen)
-  const visit = useHistory((state) => state.visit)
+  const selection = uiStore.use((state) => state.selection)
+  const isTesting = connectionTestStore.use((state) => state.isOpen)
+  const visit = historyStore.use((state) => state.visit)
   useEffect(() => {
     if (selection) visit(id, selection)
   }, [id, selection, visit])
@@ -77,7 +77,7 @@ const NAV_BUTTON_CLASS =
 /** The inspector's Back, Forward and Close buttons. */
 function Navigation() {
   const page = usePage()
-  const { past, future, back, forward } = useHistory()
+  const { past, future, back, forward } = historyStore.use()
   const before = past.at(-1)
   const after = future.at(-1)
   return (

@@ -1,13 +1,13 @@
 import { Funnel } from 'lucide-react'
-import { useFilter } from '../session/view/filter-state'
+import { filterStore } from '../session/view/filter-state'
 import { Breakable, ExpandableList, Hint } from './parts'
 
 type Pairs = { readonly [name: string]: string } | undefined
 
 /** A chip that filters the stage by a label or selector. A second click removes the filter. */
 export function FilterChip({ selector }: { readonly selector: string }) {
-  const label = useFilter((state) => state.label)
-  const set = useFilter((state) => state.set)
+  const label = filterStore.use((state) => state.label)
+  const set = filterStore.use((state) => state.set)
   const isOn = label === selector
   return (
     <button

@@ -1,14 +1,13 @@
 import { ArrowRight } from 'lucide-react'
-import { useMemo } from 'react'
 import type { KubeObject } from '../../api/object'
 import { whatNext } from '../kinds/cluster/next'
 import { relatedSources } from '../kinds/cluster/related'
 import { timersOf } from '../kinds/cluster/timers'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useDerived } from '../session/sources/hooks'
 import type { Subject } from '../session/subject'
-import { hidesExplanations, useSpoilers } from '../session/teaching/spoilers'
+import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { Section } from './parts'
 
 /**
@@ -33,17 +32,16 @@ export function NextList({
   readonly more?: readonly string[]
 }) {
   const session = useSession()
-  const source = useMemo(
+  const predicted = useDerived(
     () =>
       derive([session.lab, timersOf(session), ...relatedSources(session)], () =>
         whatNext(session, subject, object),
       ),
     [session, subject, object],
   )
-  const predicted = useValue(source)
   const steps =
     more.length > 0 ? [...more, ...predicted.filter((step) => !isSuperseded(step))] : predicted
-  const isHidden = useSpoilers(hidesExplanations)
+  const isHidden = spoilersStore.use(hidesExplanations)
   if (steps.length === 0 || isHidden) return null
   return (
     <Section title="What happens next">

@@ -1,10 +1,9 @@
-import { useMemo } from 'react'
 import type { Event } from '../../api/generated/core-v1'
 import { EVENTS } from '../../api/resources'
 import { useGap } from '../kinds/cluster/visibility'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useDerived } from '../session/sources/hooks'
 import { ExpandableList, Hint, timeText } from './parts'
 import { useEpoch } from './use-now'
 
@@ -20,7 +19,7 @@ interface Props {
  */
 export function ObjectEvents({ kind, name, namespace }: Props) {
   const { cluster } = useSession()
-  const source = useMemo(
+  const events = useDerived(
     () =>
       derive([cluster.events], () =>
         cluster.events
@@ -35,7 +34,6 @@ export function ObjectEvents({ kind, name, namespace }: Props) {
       ),
     [cluster, kind, name, namespace],
   )
-  const events = useValue(source)
   const gap = useGap(EVENTS, namespace)
   if (events.length === 0) return <Hint>{gap ?? 'No events'}</Hint>
   return (

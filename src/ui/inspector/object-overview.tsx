@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import type { KubeObject } from '../../api/object'
 import { comparisonOf, kindOf, statusOf } from '../kinds/built-in-kinds'
 import { relatedSources, relatedTo } from '../kinds/cluster/related'
@@ -11,7 +10,7 @@ import { Explanation } from '../marks/explanation'
 import { ToneIcon } from '../marks/tone-icon'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useDerived } from '../session/sources/hooks'
 import type { Subject } from '../session/subject'
 import { ApiMismatch } from './api-mismatch'
 import { AutoscalerDetails } from './autoscaler/autoscaler-details'
@@ -40,7 +39,7 @@ interface Props {
  */
 export function ObjectOverview({ subject, object, isDeleted }: Props) {
   const session = useSession()
-  const source = useMemo(
+  const { status, pods, rows, mismatch } = useDerived(
     () =>
       derive([...relatedSources(session), session.lab, viewsOf(session).endpoints], () => {
         const { related } = relatedTo(session, subject, object)
@@ -55,7 +54,6 @@ export function ObjectOverview({ subject, object, isDeleted }: Props) {
       }),
     [session, subject, object],
   )
-  const { status, pods, rows, mismatch } = useValue(source)
   return (
     <>
       <StatusSummary

@@ -21,7 +21,7 @@ import { Logs } from './pod/logs'
 import { PodOverview } from './pod/pod-overview'
 import { Scheduling } from './pod/scheduling'
 import { useLiveObject } from './use-live-object'
-import { useDrafts } from './yaml/drafts'
+import { draftsStore } from './yaml/drafts'
 
 const YamlTab = lazyComponent(() => import('./yaml/yaml-tab'))
 
@@ -30,7 +30,7 @@ const YamlTab = lazyComponent(() => import('./yaml/yaml-tab'))
  */
 export function useYamlTab(path: string, live: LiveObjectState): PanelTab {
   const { id } = useSession()
-  const hasDraft = useDrafts((state) => state.drafts[`${id} ${path}`] !== undefined)
+  const hasDraft = draftsStore.use((state) => state.drafts[`${id} ${path}`] !== undefined)
   return {
     id: 'yaml',
     label: 'YAML',

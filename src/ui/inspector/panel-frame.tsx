@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
 import { type NeedsCapability, supported } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
-import { type InspectorTab, useInspectorTab } from '../session/view/inspector-tab'
+import { type InspectorTab, inspectorTabStore } from '../session/view/inspector-tab'
 import { Breakable } from './parts'
 
 export interface PanelTab extends NeedsCapability {
@@ -31,7 +31,7 @@ interface Props {
  */
 export function PanelFrame({ kind, name, subtitle, banner, tabs: all }: Props) {
   const tabs = supported(useSession(), all)
-  const { tab, show } = useInspectorTab()
+  const { tab, show } = inspectorTabStore.use()
   const selectedTab = tabs.some(({ id }) => id === tab) ? tab : 'overview'
   return (
     <Tabs

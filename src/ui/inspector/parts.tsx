@@ -8,7 +8,7 @@ import { closeUpActions } from '../commands/close-up-actions'
 import { storyActions, useUserChanges } from '../commands/story-actions'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Subject } from '../session/subject'
-import { hiddenReason, useSpoilers } from '../session/teaching/spoilers'
+import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
 import { openMenu, select } from '../session/view/ui-state'
 import { FoldedSection, useIsFolded } from './folded'
 
@@ -28,7 +28,7 @@ export function StatusSummary({
   isObserved?: boolean
   children: ReactNode
 }) {
-  const reason = useSpoilers(hiddenReason)
+  const reason = spoilersStore.use(hiddenReason)
   return (
     <div className={`mb-3 rounded-xl px-3 py-2.5 text-[13px] ${tone}`} data-testid="verdict">
       {word && <p className="mb-0.5 flex items-center gap-1.5 font-semibold">{word}</p>}

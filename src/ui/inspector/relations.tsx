@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import type { KubeObject } from '../../api/object'
 import { kindOf, statusOf } from '../kinds/built-in-kinds'
 import { findObject, ownedDirectly, relatedSources, relatedTo } from '../kinds/cluster/related'
@@ -11,13 +10,13 @@ import { supports } from '../session/capabilities'
 import { customKinds, subjectOf, subjectOfPath, typedKeyOf } from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useDerived, useValue } from '../session/sources/hooks'
 import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
 /** Shows an object's chain of owners up to the root, and its direct dependents. */
 export function Relations({ object }: { readonly object: KubeObject }) {
   const session = useSession()
-  const source = useMemo(
+  const { owners, dependents } = useDerived(
     () =>
       derive(relatedSources(session), () => ({
         owners: ownerChain(object, (path) => findObject(session, path)),
@@ -25,7 +24,6 @@ export function Relations({ object }: { readonly object: KubeObject }) {
       })),
     [session, object],
   )
-  const { owners, dependents } = useValue(source)
   // The page doesn't list every kind of a real cluster, so an owner that it lacks may exist.
   const isSimulated = supports(session, 'xray')
   const chain = [...owners].reverse()

@@ -1,5 +1,5 @@
 import { CircleCheck, CircleX } from 'lucide-react'
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import type { Service } from '../../api/generated/core-v1'
 import { keyOf, splitKey } from '../../api/object'
 import { ENDPOINTSLICES } from '../../api/resources'
@@ -12,7 +12,7 @@ import { Explanation } from '../marks/explanation'
 import { Needs } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useDerived } from '../session/sources/hooks'
 import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 import { readableText } from './readable-text'
 
@@ -105,11 +105,10 @@ function ResponsePreview({ body }: { readonly body: string }) {
 
 function Endpoints({ serviceKey }: { readonly serviceKey: string }) {
   const views = viewsOf(useSession())
-  const source = useMemo(
+  const endpoints = useDerived(
     () => derive([views.endpoints], () => views.endpoints.get().get(serviceKey) ?? []),
     [views, serviceKey],
   )
-  const endpoints = useValue(source)
   if (useGap(ENDPOINTSLICES, splitKey(serviceKey).namespace)) return null
   return (
     <Section title={`Endpoints (${endpoints.length})`}>

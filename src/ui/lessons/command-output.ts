@@ -8,7 +8,6 @@ const OUTPUT_CHARACTERS_MAX = 4000
 
 /** The latest output of each command in the open step, keyed by its line in the lesson's file. */
 export const commandOutputsStore = pageStore<{ readonly [line: number]: string }>(() => ({}))
-export const useCommandOutputs = commandOutputsStore.use
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: matches a terminal's escape sequences
 const ESCAPE_SEQUENCE = /\x1b(\[[0-?]*[ -/]*[@-~]|\][^\x07]*\x07)/g

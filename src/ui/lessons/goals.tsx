@@ -5,7 +5,7 @@ import { raisePanel } from '../session/view/panel-order'
 import { GoalList } from './goal-list'
 import { resumeClock, setSpeed } from './lesson-actions'
 import { type OpenLesson, phaseOf } from './open-lesson'
-import { useScriptQueue } from './script-queue'
+import { scriptQueueStore } from './script-queue'
 import { useStepActions } from './step-story'
 import { waitOf } from './wait'
 
@@ -42,7 +42,7 @@ function WaitLine({ open }: Pick<Props, 'open'>) {
   const page = usePage()
   const { session, status } = open
   const firstActionAt = useStepActions(open, ([first]) => first?.time)
-  const firstRunAt = useScriptQueue((state) => state.firstRunAt)
+  const firstRunAt = scriptQueueStore.use((state) => state.firstRunAt)
   const isVisit = useRun((run) => run.isVisit)
   const wait = useSyncExternalStore(session.lab.subscribe, () => {
     const lab = session.lab.get()

@@ -2,7 +2,7 @@ import './lesson-panel.css'
 import { lazyComponent } from '../base/lazy-component'
 import { Goals } from './goals'
 import { LessonHeader } from './lesson-header'
-import { phaseOf, useLesson } from './open-lesson'
+import { lessonStore, phaseOf } from './open-lesson'
 import { OpeningFailureView, OpeningView } from './opening-view'
 import { StepBody } from './step-body'
 import { StepButtons } from './step-buttons'
@@ -16,7 +16,7 @@ interface Props {
 
 /** The Lesson tab: one step, with its goals and buttons fixed at the bottom. */
 export default function LessonPanel({ showsGoalsOnly }: Props) {
-  const { open, opening, failure } = useLesson()
+  const { open, opening, failure } = lessonStore.use()
   const shown = opening || failure ? undefined : open
   if (shown?.lesson.exam) return !showsGoalsOnly && <ExamReview open={shown} />
   const phase = shown && phaseOf(shown)

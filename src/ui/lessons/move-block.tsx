@@ -5,7 +5,7 @@ import { usePage } from '../session/owners/contexts'
 import { runScript } from './lesson-actions'
 import { openFile } from './lesson-files'
 import { Listing } from './lesson-text'
-import { stopScripts, useScriptQueue } from './script-queue'
+import { scriptQueueStore, stopScripts } from './script-queue'
 import { ScriptTranscript } from './script-transcript'
 
 /** A longer file is shown only in its tab, because it would push the instructions out of view. */
@@ -40,7 +40,7 @@ const runButtons = {
 
 function RunButton({ script, section }: { readonly script: Script; readonly section: Text }) {
   const page = usePage()
-  const state = useScriptQueue(({ moves, finished }) => {
+  const state = scriptQueueStore.use(({ moves, finished }) => {
     if (moves.includes(script)) return moves[0] === script ? 'running' : 'queued'
     return finished.includes(script) ? 'finished' : 'new'
   })

@@ -64,7 +64,6 @@ export interface LessonState {
 }
 
 export const lessonStore = pageStore<LessonState>(() => ({}))
-export const useLesson = lessonStore.use
 
 export function updateOpenLesson(page: Page, changes: Partial<OpenLesson>): void {
   lessonStore(page).setState(({ open }) => ({ open: open && { ...open, ...changes } }))

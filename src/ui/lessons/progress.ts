@@ -25,7 +25,6 @@ export const progressStore = pageStore<Progress>(readProgress, (store, page) => 
   const reload = () => lastWriteOf(page).isStored && store.setState(readProgress(), true)
   globalThis.addEventListener?.('storage', reload, { signal: page.ended })
 })
-export const useProgress = progressStore.use
 
 /**
  * Applies a change to the stored progress, which another tab may have just written. Progress that a
@@ -44,7 +43,6 @@ export function updateProgress(page: Page, change: (progress: Progress) => Progr
 
 /** `isRefused` is true if the browser may evict the progress, as Safari does after a week. */
 export const persistentStorageStore = pageStore(() => ({ isRequested: false, isRefused: false }))
-export const usePersistentStorage = persistentStorageStore.use
 
 /** Firefox prompts the user, so call this only once there is finished work to keep. */
 export async function requestPersistence(page: Page): Promise<void> {

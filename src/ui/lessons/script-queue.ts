@@ -22,7 +22,6 @@ interface ScriptQueue {
 }
 
 export const scriptQueueStore = pageStore<ScriptQueue>(() => ({ moves: [], finished: [] }))
-export const useScriptQueue = scriptQueueStore.use
 
 export function enqueueMoves(page: Page, moves: readonly Move[], now: number): void {
   // An earlier step's script may finish, but it never delays this step's.

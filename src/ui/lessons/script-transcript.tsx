@@ -1,11 +1,11 @@
 import { Fragment, useEffect, useRef } from 'react'
 import type { Script } from '../../lessons/format/lesson'
-import { useCommandOutputs } from './command-output'
+import { commandOutputsStore } from './command-output'
 import { Listing } from './lesson-text'
 
 /** A script's lines, each with its output below it once it has run. */
 export function ScriptTranscript({ script }: { readonly script: Script }) {
-  const outputs = useCommandOutputs()
+  const outputs = commandOutputsStore.use()
   const commands = script.text.trimEnd().split('\n')
   return (
     <div className="script-transcript">

@@ -27,7 +27,6 @@ const verdictsOf = perSession(() => new Map<number, Verdict>())
 
 /** Changes whenever a comparison with a solution ends. */
 export const comparisonsStore = pageStore(() => ({ count: 0 }))
-export const useComparisons = comparisonsStore.use
 
 function solutionOf({ lesson, session, status }: Attempt) {
   const host: Host = { lesson, startEngine: (spec, past) => startEngine(spec, { past, speed: 0 }) }
@@ -76,7 +75,7 @@ export function verdictOf(attempt: Attempt): Verdict | undefined {
 }
 
 export function useVerdict(attempt: Attempt | undefined): Verdict | undefined {
-  useComparisons()
+  comparisonsStore.use()
   return attempt && verdictOf(attempt)
 }
 

@@ -13,7 +13,7 @@ import { useInspection } from '../session/engine/use-inspection'
 import { usePage, useSession } from '../session/owners/contexts'
 import { timeOf } from '../session/owners/session'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useDerived } from '../session/sources/hooks'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
 
 interface AutoscalerFacts {
@@ -30,16 +30,19 @@ export function useAutoscaler(autoscaler: HorizontalPodAutoscaler): AutoscalerFa
   const { namespace = '', name } = autoscaler.metadata
   const report = useInspection<AutoscalerReport>({ kind: 'autoscaler', namespace, name })
   const chart = useMemo(() => report && chartOf(report.decisions), [report])
-  const outlook = useMemo(
-    () =>
-      derive([session.lab, spoilersStore(page)], () =>
-        !supports(session, 'xray')
-          ? reportedOutlook(autoscaler)
-          : hidesExplanations(spoilersOf(page))
-            ? currentOutlook(autoscaler)
-            : outlookOf(autoscaler, report, timeOf(session)),
-      ),
-    [session, autoscaler, report],
-  )
-  return { report, chart, outlook: useValue(outlook) }
+  return {
+    report,
+    chart,
+    outlook: useDerived(
+      () =>
+        derive([session.lab, spoilersStore(page)], () =>
+          !supports(session, 'xray')
+            ? reportedOutlook(autoscaler)
+            : hidesExplanations(spoilersOf(page))
+              ? currentOutlook(autoscaler)
+              : outlookOf(autoscaler, report, timeOf(session)),
+        ),
+      [session, autoscaler, report],
+    ),
+  }
 }

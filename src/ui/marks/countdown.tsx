@@ -1,12 +1,11 @@
 import './countdown.css'
-import { type ReactNode, useMemo } from 'react'
+import type { ReactNode } from 'react'
 import { clockText, durationText } from '../base/time'
 import type { LabTimer } from '../kinds/kind'
 import { timerEventText } from '../kinds/objects/object-timer'
 import type { Countdown, PodView } from '../kinds/pod/state'
 import { useSession } from '../session/owners/contexts'
-import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useLab, useValue } from '../session/sources/hooks'
 import { PodIcon } from './pod-icon'
 
 interface Props {
@@ -50,18 +49,14 @@ interface TimerProps {
  * to limit re-renders.
  */
 function useRemainingFraction(startMs: number, endMs: number): number {
-  const { lab } = useSession()
-  const source = useMemo(
-    () =>
-      derive([lab], () => {
-        const state = lab.get()
-        const nowMs = state ? state.epochMs + state.time / 1000 : startMs
-        const left = (endMs - nowMs) / Math.max(1, endMs - startMs)
-        return Math.round(Math.min(1, Math.max(0, left)) * STEPS) / STEPS
-      }),
-    [lab, startMs, endMs],
+  return useLab(
+    (state) => {
+      const nowMs = state ? state.epochMs + state.time / 1000 : startMs
+      const left = (endMs - nowMs) / Math.max(1, endMs - startMs)
+      return Math.round(Math.min(1, Math.max(0, left)) * STEPS) / STEPS
+    },
+    [startMs, endMs],
   )
-  return useValue(source)
 }
 
 const CIRCUMFERENCE = 2 * Math.PI * 9
@@ -87,12 +82,10 @@ function Ring({ part }: { readonly part: number }) {
  * because the card shows it, and the time is never truncated.
  */
 export function TimerText({ timer }: { readonly timer: LabTimer }) {
-  const { lab } = useSession()
-  const source = useMemo(
-    () => derive([lab], () => Math.ceil((timer.endMicros - (lab.get()?.time ?? 0)) / 1e6)),
-    [lab, timer],
+  const seconds = useLab(
+    (state) => Math.ceil((timer.endMicros - (state?.time ?? 0)) / 1e6),
+    [timer],
   )
-  const seconds = useValue(source)
   const name = `${timer.subject.key} `
   const eventText = timerEventText(timer)
   const short = (eventText.startsWith(name) ? eventText.slice(name.length) : eventText).replace(

@@ -15,9 +15,9 @@ import type { MachineView } from '../kinds/machine/state'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { type Derived, derive } from '../session/sources/derive'
-import { useObject, useValue } from '../session/sources/hooks'
-import { spoilersOf, spoilersStore, useSpoilers } from '../session/teaching/spoilers'
-import { useXray } from '../session/view/xray-state'
+import { useDerived, useLab, useObject, useValue } from '../session/sources/hooks'
+import { spoilersOf, spoilersStore } from '../session/teaching/spoilers'
+import { xrayStore } from '../session/view/xray-state'
 
 export interface MachineFacts {
   readonly machine: MachineState
@@ -29,19 +29,16 @@ export interface MachineFacts {
 export function useMachine(id: string): MachineFacts | undefined {
   const page = usePage()
   const { lab, cluster } = useSession()
-  const machines = useMemo(
+  const all = useDerived(
     () =>
       derive([lab, spoilersStore(page)], () =>
         withoutHiddenLinks(spoilersOf(page), lab.get()?.machines ?? []),
       ),
     [lab],
   )
-  const all = useValue(machines)
   const node = useObject(cluster.nodes, id)
-  const isInSplit = useValue(
-    useMemo(() => derive([lab], () => lab.get()?.split?.flat().includes(id)), [lab, id]),
-  )
-  const spoilers = useSpoilers()
+  const isInSplit = useLab((state) => state?.split?.flat().includes(id), [id])
+  const spoilers = spoilersStore.use()
   return useMemo(() => {
     const machine = machinesByName(all).get(id)
     if (!machine) return undefined
@@ -55,34 +52,22 @@ export function useMachine(id: string): MachineFacts | undefined {
  * later term.
  */
 export function useDeposed(member: EtcdState | undefined): boolean {
-  const { lab } = useSession()
-  const source = useMemo(
-    () =>
-      derive(
-        [lab],
-        () =>
-          lab.get()?.etcd.reduce((most, m) => (m.nonVoter ? most : Math.max(most, m.term)), 0) ?? 0,
-      ),
-    [lab],
+  const term = useLab(
+    (state) =>
+      state?.etcd.reduce((most, m) => (m.nonVoter ? most : Math.max(most, m.term)), 0) ?? 0,
+    [],
   )
-  const term = useValue(source)
   return member?.role === 'leader' && !member.nonVoter && member.term < term
 }
 
 /** Returns the load balancer's health check results. Undefined while it isn't running. */
 export function useApiTargets(): readonly BalancerTargetState[] | undefined {
-  const { lab } = useSession()
-  return useValue(useMemo(() => derive([lab], () => lab.get()?.apiTargets), [lab]))
+  return useLab((state) => state?.apiTargets, [])
 }
 
 /** Returns the etcd member on a machine. Undefined if the machine has none. */
 export function useEtcd(id: string): EtcdState | undefined {
-  const { lab } = useSession()
-  const member = useMemo(
-    () => derive([lab], () => lab.get()?.etcd.find((m) => m.machine === id)),
-    [lab, id],
-  )
-  return useValue(member)
+  return useLab((state) => state?.etcd.find((m) => m.machine === id), [id])
 }
 
 /**
@@ -91,7 +76,7 @@ export function useEtcd(id: string): EtcdState | undefined {
  */
 export function useComponents(machine: MachineState): readonly ComponentView[] {
   const session = useSession()
-  const xray = useXray((state) => state.on)
+  const xray = xrayStore.use((state) => state.on)
   const views = useMemo(() => componentSource(session, machine, xray), [session, machine, xray])
   return useValue(views)
 }

@@ -38,4 +38,3 @@ export const paletteStore = pageStore<PaletteState>((set, get) => {
     takeTypeAhead,
   }
 })
-export const usePalette = paletteStore.use

@@ -6,7 +6,7 @@ import { useUserChanges } from '../commands/story-actions'
 import { useCapability } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import { type PaletteResult, recentIds, recordRecentCommand, searchCommands } from './find'
-import { paletteStore, usePalette } from './palette-state'
+import { paletteStore } from './palette-state'
 import { paletteTargets } from './targets'
 
 interface Props {
@@ -18,7 +18,7 @@ interface Props {
 
 /** The command palette, a fuzzy search over all actions, machines and objects. */
 export default function Palette(props: Props) {
-  const close = usePalette((state) => state.close)
+  const close = paletteStore.use((state) => state.close)
   const opener = useRef(document.activeElement)
   useEffect(
     () => () => {

@@ -5,9 +5,9 @@ import { actionsFor } from '../commands/actions'
 import { closeUpActions } from '../commands/close-up-actions'
 import { ActionDialogs } from '../commands/dialogs/dialogs'
 import DownloadDialog from '../commands/dialogs/download-dialog'
-import { useDownloadPrompts } from '../session/downloads/prompts'
+import { downloadPromptsStore } from '../session/downloads/prompts'
 import { usePage, useSession } from '../session/owners/contexts'
-import { uiStore, useUi } from '../session/view/ui-state'
+import { uiStore } from '../session/view/ui-state'
 
 interface Props {
   /** The position of the latest click on the stage. */
@@ -18,9 +18,9 @@ interface Props {
 export default function PlayerOverlays({ click }: Props) {
   const page = usePage()
   const session = useSession()
-  const menu = useUi((state) => state.menu)
-  const subject = useUi((state) => state.selection)
-  const prompt = useDownloadPrompts((state) => state.prompts[0])
+  const menu = uiStore.use((state) => state.menu)
+  const subject = uiStore.use((state) => state.selection)
+  const prompt = downloadPromptsStore.use((state) => state.prompts[0])
   useEffect(() => {
     if (!subject || actionsFor(session, subject).length === 0) return
     const [closeUp] = closeUpActions(session, subject)

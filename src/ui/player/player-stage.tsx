@@ -1,17 +1,17 @@
 import { type MouseEvent, type ReactNode, Suspense, useRef } from 'react'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyComponent } from '../base/lazy-component'
-import { useActionDialog } from '../commands/dialog-state'
+import { actionDialogStore } from '../commands/dialog-state'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
-import { useUi } from '../session/view/ui-state'
+import { uiStore } from '../session/view/ui-state'
 
 const PlayerOverlays = lazyComponent(() => import('./player-overlays'))
 
 /** A view with its menus and dialogs, which load after the engine or at the first click on a card. */
 export function PlayerStage({ children }: { readonly children: ReactNode }) {
   const isEngineLoaded = useIsEngineLoaded()
-  const isInUse = useUi(({ selection, menu }) => Boolean(selection ?? menu))
-  const hasDialog = useActionDialog(({ dialog }) => Boolean(dialog))
+  const isInUse = uiStore.use(({ selection, menu }) => Boolean(selection ?? menu))
+  const hasDialog = actionDialogStore.use(({ dialog }) => Boolean(dialog))
   const isNeeded = isEngineLoaded || isInUse || hasDialog
   const click = useRef({ x: 0, y: 0 })
   const recordClick = ({ clientX, clientY }: MouseEvent) => {

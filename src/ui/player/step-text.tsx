@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import { solutionMoves, withoutMoves } from '../../lessons/format/moves'
 import { choiceLetter } from '../../lessons/predictions/solution'
 import { NoticeText } from '../commands/notice-line'
-import { useCommandOutputs } from '../lessons/command-output'
+import { commandOutputsStore } from '../lessons/command-output'
 import { GoalList } from '../lessons/goal-list'
 import { InlineText, LessonText } from '../lessons/lesson-text'
 import { stepOf } from '../lessons/open-lesson'
@@ -162,7 +162,7 @@ const isTable = (output = '') => /\S {3}/.test(output)
 
 /** The commands that have begun, with their output. A story shows only the latest. */
 function Commands({ open }: Pick<Props, 'open'>) {
-  const outputs = useCommandOutputs()
+  const outputs = commandOutputsStore.use()
   const step = stepOf(open)
   const commands = useMemo(
     () =>

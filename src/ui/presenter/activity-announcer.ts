@@ -5,7 +5,7 @@ import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { announce } from '../session/view/announce'
-import { useView, viewStore } from '../session/view/view-settings'
+import { viewStore } from '../session/view/view-settings'
 import { digest } from './digest'
 
 /**
@@ -18,7 +18,7 @@ const ITEMS_MAX = 3
 /** Announces cluster activity to screen readers, a few items at a time. Renders nothing. */
 export function ActivityAnnouncer() {
   const session = useSession()
-  const announces = useView(({ announces }) => announces)
+  const announces = viewStore.use(({ announces }) => announces)
   useEffect(() => (announces ? announceActivity(session) : undefined), [session, announces])
   return null
 }

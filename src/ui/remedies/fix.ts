@@ -22,7 +22,6 @@ interface FixState {
 }
 
 export const fixStore = sessionStore<FixState>(() => ({ fixed: [] }))
-export const useFix = fixStore.use
 
 /** Runs one obstacle's remedy. Without one, runs all remedies, also those that turn up meanwhile. */
 export async function fix(session: Session, only?: Obstacle): Promise<void> {

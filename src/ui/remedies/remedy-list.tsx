@@ -8,14 +8,14 @@ import { shellStore } from '../commands/shell/shell-state'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { announce } from '../session/view/announce'
-import { fix, fixStore, useFix } from './fix'
+import { fix, fixStore } from './fix'
 import { useObstacles } from './use-obstacles'
 
 /** Lists what keeps the user's app from running here, with a remedy for each. */
 export default function RemedyList() {
   const page = usePage()
   const session = useSession()
-  const { stop, fixed, shell } = useFix()
+  const { stop, fixed, shell } = fixStore.use()
   const [closed, setClosed] = useState<readonly string[]>([])
   const [isFolded, setFolded] = useState<boolean>()
   const obstacles = useObstacles()
@@ -129,7 +129,7 @@ interface RowProps {
 
 function Row({ obstacle, state, onFix }: RowProps) {
   const session = useSession()
-  const isBusy = useFix(({ stop }) => stop !== undefined)
+  const isBusy = fixStore.use(({ stop }) => stop !== undefined)
   const { title, detail, remedy } = obstacle
   return (
     <li data-testid="obstacle" data-state={state}>

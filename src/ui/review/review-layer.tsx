@@ -1,12 +1,12 @@
 import { Suspense } from 'react'
 import type { Attachment } from '../../lab/host/attachment'
 import { lazyComponent } from '../base/lazy-component'
-import { useReview } from '../commands/review/review-state'
+import { reviewStore } from '../commands/review/review-state'
 
 const ReviewDialog = lazyComponent(() => import('./review-dialog'))
 
 /** Renders the review of the pending write to a real cluster, if there is one. */
 export function ReviewLayer({ attachment }: { readonly attachment: Attachment }) {
-  const review = useReview((state) => state.review)
+  const review = reviewStore.use((state) => state.review)
   return <Suspense>{review && <ReviewDialog review={review} attachment={attachment} />}</Suspense>
 }

@@ -1,18 +1,13 @@
 import { EyeOff } from 'lucide-react'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
-import {
-  hiddenReason,
-  hidesMachineFaults,
-  spoilersStore,
-  useSpoilers,
-} from '../session/teaching/spoilers'
+import { hiddenReason, hidesMachineFaults, spoilersStore } from '../session/teaching/spoilers'
 import { announce } from '../session/view/announce'
 
 /** Appears above the stage while a challenge or an exercise hides explanations. */
 export function ExerciseBar() {
   const page = usePage()
-  const spoilers = useSpoilers()
+  const spoilers = spoilersStore.use()
   if (!hidesMachineFaults(spoilers)) return null
   return (
     <div

@@ -1,11 +1,11 @@
 import { Save, TriangleAlert } from 'lucide-react'
 import { useSession } from '../session/owners/contexts'
-import { usePersistenceStatus } from '../session/runs/persist-run'
+import { persistenceStatusStore } from '../session/runs/persist-run'
 import { saveRun } from './save-run'
 
 /** Warns that a kind of browser storage is blocked or full, and offers to save the run to a file. */
 export function PersistenceWarning() {
-  const failure = usePersistenceStatus((state) => state.failure)
+  const failure = persistenceStatusStore.use((state) => state.failure)
   const session = useSession()
   if (failure === undefined) return null
   return (

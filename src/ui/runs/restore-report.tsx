@@ -8,7 +8,6 @@ import { sessionStore } from '../session/owners/stores'
 import { notify } from '../session/view/ui-state'
 
 const problemsStore = sessionStore<Pick<RestoreReport, 'problems'>>(() => ({ problems: [] }))
-const useProblems = problemsStore.use
 
 interface Restored {
   /** The engine's report on the restore. Undefined for a run that was replayed exactly. */
@@ -50,7 +49,7 @@ export function showRestoreReport(page: Page, { report, skippedTo, unopenedTabs 
 /** A banner that lists what could not be restored from a run. It stays until the user hides it. */
 export function RestoreProblems() {
   const session = useSession()
-  const problems = useProblems((state) => state.problems)
+  const problems = problemsStore.use((state) => state.problems)
   if (problems.length === 0) return null
   const lost = problems.filter(({ mayBeOld }) => !mayBeOld)
   const unsure = problems.filter(({ mayBeOld }) => mayBeOld)

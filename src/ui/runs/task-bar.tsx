@@ -1,12 +1,12 @@
 import { Target, X } from 'lucide-react'
 import { IconButton } from '../base/icon-button'
 import { usePage } from '../session/owners/contexts'
-import { taskStore, useTask } from '../session/runs/task'
+import { taskStore } from '../session/runs/task'
 
 /** Shows the task or note of the link or file that the run came from, until the user hides it. */
 export function TaskBar() {
   const page = usePage()
-  const { note, action } = useTask()
+  const { note, action } = taskStore.use()
   if (note === '') return null
   return (
     <section

@@ -1,7 +1,7 @@
 import { GitCompare, History, Undo2 } from 'lucide-react'
 import { clockText } from '../base/time'
 import { usePage } from '../session/owners/contexts'
-import { continueFromVisit, endVisit, useVisit } from '../session/runs/visit'
+import { continueFromVisit, endVisit, visitStore } from '../session/runs/visit'
 import { openDialog } from '../session/view/ui-state'
 
 /**
@@ -10,7 +10,7 @@ import { openDialog } from '../session/view/ui-state'
  */
 export function VisitBar() {
   const page = usePage()
-  const moment = useVisit((state) => state.moment)
+  const moment = visitStore.use((state) => state.moment)
   if (moment === undefined) return null
   return (
     <div

@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
 import { lazyComponent } from '../base/lazy-component'
-import { useDirection, useStageView } from '../session/view/direction-state'
+import { directionStore, useStageView } from '../session/view/direction-state'
 import { useDoubleClick } from './close-ups/double-click'
 
 const MachinesStage = lazyComponent(() => import('./machines-stage'))
@@ -12,7 +12,7 @@ export const preloadMachinesStage = MachinesStage.preload
 /** Renders the stage in the selected arrangement, in the space that the open close-up leaves. */
 export function ArrangedStage() {
   const view = useStageView()
-  const closeUp = useDirection(({ shown }) => shown.open)
+  const closeUp = directionStore.use(({ shown }) => shown.open)
   useDoubleClick()
   return (
     <div className="arranged-stage relative isolate flex min-h-0 flex-1 flex-col bg-stage">

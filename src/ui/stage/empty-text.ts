@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import { PODS } from '../../api/resources'
 import { isEmbedded } from '../base/embedded'
 import { viewsOf } from '../kinds/cluster/views'
@@ -6,9 +5,9 @@ import { useGap } from '../kinds/cluster/visibility'
 import { supports } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
-import { useLessonTab } from '../session/teaching/lesson-tab'
-import { useView } from '../session/view/view-settings'
+import { useDerived } from '../session/sources/hooks'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { viewStore } from '../session/view/view-settings'
 import { useCells, useStageContext } from './stage-context'
 
 /**
@@ -19,9 +18,9 @@ export function useEmptyText(): string {
   const session = useSession()
   const { api, spec } = session
   const views = viewsOf(session)
-  const editorOpen = useView(({ editorOpen }) => editorOpen)
-  const isInLesson = useLessonTab(({ isOpen }) => isOpen)
-  const source = useMemo(
+  const editorOpen = viewStore.use(({ editorOpen }) => editorOpen)
+  const isInLesson = lessonTabStore.use(({ isOpen }) => isOpen)
+  const ready = useDerived(
     () =>
       derive([api, views.nodeReady], () => {
         const readyStatuses = Object.values(views.nodeReady.get())
@@ -29,12 +28,11 @@ export function useEmptyText(): string {
       }),
     [api, views],
   )
-  const ready = useValue(source)
   const { count } = useCells().podIndex
   const { chips, tiers } = useStageContext().layout
   const podGap = useGap(PODS)
   const { pods } = session.cluster
-  const hasPods = useValue(useMemo(() => derive([pods], () => pods.all().length > 0), [pods]))
+  const hasPods = useDerived(() => derive([pods], () => pods.all().length > 0), [pods])
   if (count > 0 || chips.size > 0 || tiers) return ''
   if (!supports(session, 'setup')) {
     if (hasPods) return 'Only system pods. To see them, choose “Show system objects” in the menu.'

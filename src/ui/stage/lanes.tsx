@@ -1,10 +1,8 @@
 import { Power } from 'lucide-react'
-import { useMemo } from 'react'
 import { machinesToPower, setZonePower } from '../commands/machines/zone-power'
 import { Needs } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
-import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useLab } from '../session/sources/hooks'
 import { useStageContext } from './stage-context'
 import { placedAt } from './surface/placement'
 
@@ -26,11 +24,7 @@ export function Lanes() {
 /** The button that powers a zone off, or on once all of its machines are off. */
 function ZonePowerButton({ zone }: { readonly zone: string }) {
   const session = useSession()
-  const source = useMemo(
-    () => derive([session.lab], () => machinesToPower(session, zone, 'off').length === 0),
-    [session, zone],
-  )
-  const isOff = useValue(source)
+  const isOff = useLab(() => machinesToPower(session, zone, 'off').length === 0, [session, zone])
   const target = isOff ? 'on' : 'off'
   const label = `Power ${target} zone ${zone}`
   return (

@@ -9,13 +9,13 @@ import { usePage, useSession } from '../session/owners/contexts'
 import { useTypeScale } from '../session/view/presenter-mode'
 import { xrayStore } from '../session/view/xray-state'
 import { Cards } from './cards/cards'
-import { useMountedParts, useMountProgress } from './cards/mounted-parts'
+import { mountProgressStore, useMountedParts } from './cards/mounted-parts'
 import { Lanes } from './lanes'
 import { SPACING } from './layout/sizes'
 import type { StageLayout } from './layout/stage-layout'
 import { SMALL_WORKERS_MAX } from './layout/stage-plan'
 import { Messages } from './messages/messages'
-import { LEGEND_HEIGHT, useSlowMode } from './messages/slow-mode'
+import { LEGEND_HEIGHT, slowModeStore } from './messages/slow-mode'
 import { HeartbeatLines } from './planes/heartbeats'
 import { Planes } from './planes/planes'
 import { PodLayer } from './pods/pod-layer'
@@ -41,7 +41,7 @@ import { XrayNote } from './xray/xray-note'
  */
 export default function MachinesStage() {
   const typeScale = useTypeScale()
-  const legend = useSlowMode((state) => state.on) ? LEGEND_HEIGHT * typeScale : 0
+  const legend = slowModeStore.use((state) => state.on) ? LEGEND_HEIGHT * typeScale : 0
   return (
     <SurfaceFrame label="Stage: machines" footerHeight={legend}>
       {(frameSize) => <Machines frameSize={frameSize} />}
@@ -121,7 +121,7 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
  */
 function OverviewLayer({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
   const isOverview = useZoomLevel() === 'overview'
-  const { complete } = useMountProgress()
+  const { complete } = mountProgressStore.use()
   const role = isOverview ? 'stage' : complete ? 'nothing' : 'ground'
   const isNeeded = useIsEngineLoaded() || role !== 'nothing'
   return <Suspense>{isNeeded && <Overview ref={painted} role={role} />}</Suspense>

@@ -3,7 +3,7 @@ import { isFocusedByPointer } from '../base/modality'
 import { usePage } from '../session/owners/contexts'
 import type { Subject } from '../session/subject'
 import { sameSubject } from '../session/subject'
-import { openMenu, useUi } from '../session/view/ui-state'
+import { openMenu, uiStore } from '../session/view/ui-state'
 import { selectByClick } from './close-ups/double-click'
 import { useRovingProps } from './surface/roving-focus'
 import { subjectId } from './surface/surface-geometry'
@@ -55,7 +55,7 @@ export function opensMenu(event: KeyboardEvent<HTMLElement>): boolean {
 function useItemProps(subject: Subject) {
   const page = usePage()
   const roving = useRovingProps(subjectId(subject))
-  const selected = useUi((state) => sameSubject(state.selection, subject))
+  const selected = uiStore.use((state) => sameSubject(state.selection, subject))
   const menuAt = (element: HTMLElement, x: number, y: number) => {
     openMenu(page, { subject, x, y, opener: element })
   }

@@ -26,14 +26,9 @@ import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
-import { useLessonTab } from '../session/teaching/lesson-tab'
-import {
-  hidesExplanations,
-  spoilersOf,
-  spoilersStore,
-  useSpoilers,
-} from '../session/teaching/spoilers'
-import { usePresenter } from '../session/view/presenter-mode'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
+import { presenterStore } from '../session/view/presenter-mode'
 import { podTroubles } from './pods/pod-troubles'
 
 const TONE_ICONS: { readonly [tone in ClusterStatus['tone']]: LucideIcon } = {
@@ -99,7 +94,7 @@ export function StatusLine() {
     })
   }, [session, api, lab, views, cluster, loadingStatus])
   const status = useValue(source)
-  const isQuestionOpen = useSpoilers((state) => state.isQuestionOpen)
+  const isQuestionOpen = spoilersStore.use((state) => state.isQuestionOpen)
   const { tone, sentence } = isQuestionOpen ? STATUS_DURING_QUESTION : status
   const isBrief = useIsRoomShort(tone) || isQuestionOpen
   const Icon = isQuestionOpen ? EyeOff : TONE_ICONS[tone]
@@ -128,7 +123,9 @@ export function StatusLine() {
  * the long one of an outage, which would be cut off.
  */
 function useIsRoomShort(tone: ClusterStatus['tone']): boolean {
-  const isPresenting = usePresenter((state) => state.on)
+  const isPresenting = presenterStore.use((state) => state.on)
   const isSmall = small.use()
-  return useLessonTab((state) => state.isOpen) && (isPresenting || isSmall || tone === 'silent')
+  return (
+    lessonTabStore.use((state) => state.isOpen) && (isPresenting || isSmall || tone === 'silent')
+  )
 }

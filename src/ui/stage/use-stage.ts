@@ -4,13 +4,13 @@ import { useMemo } from 'react'
 import { focusOf } from '../kinds/cluster/focus'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
-import { useStory } from '../session/teaching/story-state'
-import { useCurtain } from '../session/view/curtain-state'
-import { useDirection } from '../session/view/direction-state'
+import { useDerived, useValue } from '../session/sources/hooks'
+import { storyStore } from '../session/teaching/story-state'
+import { curtainStore } from '../session/view/curtain-state'
+import { directionStore } from '../session/view/direction-state'
 import { TYPE_SCALE_MIN } from '../session/view/presenter-mode'
-import { useUi } from '../session/view/ui-state'
-import { useView } from '../session/view/view-settings'
+import { uiStore } from '../session/view/ui-state'
+import { viewStore } from '../session/view/view-settings'
 import { type FocusRequest, focusInput } from './focus/focus-input'
 import { layOutFocus } from './focus/focus-layout'
 import { faultsOf } from './focus/machine-faults'
@@ -37,7 +37,7 @@ const FOLD_WIDTH = 480
 
 export function useStage({ width, height, typeScale }: FrameSize): StageContextValue {
   const session = useSession()
-  const showSystem = useView(({ showSystem }) => showSystem)
+  const showSystem = viewStore.use(({ showSystem }) => showSystem)
   const views = useMemo(() => stageViews(session, showSystem), [session, showSystem])
   const all = useValue(views.model)
   const needs = useValue(views.needs)
@@ -45,8 +45,8 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
   const isLargeApp = needs.appCells !== undefined
   const request = useFocusRequest(views, height < LOW_HEIGHT || width < FOLD_WIDTH || isLargeApp)
   const notableServices = useNotableServices(views, isLargeApp)
-  const hasStory = useStory((state) => state.request !== undefined)
-  const isOpen = useCurtain((state) => state.isOpen)
+  const hasStory = storyStore.use((state) => state.request !== undefined)
+  const isOpen = curtainStore.use((state) => state.isOpen)
   return useMemo(() => {
     const { hosted, provider } = session.spec
     const ordered = orderBySide(all, split)
@@ -105,10 +105,10 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
 
 /** Undefined for a small app, whose Services are never folded. */
 function useNotableServices(views: StageViews, isLargeApp: boolean): readonly string[] | undefined {
-  const selected = useUi(({ selection }) =>
+  const selected = uiStore.use(({ selection }) =>
     isLargeApp && selection?.kind === 'service' ? selection.key : '',
   )
-  const source = useMemo(
+  return useDerived(
     () =>
       derive(isLargeApp ? [views.notableServices] : [], () => {
         if (!isLargeApp) return undefined
@@ -117,15 +117,14 @@ function useNotableServices(views: StageViews, isLargeApp: boolean): readonly st
       }),
     [views, isLargeApp, selected],
   )
-  return useValue(source)
 }
 
 /** Undefined for a real cluster, and for a stage that has no focus and nothing to fold. */
 function useFocusRequest({ podIndex }: StageViews, mayFold: boolean): FocusRequest | undefined {
   const session = useSession()
-  const opened = useDirection(({ shown }) => shown.open?.kind)
+  const opened = directionStore.use(({ shown }) => shown.open?.kind)
   const isNeeded =
-    useDirection(({ shown }) => shown.focus.length > 0) || opened !== undefined || mayFold
+    directionStore.use(({ shown }) => shown.focus.length > 0) || opened !== undefined || mayFold
   const source = useMemo(() => {
     const [focus, faults] = [focusOf(session), faultsOf(session)]
     return derive(isNeeded ? [focus, faults, podIndex] : [], () => {

@@ -8,9 +8,9 @@ import { MarkChip } from '../marks/mark'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { sameSubject } from '../session/subject'
-import { select, useUi } from '../session/view/ui-state'
+import { select, uiStore } from '../session/view/ui-state'
 import { openContextMenu, openMenuAt } from './open-menu'
-import { useTree } from './tables-state'
+import { treeStore } from './tables-state'
 import type { Branch } from './tree-model'
 
 const ROW_HEIGHT = 32
@@ -24,10 +24,10 @@ export const ClusterTree = memo(function ClusterTree({
   readonly branches: readonly Branch[]
 }) {
   const page = usePage()
-  const expanded = useTree((state) => state.expanded)
-  const expand = useTree((state) => state.expand)
+  const expanded = treeStore.use((state) => state.expanded)
+  const expand = treeStore.use((state) => state.expand)
   const byId = useMemo(() => indexById(branches), [branches])
-  const selection = useUi((state) => state.selection)
+  const selection = uiStore.use((state) => state.selection)
   const selected = useMemo(() => {
     if (!selection) return []
     const all = [...byId.values()]

@@ -20,7 +20,7 @@ import { usePage, useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { useValue } from '../session/sources/hooks'
 import { sameSubject } from '../session/subject'
-import { select, useUi } from '../session/view/ui-state'
+import { select, uiStore } from '../session/view/ui-state'
 import { Age } from './age'
 import type { Column as ColumnData, TableName } from './columns'
 import { gapsText } from './gaps'
@@ -78,7 +78,7 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
   }, [rows, sort, columns])
   const loadedRows = useMemo(() => ordered.slice(0, rowLimit), [ordered, rowLimit])
   const byId = useMemo(() => new Map(loadedRows.map((row) => [row.id, row])), [loadedRows])
-  const selection = useUi((state) => state.selection)
+  const selection = uiStore.use((state) => state.selection)
   // Several rows can have the same subject.
   const [chosenId, setChosenId] = useState('')
   const selected = useMemo(

@@ -12,7 +12,6 @@ interface TablesState {
 export const tablesStore = savedStore<TablesState>(['tablesTab'], (set) => ({
   show: (tablesTab) => set({ tablesTab }),
 }))
-export const useTables = tablesStore.use
 
 interface TreeState {
   /** The IDs of the expanded rows in the cluster's tree view. */
@@ -30,4 +29,3 @@ export const treeStore = sessionStore<TreeState>((set) => ({
   expanded: new Set(DEFAULT_EXPANDED),
   expand: (ids) => set({ expanded: new Set(ids) }),
 }))
-export const useTree = treeStore.use

@@ -2,7 +2,6 @@ import { activityOf } from '../kinds/activity/activity-of'
 import { viewsOf } from '../kinds/cluster/views'
 import { graphOf } from '../kinds/graph/source'
 import { disksOf } from '../kinds/storage/disks'
-import { useView } from '../session/view/view-settings'
 import './tables.css'
 import { useCallback, useMemo } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
@@ -15,14 +14,15 @@ import { derive, type Source } from '../session/sources/derive'
 import { useAll, useValue } from '../session/sources/hooks'
 import { spoilersStore } from '../session/teaching/spoilers'
 import { useMastersHidden } from '../session/view/curtain-state'
-import { useFilter } from '../session/view/filter-state'
+import { filterStore } from '../session/view/filter-state'
+import { viewStore } from '../session/view/view-settings'
 import { ClusterTree } from './cluster-tree'
 import { columnsOf, type TableName } from './columns'
 import { CustomTable } from './custom-table'
 import { DataTable } from './data-table'
 import { TABLE_KINDS } from './gaps'
 import { rowsOf, type TableOptions } from './rows'
-import { type TablesTab, useTables, useTree } from './tables-state'
+import { type TablesTab, tablesStore, treeStore } from './tables-state'
 import { treeOf } from './tree-model'
 import { useThrottled } from './use-throttled'
 
@@ -41,8 +41,8 @@ const TABS: readonly { readonly id: TablesTab; readonly title: string }[] = [
 
 /** The cluster as a tree and as tables: a text alternative to everything that the stage shows. */
 export default function TablesView() {
-  const tab = useTables((state) => state.tablesTab)
-  const show = useTables((state) => state.show)
+  const tab = tablesStore.use((state) => state.tablesTab)
+  const show = tablesStore.use((state) => state.show)
   const options = useTableOptions()
   const session = useSession()
   const definitions = useAll(session.cluster.definitions)
@@ -86,7 +86,7 @@ export default function TablesView() {
 
 function TreePanel() {
   const session = useSession()
-  const expanded = useTree((state) => state.expanded)
+  const expanded = treeStore.use((state) => state.expanded)
   const options = useTableOptions()
   const branches = useThrottled(
     useMemo(() => treeSources(session), [session]),
@@ -133,8 +133,8 @@ function useSamples(table: TableName): ReadonlyMap<string, Sample> | undefined {
 }
 
 function useTableOptions(): TableOptions {
-  const filter = useFilter()
-  const showSystem = useView(({ showSystem }) => showSystem)
+  const filter = filterStore.use()
+  const showSystem = viewStore.use(({ showSystem }) => showSystem)
   const areMastersHidden = useMastersHidden(useSession())
   return useMemo(
     () => ({ filter, showSystem, areMastersHidden }),

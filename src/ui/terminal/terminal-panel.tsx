@@ -6,10 +6,10 @@ import { copyText } from '../base/clipboard'
 import { IconButton } from '../base/icon-button'
 import { execLine } from '../commands/shell/shell-connection'
 import { shellKeyboardsStore } from '../commands/shell/shell-keyboard'
-import { type ShellTab, shellStore, useShell } from '../commands/shell/shell-state'
-import { useKubectlBridge } from '../session/engine/kubectl-bridge'
+import { type ShellTab, shellStore } from '../commands/shell/shell-state'
+import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'
-import { useSpoilers } from '../session/teaching/spoilers'
+import { spoilersStore } from '../session/teaching/spoilers'
 import { notify } from '../session/view/ui-state'
 import { HeightSeparator } from './height-separator'
 import { ShellView } from './shell-view'
@@ -30,7 +30,7 @@ interface Props {
 
 /** The terminal panel, with a tab for each shell on the user's simulated computer or in a container. */
 export default function TerminalPanel({ isShown, isBesideStage, canHide = true }: Props) {
-  const { tabs, current, opener, add, hide } = useShell()
+  const { tabs, current, opener, add, hide } = shellStore.use()
   const [height, setHeight] = useState<number>()
   const hideAndRestoreFocus = () => {
     hide()
@@ -70,7 +70,7 @@ export default function TerminalPanel({ isShown, isBesideStage, canHide = true }
 
 /** A shell's tab. Its close icon is for the pointer only. Keyboard users close a tab with Delete. */
 function Tab({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent: boolean }) {
-  const { select, close } = useShell()
+  const { select, close } = shellStore.use()
   const name = useTabName(tab)
   return (
     <button
@@ -105,7 +105,7 @@ function Tab({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent: b
  */
 function KubectlBridgeButton() {
   const page = usePage()
-  const line = useKubectlBridge((state) => state.line)
+  const line = kubectlBridgeStore.use((state) => state.line)
   if (!line) return null
   const copy = async () => {
     if (await copyText(line)) {
@@ -127,7 +127,7 @@ function PausedHint() {
   const { lab } = useSession()
   const isPaused = useSyncExternalStore(lab.subscribe, () => lab.get()?.activity === 'paused')
   // A lesson's question has its own line about the clock.
-  const isQuestionOpen = useSpoilers((spoilers) => spoilers.isQuestionOpen)
+  const isQuestionOpen = spoilersStore.use((spoilers) => spoilers.isQuestionOpen)
   if (!isPaused || isQuestionOpen) return null
   return (
     <p className="shrink-0 px-3 py-0.5 text-xs text-muted" role="status">
@@ -141,7 +141,7 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
   const box = useRef<HTMLDivElement>(null)
   const view = useRef<ShellView>(undefined)
   const [endMessage, setEndMessage] = useState<string>()
-  const close = useShell((state) => state.close)
+  const close = shellStore.use((state) => state.close)
   useEffect(() => {
     if (!box.current) return undefined
     const opened = new ShellView(session, tab.target, box.current, setEndMessage)

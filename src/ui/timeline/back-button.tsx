@@ -4,13 +4,13 @@ import { Tip } from '../base/tip'
 import { goBackStep } from '../commands/go-back'
 import type { Session } from '../session/owners/session'
 import { goBack } from '../session/runs/visit'
-import { useTimeline } from './timeline-state'
+import { timelineStore } from './timeline-state'
 
 /**
  * The button that goes back in time: to the moment selected on the timeline, or else by 30 seconds.
  */
 export function BackButton({ session }: { readonly session: Session }) {
-  const selectedTime = useTimeline((state) => state.selectedTime)
+  const selectedTime = timelineStore.use((state) => state.selectedTime)
   const isPast = selectedTime !== undefined && selectedTime < (session.lab.get()?.time ?? 0)
   const tip = isPast
     ? 'See the cluster as it was then'

@@ -1,6 +1,6 @@
 import { LogOut, X } from 'lucide-react'
 import { formatCount, pluralize } from '../base/words'
-import { cancelDrain, type Drain, dismissDrain, useDrains } from '../commands/machines/drain'
+import { cancelDrain, type Drain, dismissDrain, drainsStore } from '../commands/machines/drain'
 import { useSession } from '../session/owners/contexts'
 import { useObject } from '../session/sources/hooks'
 
@@ -13,7 +13,7 @@ const PHASES: { readonly [phase in Drain['phase']]: string } = {
 
 /** Shows a row for each drain, with its progress, any rejected evictions and a Cancel button. */
 export function DrainRows() {
-  const drains = useDrains((state) => state.drains)
+  const drains = drainsStore.use((state) => state.drains)
   return drains.map((drain) => {
     const isOver = drain.phase === 'done' || drain.phase === 'cancelled'
     const Row = isOver ? CordonedRow : DrainRow

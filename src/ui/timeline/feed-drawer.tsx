@@ -17,9 +17,9 @@ import { useGap } from '../kinds/cluster/visibility'
 import { useCapability } from '../session/capabilities'
 import { usePage } from '../session/owners/contexts'
 import { select } from '../session/view/ui-state'
-import { useView } from '../session/view/view-settings'
+import { viewStore } from '../session/view/view-settings'
 import { MARK_STYLES, markKinds } from './mark-styles'
-import { matchesFeedFilter, useTimeline } from './timeline-state'
+import { matchesFeedFilter, timelineStore } from './timeline-state'
 import { copyTranscript } from './transcript'
 
 const TONES: { readonly [tone in ActivityItem['tone']]: string } = {
@@ -37,8 +37,8 @@ const OVERSCAN_ROWS = 8
 /** The searchable list of all activity. It follows the newest item until the user scrolls up. */
 export default function FeedDrawer({ lines }: { readonly lines: readonly ActivityItem[] }) {
   const page = usePage()
-  const text = useTimeline((state) => state.text)
-  const kind = useTimeline((state) => state.kind)
+  const text = timelineStore.use((state) => state.text)
+  const kind = timelineStore.use((state) => state.kind)
   const deferred = useDeferredValue(text)
   const matchingLines = useMemo(
     () => lines.filter((line) => matchesFeedFilter(line, { text: deferred, kind })),
@@ -66,8 +66,8 @@ interface FeedBarProps {
 }
 
 function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
-  const { text, kind, filter } = useTimeline()
-  const set = useView((state) => state.set)
+  const { text, kind, filter } = timelineStore.use()
+  const set = viewStore.use((state) => state.set)
   // Without a recorded run, no write is known to be the user's.
   const hasInputs = useCapability('runs')
   const gap = useGap(EVENTS)
@@ -137,7 +137,7 @@ interface RowsProps {
 function Rows({ lines, follows, onFollow }: RowsProps) {
   const box = useRef<HTMLDivElement>(null)
   const [top, setTop] = useState(0)
-  const highlight = useTimeline((state) => state.highlight)
+  const highlight = timelineStore.use((state) => state.highlight)
   const count = lines.length
   // biome-ignore lint/correctness/useExhaustiveDependencies: must run again after each new line
   useLayoutEffect(() => {
@@ -188,7 +188,7 @@ function Rows({ lines, follows, onFollow }: RowsProps) {
 }
 
 function EmptyState() {
-  const isUnfiltered = useTimeline(({ text, kind }) => text === '' && kind === 'caption')
+  const isUnfiltered = timelineStore.use(({ text, kind }) => text === '' && kind === 'caption')
   const hasPast = useCapability('runs')
   return (
     <p className="py-2 text-[13px] text-muted">

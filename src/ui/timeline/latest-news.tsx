@@ -4,7 +4,7 @@ import { NewsButtons, useNews } from '../commands/news'
 import { NoticeText } from '../commands/notice-line'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
-import { useSpoilers } from '../session/teaching/spoilers'
+import { spoilersStore } from '../session/teaching/spoilers'
 import { NextTimer } from './next-timer'
 
 /** A longer caption needs both lines of the bar, which leaves none for the next timer. */
@@ -14,7 +14,7 @@ const ONE_LINE_CHARACTERS = 90
 export function LatestNews() {
   const news = useNews()
   const { latest, showsNotice, now } = news
-  const isQuestionOpen = useSpoilers((state) => state.isQuestionOpen)
+  const isQuestionOpen = spoilersStore.use((state) => state.isQuestionOpen)
   const isPaused = useValue(useSession().lab)?.speed === 0
   const text = latest ? textAt(latest, now) : ''
   const countsDown = latest?.ahead !== undefined && latest.ahead.endMicros > now

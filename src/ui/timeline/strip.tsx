@@ -7,7 +7,7 @@ import { timersOf } from '../kinds/cluster/timers'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useLab, useValue } from '../session/sources/hooks'
 import { select } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { MARK_STYLES } from './mark-styles'
@@ -19,7 +19,7 @@ import {
   windowOf,
   zoomRange,
 } from './marks'
-import { timelineStore, useTimeline } from './timeline-state'
+import { timelineStore } from './timeline-state'
 
 /** The minimum distance between marks, in pixels: the width of an icon, plus a margin. */
 const MARK_PX = 18
@@ -30,7 +30,7 @@ const TIMERS_MAX = 24
  * slider, whose value is the moment that Go back shows.
  */
 export function Strip({ session, lines }: { session: Session; lines: readonly ActivityItem[] }) {
-  const range = useRange(session)
+  const range = useRange()
   const box = useRef<HTMLDivElement>(null)
   const width = useWidth(box)
   useWheel(box, range)
@@ -40,7 +40,7 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
     [lines, from, to, width],
   )
   const drag = useDrag(range, width, marks)
-  const selectedTime = useTimeline((state) => state.selectedTime)
+  const selectedTime = timelineStore.use((state) => state.selectedTime)
   const selected = marks.find((mark) => timeOfMark(mark) === selectedTime)
   const moment = selectedTime === undefined ? 'Now' : clockText(selectedTime, 0)
   return (
@@ -72,7 +72,7 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
 
 /** On a touch screen, the menu that takes the place of the timeline's wheel, keys and double click. */
 export function ZoomMenu({ session }: { readonly session: Session }) {
-  const range = useRange(session)
+  const range = useRange()
   const entries = (): MenuEntry[] => {
     const { selectedTime = session.lab.get()?.time ?? 0, setRange } =
       timelineStore(session).getState()
@@ -142,18 +142,16 @@ function handleKey(
   action()
 }
 
-function useRange(session: Session): TimeRange {
-  const span = useTimeline((state) => state.span)
-  const end = useTimeline((state) => state.end)
-  const source = useMemo(
-    () =>
-      derive([session.lab], () => {
-        const { time = 0, startTime } = session.lab.get() ?? {}
-        return windowOf(time, { span, end }, startTime)
-      }),
-    [session, span, end],
+function useRange(): TimeRange {
+  const span = timelineStore.use((state) => state.span)
+  const end = timelineStore.use((state) => state.end)
+  return useLab(
+    (state) => {
+      const { time = 0, startTime } = state ?? {}
+      return windowOf(time, { span, end }, startTime)
+    },
+    [span, end],
   )
-  return useValue(source)
 }
 
 function useWidth(box: React.RefObject<HTMLDivElement | null>): number {
@@ -273,7 +271,7 @@ function SelectedTimeMarker({
   readonly session: Session
   readonly range: TimeRange
 }) {
-  const selectedTime = useTimeline((state) => state.selectedTime)
+  const selectedTime = timelineStore.use((state) => state.selectedTime)
   const now = session.lab.get()?.time ?? 0
   if (selectedTime === undefined || selectedTime >= now || selectedTime < range.from) return null
   return (

@@ -30,7 +30,6 @@ export const timelineStore = sessionStore<TimelineState>((set) => ({
   setHighlight: (highlight) => set({ highlight }),
   filter: (changes) => set(changes),
 }))
-export const useTimeline = timelineStore.use
 
 /** Whether an activity item matches the feed's search text and kind filter. */
 export function matchesFeedFilter(

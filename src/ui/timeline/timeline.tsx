@@ -2,13 +2,13 @@ import { ScrollText, SquareTerminal } from 'lucide-react'
 import { Suspense, useSyncExternalStore } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { Tip } from '../base/tip'
-import { useShell } from '../commands/shell/shell-state'
+import { shellStore } from '../commands/shell/shell-state'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { Needs } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
-import { useView } from '../session/view/view-settings'
+import { viewStore } from '../session/view/view-settings'
 import { BackButton } from './back-button'
 import { DrainRows } from './drain-rows'
 import { LatestNews } from './latest-news'
@@ -25,8 +25,8 @@ interface Props {
 export default function Timeline({ hidesHistory }: Props) {
   const session = useSession()
   const lines = useVisibleLines()
-  const feedOpen = useView(({ feedOpen }) => feedOpen)
-  const set = useView((state) => state.set)
+  const feedOpen = viewStore.use(({ feedOpen }) => feedOpen)
+  const set = viewStore.use((state) => state.set)
   return (
     <footer className="shrink-0 border-t border-line bg-surface" data-testid="timeline">
       {feedOpen && (
@@ -65,7 +65,7 @@ export default function Timeline({ hidesHistory }: Props) {
 }
 
 function TerminalButton() {
-  const { isOpen, toggle } = useShell()
+  const { isOpen, toggle } = shellStore.use()
   return (
     <button
       type="button"
@@ -88,6 +88,6 @@ function TerminalButton() {
 function useVisibleLines(): readonly ActivityItem[] {
   const log = activityOf(useSession())
   const lines = useSyncExternalStore(log.subscribe, log.all)
-  const showSystem = useView(({ showSystem }) => showSystem)
+  const showSystem = viewStore.use(({ showSystem }) => showSystem)
   return showSystem ? lines : lines.filter((line) => !isSystemNamespace(line.namespace))
 }

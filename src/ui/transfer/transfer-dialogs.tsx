@@ -2,8 +2,8 @@ import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { useCapability } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
-import { useUi } from '../session/view/ui-state'
-import { COPY_FRAGMENT_PREFIX, copyBuildStore, useCopyBuild } from './copy/copy-state'
+import { uiStore } from '../session/view/ui-state'
+import { COPY_FRAGMENT_PREFIX, copyBuildStore } from './copy/copy-state'
 
 const ExportDialog = lazyComponent(() => import('./export/export-dialog'))
 const ClusterCopyDialog = lazyComponent(() => import('./copy/cluster-dialog'))
@@ -19,8 +19,8 @@ interface Props {
 /** The dialogs of Export and of Copy. Each is loaded when it opens. */
 export function TransferDialogs({ onCopy }: Props) {
   const session = useSession()
-  const dialog = useUi((state) => state.dialog)
-  const request = useCopyBuild((state) => state.request)
+  const dialog = uiStore.use((state) => state.dialog)
+  const request = copyBuildStore.use((state) => state.request)
   const isSimulator = useCapability('runs')
   useEffect(() => {
     const { hash, pathname, search } = location

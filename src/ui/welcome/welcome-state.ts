@@ -14,11 +14,9 @@ export const welcomeStore = pageStore<WelcomeState>(() => ({
   open: !readSetting('welcome')?.seen,
   isOpenedByUser: false,
 }))
-export const useWelcome = welcomeStore.use
 
 /** The progress of the demo app. `phase` is undefined unless the bar guides the user through it. */
 export const demoStore = sessionStore<{ readonly phase?: 'deploying' | 'running' }>(() => ({}))
-export const useDemo = demoStore.use
 
 export function closeWelcome(page: Page): void {
   welcomeStore(page).setState({ open: false })

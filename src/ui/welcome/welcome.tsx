@@ -12,11 +12,11 @@ import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
 import { announce } from '../session/view/announce'
-import { usePresenter } from '../session/view/presenter-mode'
+import { presenterStore } from '../session/view/presenter-mode'
 import { notify } from '../session/view/ui-state'
 import { connectionTestStore } from '../session/work/connection-test'
 import { type DemoStep, demoFacts, demoStep } from './demo-step'
-import { closeWelcome, demoStore, useDemo, useWelcome, welcomeStore } from './welcome-state'
+import { closeWelcome, demoStore, welcomeStore } from './welcome-state'
 
 interface Props {
   onStartLesson(): void
@@ -40,9 +40,9 @@ const isHealing = (step?: DemoStep) => step?.id === 'unnoticed' || step?.id === 
 /** The welcome's bar. It takes its own place in the page's layout, so it covers nothing. */
 export function Welcome(props: Props) {
   const session = useSession()
-  const isOpen = useWelcome((state) => state.open)
-  const phase = useDemo((state) => state.phase)
-  const isPresenting = usePresenter((state) => state.on)
+  const isOpen = welcomeStore.use((state) => state.open)
+  const phase = demoStore.use((state) => state.phase)
+  const isPresenting = presenterStore.use((state) => state.on)
   const source = useMemo(() => {
     if (isOpen || phase !== 'running')
       return derive([], () => (isOpen ? OFFER : phase && DEPLOYING))

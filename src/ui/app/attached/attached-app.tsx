@@ -5,7 +5,7 @@ import { ReviewLayer } from '../../review/review-layer'
 import type { AttachedSession } from '../../session/attached/session'
 import { PageProvider } from '../../session/owners/page-provider'
 import { useValue } from '../../session/sources/hooks'
-import { useStory } from '../../session/teaching/story-state'
+import { storyStore } from '../../session/teaching/story-state'
 import { usePresenterAttribute } from '../../session/view/presenter-mode'
 import { useThemeAttribute } from '../../session/view/theme'
 import { AppShell } from '../shell'
@@ -36,7 +36,7 @@ export function AttachedApp({ session }: Props) {
 function ClusterPage({ session }: Props) {
   useThemeAttribute()
   usePresenterAttribute()
-  const isStoryOpen = useStory((state) => state.request !== undefined)
+  const isStoryOpen = storyStore.use((state) => state.request !== undefined)
   useEffect(() => {
     document.title = `${session.attachment.context} · Real cluster · Kubarium`
   }, [session])

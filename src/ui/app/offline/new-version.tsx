@@ -1,9 +1,9 @@
 import { RefreshCw, X } from 'lucide-react'
 import { IconButton } from '../../base/icon-button'
 import { usePage } from '../../session/owners/contexts'
-import { usePersistenceStatus } from '../../session/runs/persist-run'
-import { usePresenter } from '../../session/view/presenter-mode'
-import { newVersionStore, useNewVersion } from './versions'
+import { persistenceStatusStore } from '../../session/runs/persist-run'
+import { presenterStore } from '../../session/view/presenter-mode'
+import { newVersionStore } from './versions'
 
 /**
  * Offers to reload when a new version is ready; an open page never updates by itself. Hidden in
@@ -11,9 +11,9 @@ import { newVersionStore, useNewVersion } from './versions'
  */
 export function NewVersion() {
   const page = usePage()
-  const isReady = useNewVersion((state) => state.isReady)
-  const isRunPersisted = usePersistenceStatus((state) => state.failure === undefined)
-  const isPresenting = usePresenter((state) => state.on)
+  const isReady = newVersionStore.use((state) => state.isReady)
+  const isRunPersisted = persistenceStatusStore.use((state) => state.failure === undefined)
+  const isPresenting = presenterStore.use((state) => state.on)
   if (!isReady || isPresenting) return null
   return (
     <div

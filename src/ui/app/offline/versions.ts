@@ -13,7 +13,6 @@ const REGISTER_DELAY_MS = 3000
 
 /** Whether the browser has cached a complete version other than the running one. */
 export const newVersionStore = pageStore<{ readonly isReady: boolean }>(() => ({ isReady: false }))
-export const useNewVersion = newVersionStore.use
 
 let isRegistered = false
 

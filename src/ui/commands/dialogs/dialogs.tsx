@@ -6,7 +6,7 @@ import { workerRuntimes } from '../../kinds/machine/runtimes'
 import { validateSpecQuantity } from '../../session/engine/spec-validation'
 import { useSession } from '../../session/owners/contexts'
 import { ActAsDialog, ForbiddenDialog } from '../access/access-dialogs'
-import { type ActionDialog, useActionDialog } from '../dialog-state'
+import { type ActionDialog, actionDialogStore } from '../dialog-state'
 import { addWorker, slowDown } from '../machines/machine-commands'
 import { autoscalerOf } from '../workloads/autoscale'
 import { scaleTo } from '../workloads/rollout'
@@ -23,7 +23,7 @@ import { SplitDialog } from './split-dialog'
 
 /** Renders the open action dialog, if any. `onReset` restarts the cluster from scratch. */
 export function ActionDialogs({ onReset }: { onReset(): void }) {
-  const dialog = useActionDialog((state) => state.dialog)
+  const dialog = actionDialogStore.use((state) => state.dialog)
   if (!dialog) return null
   switch (dialog.kind) {
     case 'scale':

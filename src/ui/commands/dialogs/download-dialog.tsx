@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react'
 import { DialogFrame } from '../../base/dialog-frame'
 import type { ConsentQuestion, FileQuestion, Prompt } from '../../session/downloads/prompts'
-import { usePresenter } from '../../session/view/presenter-mode'
+import { presenterStore } from '../../session/view/presenter-mode'
 
 const URL_CLASS = 'max-h-24 overflow-auto break-all font-mono text-[13px]'
 
@@ -41,7 +41,7 @@ function ConsentDialog(prompt: ConsentQuestion & Prompt) {
 
 function FileDialog({ url, reason, answer }: FileQuestion & Prompt) {
   const [text, setText] = useState('')
-  const isPresenting = usePresenter((state) => state.on)
+  const isPresenting = presenterStore.use((state) => state.on)
   const isArchive = /\.(tgz|gz|tar|zip)(\?|$)/.test(url)
   const picker = useRef<HTMLInputElement>(null)
   return (

@@ -42,7 +42,6 @@ const POLL_INTERVAL_MICROS = 1_000_000
 const SHOWN_MS = 20_000
 
 export const drainsStore = sessionStore<DrainState>(() => ({ drains: [] }))
-export const useDrains = drainsStore.use
 
 const cancelsOf = perSession(() => new Map<number, () => void>())
 let lastDrainId = 0

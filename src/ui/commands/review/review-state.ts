@@ -19,4 +19,3 @@ export interface Review {
 }
 
 export const reviewStore = sessionStore<{ readonly review?: Review | undefined }>(() => ({}))
-export const useReview = reviewStore.use

@@ -115,4 +115,3 @@ export const shellStore = sessionStore<ShellState>((set, get, { page }) => {
     },
   }
 }, raiseWhenShown)
-export const useShell = shellStore.use

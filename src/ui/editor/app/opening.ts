@@ -18,7 +18,6 @@ export interface Opening {
 }
 
 export const openingStore = pageStore<{ readonly opening?: Opening | undefined }>(() => ({}))
-export const useOpening = openingStore.use
 
 export interface Progress {
   readonly signal: AbortSignal

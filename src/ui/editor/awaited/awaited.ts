@@ -27,7 +27,6 @@ export const awaitedStore = pageStore<{ readonly awaited: readonly AwaitedTab[] 
   () => ({ awaited: [] }),
   (_store, page) => tabsStore(page).subscribe(() => discardClosed(page)),
 )
-export const useAwaited = awaitedStore.use
 
 export const awaitedIn = (page: Page, tab: string): AwaitedTab | undefined =>
   awaitedStore(page)

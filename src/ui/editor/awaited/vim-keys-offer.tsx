@@ -1,11 +1,11 @@
 import { Toggle } from '../../base/toggle'
 import { usePage } from '../../session/owners/contexts'
-import { useView, viewStore } from '../../session/view/view-settings'
+import { viewStore } from '../../session/view/view-settings'
 import { requestEditorAction } from '../editor-commands'
 
 export default function VimKeysOffer() {
   const page = usePage()
-  const isOn = useView((view) => view.vimKeys)
+  const isOn = viewStore.use((view) => view.vimKeys)
   const onChange = (vimKeys: boolean) => {
     viewStore(page).getState().set({ vimKeys })
     requestEditorAction(page, 'focus')

@@ -8,11 +8,11 @@ import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { APPLY_KEYS } from '../editor-footer'
 import type { TabsState } from '../tabs/tabs'
-import { activeTab, findTab, tabsStore, useTabs } from '../tabs/tabs'
+import { activeTab, findTab, tabsStore } from '../tabs/tabs'
 import { rangeOfLine, type TextEditor } from '../text/text-editor'
 import { downloadChart, helmLine, installChart, previewChart } from './chart-actions'
 import { openChartFile } from './chart-tabs'
-import { chartsStore, hasChartFile, saveChartTabs, useCharts } from './charts'
+import { chartsStore, hasChartFile, saveChartTabs } from './charts'
 import './chart.css'
 
 const RenderedText = lazyComponent(() => import('./rendered-text'))
@@ -29,9 +29,9 @@ interface Props {
 export default function ChartPanel({ chart, editor, isAwaited }: Props) {
   const page = usePage()
   const session = useSession()
-  const name = useTabs((state) => activeTab(state).name)
-  const isMissing = useCharts((state) => state.charts && !hasChartFile(state, name))
-  const isOpen = useCharts(({ section }) => section === 'rendered')
+  const name = tabsStore.use((state) => activeTab(state).name)
+  const isMissing = chartsStore.use((state) => state.charts && !hasChartFile(state, name))
+  const isOpen = chartsStore.use(({ section }) => section === 'rendered')
   const preview = usePreview(chart)
   const { error, rendered, release, reusedValues = [] } = preview ?? {}
   useEffect(() => {

@@ -7,18 +7,20 @@ import { formatCount } from '../../base/words'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { requestEditorAction } from '../editor-commands'
 import { directoryOf } from '../tabs/tab-storage'
-import { activeTab, findTab, useTabs } from '../tabs/tabs'
+import { activeTab, findTab, tabsStore } from '../tabs/tabs'
 import { openChartFile } from './chart-tabs'
-import { chartsStore, type LeftOutFile, useCharts } from './charts'
+import { chartsStore, type LeftOutFile } from './charts'
 import './chart.css'
 
 /** The charts and apps in the home directory, as a collapsible file tree above the editor. */
 export default function ChartTree() {
   const page = usePage()
   const session = useSession()
-  const { charts = [], section, latest } = useCharts()
+  const { charts = [], section, latest } = chartsStore.use()
   const isTreeOpen = section === 'files'
-  const current = useTabs((state) => (directoryOf(activeTab(state)) ? activeTab(state).name : ''))
+  const current = tabsStore.use((state) =>
+    directoryOf(activeTab(state)) ? activeTab(state).name : '',
+  )
   const apps = charts.filter(({ app }) => app).length
   const title = apps === 0 ? 'Chart files' : apps === charts.length ? 'App files' : 'Files'
   const openFile = async (path: string) => {

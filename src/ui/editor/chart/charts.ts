@@ -26,7 +26,6 @@ interface ChartsState {
 }
 
 export const chartsStore = runStore<ChartsState>(() => ({ section: 'rendered' }))
-export const useCharts = chartsStore.use
 
 /** Polls the charts in the home directory. Returns the function that stops it. */
 export function watchCharts(session: Session): () => void {

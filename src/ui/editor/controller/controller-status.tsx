@@ -17,7 +17,7 @@ import type { Page } from '../../session/owners/page'
 import { useAll, useObject } from '../../session/sources/hooks'
 import { inspectorTabStore } from '../../session/view/inspector-tab'
 import { select } from '../../session/view/ui-state'
-import { activeTab, useTabs } from '../tabs/tabs'
+import { activeTab, tabsStore } from '../tabs/tabs'
 import { ControllerProblem, type ProblemProps } from './controller-problem'
 import { CONTROLLER_NAMESPACE, controllerNames } from './names'
 
@@ -34,7 +34,7 @@ const STATE_WORDS: Record<ScriptReport['state'], string> = {
 export default function ControllerStatus({ editor }: Pick<ProblemProps, 'editor'>) {
   const page = usePage()
   const session = useSession()
-  const { name, text } = useTabs(activeTab)
+  const { name, text } = tabsStore.use(activeTab)
   const names = controllerNames(name)
   const key = `${CONTROLLER_NAMESPACE}/${names.object}`
   const deployment = useObject(session.cluster.deployments, key)

@@ -12,12 +12,12 @@ import { useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
 import { hidesExplanations, spoilersOf } from '../../session/teaching/spoilers'
-import { useUi } from '../../session/view/ui-state'
+import { uiStore } from '../../session/view/ui-state'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { chartsStore } from '../chart/charts'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { directoryOf, type Tab } from '../tabs/tab-storage'
-import { activeTab, tabsStore, useTabs } from '../tabs/tabs'
+import { activeTab, tabsStore } from '../tabs/tabs'
 import type { LineSpan, TextEditor } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
 import { directoryDrafts } from './directory-drafts'
@@ -36,8 +36,8 @@ export default function GraphLink({
 }) {
   const page = usePage()
   const session = useSession()
-  const subject = useTabs((state) => subjectOf(activeTab(state)))
-  const selection = useUi((state) => state.selection)
+  const subject = tabsStore.use((state) => subjectOf(activeTab(state)))
+  const selection = uiStore.use((state) => state.selection)
   const graph = useValue(graphOf(session).declared)
   const drafts = useValue(editorLinkOf(session).drafts)
   useEffect(() => publishDrafts(session, subject), [session, subject])

@@ -2,10 +2,9 @@ import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
 
 /** Whether the YAML worker, which provides completion and validation, failed to start. */
-const yamlWorkerStatusStore = pageStore<{ readonly failed: boolean }>(() => ({
+export const yamlWorkerStatusStore = pageStore<{ readonly failed: boolean }>(() => ({
   failed: false,
 }))
-export const useYamlWorkerStatus = yamlWorkerStatusStore.use
 
 /**
  * Records whether the worker fails to start. An error before its first message is fatal; a later

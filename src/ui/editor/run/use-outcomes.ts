@@ -2,7 +2,7 @@ import { type RefObject, useCallback, useEffect, useRef, useState } from 'react'
 import { usePage } from '../../session/owners/contexts'
 import { announce } from '../../session/view/announce'
 import type { Tab } from '../tabs/tab-storage'
-import { activeTab, tabsStore, useTabs } from '../tabs/tabs'
+import { activeTab, tabsStore } from '../tabs/tabs'
 import type { TextEditor, TextMark } from '../text/text-editor'
 import type { Message } from './message'
 import { summarizeMessages } from './message-list'
@@ -42,7 +42,7 @@ export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcome
   )
   // An app's file gets its marks when its tab is shown, and only once, because edits clear them.
   const marked = useRef(new Map<string, readonly Message[]>())
-  const active = useTabs((state) => state.active)
+  const active = tabsStore.use((state) => state.active)
   useEffect(() => {
     const tab = activeTab(tabsStore(page).getState())
     const messages = outcomes[outcomeKeyOf(tab)]?.messages

@@ -5,14 +5,14 @@ import { lazyComponent } from '../../base/lazy-component'
 import { Needs } from '../../session/capabilities'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { storyStore, useStory } from '../../session/teaching/story-state'
+import { storyStore } from '../../session/teaching/story-state'
 import { type Panel, raisePanel, showManifest } from '../../session/view/panel-order'
 import { notify } from '../../session/view/ui-state'
 import { saveChartTabs } from '../chart/charts'
 import { openGallery, requestEditorAction } from '../editor-commands'
 import { TabMenu } from './tab-menu'
 import { directoryOf, type Tab } from './tab-storage'
-import { findTab, isEdited, tabElementId, tabsStore, useTabs } from './tabs'
+import { findTab, isEdited, tabElementId, tabsStore } from './tabs'
 
 const CloseDialog = lazyComponent(() => import('./close-dialog'))
 const RenameDialog = lazyComponent(() => import('./rename-dialog'))
@@ -38,8 +38,8 @@ interface Props {
  */
 export function TabStrip({ hasLesson, hasFollow, front }: Props) {
   const page = usePage()
-  const ids = useTabs(useShallow((state) => state.tabs.map(({ id }) => id)))
-  const active = useTabs((state) => state.active)
+  const ids = tabsStore.use(useShallow((state) => state.tabs.map(({ id }) => id)))
+  const active = tabsStore.use((state) => state.active)
   const session = useSession()
   const list = useRef<HTMLDivElement>(null)
   const [renaming, setRenaming] = useState<string>()
@@ -196,7 +196,7 @@ function LessonTab({ selected }: { readonly selected: boolean }) {
 /** The Follow tab. It stays in view when the manifests' tabs scroll. */
 function FollowTab({ selected }: { readonly selected: boolean }) {
   const page = usePage()
-  const isWhy = useStory((state) => state.request?.question === 'why')
+  const isWhy = storyStore.use((state) => state.request?.question === 'why')
   return (
     <button
       type="button"
@@ -232,9 +232,9 @@ function labelOf(page: Page, name: string, tabs: readonly Tab[]): string {
 
 function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) {
   const page = usePage()
-  const name = useTabs((state) => state.tabs.find((tab) => tab.id === id)?.name ?? '')
-  const label = useTabs(({ tabs }) => labelOf(page, name, tabs))
-  const unkept = useTabs((state) => state.unpersisted.includes(id))
+  const name = tabsStore.use((state) => state.tabs.find((tab) => tab.id === id)?.name ?? '')
+  const label = tabsStore.use(({ tabs }) => labelOf(page, name, tabs))
+  const unkept = tabsStore.use((state) => state.unpersisted.includes(id))
   return (
     <button
       type="button"

@@ -197,7 +197,6 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
     },
   }
 })
-export const useTabs = tabsStore.use
 
 /**
  * Returns the tab's example hint. Undefined if it has none, or if the user has changed the

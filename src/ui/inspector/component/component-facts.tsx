@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import type { MachineState } from '../../../lab/state'
@@ -15,7 +14,7 @@ import { useEtcd } from '../../marks/machine-hooks'
 import { useMachineInspection } from '../../session/engine/use-inspection'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived, useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { type InspectorTab, inspectorTabStore } from '../../session/view/inspector-tab'
 import { select } from '../../session/view/ui-state'
@@ -119,7 +118,7 @@ function podFacts(pod: Pod): readonly Fact[] {
 /** Returns the pod in which a component runs. Undefined if the API has none, as for the kubelet. */
 function useComponentPod(machine: string, component: ComponentId): Pod | undefined {
   const { podsByNode } = viewsOf(useSession())
-  const source = useMemo(
+  return useDerived(
     () =>
       derive([podsByNode], () =>
         podsByNode
@@ -133,7 +132,6 @@ function useComponentPod(machine: string, component: ComponentId): Pod | undefin
       ),
     [podsByNode, machine, component],
   )
-  return useValue(source)
 }
 
 interface TabLinkProps {

@@ -4,7 +4,7 @@ import type { ComponentRef } from '../../kinds/machine/component-catalog'
 import { useInspection } from '../../session/engine/use-inspection'
 import { usePage } from '../../session/owners/contexts'
 import { storyStore } from '../../session/teaching/story-state'
-import { useView } from '../../session/view/view-settings'
+import { viewStore } from '../../session/view/view-settings'
 import { Hint, Section } from '../parts'
 
 const LINK_CLASS = 'rounded py-0.5 font-medium text-accent underline-offset-2 hover:underline'
@@ -12,7 +12,7 @@ const LINK_CLASS = 'rounded py-0.5 font-medium text-accent underline-offset-2 ho
 /** A component's latest steps in the cause record, newest first, each with Why? and Follow. */
 export function LatestActions({ machine, component }: ComponentRef) {
   const page = usePage()
-  const showSystem = useView((state) => state.showSystem)
+  const showSystem = viewStore.use((state) => state.showSystem)
   const request = { kind: 'component', machine, component, showSystem } as const
   const actions = useInspection<ComponentInspection>(request)?.actions
   const { askWhy, follow } = storyStore(page).getState()

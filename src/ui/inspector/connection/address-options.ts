@@ -10,7 +10,7 @@ import { balancerAddresses } from '../../kinds/service/endpoints'
 import { canSendRequests, sourceLabel } from '../../kinds/traffic/request-source'
 import { useSession } from '../../session/owners/contexts'
 import { useAll, useValue } from '../../session/sources/hooks'
-import { useView } from '../../session/view/view-settings'
+import { viewStore } from '../../session/view/view-settings'
 
 interface AddressOption {
   readonly value: string
@@ -34,7 +34,7 @@ export function useSourceOptions(selected: string) {
   const { cluster, lab } = useSession()
   const pods = useAll(cluster.pods)
   const machines = useValue(lab)?.machines
-  const showSystem = useView((state) => state.showSystem)
+  const showSystem = viewStore.use((state) => state.showSystem)
   return useMemo(() => {
     const isShown = (pod: Pod) =>
       canSendRequests(pod) && (showSystem || !isSystemNamespace(pod.metadata.namespace))

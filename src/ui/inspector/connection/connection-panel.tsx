@@ -5,7 +5,7 @@ import { defaultSource, sourceLabel } from '../../kinds/traffic/request-source'
 import { TRAFFIC_RATES } from '../../kinds/traffic/traffic'
 import { useSession } from '../../session/owners/contexts'
 import { useAll } from '../../session/sources/hooks'
-import { useConnectionTest } from '../../session/work/connection-test'
+import { connectionTestStore } from '../../session/work/connection-test'
 import { useSourceOptions, useTargetOptions } from './address-options'
 import { ResponseView } from './response-view'
 import { TrafficView } from './traffic-view'
@@ -20,7 +20,7 @@ const FIELD_CLASS = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised 
  */
 export function ConnectionPanel() {
   const session = useSession()
-  const { isFolded, result } = useConnectionTest()
+  const { isFolded, result } = connectionTestStore.use()
   const opener = useRef(document.activeElement)
   useEffect(() => {
     const before = opener.current
@@ -59,13 +59,13 @@ export function ConnectionPanel() {
 /** Returns the source that the user chose, or else the default. */
 function useSource(): string {
   const pods = useAll(useSession().cluster.pods)
-  return useConnectionTest((state) => state.from) ?? defaultSource(pods)
+  return connectionTestStore.use((state) => state.from) ?? defaultSource(pods)
 }
 
 /** The buttons that repeat the test while the form is folded. They replace the title, for room. */
 function RepeatButtons() {
   const session = useSession()
-  const isRunning = useConnectionTest((state) => state.isRunning)
+  const isRunning = connectionTestStore.use((state) => state.isRunning)
   return (
     <div className="flex flex-1 flex-wrap gap-1.5">
       <button
@@ -91,7 +91,7 @@ function RepeatButtons() {
 
 /** The form's summary, which the user can click to edit. */
 function FoldedForm() {
-  const { to, result, change } = useConnectionTest()
+  const { to, result, change } = connectionTestStore.use()
   const source = useSource()
   const from = sourceLabel(result?.from ?? source)
   const button = useRef<HTMLButtonElement>(null)
@@ -120,7 +120,7 @@ function FoldedForm() {
 
 function Form() {
   const session = useSession()
-  const { to, perSecond, isRunning, change } = useConnectionTest()
+  const { to, perSecond, isRunning, change } = connectionTestStore.use()
   const submit = (event: FormEvent) => {
     event.preventDefault()
     void testConnection(session)

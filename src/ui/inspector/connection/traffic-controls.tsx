@@ -1,18 +1,15 @@
 import { Minus, Plus } from 'lucide-react'
-import { useMemo } from 'react'
 import type { TrafficState } from '../../../lab/state'
 import { setTrafficRate, stopTraffic } from '../../commands/connection-test'
 import { latencyText, TRAFFIC_RATES } from '../../kinds/traffic/traffic'
 import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useLab } from '../../session/sources/hooks'
 
 const NO_TRAFFIC: readonly TrafficState[] = []
 
 /** Returns the running traffic streams. */
 export function useTraffic(): readonly TrafficState[] {
-  const { lab } = useSession()
-  return useValue(useMemo(() => derive([lab], () => lab.get()?.traffic ?? NO_TRAFFIC), [lab]))
+  return useLab((state) => state?.traffic ?? NO_TRAFFIC, [])
 }
 
 /** The buttons that change the rate of a traffic stream or stop it, and the stream's latency. */

@@ -6,7 +6,7 @@ import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { sourceLabel } from '../../kinds/traffic/request-source'
 import { rateText, recentText, responseTimeText, sharesOf } from '../../kinds/traffic/traffic'
-import { hidesExplanations, useSpoilers } from '../../session/teaching/spoilers'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { Hint, Section } from '../parts'
 import { TrafficControls, useTraffic } from './traffic-controls'
 
@@ -149,7 +149,7 @@ function PodShares({ traffic }: { readonly traffic: TrafficState }) {
 }
 
 function LastFailure({ traffic: { lastFailure } }: { readonly traffic: TrafficState }) {
-  const isHidden = useSpoilers(hidesExplanations)
+  const isHidden = spoilersStore.use(hidesExplanations)
   if (!lastFailure) return null
   const { status, error, hops = [], mend } = lastFailure.response
   const [failedHop] = failedHopsOf(hops)

@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import type { Node } from '../../../api/generated/core-v1'
 import { PODS } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
@@ -11,18 +10,20 @@ import { useCapability } from '../../session/capabilities'
 import { useNodeMetrics } from '../../session/objects/metrics'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 import { Hint, Section } from '../parts'
 
 /** Compares the requests of a Node's pods, and the Node's usage, with its allocatable resources. */
 export function Capacity({ node }: { readonly node: Node }) {
   const views = viewsOf(useSession())
   const { name } = node.metadata
-  const source = useMemo(
-    () => derive([views.podsByNode], () => views.podsByNode.get().get(name) ?? []),
-    [views, name],
+  const { allocatable, requested, pods, podsMax } = allocationOf(
+    node,
+    useDerived(
+      () => derive([views.podsByNode], () => views.podsByNode.get().get(name) ?? []),
+      [views, name],
+    ),
   )
-  const { allocatable, requested, pods, podsMax } = allocationOf(node, useValue(source))
   const metrics = useNodeMetrics(name)
   const noSample = noMetricsText(metrics, useCapability('xray'))
   const used = metrics.samples.get(name)

@@ -1,12 +1,10 @@
-import { useMemo } from 'react'
 import type { EtcdInspection } from '../../../lab/inspections/inspection'
 import { closeUpActions } from '../../commands/close-up-actions'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { quorumSentence, quorumText, quorumView } from '../../kinds/machine/etcd'
 import { useEtcd } from '../../marks/machine-hooks'
 import { usePage, useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useLab } from '../../session/sources/hooks'
 import { spoilersOf } from '../../session/teaching/spoilers'
 import { Actions, Facts, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 import { EtcdMembers } from './etcd-members'
@@ -24,18 +22,11 @@ export function Etcd({
 }) {
   const page = usePage()
   const session = useSession()
-  const { lab } = session
   const [closeUp] = closeUpActions(session, componentSubject(id, 'etcd'))
   const member = useEtcd(id)
-  const source = useMemo(
-    () =>
-      derive([lab], () => {
-        const state = lab.get()
-        return state ? quorumView(state) : undefined
-      }),
-    [lab],
-  )
-  const quorum = useValue(source)
+  const quorum = useLab((state) => {
+    return state ? quorumView(state) : undefined
+  }, [])
   const members = inspection?.voters.length || quorum?.members || 0
   return (
     <div

@@ -1,8 +1,7 @@
-import { useMemo } from 'react'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 import { Facts, Section, SubjectLink } from '../parts'
 
 const COMPONENTS = [
@@ -20,7 +19,7 @@ export function Leadership({ id }: { readonly id: string }) {
   const { lab } = session
   const views = viewsOf(session)
   const hasProvider = session.spec.provider === 'cloud'
-  const source = useMemo(
+  const { holders, etcd } = useDerived(
     () =>
       derive([views.holders, lab], () => {
         const leaders = (lab.get()?.etcd ?? []).filter(({ role }) => role === 'leader')
@@ -29,7 +28,6 @@ export function Leadership({ id }: { readonly id: string }) {
       }),
     [views, lab],
   )
-  const { holders, etcd } = useValue(source)
   const leaderLink = (machine: string | undefined) =>
     machine === undefined ? (
       'none'

@@ -1,10 +1,7 @@
 import { Snail, Unplug } from 'lucide-react'
-import { useMemo } from 'react'
 import type { LinkState, MachineState } from '../../../lab/state'
-import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
-import { hidesMachineFaults, useSpoilers } from '../../session/teaching/spoilers'
+import { useLab } from '../../session/sources/hooks'
+import { hidesMachineFaults, spoilersStore } from '../../session/teaching/spoilers'
 import { ExpandableList, Section, SubjectLink } from '../parts'
 
 interface LinkFault extends LinkState {
@@ -13,23 +10,21 @@ interface LinkFault extends LinkState {
 
 /** Lists the cut or degraded network links to and from a machine, if there are any. */
 export function Links({ machine }: { readonly machine: MachineState }) {
-  const { lab } = useSession()
   const { id } = machine
-  const source = useMemo(
-    () =>
-      derive([lab], (): readonly LinkFault[] =>
-        (lab.get()?.machines ?? []).flatMap((other) =>
+  const groups = groupFaults(
+    useLab(
+      (state): readonly LinkFault[] =>
+        (state?.machines ?? []).flatMap((other) =>
           other.id === id
             ? other.links.map((link): LinkFault => ({ ...link, direction: 'to' }))
             : other.links
                 .filter(({ to }) => to === id)
                 .map((link): LinkFault => ({ ...link, to: other.id, direction: 'from' })),
         ),
-      ),
-    [lab, id],
+      [id],
+    ),
   )
-  const groups = groupFaults(useValue(source))
-  const isHidden = useSpoilers(hidesMachineFaults)
+  const isHidden = spoilersStore.use(hidesMachineFaults)
   if (groups.length === 0 || isHidden) return null
   return (
     <Section title="Connections">

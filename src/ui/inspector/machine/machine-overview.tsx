@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import type { Node } from '../../../api/generated/core-v1'
 import type { MachineInspection } from '../../../lab/inspections/inspection'
 import type { MachineState } from '../../../lab/state'
@@ -13,9 +12,7 @@ import { kubeletVersionOf, type MachineView } from '../../kinds/machine/state'
 import { type MachineFacts, useEtcd } from '../../marks/machine-hooks'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useCapability } from '../../session/capabilities'
-import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useLab } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { ApiMismatch } from '../api-mismatch'
 import { DiskList } from '../disk-details'
@@ -149,10 +146,15 @@ function MachineLine({
 }
 
 function DeposedLeader({ id }: { readonly id: string }) {
-  const { lab } = useSession()
   const member = useEtcd(id)
-  const source = useMemo(() => derive([lab], () => lab.get()?.etcd ?? []), [lab])
-  return <ApiMismatch mismatch={etcdMismatch(member, useValue(source))} />
+  return (
+    <ApiMismatch
+      mismatch={etcdMismatch(
+        member,
+        useLab((state) => state?.etcd ?? [], []),
+      )}
+    />
+  )
 }
 
 function Taints({ node }: { readonly node: Node }) {

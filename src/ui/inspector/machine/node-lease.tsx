@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import { clockText, durationText, microsOf } from '../../base/time'
 import { canWrite } from '../../kinds/machine/etcd'
 import { readyStatusOf } from '../../kinds/machine/state'
@@ -7,8 +6,7 @@ import { TimeRing } from '../../marks/time-ring'
 import { useCapability } from '../../session/capabilities'
 import { subjectOfPath } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useObject, useValue } from '../../session/sources/hooks'
+import { useLab, useObject } from '../../session/sources/hooks'
 import { Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 
@@ -23,22 +21,15 @@ interface Props {
  * without another renewal.
  */
 export function NodeLease({ id, deadline }: Props) {
-  const { cluster, lab } = useSession()
+  const { cluster } = useSession()
   const lease = useObject(cluster.leases, `kube-node-lease/${id}`)
   const node = useObject(cluster.nodes, id)
   const isReady = readyStatusOf(node) === 'True'
   const epochMs = useEpoch()
   const now = useNow()
-  const isWriting = useValue(
-    useMemo(
-      () =>
-        derive([lab], () => {
-          const state = lab.get()
-          return !state || canWrite(state)
-        }),
-      [lab],
-    ),
-  )
+  const isWriting = useLab((state) => {
+    return !state || canWrite(state)
+  }, [])
   // The grace period is a flag of the controller manager, which no API reports.
   const hasDeadline = useCapability('xray')
   const renewed = microsOf(lease?.spec?.renewTime, epochMs)

@@ -1,21 +1,19 @@
-import { useMemo } from 'react'
 import { PODS } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 import { Hint, Section } from '../parts'
 import { ObjectList } from '../relations'
 
 /** Lists the pods that are bound to a Node. */
 export function NodePods({ id }: { readonly id: string }) {
   const views = viewsOf(useSession())
-  const source = useMemo(
+  const pods = useDerived(
     () => derive([views.podsByNode], () => views.podsByNode.get().get(id) ?? []),
     [views, id],
   )
-  const pods = useValue(source)
   const gap = useGap(PODS)
   return (
     <Section title={gap ? 'Visible pods' : `Pods (${pods.length})`}>

@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import { SERVICES } from '../../../api/resources'
@@ -8,7 +7,7 @@ import { selectorText } from '../../kinds/objects/relations'
 import { pod as kind } from '../../kinds/pod/pod'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 import { type Fact, Facts, Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 
@@ -33,11 +32,10 @@ export function PodFacts({ pod }: { readonly pod: Pod }) {
 /** Links to the Services whose selector matches the pod. */
 function Services({ pod }: { readonly pod: Pod }) {
   const { cluster } = useSession()
-  const source = useMemo(
+  const services = useDerived(
     () => derive([cluster.services], () => cluster.services.all().filter((s) => selects(s, pod))),
     [cluster, pod],
   )
-  const services = useValue(source)
   const gap = useGap(SERVICES, pod.metadata.namespace)
   if (services.length === 0) return gap ? 'unknown' : 'none'
   return services.map((service, index) => (

@@ -1,4 +1,4 @@
-import { Fragment, useMemo } from 'react'
+import { Fragment } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { SchedulingDecision } from '../../../lab/inspections/inspection'
 import { compareNaturally } from '../../../std/natural-order'
@@ -10,8 +10,8 @@ import { ToneIcon } from '../../marks/tone-icon'
 import { targetOfObject } from '../../session/objects/object-path'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
-import { hiddenReason, useSpoilers } from '../../session/teaching/spoilers'
+import { useDerived } from '../../session/sources/hooks'
+import { hiddenReason, spoilersStore } from '../../session/teaching/spoilers'
 import { openCloseUp, stageView, toggleTables } from '../../session/view/direction-state'
 import { Breakable, ExpandableList, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 
@@ -26,7 +26,7 @@ interface Props {
  */
 export function Scheduling({ pod, decision }: Props) {
   const page = usePage()
-  const reason = useSpoilers(hiddenReason)
+  const reason = spoilersStore.use(hiddenReason)
   if (reason) return <Hint>{reason}</Hint>
   if (!decision) return <NoDecision pod={pod} />
   const open = () => {
@@ -115,14 +115,13 @@ export function NeededChanges({
   const session = useSession()
   const { cluster } = session
   const views = viewsOf(session)
-  const source = useMemo(
+  const needed = useDerived(
     () =>
       derive([cluster.nodes, views.podsByNode], () =>
         neededChanges(decision, pod, cluster.nodes.all(), views.podsByNode.get()),
       ),
     [cluster, views, decision, pod],
   )
-  const needed = useValue(source)
   return (
     <Section title="What would make it fit">
       <p className="mb-1.5 text-xs text-muted">One of these is enough, with the current usage.</p>

@@ -26,4 +26,3 @@ export const draftsStore = sessionStore<Drafts>((set, get) => ({
     set({ drafts })
   },
 }))
-export const useDrafts = draftsStore.use

@@ -1,7 +1,7 @@
 import { useSession } from '../../session/owners/contexts'
 import type { LiveObjectState } from '../live-object'
 import { Hint } from '../parts'
-import { useDrafts } from './drafts'
+import { draftsStore } from './drafts'
 import { YamlEditor } from './yaml-editor'
 import { YamlReader } from './yaml-reader'
 
@@ -17,8 +17,8 @@ interface Props {
 export default function YamlTab({ path, live }: Props) {
   const session = useSession()
   const key = `${session.id} ${path}`
-  const draft = useDrafts((state) => state.drafts[key])
-  const keep = useDrafts((state) => state.save)
+  const draft = draftsStore.use((state) => state.drafts[key])
+  const keep = draftsStore.use((state) => state.save)
   if (live.state === 'loading') return <Hint>Loading…</Hint>
   if (draft) return <YamlEditor path={path} draftKey={key} draft={draft} live={live} />
   if (live.state === 'absent') return <Hint>{live.message}</Hint>

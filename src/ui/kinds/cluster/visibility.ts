@@ -1,12 +1,11 @@
 // Whether the page has all objects of a kind, and the words for when it doesn't.
-import { useMemo } from 'react'
 import type { ResourceRef } from '../../../api/object'
 import { formatCount, formatList } from '../../base/words'
 import { accessTo, isComplete, type KindAccess } from '../../session/objects/kind-access'
 import { useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 
 const NAMED_NAMESPACES_MAX = 3
 
@@ -48,9 +47,8 @@ export function gapOf(session: Session, kind: ResourceRef, namespace?: string): 
 /** Like `gapOf`, but re-renders when the result changes. */
 export function useGap(kind: ResourceRef, namespace?: string): string | undefined {
   const session = useSession()
-  const source = useMemo(
+  return useDerived(
     () => derive([session.cluster.access], () => gapOf(session, kind, namespace)),
     [session, kind, namespace],
   )
-  return useValue(source)
 }

@@ -4,7 +4,7 @@ import type { MenuEntry } from '../../base/menu-button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { notify, openDialog } from '../../session/view/ui-state'
-import { usePersistentStorage } from '../progress'
+import { persistentStorageStore } from '../progress'
 import { WriteLessonButton } from '../test/write-lesson-button'
 import { FileButton } from './file-button'
 
@@ -67,7 +67,7 @@ function SaveProgressButton() {
 
 /** Suggests a progress file if the browser has refused persistent storage. */
 export function EvictionNote() {
-  if (!usePersistentStorage((state) => state.isRefused)) return null
+  if (!persistentStorageStore.use((state) => state.isRefused)) return null
   return (
     <div className="flex items-center justify-between gap-3 text-[13px] text-muted">
       <p>This browser may delete your progress. Keep a copy in a file.</p>

@@ -4,11 +4,9 @@ import { openDialog } from '../../session/view/ui-state'
 
 /** The content of the dialog `lesson-error`. */
 export const classErrorStore = pageStore(() => ({ title: '', message: '' }))
-export const useClassError = classErrorStore.use
 
 /** The name that a learning platform gave, which the dialog `save-result` fills in. */
 export const studentStore = pageStore(() => ({ name: '' }))
-export const useStudent = studentStore.use
 
 export function showError(page: Page, title: string, message: string): void {
   classErrorStore(page).setState({ title, message })

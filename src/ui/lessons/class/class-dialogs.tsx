@@ -1,15 +1,15 @@
 import { DialogFrame } from '../../base/dialog-frame'
 import { usePage } from '../../session/owners/contexts'
-import { openDialog, useUi } from '../../session/view/ui-state'
-import { useLesson } from '../open-lesson'
-import { closeDialog, useClassError } from './class-dialog'
+import { openDialog, uiStore } from '../../session/view/ui-state'
+import { lessonStore } from '../open-lesson'
+import { classErrorStore, closeDialog } from './class-dialog'
 import { LinkDialog } from './link-dialog'
 import { ResultsDialog } from './results-dialog'
 import { SaveResultDialog } from './save-result-dialog'
 
 export default function ClassDialogs() {
-  const dialog = useUi((state) => state.dialog)
-  const open = useLesson((state) => state.open)
+  const dialog = uiStore.use((state) => state.dialog)
+  const open = lessonStore.use((state) => state.open)
   if (dialog === 'results') return <ResultsDialog />
   if (dialog === 'lesson-error') return <ErrorDialog />
   if (!open) return null
@@ -18,7 +18,7 @@ export default function ClassDialogs() {
 
 function ErrorDialog() {
   const page = usePage()
-  const { title, message } = useClassError()
+  const { title, message } = classErrorStore.use()
   return (
     <DialogFrame title={title} onClose={() => closeDialog(page)}>
       <div className="grid justify-items-start gap-4 text-sm" data-testid="class-error">

@@ -8,7 +8,7 @@ import { usePage } from '../../session/owners/contexts'
 import { closeDialog } from './class-dialog'
 import { FileButton } from './file-button'
 import { fileNameOf } from './file-name'
-import { addResults, cancelReplays, clearResults, useResults } from './results'
+import { addResults, cancelReplays, clearResults, resultsStore } from './results'
 import { ResultsTable } from './results-table'
 
 const byName = new Intl.Collator(undefined, { numeric: true }).compare
@@ -16,7 +16,7 @@ const byName = new Intl.Collator(undefined, { numeric: true }).compare
 /** The dialog in which a teacher verifies the results that students handed in. */
 export function ResultsDialog() {
   const page = usePage()
-  const { copy, checked, pending } = useResults()
+  const { copy, checked, pending } = resultsStore.use()
   const rows = useMemo(
     () =>
       (copy ? resultRows(copy.lesson, checked) : []).toSorted((a, b) =>

@@ -26,7 +26,6 @@ interface Results {
 
 /** The table outlives the lesson, which closes when the teacher opens a student's run. */
 export const resultsStore = pageStore<Results>(() => ({ checked: [], pending: [] }))
-export const useResults = resultsStore.use
 
 /** Replays leave one core to the page, and each needs the memory of a cluster. */
 const REPLAYS_MAX = Math.max(1, Math.min(4, (navigator.hardwareConcurrency ?? 2) - 1))

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { formatCount } from '../../../lab/explanations/words'
 import { setDialog } from '../../commands/dialog-state'
 import { NoticeText } from '../../commands/notice-line'
-import { shellStore, useShell } from '../../commands/shell/shell-state'
+import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
 import { announce } from '../../session/view/announce'
 import { setSpeed } from '../lesson-actions'
@@ -24,7 +24,7 @@ const TIMER_POLL_MS = 250
 /** A running exam: the tasks, the terminal and the time left. */
 export function ExamDesk({ open, sitting, terminal, editor }: SittingProps & ExamPanels) {
   const { lesson, session } = open
-  const hasShell = useShell(({ isOpen }) => isOpen)
+  const hasShell = shellStore.use(({ isOpen }) => isOpen)
   useEffect(() => void setSpeed(session, 1), [session])
   useEffect(() => {
     if (!hasShell) shellStore(session).getState().open()

@@ -5,7 +5,7 @@ import { setDialog } from '../../commands/dialog-state'
 import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
 import { setSpeed } from '../lesson-actions'
-import { type OpenLesson, useLesson } from '../open-lesson'
+import { lessonStore, type OpenLesson } from '../open-lesson'
 import { OpeningFailureView, OpeningView } from '../opening-view'
 import { showLessonTab } from '../track-lesson'
 import { ExamDesk, type ExamPanels } from './exam-desk'
@@ -14,7 +14,7 @@ import { useSitting } from './sitting'
 
 /** Takes the place of the whole page until the exam is judged. */
 export default function ExamScreen(panels: ExamPanels) {
-  const { open, opening, failure } = useLesson()
+  const { open, opening, failure } = lessonStore.use()
   if (open && !opening && !failure) return <OpenExam open={open} {...panels} />
   return (
     <Card>

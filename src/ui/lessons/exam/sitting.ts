@@ -8,13 +8,13 @@ import type { Page } from '../../session/owners/page'
 import { deleteProofs, findProof, proofsOf, putProof } from '../../session/runs/proofs'
 import { continues } from '../earned-steps'
 import type { OpenLesson } from '../open-lesson'
-import { progressIn, requestPersistence, updateLessonProgress, useProgress } from '../progress'
+import { progressIn, progressStore, requestPersistence, updateLessonProgress } from '../progress'
 import { betterScore, lessonProgressOf, type Sitting } from '../progress-format'
 import { runFileOf } from '../stored-run-file'
 
 /** Undefined until the user starts the exam. */
 export function useSitting({ source }: OpenLesson): Sitting | undefined {
-  return useProgress((progress) => lessonProgressOf(progress, source.id).sitting)
+  return progressStore.use((progress) => lessonProgressOf(progress, source.id).sitting)
 }
 
 export function startSitting({ session, source }: OpenLesson, isTimed: boolean): void {

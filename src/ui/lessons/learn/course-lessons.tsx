@@ -5,7 +5,7 @@ import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { closeDialog } from '../class/class-dialog'
 import { type Course, openBuiltInLesson, openRandomChallenge } from '../courses'
-import { useProgress } from '../progress'
+import { progressStore } from '../progress'
 import { countStepsDone, isFinished } from '../suggestions'
 
 export function chooseLesson(page: Page, lesson: CatalogLesson): void {
@@ -56,7 +56,7 @@ function LessonRow({
 }) {
   const page = usePage()
   const { id, title } = lesson
-  const progress = useProgress()
+  const progress = progressStore.use()
   const done = countStepsDone(lesson, progress)
   const isDone = isFinished(lesson, progress)
   const score = progress.lessons[id]?.score

@@ -9,8 +9,8 @@ import { usePage } from '../../session/owners/contexts'
 import { LearnFileButtons } from '../class/class-controls'
 import { closeDialog } from '../class/class-dialog'
 import { type Course, coursePositionOf, courses, lessonsOf } from '../courses'
-import { useLesson } from '../open-lesson'
-import { useProgress } from '../progress'
+import { lessonStore } from '../open-lesson'
+import { progressStore } from '../progress'
 import { isFinished, suggestLesson } from '../suggestions'
 import { CourseLessons, chooseLesson } from './course-lessons'
 
@@ -22,8 +22,8 @@ const groups = {
 /** The path through the courses, with the user's progress. Every lesson can be opened. */
 export default function LearnDialog() {
   const page = usePage()
-  const progress = useProgress()
-  const openId = useLesson((state) => state.open?.source.id)
+  const progress = progressStore.use()
+  const openId = lessonStore.use((state) => state.open?.source.id)
   const suggested =
     suggestLesson(lessonsOf('lesson'), progress, openId) ??
     suggestLesson(lessonsOf('challenge'), progress, openId)
@@ -78,7 +78,7 @@ export default function LearnDialog() {
 
 function Suggestion({ lesson }: { readonly lesson: CatalogLesson }) {
   const page = usePage()
-  const isBegun = useProgress(({ lessons }) => Object.hasOwn(lessons, lesson.id))
+  const isBegun = progressStore.use(({ lessons }) => Object.hasOwn(lessons, lesson.id))
   return (
     <button
       type="button"
@@ -103,7 +103,7 @@ interface CourseRowProps {
 }
 
 function CourseRow({ course, isExpanded, onToggle }: CourseRowProps) {
-  const progress = useProgress()
+  const progress = progressStore.use()
   const done = course.lessons.filter((lesson) => isFinished(lesson, progress)).length
   const isDone = done === course.lessons.length
   const Icon = isDone ? Check : { lesson: undefined, challenge: Wrench, exam: Timer }[course.kind]

@@ -9,15 +9,7 @@ import { InlineText } from '../lesson-text'
 import type { OpenLesson } from '../open-lesson'
 import { Unjudged } from '../unjudged'
 import { hidesWhy, useVerdict } from '../verdict'
-import {
-  type Counts,
-  isSplit,
-  NO_VOTES,
-  parseCount,
-  percentOf,
-  useVotes,
-  votesStore,
-} from './votes'
+import { type Counts, isSplit, NO_VOTES, parseCount, percentOf, votesStore } from './votes'
 
 interface Props {
   readonly open: OpenLesson
@@ -29,7 +21,7 @@ const questionOf = ({ source, status }: OpenLesson): string => `${source.id} ${s
 export function OpenChoices({ open, choices }: Props) {
   const page = usePage()
   const question = questionOf(open)
-  const votes = useVotes((all) => all[question] ?? NO_VOTES)
+  const votes = votesStore.use((all) => all[question] ?? NO_VOTES)
   const setCount = (choice: number, text: string) => {
     const counts = choices.map((_, other) =>
       other === choice ? parseCount(text) : votes.counts[other],
@@ -69,7 +61,7 @@ export function OpenChoices({ open, choices }: Props) {
 export function VoteAdvice({ open }: Pick<Props, 'open'>) {
   const page = usePage()
   const question = questionOf(open)
-  const { counts, earlier } = useVotes((all) => all[question] ?? NO_VOTES)
+  const { counts, earlier } = votesStore.use((all) => all[question] ?? NO_VOTES)
   const voteAgain = () => votesStore(page).setState({ [question]: { counts: [], earlier: counts } })
   const suggestsDiscussion = !earlier && isSplit(counts)
   return (
@@ -88,7 +80,7 @@ export function VoteAdvice({ open }: Pick<Props, 'open'>) {
 }
 
 export function ResultChoices({ open, choices }: Props) {
-  const { counts, earlier = [] } = useVotes((all) => all[questionOf(open)] ?? NO_VOTES)
+  const { counts, earlier = [] } = votesStore.use((all) => all[questionOf(open)] ?? NO_VOTES)
   const verdict = useVerdict(open)
   if (verdict && hidesWhy(verdict)) return <Unjudged verdict={verdict} />
   const right = trueChoices(open.status)

@@ -3,7 +3,7 @@ import { solutionMoves } from '../../../lessons/format/moves'
 import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
 import { type OpenLesson, stepOf } from '../open-lesson'
-import { useScriptQueue } from '../script-queue'
+import { scriptQueueStore } from '../script-queue'
 import { ScriptTranscript } from '../script-transcript'
 
 /** Output that is this many times as tall as its box needs the terminal. */
@@ -17,7 +17,7 @@ export function Commands({ open }: { readonly open: OpenLesson }) {
   const page = usePage()
   const box = useRef<HTMLElement>(null)
   const scripts = solutionMoves(stepOf(open)).filter((move) => move.type === 'script')
-  const hasFinished = useScriptQueue(
+  const hasFinished = scriptQueueStore.use(
     ({ moves, finished }) => moves.length === 0 && finished.length > 0,
   )
   useEffect(() => {

@@ -7,18 +7,18 @@ import { isInOverlay } from '../../base/shortcut-handler'
 import { NoticeText } from '../../commands/notice-line'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { storyStore, useStory } from '../../session/teaching/story-state'
+import { storyStore } from '../../session/teaching/story-state'
 import { announce } from '../../session/view/announce'
 import { showHint } from '../lesson-actions'
-import { lessonStore, type OpenLesson, stepOf, useLesson } from '../open-lesson'
+import { lessonStore, type OpenLesson, stepOf } from '../open-lesson'
 import { OpeningFailureView, OpeningView } from '../opening-view'
 import { FollowButton } from '../step-result'
-import { useComparisons } from '../verdict'
+import { comparisonsStore } from '../verdict'
 import { VoteAdvice } from './choices'
-import { useIsSkipping } from './skip-wait'
+import { skipStore } from './skip-wait'
 import { performMove } from './slide-actions'
 import { SlideContent } from './slide-content'
-import { slideRequestsStore, useSlideRequests } from './slide-requests'
+import { slideRequestsStore } from './slide-requests'
 import { backwardMove, factsOf, forwardMove, type Slide, slideOf } from './slides'
 
 const MOVES = { PageDown: forwardMove, PageUp: backwardMove }
@@ -38,9 +38,9 @@ const SLIDE_NAMES: { readonly [slide in Slide]: string } = {
  */
 export default function PresentedLesson({ captions }: { readonly captions: ReactNode }) {
   const page = usePage()
-  const { open, opening, failure } = useLesson()
-  const requests = useSlideRequests()
-  const isFollowing = useStory((state) => state.request !== undefined)
+  const { open, opening, failure } = lessonStore.use()
+  const requests = slideRequestsStore.use()
+  const isFollowing = storyStore.use((state) => state.request !== undefined)
   useEffect(() => {
     addEventListener('keydown', (event) => handlePageKey(page, event), { capture: true })
     return () =>
@@ -96,9 +96,9 @@ interface SlideProps {
 
 function SlideHeader({ open, slide }: SlideProps) {
   const page = usePage()
-  const requests = useSlideRequests()
-  const isSkipping = useIsSkipping()
-  useComparisons()
+  const requests = slideRequestsStore.use()
+  const isSkipping = skipStore.use()
+  comparisonsStore.use()
   const facts = factsOf(open)
   const [back, forward] = [backwardMove(facts, requests), forwardMove(facts, requests)]
   const { steps } = open.lesson

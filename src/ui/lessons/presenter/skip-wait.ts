@@ -12,8 +12,7 @@ const SHORT_WAIT_MICROS = 30_000_000
 /** The lesson bot requires that a solution finishes its step in this time. */
 const WAIT_MICROS_MAX = 600_000_000
 
-const skipStore = pageStore<boolean>(() => false)
-export const useIsSkipping = skipStore.use
+export const skipStore = pageStore<boolean>(() => false)
 
 /** Resolves when the step is done or closed, the user pauses the clock, or the wait is too long. */
 export async function skipWait(open: OpenLesson): Promise<void> {

@@ -16,4 +16,3 @@ export const slideRequestsStore = pageStore<SlideRequests>(
     })
   },
 )
-export const useSlideRequests = slideRequestsStore.use

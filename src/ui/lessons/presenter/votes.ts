@@ -19,7 +19,6 @@ export const NO_VOTES: Votes = { counts: [] }
 
 /** The votes of each question, keyed by the lesson's id and the step. */
 export const votesStore = pageStore<{ readonly [question: string]: Votes }>(() => ({}))
-export const useVotes = votesStore.use
 
 /** Reads a typed count, ignoring everything but digits. Undefined if there are none. */
 export function parseCount(text: string): number | undefined {

@@ -1,15 +1,14 @@
 import { createRoot } from 'react-dom/client'
 import { usePage } from '../../session/owners/contexts'
 import { pageStore } from '../../session/owners/stores'
-import { useStudent } from '../class/class-dialog'
-import { useLesson } from '../open-lesson'
+import { studentStore } from '../class/class-dialog'
+import { lessonStore } from '../open-lesson'
 import { openLesson } from '../opening'
 import type { Subject } from '../switch-run'
 import type { Lms } from './lms'
 
 /** The outcome of the latest commit. `score` is empty until a commit has confirmed one. */
 export const reportStore = pageStore(() => ({ isSaved: true, score: '' }))
-const useReport = reportStore.use
 
 const UNREPORTED =
   "Your progress isn't reported yet. Keep this page open, or open it again later in this browser."
@@ -27,9 +26,9 @@ export function renderLmsBar(props: Props): void {
 
 function LmsBar({ source, lesson, lms }: Props) {
   const page = usePage()
-  const { isSaved, score } = useReport()
-  const { name } = useStudent()
-  const isAway = useLesson(({ open, opening }) => !opening && open?.source.id !== source.id)
+  const { isSaved, score } = reportStore.use()
+  const { name } = studentStore.use()
+  const isAway = lessonStore.use(({ open, opening }) => !opening && open?.source.id !== source.id)
   const isUngraded = lms?.get('cmi.core.credit') === 'no-credit'
   // Moodle opens a finished attempt for review, unless the student starts a new one.
   const isReview = lms?.get('cmi.core.lesson_mode') === 'review'

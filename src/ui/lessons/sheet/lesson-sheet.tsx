@@ -8,11 +8,11 @@ import {
   useRef,
   useState,
 } from 'react'
-import { useShell } from '../../commands/shell/shell-state'
+import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
 import LessonPanel from '../lesson-panel'
 import { InlineText } from '../lesson-text'
-import { type OpenLesson, phaseOf, stepOf, useLesson } from '../open-lesson'
+import { lessonStore, type OpenLesson, phaseOf, stepOf } from '../open-lesson'
 import { useVerdict } from '../verdict'
 import { keepOnePanel, setSheetUp, useIsSheetUp } from './sheet-state'
 
@@ -23,8 +23,8 @@ const DRAG_DISTANCE_MIN = 8
 export default function LessonSheet() {
   const page = usePage()
   const isUp = useIsSheetUp()
-  const open = useLesson((state) => state.open)
-  const needsReading = useLesson(({ open, opening, failure }) => {
+  const open = lessonStore.use((state) => state.open)
+  const needsReading = lessonStore.use(({ open, opening, failure }) => {
     if (opening || failure) return opening ? 'opening' : 'failure'
     return open && `${open.status.step} ${phaseOf(open)}`
   })
@@ -99,7 +99,7 @@ function Summary({ open }: { readonly open: OpenLesson }): ReactNode {
 
 /** Stands in for the footer's button, which is hidden while the sheet is up. */
 function TerminalButton() {
-  const toggle = useShell((state) => state.toggle)
+  const toggle = shellStore.use((state) => state.toggle)
   return (
     <button
       type="button"

@@ -8,13 +8,12 @@ import {
   panelOrderStore,
   raisePanel,
   removePanel,
-  usePanelOrder,
 } from '../../session/view/panel-order'
 import { select } from '../../session/view/ui-state'
 import { viewStore } from '../../session/view/view-settings'
 
 export function useIsSheetUp(): boolean {
-  return usePanelOrder(({ order }) => order.at(-1) === 'lesson')
+  return panelOrderStore.use(({ order }) => order.at(-1) === 'lesson')
 }
 
 export function setSheetUp(page: Page, isUp: boolean): void {

@@ -33,7 +33,6 @@ export type Prompt = (ConsentQuestion | FileQuestion) & {
 export const downloadPromptsStore = pageStore<{ readonly prompts: readonly Prompt[] }>(() => ({
   prompts: [],
 }))
-export const useDownloadPrompts = downloadPromptsStore.use
 
 let lastId = 0
 

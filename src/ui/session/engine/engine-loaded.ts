@@ -7,7 +7,6 @@ import { pageStore } from '../owners/stores'
 const TIMEOUT_MS = 10_000
 
 const engineLoadedStore = pageStore<{ readonly isLoaded: boolean }>(() => ({ isLoaded: false }))
-const useLoaded = engineLoadedStore.use
 
 /**
  * Whether the page's first cluster accepts writes, has failed, or has taken too long. Downloads that
@@ -17,7 +16,7 @@ export function useIsEngineLoaded(): boolean {
   const page = usePage()
   const { engine } = useSession()
   const hasEngine = useCapability('clock')
-  const isLoaded = useLoaded((state) => state.isLoaded) || !hasEngine
+  const isLoaded = engineLoadedStore.use((state) => state.isLoaded) || !hasEngine
   useEffect(() => {
     if (isLoaded) return
     let isCurrent = true

@@ -27,8 +27,7 @@ interface KubectlBridgeState {
 }
 
 /** The state of the bridge from the user's real kubectl to the cluster in this tab. */
-const kubectlBridgeStore = pageStore<KubectlBridgeState>(() => ({}))
-export const useKubectlBridge = kubectlBridgeStore.use
+export const kubectlBridgeStore = pageStore<KubectlBridgeState>(() => ({}))
 
 /**
  * The bridge's WebSocket URL. Undefined on a static host, and wherever the server would reject this

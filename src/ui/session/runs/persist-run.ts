@@ -26,7 +26,6 @@ const FLUSH_TIMEOUT_MS = 500
 export const persistenceStatusStore = pageStore<{ readonly failure?: string | undefined }>(
   () => ({}),
 )
-export const usePersistenceStatus = persistenceStatusStore.use
 
 /**
  * The tail of the write queue. Writes are serialized, so that a tab that takes over a run finds all

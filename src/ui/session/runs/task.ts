@@ -8,4 +8,3 @@ interface Task {
 }
 
 export const taskStore = runStore<Task>((_set, _get, { start }) => ({ note: start.note ?? '' }))
-export const useTask = taskStore.use

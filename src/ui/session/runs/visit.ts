@@ -25,7 +25,6 @@ interface VisitState {
 }
 
 export const visitStore = runStore<VisitState>(() => ({ speed: 0 }))
-export const useVisit = visitStore.use
 
 /** Shows the cluster as it was at `time`, in virtual microseconds. */
 export async function goBack(run: Run, time: number): Promise<void> {

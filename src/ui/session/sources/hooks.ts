@@ -1,7 +1,9 @@
-import { useCallback, useSyncExternalStore } from 'react'
+import { type DependencyList, useCallback, useMemo, useSyncExternalStore } from 'react'
 import type { KubeObject } from '../../../api/object'
+import type { LabState } from '../../../lab/state'
 import type { ObjectTable } from '../objects/table'
-import type { Derived, Source } from './derive'
+import { useSession } from '../owners/contexts'
+import { type Derived, derive, type Source } from './derive'
 
 /** Reads one object from a table, and re-renders only when that object changes. */
 export function useObject<T extends KubeObject>(table: ObjectTable<T>, key: string): T | undefined {
@@ -19,4 +21,17 @@ export function useAll<T extends KubeObject>(table: ObjectTable<T>): readonly T[
 
 export function useValue<T>(source: Derived<T> | (Source & { get(): T })): T {
   return useSyncExternalStore(source.subscribe, source.get)
+}
+
+/** Reads a derived value that only this component needs. It is created anew when `deps` change. */
+export function useDerived<T>(create: () => Derived<T>, deps: DependencyList): T {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the linter checks them at each caller
+  return useValue(useMemo(create, deps))
+}
+
+/** Selects from the lab's state, and renders the component again only when the result changes. */
+export function useLab<T>(select: (state: LabState | undefined) => T, deps: DependencyList): T {
+  const { lab } = useSession()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the linter checks them at each caller
+  return useDerived(() => derive([lab], () => select(lab.get())), [lab, ...deps])
 }

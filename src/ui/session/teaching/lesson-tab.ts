@@ -24,4 +24,3 @@ export const lessonTabStore = pageStore<LessonTab>(() => ({
   isOpen: hasStoredLesson(),
   examView: readStoredLesson()?.isExamRunning ? 'screen' : undefined,
 }))
-export const useLessonTab = lessonTabStore.use

@@ -26,7 +26,6 @@ export const spoilersStore = pageStore<Spoilers>(() => ({
   isExercise: false,
   startEndedAt: 0,
 }))
-export const useSpoilers = spoilersStore.use
 
 export const spoilersOf = (page: Page): Spoilers => spoilersStore(page).getState()
 

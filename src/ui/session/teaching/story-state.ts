@@ -43,4 +43,3 @@ export const storyStore = pageStore<StoryState>(
       if (hidesExplanations(spoilers)) store.getState().close()
     }),
 )
-export const useStory = storyStore.use

@@ -23,4 +23,3 @@ export const arrangementStore = savedStore<ArrangementState>(['arrangement'], (s
   arrangement: parseArrangement(readSetting('arrangement')),
   set: (arrangement) => set({ arrangement }),
 }))
-export const useArrangement = arrangementStore.use

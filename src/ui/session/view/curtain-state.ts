@@ -14,7 +14,6 @@ export const curtainStore = sessionStore<CurtainState>((set) => ({
   isOpen: false,
   toggle: () => set(({ isOpen }) => ({ isOpen: !isOpen })),
 }))
-export const useCurtain = curtainStore.use
 
 /**
  * Whether the page hides the masters: a provider hosts them, and the user has not revealed them.
@@ -24,5 +23,5 @@ export function areMastersHidden(session: Session, { spec }: Pick<Session, 'spec
 }
 
 export function useMastersHidden({ spec }: Pick<Session, 'spec'>): boolean {
-  return useCurtain(({ isOpen }) => spec.hosted && !isOpen)
+  return curtainStore.use(({ isOpen }) => spec.hosted && !isOpen)
 }

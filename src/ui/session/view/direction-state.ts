@@ -9,9 +9,9 @@ import type {
 import type { Page } from '../owners/page'
 import { pageStore } from '../owners/stores'
 import { shareStructure } from '../sources/structural-sharing'
-import { type Arrangement, arrangementStore, useArrangement } from './arrangement-state'
+import { type Arrangement, arrangementStore } from './arrangement-state'
 import { filterStore } from './filter-state'
-import { useView, viewStore } from './view-settings'
+import { viewStore } from './view-settings'
 
 export interface DirectionState {
   readonly lesson?: StageDirection | undefined
@@ -24,7 +24,6 @@ export interface DirectionState {
 const UNDIRECTED: StageDirection = { focus: [] }
 
 export const directionStore = pageStore<DirectionState>(() => ({ shown: UNDIRECTED }))
-export const useDirection = directionStore.use
 
 function show(page: Page, changes: Partial<StageDirection>): void {
   directionStore(page).setState(({ shown }) => ({
@@ -98,9 +97,9 @@ export function stageView(page: Page): StageView {
 }
 
 export function useStageView(): StageView {
-  const directed = useDirection(({ shown }) => shown.view)
-  const tablesOpen = useView((state) => state.tablesOpen)
-  const arrangement = useArrangement((state) => state.arrangement)
+  const directed = directionStore.use(({ shown }) => shown.view)
+  const tablesOpen = viewStore.use((state) => state.tablesOpen)
+  const arrangement = arrangementStore.use((state) => state.arrangement)
   return directed ?? (tablesOpen ? 'tables' : arrangement)
 }
 

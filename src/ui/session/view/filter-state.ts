@@ -36,7 +36,6 @@ export const filterStore = sessionStore<FilterState>((set) => ({
   set: (changes) => set(changes),
   clear: () => set(emptyFilter),
 }))
-export const useFilter = filterStore.use
 
 /** Whether any filter criterion is set. */
 export function isFiltering(filter: FilterValues): boolean {

@@ -15,4 +15,3 @@ export const inspectorTabStore = sessionStore<TabState>((set) => ({
   tab: 'overview',
   show: (tab) => set({ tab }),
 }))
-export const useInspectorTab = inspectorTabStore.use

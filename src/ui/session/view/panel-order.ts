@@ -19,11 +19,9 @@ export const panelOrderStore = pageStore<{ readonly order: readonly Panel[] }>(
     presenterStore(page).subscribe(({ on }) => on && removePanel(page, 'manifest'))
   },
 )
-export const usePanelOrder = panelOrderStore.use
 
 /** Whether the editor's tab is a script, whose lines are longer than a manifest's. */
 export const scriptTabStore = pageStore(() => ({ isShown: false }))
-export const useScriptTab = scriptTabStore.use
 
 export function raisePanel(page: Page, panel: Panel): void {
   const { order } = panelOrderStore(page).getState()

@@ -17,7 +17,6 @@ export const presenterStore = pageStore<PresenterState>((set) => ({
   on: false,
   toggle: () => set((state) => ({ on: !state.on })),
 }))
-export const usePresenter = presenterStore.use
 
 export const TYPE_SCALE_MIN = 1.5
 const TYPE_SCALE_MAX = 4
@@ -41,13 +40,13 @@ export function typeScale(page: Page): number {
 
 export function useTypeScale(): number {
   const page = usePage()
-  usePresenter((state) => state.on)
+  presenterStore.use((state) => state.on)
   return useSyncExternalStore(onResize, () => typeScale(page))
 }
 
 /** Sets `data-presenter` and the type scale `--type` on the root element, for the style sheets. */
 export function usePresenterAttribute(): void {
-  const on = usePresenter((state) => state.on)
+  const on = presenterStore.use((state) => state.on)
   const scale = useTypeScale()
   useEffect(() => {
     document.documentElement.dataset.presenter = String(on)

@@ -11,4 +11,3 @@ interface ThemeState {
 export const themeChoiceStore = savedStore<ThemeState>(['theme'], (set) => ({
   choose: (theme) => set({ theme }),
 }))
-export const useThemeChoice = themeChoiceStore.use

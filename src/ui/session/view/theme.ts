@@ -1,5 +1,5 @@
 import { useEffect, useSyncExternalStore } from 'react'
-import { useThemeChoice } from './theme-choice'
+import { themeChoiceStore } from './theme-choice'
 
 export type Theme = 'light' | 'dark'
 
@@ -14,7 +14,7 @@ function subscribeToSystem(notify: () => void): () => void {
 
 /** The active theme: the user's choice, or else the system's. */
 export function useTheme(): Theme {
-  const choice = useThemeChoice((state) => state.theme)
+  const choice = themeChoiceStore.use((state) => state.theme)
   const prefersDark = useSyncExternalStore(subscribeToSystem, () => matchMedia(darkQuery).matches)
   return choice === 'system' ? (prefersDark ? 'dark' : 'light') : choice
 }

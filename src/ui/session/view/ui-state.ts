@@ -66,7 +66,6 @@ export const uiStore = runStore<UiState>(
     })
   },
 )
-export const useUi = uiStore.use
 
 export function select(page: Page, selection: Subject | undefined): void {
   const store = uiStore(page.run)

@@ -38,4 +38,3 @@ export const viewStore = savedStore<ViewSettings>(
         writeSetting('editorOpen', editorOpen)
     }),
 )
-export const useView = viewStore.use

@@ -19,4 +19,3 @@ export const xrayStore = sessionStore<XrayState>(
       }),
     ),
 )
-export const useXray = xrayStore.use

@@ -12,7 +12,6 @@ interface ActingUserState {
 }
 
 export const actingUserStore = sessionStore<ActingUserState>(() => ({}))
-export const useActingUser = actingUserStore.use
 
 export function actAs(session: Session, actingAs: ActingUser | undefined): void {
   actingUserStore(session).setState({ actingAs })

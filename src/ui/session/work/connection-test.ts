@@ -56,4 +56,3 @@ export const connectionTestStore = sessionStore<ConnectionTestState>((set) => ({
   stops: [],
   change: (state) => set(state),
 }))
-export const useConnectionTest = connectionTestStore.use

@@ -9,8 +9,8 @@ import { usePage, useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
-import { useDirection } from '../../session/view/direction-state'
-import { isFiltering, useFilter } from '../../session/view/filter-state'
+import { directionStore } from '../../session/view/direction-state'
+import { filterStore, isFiltering } from '../../session/view/filter-state'
 import { useTypeScale } from '../../session/view/presenter-mode'
 import { positionOf } from '../surface/placement'
 import { Surface, SurfaceFrame } from '../surface/surface'
@@ -38,7 +38,7 @@ function App({ frameSize }: { readonly frameSize: FrameSize }) {
   const page = usePage()
   const source = graphOf(useSession())
   const { map, groups } = useAppMap()
-  const hasFocus = useDirection(({ shown }) => shown.focus.length > 0)
+  const hasFocus = directionStore.use(({ shown }) => shown.focus.length > 0)
   const { named } = useValue(source.focused)
   const scene = useScene(map, frameSize, hasFocus ? named : undefined)
   const { geometry, flow, home } = useMemo(() => {
@@ -98,7 +98,7 @@ function Notes({ map: { omittedCalls } }: { readonly map: DrawnMap }) {
 }
 
 function EmptyState({ hasFocus }: { readonly hasFocus: boolean }) {
-  const hasFilter = useFilter(isFiltering)
+  const hasFilter = filterStore.use(isFiltering)
   const gap = useGap(PODS)
   const text = gap
     ? `No visible workloads. ${gap}`

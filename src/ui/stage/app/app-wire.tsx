@@ -3,7 +3,7 @@ import type { Point } from '../../base/rect'
 import { objectAttribute } from '../../kinds/graph/graph'
 import { relationSubject } from '../../kinds/graph/relation-subject'
 import { sameSubject } from '../../session/subject'
-import { useUi } from '../../session/view/ui-state'
+import { uiStore } from '../../session/view/ui-state'
 import { pointAt, roundedPath } from '../layout/polyline'
 import { FlowWire } from '../requests/flow-wire'
 import type { StageEdge } from '../surface/surface-geometry'
@@ -41,7 +41,9 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
   const { link, wire, noteAt } = data!
   const { source, target, edge } = link
   const ends = wire.crowded?.ends ?? [source?.subject, target.subject]
-  const isLit = useUi(({ selection }) => ends.some((end) => end && sameSubject(selection, end)))
+  const isLit = uiStore.use(({ selection }) =>
+    ends.some((end) => end && sameSubject(selection, end)),
+  )
   const isLive = target.presence === 'live' && !edge?.isDraft && !edge?.problem
   const path = roundedPath(wire.points)
   const marks = (

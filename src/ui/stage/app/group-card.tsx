@@ -7,7 +7,7 @@ import { usePage, useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
 import { StageButton } from '../stage-item'
-import { type Group, isWorkload, openGroupsStore, useOpenGroups } from './groups'
+import { type Group, isWorkload, openGroupsStore } from './groups'
 
 interface Props {
   readonly group: Group
@@ -19,7 +19,7 @@ interface Props {
 export function GroupCard({ group: { id, namespace, app, nodes }, reveals }: Props) {
   const page = usePage()
   const source = graphOf(useSession())
-  const isOpen = useOpenGroups((open) => open[id] === true)
+  const isOpen = openGroupsStore.use((open) => open[id] === true)
   const workloads = useMemo(() => nodes.filter(isWorkload), [nodes])
   const unreadyCount = useMemo(() => {
     const objects = workloads.map((node) => source.objectOf(node.id))

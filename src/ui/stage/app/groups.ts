@@ -17,7 +17,6 @@ export interface Group {
 
 /** The open groups, by id. */
 export const openGroupsStore = runStore<{ readonly [id: string]: boolean }>(() => ({}))
-export const useOpenGroups = openGroupsStore.use
 
 export const isWorkload = ({ role }: GraphNode): boolean => role === 'workload'
 

@@ -1,10 +1,9 @@
-import { useMemo } from 'react'
 import { quorumView } from '../../kinds/machine/etcd'
 import { supports } from '../../session/capabilities'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 
 export const STALE_NOTE_HEIGHT = 24
@@ -29,11 +28,9 @@ function outageOf(session: Session) {
 export function StaleNote() {
   const page = usePage()
   const session = useSession()
-  const outage = useValue(
-    useMemo(
-      () => derive([session.api, session.lab, spoilersStore(page)], () => outageOf(session)),
-      [session],
-    ),
+  const outage = useDerived(
+    () => derive([session.api, session.lab, spoilersStore(page)], () => outageOf(session)),
+    [session],
   )
   if (!outage) return null
   return (

@@ -13,10 +13,10 @@ import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { type Derived, derive } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
-import { useDirection } from '../../session/view/direction-state'
-import { type FilterValues, isFiltering, useFilter } from '../../session/view/filter-state'
+import { directionStore } from '../../session/view/direction-state'
+import { type FilterValues, filterStore, isFiltering } from '../../session/view/filter-state'
 import { appMap, isDefined } from './app-map'
-import { groupsOf, unfoldedNodes, useOpenGroups } from './groups'
+import { groupsOf, openGroupsStore, unfoldedNodes } from './groups'
 import { endsOf, type Pair } from './layout/order'
 
 /** The calls that only requests have shown so far, so that cards stay in place when those stop. */
@@ -80,8 +80,8 @@ function filteredGraph(session: Session, filter: FilterValues): Derived<AppGraph
 /** Returns the map of what passes the filter and isn't folded, and the groups of a large app. */
 export function useAppMap() {
   const session = useSession()
-  const filter = useFilter()
-  const targets = useDirection(({ shown }) => shown.focus)
+  const filter = filterStore.use()
+  const targets = directionStore.use(({ shown }) => shown.focus)
   const graph = useValue(
     useMemo(
       () => (isFiltering(filter) ? filteredGraph(session, filter) : focusedGraph(session, targets)),
@@ -92,7 +92,7 @@ export function useAppMap() {
   const hasVisitors = has('visitors') || !has('objects')
   const pastCalls = useValue(pastCallsOf(session))
   const visitors = useVisitors()
-  const isOpen = useOpenGroups()
+  const isOpen = openGroupsStore.use()
   return useMemo(() => {
     const groups = groupsOf(graph)
     const open = groups.filter(({ id }) => isOpen[id])

@@ -17,7 +17,7 @@ import { toneTextClass } from '../../marks/tone-icon'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
-import { useFilter } from '../../session/view/filter-state'
+import { filterStore } from '../../session/view/filter-state'
 import { usePodView } from '../pods/pod-hooks'
 import { podAttributes, podTitle } from '../pods/pod-label'
 import { PodRow } from '../pods/pod-row'
@@ -141,7 +141,7 @@ interface PodProps {
 export const AppPod = memo(function AppPod({ podKey, width, hue }: PodProps) {
   const found = usePodView(podKey)
   const rate = usePodRate(podKey)
-  const filter = useFilter()
+  const filter = filterStore.use()
   if (!found) return null
   const { pod, view } = found
   const note =

@@ -10,7 +10,7 @@ import {
 import { componentWord } from '../../kinds/machine/component-word'
 import type { ComponentStatus } from '../../kinds/machine/components'
 import { usePage, useSession } from '../../session/owners/contexts'
-import { hidesExplanations, spoilersOf, useSpoilers } from '../../session/teaching/spoilers'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { tierOf, WORDED_WIDTH } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
@@ -32,7 +32,7 @@ const STATE_ICONS = { running: Circle, starting: CircleDashed, down: Circle, unk
 export function ComponentChip({ machine, id, status, rect, children }: Props) {
   const { label, job } = componentCatalog[id]
   const { state, active = false, standby, deposed, lapsed } = status
-  const isHidden = useSpoilers(hidesExplanations)
+  const isHidden = spoilersStore.use(hidesExplanations)
   const notice = useNotice(machine, id)
   const stateSentence = isHidden
     ? `${STATE_WORDS[state]}${active ? ' and active' : ''}.`

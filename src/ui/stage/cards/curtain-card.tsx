@@ -4,7 +4,7 @@ import { memo } from 'react'
 import { managedOf } from '../../../lab/spec/spec'
 import { managerName } from '../../kinds/cluster/provider'
 import { useSession } from '../../session/owners/contexts'
-import { useCurtain } from '../../session/view/curtain-state'
+import { curtainStore } from '../../session/view/curtain-state'
 import { StageButton } from '../stage-item'
 
 /**
@@ -13,7 +13,7 @@ import { StageButton } from '../stage-item'
  */
 export const CurtainCard = memo(function CurtainCard() {
   const managed = managedOf(useSession().spec)
-  const { isOpen, toggle } = useCurtain()
+  const { isOpen, toggle } = curtainStore.use()
   const Icon = isOpen ? EyeOff : Eye
   return (
     <div className="entrance curtain" data-testid="curtain" data-open={isOpen}>

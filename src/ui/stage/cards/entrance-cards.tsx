@@ -6,7 +6,7 @@ import { healthText } from '../../kinds/machine/api-targets'
 import { PowerBadge } from '../../marks/machine-badges'
 import { useApiTargets, useMachine } from '../../marks/machine-hooks'
 import { useSession } from '../../session/owners/contexts'
-import { useSpoilers } from '../../session/teaching/spoilers'
+import { spoilersStore } from '../../session/teaching/spoilers'
 import { CLIENT_WIDTH } from '../layout/top-row'
 import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
@@ -29,7 +29,7 @@ export const ClientCard = memo(function ClientCard({ id }: { readonly id: string
 export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   const targets = useApiTargets()
-  const isQuestionOpen = useSpoilers((state) => state.isQuestionOpen)
+  const isQuestionOpen = spoilersStore.use((state) => state.isQuestionOpen)
   if (!facts) return null
   const { machine, view } = facts
   const health = targets && !isQuestionOpen && healthText(targets)

@@ -1,20 +1,15 @@
 import { Crown } from 'lucide-react'
-import { useMemo } from 'react'
 import type { EtcdState, MachineState } from '../../../lab/state'
 import { etcdRoleView, isEtcdSteady } from '../../kinds/machine/etcd'
 import { useDeposed } from '../../marks/machine-hooks'
-import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
-import { hidesMachineFaults, useSpoilers } from '../../session/teaching/spoilers'
-import { useXray } from '../../session/view/xray-state'
+import { useLab } from '../../session/sources/hooks'
+import { hidesMachineFaults, spoilersStore } from '../../session/teaching/spoilers'
+import { xrayStore } from '../../session/view/xray-state'
 
 /** Returns whether Raft's details are shown: in X-ray, and until all members follow one leader. */
 function useShowsRaft(): boolean {
-  const { lab } = useSession()
-  const source = useMemo(() => derive([lab], () => isEtcdSteady(lab.get())), [lab])
-  const isSteady = useValue(source)
-  return useXray((state) => state.on) || !isSteady
+  const isSteady = useLab((state) => isEtcdSteady(state), [])
+  return xrayStore.use((state) => state.on) || !isSteady
 }
 
 /** An etcd member's Raft role, inside its component chip. The leader has a crown. */
@@ -33,7 +28,7 @@ export function EtcdRole({ etcd }: { readonly etcd: EtcdState }) {
 }
 
 export function SlowDiskBadge({ machine }: { readonly machine: MachineState }) {
-  const isHidden = useSpoilers(hidesMachineFaults)
+  const isHidden = spoilersStore.use(hidesMachineFaults)
   return (
     !!machine.diskLatencyMicros && !isHidden && <span className="chip tone-amber">slow disk</span>
   )
@@ -41,7 +36,7 @@ export function SlowDiskBadge({ machine }: { readonly machine: MachineState }) {
 
 /** An etcd member's term while it matters, and its revision in X-ray. */
 export function EtcdTerm({ etcd }: { readonly etcd: EtcdState }) {
-  const xray = useXray((state) => state.on)
+  const xray = xrayStore.use((state) => state.on)
   if (!useShowsRaft()) return null
   return (
     <>

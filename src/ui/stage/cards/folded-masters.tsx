@@ -1,14 +1,11 @@
 // On a phone, or beside a large app, healthy masters share one card until the user opens it.
 import './machine.css'
 import { ChevronDown, ChevronUp, Circle, Crown } from 'lucide-react'
-import { useMemo } from 'react'
 import { componentCatalog } from '../../kinds/machine/component-catalog'
 import { componentNames } from '../../kinds/machine/components'
 import { quorumView } from '../../kinds/machine/etcd'
-import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
-import { useCurtain } from '../../session/view/curtain-state'
+import { useLab } from '../../session/sources/hooks'
+import { curtainStore } from '../../session/view/curtain-state'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 
@@ -16,12 +13,10 @@ import { StageButton } from '../stage-item'
 const WITH_LEADER_WIDTH = 246
 
 export function FoldedMasters() {
-  const { lab } = useSession()
   const { model, layout } = useStageContext()
   const { masters, hiddenMasters = masters, etcd } = model
-  const { isOpen, toggle } = useCurtain()
-  const source = useMemo(() => derive([lab], () => quorumView(lab.get()!).leader?.machine), [lab])
-  const leader = useValue(source)
+  const { isOpen, toggle } = curtainStore.use()
+  const leader = useLab((state) => quorumView(state!).leader?.machine, [])
   const Chevron = isOpen ? ChevronUp : ChevronDown
   const names = componentNames.filter((name) => name !== 'etcd' || etcd.length === 0)
   return (

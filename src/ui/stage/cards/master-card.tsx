@@ -9,7 +9,7 @@ import {
   XrayBadge,
 } from '../../marks/machine-badges'
 import { type MachineFacts, useComponents, useEtcd, useMachine } from '../../marks/machine-hooks'
-import { useXray } from '../../session/view/xray-state'
+import { xrayStore } from '../../session/view/xray-state'
 import { MachineTraits } from '../focus/machine-traits'
 import { masterSlots } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
@@ -32,7 +32,7 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
   const components = useComponents(machine)
   const role = etcd?.role ?? 'down'
   const member = machine.power === 'on' && role !== 'down' ? etcd : undefined
-  const xray = useXray((state) => state.on)
+  const xray = xrayStore.use((state) => state.on)
   const { layout } = useStageContext()
   const slots = masterSlots(layout, machine.id)
   const isReported = machine.power === 'unknown'

@@ -20,7 +20,6 @@ export type MountedParts = ReadonlyMap<string, number>
 export const mountProgressStore = runStore<{ readonly complete: boolean }>(() => ({
   complete: true,
 }))
-export const useMountProgress = mountProgressStore.use
 
 /**
  * With at most this many machines, and at most this many Services, Ingresses and Gateways, all

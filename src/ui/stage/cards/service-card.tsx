@@ -19,8 +19,8 @@ import { KindIcon } from '../../marks/kind-icon'
 import { useSession } from '../../session/owners/contexts'
 import { deriveAsIs } from '../../session/sources/derive'
 import { useObject, useValue } from '../../session/sources/hooks'
-import { hidesExplanations, useSpoilers } from '../../session/teaching/spoilers'
-import { useFilter } from '../../session/view/filter-state'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
+import { filterStore } from '../../session/view/filter-state'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
@@ -47,7 +47,9 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
     [views, key],
   )
   const endpoints = useValue(source)
-  const matchesFilter = useFilter((filter) => !service || objectMatcher(filter)(service, 'Service'))
+  const matchesFilter = filterStore.use(
+    (filter) => !service || objectMatcher(filter)(service, 'Service'),
+  )
   const { namespace, name } = splitKey(key)
   const gap = useGap(ENDPOINTSLICES, namespace)
   const hue = useHue('services', key)
@@ -108,7 +110,7 @@ function useUnmatchedSelector(service: Service | undefined): string | undefined 
   const { pods } = useSession().cluster
   const namespace = service?.metadata.namespace
   const gap = useGap(PODS, namespace)
-  const isHidden = useSpoilers(hidesExplanations)
+  const isHidden = spoilersStore.use(hidesExplanations)
   const source = useMemo(() => {
     const selector = Object.entries(service?.spec?.selector ?? {})
     if (!service || selector.length === 0) return deriveAsIs([], () => undefined)

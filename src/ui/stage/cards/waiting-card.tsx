@@ -1,13 +1,13 @@
 import './waiting.css'
 import { Hourglass } from 'lucide-react'
-import { type CSSProperties, memo, useMemo } from 'react'
+import { type CSSProperties, memo } from 'react'
 import { keyOf } from '../../../api/object'
 import { waitingReasons } from '../../kinds/pod/waiting'
 import { Explanation } from '../../marks/explanation'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
-import { useUi } from '../../session/view/ui-state'
+import { useDerived, useValue } from '../../session/sources/hooks'
+import { uiStore } from '../../session/view/ui-state'
 import { useEmptyText } from '../empty-text'
 import { waitingLabelWidth } from '../layout/cell-grid'
 import type { StageLayout } from '../layout/stage-layout'
@@ -83,10 +83,10 @@ function Reason({ start }: { readonly start: number }) {
   const { cluster } = useSession()
   const { views, layout } = useStageContext()
   const lines = Math.floor((layout.waiting.height / layout.magnification - 4) / LINE_HEIGHT)
-  const selected = useUi((state) =>
+  const selected = uiStore.use((state) =>
     state.selection?.kind === 'pod' ? state.selection.key : undefined,
   )
-  const source = useMemo(
+  const { text, full } = useDerived(
     () =>
       derive([cluster.pods, views.waiting, views.podIndex], () => {
         const pods = views.waiting.get().flatMap((key) => cluster.pods.get(key) ?? [])
@@ -95,7 +95,6 @@ function Reason({ start }: { readonly start: number }) {
       }),
     [cluster, views, selected],
   )
-  const { text, full } = useValue(source)
   return (
     <p
       className="waiting-reason"

@@ -20,8 +20,8 @@ import {
 } from '../../marks/machine-badges'
 import { type MachineFacts, useComponents, useMachine } from '../../marks/machine-hooks'
 import { useCapability } from '../../session/capabilities'
-import { hidesMachineFaults, useSpoilers } from '../../session/teaching/spoilers'
-import { useXray } from '../../session/view/xray-state'
+import { hidesMachineFaults, spoilersStore } from '../../session/teaching/spoilers'
+import { xrayStore } from '../../session/view/xray-state'
 import { MachineTraits, OtherPods } from '../focus/machine-traits'
 import { type ComponentSlots, tierOf, workerSlots } from '../layout/component-slots'
 import { DEFAULT_TEXT_SIZE, gutterOf, SPACING } from '../layout/sizes'
@@ -65,7 +65,7 @@ const POWER_BUTTON_WIDTH = 26
 
 function WorkerCardContent({ facts, detail }: CardProps) {
   const { machine, node, view } = facts
-  const xray = useXray((state) => state.on)
+  const xray = xrayStore.use((state) => state.on)
   const { layout } = useStageContext()
   const { meterLines, hasSlimWorkers } = layout
   const pressure = view.ready === 'True' ? pressureOf(node) : undefined
@@ -73,7 +73,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
   const slots = workerSlots(layout, machine.id)
   const tier = tierOf(layout, machine.id)
   const isMaster = machine.role === 'master'
-  const components = useSpoilers(hidesMachineFaults) || isMaster ? [] : [...slots]
+  const components = spoilersStore.use(hidesMachineFaults) || isMaster ? [] : [...slots]
   const name = view.label
   const spacing = HEAD_SPACING - (useCapability('faults') ? 0 : POWER_BUTTON_WIDTH)
   const room = card.width - spacing - widthOf(name, 600) * NAME_SIZE

@@ -12,7 +12,7 @@ import {
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
 import { ErrorBoundary } from '../../base/error-boundary'
 import { centre } from '../../base/rect'
-import { useCloseUpOpener } from '../../commands/close-up-actions'
+import { closeUpOpenerStore } from '../../commands/close-up-actions'
 import { usePage } from '../../session/owners/contexts'
 import { OPENED_COMPONENTS, openCloseUp } from '../../session/view/direction-state'
 import { subjectId } from '../surface/surface-geometry'
@@ -121,7 +121,9 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
  * focus inside, the focus returns to the card.
  */
 function useOpening(ref: RefObject<HTMLElement | null>, closeUp: CloseUp): void {
-  const card = useCloseUpOpener((opener) => (opener.closeUp === closeUp ? opener.card : undefined))
+  const card = closeUpOpenerStore.use((opener) =>
+    opener.closeUp === closeUp ? opener.card : undefined,
+  )
   useEffect(() => {
     const frame = ref.current!
     const selectors = cardSelectors(closeUp, { cardIds: card && [subjectId(card)] })

@@ -1,13 +1,14 @@
 // What the close-ups of the API server and etcd share about the user's requests.
-import { useSpoilers } from '../../session/teaching/spoilers'
-import { useStory } from '../../session/teaching/story-state'
+
+import { spoilersStore } from '../../session/teaching/spoilers'
+import { storyStore } from '../../session/teaching/story-state'
 
 export const outcomeTones = { pending: 'amber', succeeded: 'green', failed: 'red' } as const
 
 /** Returns the time from which requests are shown. A lesson's setup appears only in Follow. */
 export function useShownSince(): number {
-  const isFollowing = useStory(({ request }) => request !== undefined)
-  return useSpoilers(({ startEndedAt }) => (isFollowing ? 0 : startEndedAt))
+  const isFollowing = storyStore.use(({ request }) => request !== undefined)
+  return spoilersStore.use(({ startEndedAt }) => (isFollowing ? 0 : startEndedAt))
 }
 
 export function elapsedText(micros: number): string {

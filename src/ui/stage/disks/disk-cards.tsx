@@ -1,6 +1,6 @@
 import './disks.css'
 import { HardDrive, Network } from 'lucide-react'
-import { memo, useMemo } from 'react'
+import { memo } from 'react'
 import { countdownText } from '../../../lab/explanations/caption'
 import { objectMatcher } from '../../kinds/cluster/matcher'
 import type { Disk } from '../../kinds/storage/disks'
@@ -9,15 +9,10 @@ import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
 import { subjectOfPath } from '../../session/objects/object-path'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
-import {
-  hidesExplanations,
-  spoilersOf,
-  spoilersStore,
-  useSpoilers,
-} from '../../session/teaching/spoilers'
-import { useFilter } from '../../session/view/filter-state'
-import { openMenu, useUi } from '../../session/view/ui-state'
+import { useDerived } from '../../session/sources/hooks'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
+import { filterStore } from '../../session/view/filter-state'
+import { openMenu, uiStore } from '../../session/view/ui-state'
 import { Card } from '../cards/card'
 import type { MountedParts } from '../cards/mounted-parts'
 import type { PlacedDisk } from '../layout/disk-row'
@@ -65,7 +60,7 @@ function shorten(brief: string): string {
 function useLabFacts(disk: Disk) {
   const page = usePage()
   const { lab } = useSession()
-  const source = useMemo(
+  return useDerived(
     () =>
       derive([lab, spoilersStore(page)], () => {
         if (hidesExplanations(spoilersOf(page))) return {}
@@ -76,7 +71,6 @@ function useLabFacts(disk: Disk) {
       }),
     [lab, disk],
   )
-  return useValue(source)
 }
 
 interface Props {
@@ -86,10 +80,12 @@ interface Props {
 
 const DiskCard = memo(function DiskCard({ disk, isBelowWorker }: Props) {
   const { object, path, name, size, brief, node, isAttached, pods } = disk
-  const sentence = useSpoilers(hidesExplanations) ? brief : disk.sentence
+  const sentence = spoilersStore.use(hidesExplanations) ? brief : disk.sentence
   const { countdown, mismatch } = useLabFacts(disk)
-  const matchesFilter = useFilter((filter) => objectMatcher(filter)(object, object.kind ?? ''))
-  const isOfSelectedPod = useUi(
+  const matchesFilter = filterStore.use((filter) =>
+    objectMatcher(filter)(object, object.kind ?? ''),
+  )
+  const isOfSelectedPod = uiStore.use(
     ({ selection }) => selection?.kind === 'pod' && pods.includes(selection.key),
   )
   const text = mismatch?.brief ?? (countdown ? `Forced detach in ${countdown}` : brief)

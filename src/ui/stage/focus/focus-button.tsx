@@ -2,7 +2,11 @@ import { Expand, Focus } from 'lucide-react'
 import { Tip } from '../../base/tip'
 import { usePage } from '../../session/owners/contexts'
 import type { DirectionState } from '../../session/view/direction-state'
-import { restoreDirection, showEverything, useDirection } from '../../session/view/direction-state'
+import {
+  directionStore,
+  restoreDirection,
+  showEverything,
+} from '../../session/view/direction-state'
 
 const LEAVE = { label: 'Show everything', Icon: Expand, run: showEverything }
 const RETURN = { label: 'Focus on this step', Icon: Focus, run: restoreDirection }
@@ -16,7 +20,7 @@ export function focusToggle({ lesson, follow, shown }: DirectionState) {
 
 export function FocusButton() {
   const page = usePage()
-  const toggle = useDirection(focusToggle)
+  const toggle = directionStore.use(focusToggle)
   if (!toggle) return null
   const { label, Icon, run } = toggle
   return (

@@ -1,5 +1,4 @@
 import './load.css'
-import { useMemo } from 'react'
 import { PODS } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
@@ -12,18 +11,17 @@ import { useNodeMetrics } from '../../session/objects/metrics'
 import type { Usage } from '../../session/objects/metrics-query'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 import { cardWidthClass } from '../cards/card-width-class'
 import { useStageContext } from '../stage-context'
 import { BUSY_MEMORY_SHARE } from './worker-load'
 
 export function useCapacity({ machine: { id }, node }: MachineFacts): Capacity {
   const { podsByNode } = viewsOf(useSession())
-  const source = useMemo(
+  return useDerived(
     () => derive([podsByNode], () => capacityOf(node, podsByNode.get().get(id) ?? [])),
     [podsByNode, node, id],
   )
-  return useValue(source)
 }
 
 const LABELS: { readonly [resource in Resource]: string } = { cpu: 'cpu', memory: 'mem' }

@@ -1,12 +1,11 @@
 import { isUp } from '../../session/engine/lab-store'
 import './messages.css'
-import { Suspense, useEffect, useMemo } from 'react'
+import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
-import { useFastForward } from '../../commands/clock'
+import { fastForwardStore } from '../../commands/clock'
 import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
-import { useStory } from '../../session/teaching/story-state'
+import { useLab } from '../../session/sources/hooks'
+import { storyStore } from '../../session/teaching/story-state'
 import { slowModeStore } from './slow-mode'
 
 const SlowMessages = lazyComponent(() => import('./slow-messages'))
@@ -22,29 +21,23 @@ const SPEED_MAX = 0.1
  * paused clock, so that its arrow is the only one on the stage.
  */
 export function useIsSlow(): boolean {
-  const { lab } = useSession()
-  const hasStory = useStory((state) => state.request !== undefined)
-  const source = useMemo(
-    () =>
-      derive([lab], () => {
-        const state = lab.get()
-        if (!state || !isUp(state)) return false
-        if (hasStory && state.speed === 0) return false
-        return typeof state.speed === 'number' && state.speed <= SPEED_MAX
-      }),
-    [lab, hasStory],
+  const hasStory = storyStore.use((state) => state.request !== undefined)
+  return useLab(
+    (state) => {
+      if (!state || !isUp(state)) return false
+      if (hasStory && state.speed === 0) return false
+      return typeof state.speed === 'number' && state.speed <= SPEED_MAX
+    },
+    [hasStory],
   )
-  return useValue(source)
 }
 
 /** Animates the messages between machines while the simulation is slow or stepped. */
 export function Messages() {
   const session = useSession()
   const slow = useIsSlow()
-  const { lab } = session
-  const source = useMemo(() => derive([lab], () => lab.get()?.speed !== 0), [lab])
-  const isRunning = useValue(source)
-  const isStepping = useFastForward(({ active }) => active?.isStep === true)
+  const isRunning = useLab((state) => state?.speed !== 0, [])
+  const isStepping = fastForwardStore.use(({ active }) => active?.isStep === true)
   useEffect(() => {
     if (!slow) slowModeStore(session).setState({ on: false })
     else if (isRunning || isStepping) slowModeStore(session).setState({ on: true })

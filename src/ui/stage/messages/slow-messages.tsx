@@ -12,7 +12,7 @@ import { InFlightMessages } from './in-flight-messages'
 import { type MessageDot, messageDots } from './message-dots'
 import { MessageLegend } from './message-legend'
 import { isMessageDrawn } from './message-path'
-import { useSlowMode } from './slow-mode'
+import { slowModeStore } from './slow-mode'
 import { virtualClock } from './virtual-clock'
 
 const LATEST_COUNT = 5
@@ -23,7 +23,7 @@ export default function SlowMessages() {
   const session = useSession()
   const stage = useStageContext()
   const palette = usePalette()
-  const isOn = useSlowMode((state) => state.on)
+  const isOn = slowModeStore.use((state) => state.on)
   const now = useMemo(() => virtualClock(session), [session])
   const [inFlight] = useState(() => new InFlightMessages())
   const [hidden, setHidden] = useState<readonly MessageKind[]>([])

@@ -8,4 +8,3 @@ export const LEGEND_HEIGHT = 28
  * steps it. Pausing alone doesn't turn it on, so that the layout doesn't shift on pause.
  */
 export const slowModeStore = sessionStore<{ readonly on: boolean }>(() => ({ on: false }))
-export const useSlowMode = slowModeStore.use

@@ -15,13 +15,13 @@ import { usePage } from '../../session/owners/contexts'
 import type { Subject } from '../../session/subject'
 import { announce } from '../../session/view/announce'
 import { usePalette } from '../../session/view/palette'
-import { openMenu, useUi } from '../../session/view/ui-state'
+import { openMenu, uiStore } from '../../session/view/ui-state'
 import { selectByClick } from '../close-ups/double-click'
 import { podSubject } from '../pods/pod-cell'
 import { opensMenu } from '../stage-item'
 import type { PaintedStage } from '../surface/painted-stage'
 import { placedAt } from '../surface/placement'
-import { focusTarget, rovingStore, useRoving } from '../surface/roving-focus'
+import { focusTarget, rovingStore } from '../surface/roving-focus'
 import { subjectId } from '../surface/surface-geometry'
 import { type OverviewInput, OverviewRenderer, type OverviewRole } from './overview-renderer'
 import {
@@ -54,10 +54,10 @@ export default function Overview({ ref, role }: Props) {
   const frame = useRef<HTMLDivElement>(null)
   const [hovered, setHovered] = useState<Hovered>()
   const has = (id: string) => overviewRect(scene, id) !== undefined
-  const current = useRoving((state) => focusTarget(state, has))
+  const current = rovingStore.use((state) => focusTarget(state, has))
   const { moveTo } = rovingStore(page.run).getState()
   const [focused, setFocused] = useState(false)
-  const selection = useUi((state) => state.selection)
+  const selection = uiStore.use((state) => state.selection)
   const selected = selection && subjectId(selection)
   const focusId = has(current) ? current : homeOf(scene)
   const isStage = role === 'stage'

@@ -1,6 +1,6 @@
 import './planes.css'
 import { HeartCrack } from 'lucide-react'
-import { memo, useMemo } from 'react'
+import { memo } from 'react'
 import { durationText, SECOND } from '../../base/time'
 import {
   type Heartbeat,
@@ -12,13 +12,8 @@ import { type MachineFacts, useMachine } from '../../marks/machine-hooks'
 import { useSession } from '../../session/owners/contexts'
 import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
-import {
-  hidesExplanations,
-  spoilersOf,
-  spoilersStore,
-  useSpoilers,
-} from '../../session/teaching/spoilers'
+import { useDerived, useValue } from '../../session/sources/hooks'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { tierOf } from '../layout/component-slots'
 import { heartbeatPath } from '../layout/heartbeat-path'
 import { roundedPath } from '../layout/polyline'
@@ -46,7 +41,7 @@ function useHeartbeat(of: MachineFacts | undefined): Heartbeat | undefined {
  */
 export function HeartbeatLines() {
   const { model, layout } = useStageContext()
-  if (useSpoilers(hidesExplanations) || model.workers.length > SMALL_WORKERS_MAX) return null
+  if (spoilersStore.use(hidesExplanations) || model.workers.length > SMALL_WORKERS_MAX) return null
   // Under a focus, the lines belong to the kubelets, and need the masters' cards to end at.
   const hasKubelets = layout.tiers?.some(({ named }) => named.includes('kubelet'))
   if (layout.tiers && !(hasKubelets && model.masters.length > 0)) return null
@@ -110,17 +105,20 @@ export function HeartbeatLabel({ facts }: { readonly facts: MachineFacts }) {
 /** The time since a Node's Lease was renewed. Empty if the page's copy may be out of date. */
 function LeaseAge({ id }: { readonly id: string }) {
   const { lab, api, cluster } = useSession()
-  const source = useMemo(
-    () =>
-      derive([lab, api, cluster.leases], () => {
-        const state = lab.get()
-        const renewTime = cluster.leases.get(`kube-node-lease/${id}`)?.spec?.renewTime
-        if (!state || !renewTime || api.get().state !== 'answering') return ''
-        const age = state.time - (Date.parse(renewTime) - state.epochMs) * 1000
-        const unit = age < 600 * SECOND ? SECOND : 60 * SECOND
-        return age < unit ? '' : ` for ${durationText(age - (age % unit))}`
-      }),
-    [lab, api, cluster, id],
+  return (
+    <span className="not-narrow tabular-nums">
+      {useDerived(
+        () =>
+          derive([lab, api, cluster.leases], () => {
+            const state = lab.get()
+            const renewTime = cluster.leases.get(`kube-node-lease/${id}`)?.spec?.renewTime
+            if (!state || !renewTime || api.get().state !== 'answering') return ''
+            const age = state.time - (Date.parse(renewTime) - state.epochMs) * 1000
+            const unit = age < 600 * SECOND ? SECOND : 60 * SECOND
+            return age < unit ? '' : ` for ${durationText(age - (age % unit))}`
+          }),
+        [lab, api, cluster, id],
+      )}
+    </span>
   )
-  return <span className="not-narrow tabular-nums">{useValue(source)}</span>
 }

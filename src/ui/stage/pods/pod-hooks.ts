@@ -6,8 +6,8 @@ import { offMachinesOf, offView } from '../../kinds/pod/off'
 import type { PodView } from '../../kinds/pod/state'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useObject, useValue } from '../../session/sources/hooks'
-import { useSpoilers } from '../../session/teaching/spoilers'
+import { useDerived, useObject } from '../../session/sources/hooks'
+import { spoilersStore } from '../../session/teaching/spoilers'
 
 /**
  * Returns a pod and its display state, and re-renders only when the pod or its node's readiness
@@ -19,7 +19,7 @@ export function usePodView(key: string): { readonly pod: Pod; readonly view: Pod
   const views = viewsOf(session)
   const pod = useObject(cluster.pods, key)
   const node = pod?.spec?.nodeName
-  const ready = useMemo(
+  const nodeReady = useDerived(
     () =>
       derive([views.nodeReady], () => {
         const readyByNode = views.nodeReady.get()
@@ -28,10 +28,9 @@ export function usePodView(key: string): { readonly pod: Pod; readonly view: Pod
       }),
     [views, node],
   )
-  const nodeReady = useValue(ready)
   const off = offMachinesOf(session)
   const isOff = useSyncExternalStore(off.subscribe, () => off.get().includes(node ?? ''))
-  const spoilers = useSpoilers()
+  const spoilers = spoilersStore.use()
   return useMemo(() => {
     if (!pod) return undefined
     const view = shownPodView(spoilers, pod, { nodeReady })

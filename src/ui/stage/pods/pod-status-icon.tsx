@@ -1,12 +1,9 @@
 import { HardDrive } from 'lucide-react'
-import { useMemo } from 'react'
 import type { PullState } from '../../../lab/state'
 import type { LabTimer } from '../../kinds/kind'
 import { CountdownRing, TimerRing } from '../../marks/countdown'
 import { PodIcon, ProgressRing } from '../../marks/pod-icon'
-import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useLab } from '../../session/sources/hooks'
 import type { ShownPod } from './pod-index'
 
 interface Props {
@@ -45,22 +42,18 @@ const MIN_PROGRESS = 0.06
  * tracks how many containers are running.
  */
 function PullRing({ entry, size }: { readonly entry: ShownPod; readonly size: number }) {
-  const { lab } = useSession()
   const { pod, view } = entry
   const location = pod.spec?.nodeName
-  const source = useMemo(
-    () =>
-      derive([lab], () => {
-        const state = lab.get()
-        const pulls = state?.machines.find(({ id }) => id === location)?.pulls ?? []
-        const images = (pod.spec?.containers ?? []).map(({ image }) => image ?? '')
-        const pull = pulls.find(({ image }) => images.some((item) => sameImage(item, image)))
-        if (!state || !pull) return undefined
-        return Math.round(pullProgress(pull, state.time) * STEPS) / STEPS
-      }),
-    [lab, pod, location],
+  const pulled = useLab(
+    (state) => {
+      const pulls = state?.machines.find(({ id }) => id === location)?.pulls ?? []
+      const images = (pod.spec?.containers ?? []).map(({ image }) => image ?? '')
+      const pull = pulls.find(({ image }) => images.some((item) => sameImage(item, image)))
+      if (!state || !pull) return undefined
+      return Math.round(pullProgress(pull, state.time) * STEPS) / STEPS
+    },
+    [pod, location],
   )
-  const pulled = useValue(source)
   if (pulled === undefined) return <PodIcon view={view} size={size} />
   return <ProgressRing part={Math.max(MIN_PROGRESS, pulled)} size={size} />
 }

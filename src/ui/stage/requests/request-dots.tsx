@@ -3,7 +3,7 @@ import type { LabState } from '../../../lab/state'
 import type { RequestResult } from '../../../lab/traffic/requests'
 import { distance, type Point, type Rect } from '../../base/rect'
 import { useSession } from '../../session/owners/contexts'
-import { hidesExplanations, useSpoilers } from '../../session/teaching/spoilers'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import type { Palette } from '../../session/view/palette'
 import { hueColors, usePalette } from '../../session/view/palette'
 import { lengthOf, pointAt } from '../layout/polyline'
@@ -40,7 +40,11 @@ interface Stretch {
 /** Draws a sample of the requests as dots on their wires. It must render again when the edges change. */
 export function RequestDots({ geometry, covered }: Props) {
   const { lab } = useSession()
-  const scene = { geometry, palette: usePalette(), hidesCause: useSpoilers(hidesExplanations) }
+  const scene = {
+    geometry,
+    palette: usePalette(),
+    hidesCause: spoilersStore.use(hidesExplanations),
+  }
   /** The path of each dot's leg. Saves a tenth of the main thread's time in the benchmark `shop`. */
   const pathCache = new WeakMap<RequestResult, readonly Stretch[]>()
   const pathOf = (leg: RequestResult) => {

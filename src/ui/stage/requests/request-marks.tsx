@@ -1,7 +1,7 @@
 import './request-marks.css'
 import { ViewportPortal } from '@xyflow/react'
 import { X } from 'lucide-react'
-import { useUi } from '../../session/view/ui-state'
+import { uiStore } from '../../session/view/ui-state'
 import { positionOf } from '../surface/placement'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { type FailureMark, placeFailureMarks } from './failure-marks'
@@ -14,7 +14,7 @@ interface Props {
 
 export default function RequestMarks({ geometry }: Props) {
   const flows = useFlows((all) => all)
-  const selection = useUi((state) => state.selection)
+  const selection = uiStore.use((state) => state.selection)
   const marks = placeFailureMarks(flows, useEdges(geometry), {
     stageWidth: geometry.width,
     selection,

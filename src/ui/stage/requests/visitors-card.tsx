@@ -10,7 +10,7 @@ import {
   shownStream,
   startVisitors,
   stopVisitors,
-  useVisitorChoice,
+  visitorChoiceStore,
   visitorsMenu,
 } from '../../commands/visitors'
 import { sourceLabel } from '../../kinds/traffic/request-source'
@@ -30,7 +30,7 @@ export function VisitorsCard() {
   const { lab } = session
   const streams = useValue(useMemo(() => deriveAsIs([lab], () => lab.get()?.traffic), [lab]))
   useValue(visitorsOf(session))
-  useVisitorChoice()
+  visitorChoiceStore.use()
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
   if (!visit) return null

@@ -3,8 +3,7 @@ import { type CSSProperties, useMemo } from 'react'
 import { healNetwork } from '../../commands/machines/network-split'
 import { type SideVotes, splitText, splitVotes } from '../../kinds/machine/split'
 import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useLab } from '../../session/sources/hooks'
 import { roundedPath } from '../layout/polyline'
 import { MARGIN } from '../layout/sizes'
 import { useStageContext } from '../stage-context'
@@ -14,18 +13,11 @@ import { useSplit } from './use-split'
 /** Draws a network split: the dividing line, each side's etcd votes, and the button that heals it. */
 export function SplitLine() {
   const session = useSession()
-  const { lab } = session
   const { layout, model } = useStageContext()
   const split = useSplit()
-  const source = useMemo(
-    () =>
-      derive([lab], () => {
-        const state = lab.get()
-        return state && splitVotes(state)
-      }),
-    [lab],
-  )
-  const votes = useValue(source)
+  const votes = useLab((state) => {
+    return state && splitVotes(state)
+  }, [])
   const placed = useMemo(() => split && layOutSplit(layout, model, split), [layout, model, split])
   if (!split || !placed) return null
   const { parts, tags, anchor } = placed

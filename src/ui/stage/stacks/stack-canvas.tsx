@@ -2,7 +2,7 @@ import { type MouseEvent, useLayoutEffect, useRef } from 'react'
 import { contains, type Rect } from '../../base/rect'
 import { usePage } from '../../session/owners/contexts'
 import { usePalette } from '../../session/view/palette'
-import { openMenu, useUi } from '../../session/view/ui-state'
+import { openMenu, uiStore } from '../../session/view/ui-state'
 import { selectByClick } from '../close-ups/double-click'
 import { type FineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
@@ -35,7 +35,7 @@ export function StackCanvas({ pods, squares, width, height }: Props) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const slots = useRef(new Slots())
   const palette = usePalette()
-  const selected = useUi(({ selection }) =>
+  const selected = uiStore.use(({ selection }) =>
     selection?.kind === 'pod' ? pods.find(({ key }) => key === selection.key) : undefined,
   )
   useLayoutEffect(() => {

@@ -10,7 +10,7 @@ import { PodLabel, podTitle } from '../pods/pod-label'
 import { useCells } from '../stage-context'
 import { countPodsByState, formatStateCounts } from './stack-counts'
 import { stackRevision } from './stack-revision'
-import { useStacks } from './stack-state'
+import { stacksStore } from './stack-state'
 
 const WIDTH = 320
 const MARGIN = 8
@@ -19,8 +19,8 @@ const ROW_WIDTH = WIDTH - 30
 
 /** The popover that lists the pods of the open stack, next to its cell. */
 export function StackList() {
-  const open = useStacks((state) => state.open)
-  const show = useStacks((state) => state.show)
+  const open = stacksStore.use((state) => state.open)
+  const show = stacksStore.use((state) => state.show)
   const cells = useCells()
   const cell = open && findCell(cells.locations.values(), open.id)
   useEffect(() => {
@@ -42,7 +42,7 @@ function findCell(locations: Iterable<{ readonly cells: readonly Cell[] }>, id: 
 function List({ cell }: { readonly cell: Cell }) {
   const page = usePage()
   const frame = useRef<HTMLDivElement>(null)
-  const { open, show } = useStacks()
+  const { open, show } = stacksStore.use()
   const close = () => {
     show(undefined)
     open?.opener.focus({ preventScroll: true })

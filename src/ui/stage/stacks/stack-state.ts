@@ -15,15 +15,14 @@ interface StackState {
   show(open: OpenStack | undefined): void
 }
 
-const stacksStore = runStore<StackState>((set) => ({
+export const stacksStore = runStore<StackState>((set) => ({
   show: (open) => set({ open }),
 }))
-export const useStacks = stacksStore.use
 
 /** Returns the props that make a stack's cell focusable and open its pod list on click. */
 export function useStackProps({ id }: Cell) {
-  const show = useStacks((state) => state.show)
-  const expanded = useStacks((state) => state.open?.id === id)
+  const show = stacksStore.use((state) => state.show)
+  const expanded = stacksStore.use((state) => state.open?.id === id)
   return {
     id,
     'aria-haspopup': 'dialog' as const,

@@ -1,12 +1,12 @@
 import { Suspense } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
-import { useStory } from '../../session/teaching/story-state'
+import { storyStore } from '../../session/teaching/story-state'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 
 const StoryMarks = lazyComponent(() => import('./story-marks'))
 
 /** Draws the current row of Follow or Why on the stage. Its code is loaded when a story opens. */
 export function StoryLayer({ geometry }: { readonly geometry: SurfaceGeometry }) {
-  const isOpen = useStory((state) => state.request !== undefined)
+  const isOpen = storyStore.use((state) => state.request !== undefined)
   return <Suspense>{isOpen && <StoryMarks geometry={geometry} />}</Suspense>
 }

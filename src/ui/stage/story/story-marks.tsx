@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { Place } from '../../../lab/explanations/story'
 import { centre, contains, inflate, overlaps, type Point, type Rect } from '../../base/rect'
 import { usePage, useSession } from '../../session/owners/contexts'
-import { useStory } from '../../session/teaching/story-state'
+import { storyStore } from '../../session/teaching/story-state'
 import { roundedPath, toward } from '../layout/polyline'
 import { positionOf } from '../surface/placement'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
@@ -35,7 +35,7 @@ interface Marks {
 export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeometry }) {
   const page = usePage()
   const { cluster } = useSession()
-  const arrow = useStory((state) => state.arrow)
+  const arrow = storyStore.use((state) => state.arrow)
   const { x, y, zoom } = useViewport()
   // The marks grow with the stage, but never shrink below their designed size.
   const marksZoom = Math.max(1, zoom)

@@ -26,7 +26,6 @@ export const rovingStore = runStore<RovingState>((set) => ({
   home: '',
   moveTo: (at) => set({ at, last: '' }),
 }))
-export const useRoving = rovingStore.use
 
 export function setFocusHome(page: Page, home: string): void {
   rovingStore(page.run).setState({ home })
@@ -46,7 +45,7 @@ export function focusTarget({ at, last, home }: RovingState, has: (id: string) =
  */
 export function useRovingProps(id: string) {
   const page = usePage()
-  const isTabStop = useRoving(({ at, home }) => (at === '' ? home : at) === id)
+  const isTabStop = rovingStore.use(({ at, home }) => (at === '' ? home : at) === id)
   useEffect(
     () => () => {
       if (rovingStore(page.run).getState().at === id)

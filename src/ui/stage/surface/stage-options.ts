@@ -11,4 +11,3 @@ interface StageOptions {
 export const stageOptionsStore = savedStore<StageOptions>(['minimap', 'follow'], (set, get) => ({
   toggle: (option) => set({ [option]: !get()[option] }),
 }))
-export const useStageOptions = stageOptionsStore.use

@@ -1,6 +1,6 @@
 import { Map as MapIcon, Maximize } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useStageOptions } from './stage-options'
+import { stageOptionsStore } from './stage-options'
 
 interface Props {
   readonly minimap?: ReactNode
@@ -9,8 +9,8 @@ interface Props {
 
 /** The minimap and the Fit button, shown after the user has panned or zoomed the stage. */
 export function StageTools({ minimap, onFit }: Props) {
-  const isOpen = useStageOptions((state) => state.minimap)
-  const toggle = useStageOptions((state) => state.toggle)
+  const isOpen = stageOptionsStore.use((state) => state.minimap)
+  const toggle = stageOptionsStore.use((state) => state.toggle)
   return (
     <div className="stage-tools">
       {isOpen && minimap}

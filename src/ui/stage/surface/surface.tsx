@@ -16,7 +16,7 @@ import { useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import type { Arrangement } from '../../session/view/arrangement-state'
 import { useTypeScale } from '../../session/view/presenter-mode'
-import { select, useUi } from '../../session/view/ui-state'
+import { select, uiStore } from '../../session/view/ui-state'
 import { usePictureSubject } from '../picture/picture-state'
 import { FlowProvider } from '../requests/flow-context'
 import { RequestLayer } from '../requests/request-layer'
@@ -29,7 +29,7 @@ import type { PaintedStage } from './painted-stage'
 import { useReveal } from './reveal'
 import { setFocusHome } from './roving-focus'
 import { ScrollBar } from './scroll-bar'
-import { useStageOptions } from './stage-options'
+import { stageOptionsStore } from './stage-options'
 import { StageTools } from './stage-tools'
 import type { FrameSize, SurfaceGeometry } from './surface-geometry'
 import { TraceMarks } from './trace-marks'
@@ -244,8 +244,8 @@ const Pane = memo(function Pane({ flow, painted, onMoved, width, height, childre
  */
 function useCommands({ zoomBy, fitAll }: SurfaceView, reveal: (subject: Subject) => void): void {
   const page = usePage()
-  const { follow, toggle } = useStageOptions()
-  const selection = useUi((state) => state.selection)
+  const { follow, toggle } = stageOptionsStore.use()
+  const selection = uiStore.use((state) => state.selection)
   useEffect(() => {
     const zoomIn = () => zoomBy(ZOOM_STEP)
     const zoomOut = () => zoomBy(1 / ZOOM_STEP)

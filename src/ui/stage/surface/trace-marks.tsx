@@ -3,8 +3,8 @@ import { inflate, type Rect } from '../../base/rect'
 import { useSession } from '../../session/owners/contexts'
 import { useAll, useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
-import { hidesExplanations, useSpoilers } from '../../session/teaching/spoilers'
-import { type TraceStop, useConnectionTest } from '../../session/work/connection-test'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
+import { connectionTestStore, type TraceStop } from '../../session/work/connection-test'
 import { roundedPath } from '../layout/polyline'
 import { tracedLegs, useEdges } from '../requests/flow-context'
 import { positionOf } from './placement'
@@ -24,9 +24,9 @@ interface Mark {
  * the hop that reached it, or of the hop that failed there.
  */
 export function TraceMarks({ geometry }: { readonly geometry: SurfaceGeometry }) {
-  const isOpen = useConnectionTest((state) => state.isOpen)
-  const stops = useConnectionTest((state) => state.stops)
-  const isHidden = useSpoilers(hidesExplanations)
+  const isOpen = connectionTestStore.use((state) => state.isOpen)
+  const stops = connectionTestStore.use((state) => state.stops)
+  const isHidden = spoilersStore.use(hidesExplanations)
   return isOpen && !isHidden && stops.length > 0 ? (
     <>
       <TracePath geometry={geometry} />

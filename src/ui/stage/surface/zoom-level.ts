@@ -44,7 +44,6 @@ export function zoomLevelOf(
 }
 
 const settledZoomStore = runStore<{ readonly zoom: number }>(() => ({ zoom: 1 }))
-const useSettledZoom = settledZoomStore.use
 
 /**
  * Records the zoom from which the zoom level is derived. Called when a pan or zoom starts and when
@@ -61,7 +60,7 @@ export function setSettledZoom(page: Page, zoom: number): void {
 export function useZoomLevel(): ZoomLevel {
   const page = usePage()
   const previous = useRef<ZoomLevel>(undefined)
-  return useSettledZoom(({ zoom }) => {
+  return settledZoomStore.use(({ zoom }) => {
     previous.current = zoomLevelOf(zoom, previous.current, typeScale(page))
     return previous.current
   })
@@ -73,7 +72,7 @@ export function useZoomLevel(): ZoomLevel {
  */
 export function useDetailFactor(): number {
   const page = usePage()
-  return useSettledZoom(({ zoom }) => detailFactorOf(zoom, typeScale(page)))
+  return settledZoomStore.use(({ zoom }) => detailFactorOf(zoom, typeScale(page)))
 }
 
 function detailFactorOf(zoom: number, typeScale: number): number {

@@ -5,7 +5,7 @@ import { isAcross } from '../../kinds/machine/split'
 import { latencyText } from '../../marks/latency-text'
 import { useApiTargets, useMachine } from '../../marks/machine-hooks'
 import { sameSubject } from '../../session/subject'
-import { useUi } from '../../session/view/ui-state'
+import { uiStore } from '../../session/view/ui-state'
 import { roundedPath } from '../layout/polyline'
 import { entranceWire, etcdWire } from '../layout/wires'
 import { useSplit } from '../split/use-split'
@@ -133,7 +133,7 @@ interface MachineWireProps extends WireProps {
 function MachineWire(props: MachineWireProps) {
   const { source, target, kind, points, link, isServing, isLatencyOnCard, label } = props
   const subject = { kind: 'wire', key: `${kind}:${source}>${target}` } as const
-  const isSelected = useUi((state) => sameSubject(state.selection, subject))
+  const isSelected = uiStore.use((state) => sameSubject(state.selection, subject))
   const path = roundedPath(points)
   const mark = points[points.length - 2] ?? points[0]!
   const isCut = link?.state === 'cut'

@@ -1,13 +1,10 @@
-import { useMemo } from 'react'
 import type { LabState, LinkState, MachineRole } from '../../../lab/state'
 import { machinesByName } from '../../kinds/machine/lookup'
 import { reachOf, slowLinkOf } from '../../kinds/machine/reach'
 import { isAcross } from '../../kinds/machine/split'
 import { latencyText } from '../../marks/latency-text'
-import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
-import { hidesMachineFaults, useSpoilers } from '../../session/teaching/spoilers'
+import { useLab } from '../../session/sources/hooks'
+import { hidesMachineFaults, spoilersStore } from '../../session/teaching/spoilers'
 import { gapPath } from '../layout/gap-path'
 import { pointAt, roundedPath } from '../layout/polyline'
 import { useStageContext } from '../stage-context'
@@ -35,11 +32,9 @@ const FAULTS_MAX = 40
  * or a master and a worker.
  */
 export function FaultWires() {
-  const { lab } = useSession()
   const { layout } = useStageContext()
-  const source = useMemo(() => derive([lab], () => faultsOf(lab.get())), [lab])
-  const faults = useValue(source)
-  const isHidden = useSpoilers(hidesMachineFaults)
+  const faults = useLab(faultsOf, [])
+  const isHidden = spoilersStore.use(hidesMachineFaults)
   if (faults.length === 0 || isHidden) return null
   return (
     <svg className="wires fault-wires" width={layout.width} height={layout.height} aria-hidden>

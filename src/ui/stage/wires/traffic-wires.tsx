@@ -7,8 +7,8 @@ import { isInteracting, subscribeInteracting } from '../../session/sources/refre
 import { shareStructure } from '../../session/sources/structural-sharing'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
-import { hidesExplanations, useSpoilers } from '../../session/teaching/spoilers'
-import { useUi } from '../../session/view/ui-state'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
+import { uiStore } from '../../session/view/ui-state'
 import type { MountedParts } from '../cards/mounted-parts'
 import { roundedPath } from '../layout/polyline'
 import type { StageLayout } from '../layout/stage-layout'
@@ -34,14 +34,14 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
   const { layout, cells } = wiring.input
   const used = useValue(sources.used).values()
   const entrances = useVisitors()?.entrances ?? []
-  const selection = useUi((state) => state.selection)
+  const selection = uiStore.use((state) => state.selection)
   const failing = useFlows((flows) =>
     Object.keys(flows)
       .filter((id) => flows[id]!.failure)
       .sort()
       .join(' '),
   ).split(' ')
-  const hidesTrace = useSpoilers(hidesExplanations)
+  const hidesTrace = spoilersStore.use(hidesExplanations)
   const isTracing = useValue(tracedLegs(session)).length > 0 && !hidesTrace
   const isInView = (machine: string) => mounted.has(machine)
   // Working wires are drawn last, so that a shared trunk is red only where none of them runs.

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { useSession } from '../../session/owners/contexts'
-import { useXray } from '../../session/view/xray-state'
+import { xrayStore } from '../../session/view/xray-state'
 import { useIsSlow } from '../messages/messages'
 
 /**
@@ -9,7 +9,7 @@ import { useIsSlow } from '../messages/messages'
  */
 export function useLabObservation(): void {
   const { engine } = useSession()
-  const pods = useXray((state) => state.on)
+  const pods = xrayStore.use((state) => state.on)
   const messages = useIsSlow()
   useEffect(() => {
     engine.lab.observe({ pods, messages })

@@ -1,12 +1,12 @@
 import { ScanEye } from 'lucide-react'
-import { useXray } from '../../session/view/xray-state'
+import { xrayStore } from '../../session/view/xray-state'
 
 /**
  * Toggles the X-ray, which switches the stage between the state that the API reports and the
  * machines' actual state.
  */
 export function XrayButton() {
-  const { on, toggle } = useXray()
+  const { on, toggle } = xrayStore.use()
   return (
     <button
       type="button"

@@ -1,9 +1,10 @@
+import { xrayStore } from '../../session/view/xray-state'
+
 import './xray-note.css'
-import { useXray } from '../../session/view/xray-state'
 
 /** The note below the stage that explains the X-ray's marks. */
 export function XrayNote() {
-  const on = useXray((state) => state.on)
+  const on = xrayStore.use((state) => state.on)
   if (!on) return null
   return (
     <p className="xray-note">

@@ -17,7 +17,6 @@ export type BuildRequest = PlannedCopy | { readonly handoffId: string }
 export const copyBuildStore = sessionStore<{ readonly request?: BuildRequest | undefined }>(
   () => ({}),
 )
-export const useCopyBuild = copyBuildStore.use
 
 /** The part of the browser's `File` that a copy needs. */
 export interface SourceFile {
@@ -36,4 +35,3 @@ interface ChosenFiles {
 
 /** The files in the Copy dialog. */
 export const chosenFilesStore = sessionStore<ChosenFiles>(() => ({}))
-export const useChosenFiles = chosenFilesStore.use

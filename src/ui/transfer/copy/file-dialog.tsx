@@ -9,7 +9,7 @@ import type { Page } from '../../session/owners/page'
 import { openDialog } from '../../session/view/ui-state'
 import { messageOf } from '../transfer-client'
 import { CopyForm, type SourceReader } from './copy-form'
-import { chosenFilesStore, copyBuildStore, type SourceFile, useChosenFiles } from './copy-state'
+import { chosenFilesStore, copyBuildStore, type SourceFile } from './copy-state'
 
 /** The limit for all files together. A browser's strings can't be much longer. */
 const SOURCE_MEGABYTES_MAX = 400
@@ -54,7 +54,7 @@ function close(page: Page): void {
 export default function FileCopyDialog() {
   const page = usePage()
   const session = useSession()
-  const { files, openInEditor } = useChosenFiles()
+  const { files, openInEditor } = chosenFilesStore.use()
   const read = useMemo(() => files && fileReader(files), [files])
   const source = namesOf(files ?? [])
   const renderStart = (plan: CopyPlan | undefined) => (

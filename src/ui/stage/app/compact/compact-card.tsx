@@ -7,7 +7,7 @@ import { KindIcon } from '../../../marks/kind-icon'
 import { toneTextClass } from '../../../marks/tone-icon'
 import { usePage } from '../../../session/owners/contexts'
 import { sameSubject } from '../../../session/subject'
-import { select, useUi } from '../../../session/view/ui-state'
+import { select, uiStore } from '../../../session/view/ui-state'
 import { StageButton, StageItem } from '../../stage-item'
 import { positionOf } from '../../surface/placement'
 import type { Mark, ObjectCard } from '../app-map'
@@ -124,7 +124,7 @@ function FoldedMark({ host, mark, rect }: MarkProps) {
   const { node, title } = mark.card
   const { subject, ...attributes } = useCardAttributes(node)
   const { detail, warning } = useDetail(mark.card)
-  const isSelected = useUi(({ selection }) => sameSubject(selection, subject))
+  const isSelected = uiStore.use(({ selection }) => sameSubject(selection, subject))
   const props = {
     ...attributes,
     className: 'app-mark',

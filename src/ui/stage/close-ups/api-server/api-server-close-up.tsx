@@ -11,7 +11,7 @@ import { componentSubject } from '../../../kinds/machine/component-catalog'
 import { useInspection } from '../../../session/engine/use-inspection'
 import { useSession } from '../../../session/owners/contexts'
 import { useValue } from '../../../session/sources/hooks'
-import { hidesMachineFaults, useSpoilers } from '../../../session/teaching/spoilers'
+import { hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
 import { Heading, Status } from '../parts'
 import { elapsedText, outcomeTones, useShownSince } from '../user-requests'
 import { shownTracks } from './api-server-model'
@@ -25,7 +25,7 @@ const at = (position: number) => ({ '--at': position }) as CSSProperties
 export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
   const inspection = useInspection<ApiRequestsInspection>({ kind: 'apiRequests' })
   const requests = inspection?.requests ?? []
-  const options = { since: useShownSince(), hidesComponents: useSpoilers(hidesMachineFaults) }
+  const options = { since: useShownSince(), hidesComponents: spoilersStore.use(hidesMachineFaults) }
   // An earlier step's refusal would read as part of this step's result.
   const stepBeganAt = useValue(useSession().lab)?.steps?.at(-1)?.beganAt
   const ofStep = stepBeganAt ? shownTracks(requests, { ...options, since: stepBeganAt }) : []

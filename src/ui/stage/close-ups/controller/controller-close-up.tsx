@@ -17,8 +17,8 @@ import { kindOfPlural, subjectOf } from '../../../session/objects/object-path'
 import { useSession } from '../../../session/owners/contexts'
 import { perSession } from '../../../session/owners/stores'
 import { derive, deriveAsIs } from '../../../session/sources/derive'
-import { useValue } from '../../../session/sources/hooks'
-import { hiddenReason, hidesMachineFaults, useSpoilers } from '../../../session/teaching/spoilers'
+import { useDerived, useValue } from '../../../session/sources/hooks'
+import { hiddenReason, hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
 import { ActiveOn, ObjectChooser } from '../leader-heading'
 import { Empty, Heading } from '../parts'
 import { useScript } from '../script/replicas'
@@ -77,7 +77,7 @@ function useShownObject({ objects }: CloseUp, choices: readonly KubeObject[]) {
 
 export default function ControllerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
   const script = useScript(closeUp)
-  const hidden = useSpoilers((state) => hidesMachineFaults(state) && hiddenReason(state))
+  const hidden = spoilersStore.use((state) => hidesMachineFaults(state) && hiddenReason(state))
   if (hidden) return <Empty>{hidden}</Empty>
   if (script === 'loading') return null
   return script ? <ScriptCloseUp {...script} /> : <BuiltInControllers closeUp={closeUp} />
@@ -88,11 +88,9 @@ function BuiltInControllers({ closeUp }: { readonly closeUp: CloseUp }) {
   const choices = useValue(choicesOf(session))
   const object = useShownObject(closeUp, choices)
   const sources = useMemo(() => [...relatedSources(session), choicesOf(session)], [session])
-  const chain = useValue(
-    useMemo(
-      () => derive(sources, () => (object ? chainOf(session, object) : [])),
-      [session, sources, object],
-    ),
+  const chain = useDerived(
+    () => derive(sources, () => (object ? chainOf(session, object) : [])),
+    [session, sources, object],
   )
   // A fixed hook for each place keeps a loop on screen while another one is added.
   const inspect = (index: number) =>
@@ -109,16 +107,16 @@ function BuiltInControllers({ closeUp }: { readonly closeUp: CloseUp }) {
         .map(referenceTo)
         .map((each) => ({ ...each, kind: 'autoscaler' })),
     ) ?? []
-  const loops = useValue(
-    useMemo(
-      () =>
-        derive([...sources, session.lab], () =>
-          loopsOf(session, chain, { inspections: [first, second, third], report }),
-        ),
-      [session, sources, chain, first, second, third, report],
-    ),
+  const loops = useDerived(
+    () =>
+      derive([...sources, session.lab], () =>
+        loopsOf(session, chain, { inspections: [first, second, third], report }),
+      ),
+    [session, sources, chain, first, second, third, report],
   )
-  const pause = useSpoilers((state) => (state.isQuestionOpen ? undefined : first?.pauseMicros))
+  const pause = spoilersStore.use((state) =>
+    state.isQuestionOpen ? undefined : first?.pauseMicros,
+  )
   const machine = first?.machine
   const chip = machine ? [componentSubject(machine, 'kube-controller-manager')] : []
   return (

@@ -1,14 +1,12 @@
 import './etcd.css'
 import { Crown, Database, Hand, Power, Snail } from 'lucide-react'
-import { type CSSProperties, Fragment, useMemo } from 'react'
+import { type CSSProperties, Fragment } from 'react'
 import type { RaftInspection, RaftMember } from '../../../../lab/inspections/store-inspection'
 import type { MachineState } from '../../../../lab/state'
 import { formatCount } from '../../../base/words'
 import { useInspection } from '../../../session/engine/use-inspection'
-import { useSession } from '../../../session/owners/contexts'
-import { derive } from '../../../session/sources/derive'
-import { useValue } from '../../../session/sources/hooks'
-import { hidesMachineFaults, useSpoilers } from '../../../session/teaching/spoilers'
+import { useLab } from '../../../session/sources/hooks'
+import { hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
 import { Box, Heading, Status } from '../parts'
 import { delayText, electionText, majorityOf, type PartitionSide, sidesOf } from './etcd-model'
 import { Logs } from './logs'
@@ -23,10 +21,9 @@ const ROLE_ICONS = {
 }
 
 export default function EtcdCloseUp() {
-  const { lab } = useSession()
   const raft = useInspection<RaftInspection>({ kind: 'raft' })
-  const machines = useValue(useMemo(() => derive([lab], () => lab.get()?.machines), [lab])) ?? []
-  const hidesFaults = useSpoilers(hidesMachineFaults)
+  const machines = useLab((state) => state?.machines, []) ?? []
+  const hidesFaults = spoilersStore.use(hidesMachineFaults)
   if (!raft) return null
   const sides = sidesOf(raft.members, hidesFaults ? [] : machines)
   const rows = sides.flatMap(({ members }) => members)
@@ -123,7 +120,7 @@ interface TallyProps extends ReturnType<typeof majorityOf> {
 
 /** One seat for each voter, and a line at the majority. A lesson may ask where that line is. */
 function Tally({ side: { count, counted, tone, verdict }, voters, needed, gridRow }: TallyProps) {
-  const showsNeeded = useSpoilers(({ isQuestionOpen }) => !isQuestionOpen)
+  const showsNeeded = spoilersStore.use(({ isQuestionOpen }) => !isQuestionOpen)
   const seats = Array.from({ length: voters }, (_, seat) => seat + 1)
   return (
     <Box

@@ -17,7 +17,7 @@ import { usePodInspection } from '../../../session/engine/use-inspection'
 import { subjectOf } from '../../../session/objects/object-path'
 import { useSession } from '../../../session/owners/contexts'
 import { useAll, useValue } from '../../../session/sources/hooks'
-import { hidesMachineFaults, useSpoilers } from '../../../session/teaching/spoilers'
+import { hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
 import { usePodView } from '../../pods/pod-hooks'
 import { LastKnown, Missing, ObjectChooser } from '../object-parts'
 import { Box, Heading, Status } from '../parts'
@@ -41,7 +41,7 @@ function PodDiagram({ pod, view }: { readonly pod: Pod; readonly view: PodView }
   const { cluster, lab } = useSession()
   const { nodeName = '', hostNetwork } = pod.spec ?? {}
   const inspection = usePodInspection(pod.metadata.namespace ?? '', pod.metadata.name)
-  const isHidden = useSpoilers(hidesMachineFaults)
+  const isHidden = spoilersStore.use(hidesMachineFaults)
   const isKubeletDown = useSyncExternalStore(lab.subscribe, () => {
     const machine = lab.get()?.machines.find(({ id }) => id === nodeName)
     const kubelet = machine && componentProcess(machine, 'kubelet')

@@ -11,7 +11,7 @@ import { isSystemNamespace } from '../../../kinds/objects/system-namespaces'
 import { usePodInspection } from '../../../session/engine/use-inspection'
 import { useSession } from '../../../session/owners/contexts'
 import { useAll } from '../../../session/sources/hooks'
-import { hiddenReason, hidesMachineFaults, useSpoilers } from '../../../session/teaching/spoilers'
+import { hiddenReason, hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
 import { byAge } from '../../by-age'
 import { ActiveOn, ObjectChooser } from '../leader-heading'
 import { Arrow, Box, Empty, Heading, Status } from '../parts'
@@ -49,7 +49,7 @@ export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseU
     lab.subscribe,
     () => lab.get()?.leases.find(({ name }) => name === 'kube-scheduler')?.machine,
   )
-  const hidden = useSpoilers((state) => hidesMachineFaults(state) && hiddenReason(state))
+  const hidden = spoilersStore.use((state) => hidesMachineFaults(state) && hiddenReason(state))
   if (hidden) return <Empty>{hidden}</Empty>
   const { schedulerName = 'default-scheduler' } = pod?.spec ?? {}
   const isDefault = schedulerName === 'default-scheduler'

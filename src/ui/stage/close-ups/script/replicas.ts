@@ -1,5 +1,4 @@
 // Finds the replicas of the script that a close-up is about.
-import { useMemo } from 'react'
 import type { Pod } from '../../../../api/generated/core-v1'
 import { keyOf } from '../../../../api/object'
 import type { ScriptReport, ScriptsInspection } from '../../../../lab/inspections/scripts'
@@ -14,7 +13,7 @@ import { useInspections } from '../../../session/engine/use-inspection'
 import { subjectOf } from '../../../session/objects/object-path'
 import { useSession } from '../../../session/owners/contexts'
 import { derive } from '../../../session/sources/derive'
-import { useValue } from '../../../session/sources/hooks'
+import { useDerived } from '../../../session/sources/hooks'
 import type { Subject } from '../../../session/subject'
 
 export interface Replica {
@@ -61,8 +60,9 @@ export function useScript(closeUp: CloseUp): ScriptView | 'loading' | undefined 
   const target = scriptTargetOf(closeUp)
   const hosts = useTargetObjects(target).filter(runsScript)
   const results = useInspections<ScriptsInspection>([{ kind: 'scripts' }])
-  const allPods = useValue(
-    useMemo(() => derive([cluster.pods], () => cluster.pods.all().filter(runsScript)), [cluster]),
+  const allPods = useDerived(
+    () => derive([cluster.pods], () => cluster.pods.all().filter(runsScript)),
+    [cluster],
   )
   if (!target) return undefined
   if (!results) return hosts.length + allPods.length > 0 ? 'loading' : undefined

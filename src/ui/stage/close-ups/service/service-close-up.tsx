@@ -20,7 +20,7 @@ import { useCapability } from '../../../session/capabilities'
 import { subjectOf } from '../../../session/objects/object-path'
 import { useSession } from '../../../session/owners/contexts'
 import { useAll, useValue } from '../../../session/sources/hooks'
-import { hidesMachineFaults, useSpoilers } from '../../../session/teaching/spoilers'
+import { hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
 import { requestCounts } from '../../requests/flow-context'
 import { LastKnown, Missing, ObjectChooser } from '../object-parts'
 import { Arrow, Box, Heading, Status } from '../parts'
@@ -44,7 +44,7 @@ function ServiceDiagram({ service }: { readonly service: Service }) {
   const key = keyOf(service)
   const { type, clusterIP, externalName, ports = [] } = service.spec ?? {}
   const isHeadless = clusterIP === 'None'
-  const isHidden = useSpoilers(hidesMachineFaults)
+  const isHidden = spoilersStore.use(hidesMachineFaults)
   const hasRules = useCapability('xray') && !isHidden && !isHeadless
   const { failed } = requestSums(useValue(requestCounts(session)), key)
   const services = useAll(session.cluster.services)
