@@ -1,4 +1,5 @@
 import { UserRound } from 'lucide-react'
+import { Button } from '../base/button'
 import { Unbroken } from '../base/unbroken'
 import { formatList } from '../base/words'
 import { useSession } from '../session/owners/contexts'
@@ -28,14 +29,13 @@ export function AccessBar() {
         </strong>{' '}
         The stage and inspector still show what the administrator sees.
       </p>
-      <button
-        type="button"
-        className="btn h-6 shrink-0 px-2 text-xs"
+      <Button
+        className="h-6 shrink-0 px-2 text-xs"
         title="Act as the administrator again"
         onClick={() => actAs(session, undefined)}
       >
         Exit
-      </button>
+      </Button>
     </div>
   )
 }

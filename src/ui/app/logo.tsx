@@ -1,5 +1,6 @@
 import { ChevronDown, GraduationCap } from 'lucide-react'
 import type { ClusterSpec } from '../../lab/spec/spec'
+import { Button } from '../base/button'
 import { Tip } from '../base/tip'
 import { pluralize } from '../base/words'
 import { quorumText } from '../kinds/machine/etcd'
@@ -35,14 +36,9 @@ export function Logo() {
         <ClusterChip />
       </Needs>
       <Needs capability="lessons">
-        <button
-          type="button"
-          className="btn btn-quiet"
-          onClick={() => openDialog(page, 'learn')}
-          data-testid="learn"
-        >
+        <Button variant="quiet" onClick={() => openDialog(page, 'learn')} data-testid="learn">
           <GraduationCap size={15} aria-hidden /> <span className="max-[479px]:sr-only">Learn</span>
-        </button>
+        </Button>
       </Needs>
     </div>
   )
@@ -55,16 +51,16 @@ function ClusterChip() {
   const current = spec.nodes ? 'a simulated copy of a real cluster' : sizeOf(page, spec, voterCount)
   return (
     <Tip text={`New cluster… Current: ${current}`} keys="n">
-      <button
-        type="button"
-        className="btn btn-quiet gap-0 pr-1.5 font-normal text-muted"
+      <Button
+        variant="quiet"
+        className="gap-0 pr-1.5 font-normal text-muted"
         onClick={() => openDialog(page, 'set-up')}
         data-testid="cluster-chip"
       >
         {spec.nodes ? 'Copy' : <Count count={spec.masters} noun="master" />}&nbsp;·&nbsp;
         <Count count={spec.nodes?.length ?? spec.workers} noun={spec.nodes ? 'node' : 'worker'} />
         <ChevronDown size={14} aria-hidden className="ml-1" />
-      </button>
+      </Button>
     </Tip>
   )
 }

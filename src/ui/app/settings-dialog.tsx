@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 import { Switch } from 'react-aria-components/Switch'
 import { formatBuild } from '../../lab/runs/build'
+import { Button } from '../base/button'
 import { DialogFrame } from '../base/dialog-frame'
 import { clearSettings } from '../base/saved-data'
 import { usePage } from '../session/owners/contexts'
@@ -107,17 +108,15 @@ function ClearSavedData({ onCleared }: { onCleared(): void }) {
       </p>
       {isConfirming ? (
         <fieldset className="flex items-center gap-2" aria-label="Clear saved data?">
-          <button type="button" className="btn btn-danger" data-testid="forget" onClick={clearData}>
+          <Button variant="danger" data-testid="forget" onClick={clearData}>
             Clear data
-          </button>
-          <button type="button" className="btn" onClick={() => setIsConfirming(false)}>
-            Cancel
-          </button>
+          </Button>
+          <Button onClick={() => setIsConfirming(false)}>Cancel</Button>
         </fieldset>
       ) : (
-        <button type="button" className="btn btn-danger" onClick={() => setIsConfirming(true)}>
+        <Button variant="danger" onClick={() => setIsConfirming(true)}>
           Clear saved data…
-        </button>
+        </Button>
       )}
     </div>
   )

@@ -2,6 +2,7 @@ import './stage-bar.css'
 import '../filter/filter.css'
 import { Cable } from 'lucide-react'
 import { Suspense, useEffect, useMemo } from 'react'
+import { Button } from '../base/button'
 import { lazyComponent } from '../base/lazy-component'
 import { Tip } from '../base/tip'
 import { FilterButton } from '../filter/filter-button'
@@ -85,17 +86,17 @@ function ConnectionButton() {
   const isShown = isConnectionTestShown(page, useOpenPanels())
   return (
     <Tip text="Send a request and see its path" keys="c">
-      <button
-        type="button"
-        className="btn btn-quiet connection-button"
+      <Button
+        variant="quiet"
+        icon={Cable}
+        className="connection-button"
         aria-label="Test a connection"
         aria-pressed={isShown}
         data-testid="connection-toggle"
         onClick={() => toggleConnectionTest(page)}
       >
-        <Cable size={14} aria-hidden />
         <span>Test a connection</span>
-      </button>
+      </Button>
     </Tip>
   )
 }

@@ -20,6 +20,7 @@ import {
   SplitSquareHorizontal,
   Sun,
 } from 'lucide-react'
+import { Button } from '../base/button'
 import { MenuButton, type MenuEntry } from '../base/menu-button'
 import { Tip } from '../base/tip'
 import { small } from '../base/window-width'
@@ -61,25 +62,20 @@ export function TopActions() {
     <fieldset className="flex items-center gap-1" aria-label="View" data-testid="view-actions">
       {hasManifestButton && (
         <Tip text={showsManifest ? 'Hide manifest' : 'Show manifest'} keys="m">
-          <button
-            type="button"
-            className="btn btn-quiet"
-            aria-pressed={showsManifest}
-            onClick={() => toggleManifest(page)}
-          >
+          <Button variant="quiet" aria-pressed={showsManifest} onClick={() => toggleManifest(page)}>
             <FileCode size={15} aria-hidden /> Manifest
-          </button>
+          </Button>
         </Tip>
       )}
       <Tip text="Presenter mode: large type and captions" keys="p">
-        <button
-          type="button"
-          className="btn btn-quiet max-[719px]:hidden"
+        <Button
+          variant="quiet"
+          className="max-[719px]:hidden"
           data-testid="presenter-toggle"
           onClick={presenterStore(page).getState().toggle}
         >
           <Presentation size={15} aria-hidden /> Present
-        </button>
+        </Button>
       </Tip>
       <MenuButton
         label="Menu"

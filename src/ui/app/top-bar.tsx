@@ -1,4 +1,5 @@
 import { Cable, FileCode, type LucideIcon, SquareTerminal, X } from 'lucide-react'
+import { Button } from '../base/button'
 import { IconButton } from '../base/icon-button'
 import { Tip } from '../base/tip'
 import { ClockControls } from '../clock/clock-controls'
@@ -97,16 +98,16 @@ interface PanelButtonProps {
 function PanelButton({ icon: Icon, label, keys, isShown, onClick }: PanelButtonProps) {
   return (
     <Tip text={label} keys={keys}>
-      <button
-        type="button"
-        className="btn btn-quiet panel-button"
+      <Button
+        variant="quiet"
+        className="panel-button"
         aria-label={label}
         aria-pressed={isShown}
         onClick={onClick}
       >
         <Icon size={15} aria-hidden />
         <span>{label}</span>
-      </button>
+      </Button>
     </Tip>
   )
 }

@@ -1,5 +1,6 @@
 import { Check, Copy } from 'lucide-react'
 import { useState } from 'react'
+import { Button } from './button'
 import { copyText } from './clipboard'
 
 interface Props {
@@ -14,14 +15,13 @@ export function ClipboardButton({ label, text }: Props) {
   const Icon = isCopied ? Check : Copy
   return (
     <>
-      <button
-        type="button"
-        className="btn shrink-0"
+      <Button
+        className="shrink-0"
         disabled={text === ''}
         onClick={async () => setLast({ text, isCopied: await copyText(text) })}
       >
         <Icon size={15} aria-hidden /> {label}
-      </button>
+      </Button>
       <span role="status" className="text-muted">
         {isCopied !== undefined && (isCopied ? 'Copied' : 'The browser blocked copying.')}
       </span>

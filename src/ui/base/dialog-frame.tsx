@@ -1,6 +1,7 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Heading } from 'react-aria-components/Heading'
+import { Button } from './button'
 import { ModalDialog } from './modal-dialog'
 
 interface Props {
@@ -33,9 +34,9 @@ export function DialogFrame(props: Props) {
         <Heading slot="title" className="text-lg font-semibold">
           {title}
         </Heading>
-        <button type="button" className="btn px-1.5" aria-label="Close" onClick={onClose}>
+        <Button className="px-1.5" aria-label="Close" onClick={onClose}>
           <X size={15} aria-hidden />
-        </button>
+        </Button>
       </div>
       {children}
     </ModalDialog>

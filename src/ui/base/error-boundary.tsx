@@ -1,4 +1,5 @@
 import { Component, type ReactNode } from 'react'
+import { Button } from './button'
 
 interface Props {
   /** The name of the wrapped component, as the subject of the error message: `The stage`. */
@@ -23,9 +24,7 @@ export class ErrorBoundary extends Component<Props, { readonly message?: string 
       <div role="alert" className="m-4 rounded-xl border border-red bg-red-soft p-4 text-red">
         <p className="font-semibold">{this.props.what} crashed. The cluster keeps running.</p>
         <p className="my-2 break-words font-mono text-xs">{message}</p>
-        <button type="button" className="btn" onClick={() => this.setState({ message: undefined })}>
-          Try again
-        </button>
+        <Button onClick={() => this.setState({ message: undefined })}>Try again</Button>
       </div>
     )
   }

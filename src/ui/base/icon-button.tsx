@@ -1,5 +1,6 @@
 import type { LucideIcon } from 'lucide-react'
 import type { ComponentProps } from 'react'
+import { Button } from './button'
 import { Tip } from './tip'
 
 interface Props extends Omit<ComponentProps<'button'>, 'children' | 'title'> {
@@ -17,15 +18,14 @@ export function IconButton(props: Props) {
   const { icon: Icon, label, tip = label, keys, pressed, className = '', ...rest } = props
   return (
     <Tip text={tip} keys={keys}>
-      <button
-        type="button"
+      <Button
         aria-label={label}
         aria-pressed={pressed}
-        className={`btn size-7 shrink-0 px-0 ${className}`}
+        className={`size-7 shrink-0 px-0 ${className}`}
         {...rest}
       >
         <Icon size={15} aria-hidden className="shrink-0" />
-      </button>
+      </Button>
     </Tip>
   )
 }

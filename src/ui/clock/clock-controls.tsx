@@ -1,5 +1,6 @@
 import { ChevronDown, Pause, Play, Square, StepForward } from 'lucide-react'
 import { memo, useEffect, useState } from 'react'
+import { Button } from '../base/button'
 import { IconButton } from '../base/icon-button'
 import { MenuButton, type MenuGroups } from '../base/menu-button'
 import { clockText, durationText } from '../base/time'
@@ -141,14 +142,14 @@ function NextButton({ session }: { readonly session: Session }) {
   return (
     <div className="relative flex shrink-0">
       <Tip text={isFollowing ? 'Next step in Follow' : 'Run to the next caption'} keys="Page Down">
-        <button
-          type="button"
-          className="btn clock-button gap-1"
+        <Button
+          icon={StepForward}
+          className="clock-button gap-1"
           data-testid="next-step"
           onClick={() => stepForward(session)}
         >
-          <StepForward size={14} aria-hidden /> Next
-        </button>
+          Next
+        </Button>
       </Tip>
       {isLong && <StopButton session={session} />}
     </div>
@@ -181,9 +182,8 @@ function StopButton({ session }: { readonly session: Session }) {
   const progress =
     fraction === undefined ? durationText(now - from) : `${Math.floor(fraction * 100)}%`
   return (
-    <button
-      type="button"
-      className="btn absolute inset-0 w-full gap-1 overflow-hidden px-1"
+    <Button
+      className="absolute inset-0 w-full gap-1 overflow-hidden px-1"
       title={`${label}. Stop here`}
       aria-label={`Stop: ${label}, ${progress}`}
       data-testid="stop-run"
@@ -196,6 +196,6 @@ function StopButton({ session }: { readonly session: Session }) {
       />
       <Square size={13} aria-hidden className="relative shrink-0" />
       <span className="relative">Stop</span>
-    </button>
+    </Button>
   )
 }

@@ -1,6 +1,7 @@
 import { FlaskConical, Footprints, Package, Play } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { HomeChart } from '../../lab/inspections/charts'
+import { Button } from '../base/button'
 import { Tip } from '../base/tip'
 import { reviewStore } from '../commands/review/review-state'
 import { Explanation } from '../marks/explanation'
@@ -60,27 +61,27 @@ export function EditorFooter({
       <div className="flex h-12 items-center gap-1.5 px-2 translated:h-auto translated:flex-wrap translated:py-2">
         {kind === 'manifest' && <ManifestButtons busy={busy !== undefined} onStart={onStart} />}
         {kind === 'dockerfile' && (
-          <button
-            type="button"
-            className="btn btn-primary h-8"
+          <Button
+            variant="primary"
+            icon={Package}
+            className="h-8"
             onClick={() => onStart('apply')}
             disabled={busy !== undefined}
             data-testid="build-image"
           >
-            <Package size={14} aria-hidden />
             Build image… <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
-          </button>
+          </Button>
         )}
         {kind === 'script' && (
-          <button
-            type="button"
-            className="btn btn-primary h-8"
+          <Button
+            variant="primary"
+            icon={Play}
+            className="h-8"
             onClick={() => onStart('apply')}
             disabled={busy !== undefined}
           >
-            <Play size={14} aria-hidden />
             Run as controller <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
-          </button>
+          </Button>
         )}
         {kind === 'lesson' && (
           <LessonButtons busy={busy !== undefined} onStart={onStart} onOpen={onOpenLesson} />
@@ -114,29 +115,28 @@ interface ButtonsProps {
 function ManifestButtons({ busy, onStart }: ButtonsProps) {
   return (
     <>
-      <button
-        type="button"
-        className="btn btn-primary h-8"
+      <Button
+        variant="primary"
+        icon={Play}
+        className="h-8"
         onClick={() => onStart('apply')}
         disabled={busy}
         data-testid="apply"
       >
-        <Play size={14} aria-hidden />
         Apply <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
-      </button>
+      </Button>
       <Needs capability="clock">
         <Explanation>
           <Tip text="Apply, then step through what each component does">
-            <button
-              type="button"
-              className="btn h-8"
+            <Button
+              className="h-8"
               onClick={() => onStart('apply-and-follow')}
               disabled={busy}
               data-testid="apply-and-follow"
             >
               <Footprints size={14} aria-hidden className="narrow-hidden" />
               Apply and follow
-            </button>
+            </Button>
           </Tip>
         </Explanation>
       </Needs>
@@ -148,26 +148,20 @@ function LessonButtons({ busy, onStart, onOpen }: ButtonsProps & { onOpen(): voi
   return (
     <>
       <Tip text="Play the solutions and mistakes in separate clusters">
-        <button
-          type="button"
-          className="btn btn-primary h-8"
+        <Button
+          variant="primary"
+          icon={FlaskConical}
+          className="h-8"
           onClick={() => onStart('apply')}
           disabled={busy}
           data-testid="test-lesson"
         >
-          <FlaskConical size={14} aria-hidden />
           Test lesson
-        </button>
+        </Button>
       </Tip>
-      <button
-        type="button"
-        className="btn h-8"
-        onClick={onOpen}
-        disabled={busy}
-        data-testid="open-as-lesson"
-      >
+      <Button className="h-8" onClick={onOpen} disabled={busy} data-testid="open-as-lesson">
         Open as lesson
-      </button>
+      </Button>
     </>
   )
 }
@@ -208,14 +202,9 @@ function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void })
         />
       )}
       {isSlow && action !== 'build' && (
-        <button
-          type="button"
-          className="btn h-6 px-2 text-xs"
-          onClick={onCancel}
-          data-testid="cancel"
-        >
+        <Button className="h-6 px-2 text-xs" onClick={onCancel} data-testid="cancel">
           Cancel
-        </button>
+        </Button>
       )}
     </div>
   )

@@ -1,5 +1,6 @@
 import { SlidersHorizontal } from 'lucide-react'
 import { Suspense, useRef } from 'react'
+import { Button } from '../base/button'
 import { lazyComponent } from '../base/lazy-component'
 import { useSession } from '../session/owners/contexts'
 import { filterStore, isFiltering } from '../session/view/filter-state'
@@ -16,10 +17,10 @@ export function FilterButton() {
   const active = filterStore.use(isFiltering)
   return (
     <>
-      <button
+      <Button
         ref={button}
-        type="button"
-        className="btn filter-button"
+        icon={SlidersHorizontal}
+        className="filter-button"
         aria-haspopup="dialog"
         aria-expanded={open}
         aria-label="Filter"
@@ -28,9 +29,8 @@ export function FilterButton() {
         title="Filter by namespace, label, kind or state"
         onClick={() => setOpen(!open)}
       >
-        <SlidersHorizontal size={14} aria-hidden />
         <span>Filter</span>
-      </button>
+      </Button>
       {open && (
         <Suspense>
           <FilterPanel anchor={button} onClose={() => setOpen(false)} />

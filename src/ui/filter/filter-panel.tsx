@@ -2,6 +2,7 @@ import { CircleAlert } from 'lucide-react'
 import { type ReactNode, type RefObject, useId, useMemo } from 'react'
 import { Dialog } from 'react-aria-components/Dialog'
 import { Popover } from 'react-aria-components/Popover'
+import { Button } from '../base/button'
 import { labelError } from '../kinds/cluster/matcher'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import type { PodState } from '../kinds/pod/state'
@@ -75,19 +76,13 @@ export default function FilterPanel({ anchor, onClose }: Props) {
           tone={podToneClass}
         />
         <div className="flex items-center justify-between pt-1">
-          <button
-            type="button"
-            className="btn"
-            disabled={!isFiltering(filter)}
-            onClick={clear}
-            data-testid="filter-clear"
-          >
+          <Button disabled={!isFiltering(filter)} onClick={clear} data-testid="filter-clear">
             Clear all
-          </button>
+          </Button>
           <span className="text-xs text-muted">{isFiltering(filter) ? '' : 'No filters'}</span>
-          <button type="button" className="btn btn-primary" onClick={onClose}>
+          <Button variant="primary" onClick={onClose}>
             Done
-          </button>
+          </Button>
         </div>
       </Dialog>
     </Popover>

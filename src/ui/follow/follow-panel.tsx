@@ -2,6 +2,7 @@ import './follow.css'
 import { ArrowLeft, ArrowRight, Play, Square, X } from 'lucide-react'
 import { useEffect } from 'react'
 import type { StoryRequest } from '../../lab/explanations/story'
+import { Button } from '../base/button'
 import { IconButton } from '../base/icon-button'
 import { stepStory } from '../commands/story'
 import { useCapability } from '../session/capabilities'
@@ -83,32 +84,25 @@ function Controls({ request }: { readonly request: StoryRequest }) {
   const PlayIcon = isPlaying ? Square : Play
   return (
     <footer className="follow-controls">
-      <button
-        type="button"
-        className="btn"
+      <Button
+        icon={ArrowLeft}
         data-testid="follow-back"
         aria-disabled={position === 0}
         onClick={() => position > 0 && stepStory(page, 'back')}
       >
-        <ArrowLeft size={14} aria-hidden /> Back
-      </button>
-      <button
-        type="button"
-        className="btn btn-primary"
+        Back
+      </Button>
+      <Button
+        variant="primary"
         data-testid="follow-next"
         aria-disabled={isAtEnd}
         onClick={() => !isAtEnd && stepStory(page, 'next')}
       >
         Next <ArrowRight size={14} aria-hidden />
-      </button>
-      <button
-        type="button"
-        className="btn follow-play"
-        data-testid="follow-play"
-        onClick={isPlaying ? stop : play}
-      >
+      </Button>
+      <Button className="follow-play" data-testid="follow-play" onClick={isPlaying ? stop : play}>
         <PlayIcon size={13} aria-hidden /> {isPlaying ? 'Stop' : playLabel}
-      </button>
+      </Button>
     </footer>
   )
 }

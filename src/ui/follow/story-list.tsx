@@ -1,6 +1,7 @@
 import { Check } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { StoryRequest, StoryRow } from '../../lab/explanations/story'
+import { Button } from '../base/button'
 import { clockText, durationText } from '../base/time'
 import { Unbroken } from '../base/unbroken'
 import { stepStory } from '../commands/story'
@@ -123,9 +124,7 @@ function Wait() {
   return (
     <p ref={scrollIntoView} className="follow-wait">
       <span role="timer">The clock has run for {durationText(time - waitingSince)}.</span>
-      <button type="button" className="btn" onClick={stop}>
-        Cancel
-      </button>
+      <Button onClick={stop}>Cancel</Button>
     </p>
   )
 }

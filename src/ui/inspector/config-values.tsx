@@ -1,6 +1,7 @@
 import { Eye, EyeOff } from 'lucide-react'
 import { useState } from 'react'
 import type { ConfigMap, Secret } from '../../api/generated/core-v1'
+import { Button } from '../base/button'
 import { isRedacted } from '../kinds/others/config'
 import { ExpandableList, Hint, Section } from './parts'
 
@@ -20,10 +21,9 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
       aside={
         isSecret &&
         entries.length > 0 && (
-          <button type="button" className="btn" onClick={() => setShown(!shown)}>
-            <Icon size={14} aria-hidden />
+          <Button icon={Icon} onClick={() => setShown(!shown)}>
             {shown ? 'Hide values' : 'Show values'}
-          </button>
+          </Button>
         )
       }
     >

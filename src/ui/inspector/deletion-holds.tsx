@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { KubeObject } from '../../api/object'
+import { Button } from '../base/button'
 import { confirmRemoveFinalizer } from '../commands/objects/remove-finalizer'
 import { relatedSources, watchedObjects } from '../kinds/cluster/related'
 import { viewsOf } from '../kinds/cluster/views'
@@ -32,14 +33,13 @@ export function DeletionHolds({ object }: { readonly object: KubeObject }) {
             <p>{sentence}</p>
             {objects.length > 0 && <ObjectList objects={objects} what="objects" showsKind />}
             {foreignFinalizer !== undefined && (
-              <button
-                type="button"
-                className="btn btn-danger"
+              <Button
+                variant="danger"
                 aria-label={`Remove finalizer ${foreignFinalizer}`}
                 onClick={() => confirmRemoveFinalizer(session, object, foreignFinalizer)}
               >
                 Remove finalizer…
-              </button>
+              </Button>
             )}
           </li>
         ))}

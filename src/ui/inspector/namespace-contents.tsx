@@ -3,6 +3,7 @@ import type { ListMeta } from '../../api/generated/meta-v1'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import { resourcePath } from '../../api/object'
 import type { Transport } from '../../client/transport'
+import { Button } from '../base/button'
 import { describeApiError, isSuccess } from '../commands/requests'
 import { accessTo } from '../session/objects/kind-access'
 import { customKindOf } from '../session/objects/lazy-reflectors'
@@ -113,13 +114,9 @@ export function NamespaceContents({ namespace }: { readonly namespace: string })
     <Section
       title="Objects"
       aside={
-        <button
-          type="button"
-          className="btn h-6 px-2 text-xs"
-          onClick={() => setRefreshCount(refreshCount + 1)}
-        >
+        <Button className="h-6 px-2 text-xs" onClick={() => setRefreshCount(refreshCount + 1)}>
           Refresh
-        </button>
+        </Button>
       }
     >
       {groups === undefined && <Hint>Loading…</Hint>}

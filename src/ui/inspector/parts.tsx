@@ -2,6 +2,7 @@
 
 import { Ellipsis } from 'lucide-react'
 import { Fragment, type MouseEvent, type ReactNode, useState } from 'react'
+import { Button } from '../base/button'
 import { clockText, microsOf } from '../base/time'
 import { actionsFor, type ObjectAction } from '../commands/actions'
 import { closeUpActions } from '../commands/close-up-actions'
@@ -185,18 +186,17 @@ export function Actions({
         <ActionButton key={action.id} action={action} />
       ))}
       {hasOthers && (
-        <button
-          type="button"
-          className={`btn ${primary.length > 0 ? 'px-2' : ''}`}
+        <Button
+          icon={Ellipsis}
+          className={primary.length > 0 ? 'px-2' : ''}
           aria-haspopup="menu"
           aria-label={primary.length > 0 ? 'More actions' : undefined}
           title={primary.length > 0 ? 'More actions' : undefined}
           onClick={openActionMenu}
           data-action="more"
         >
-          <Ellipsis size={14} aria-hidden />
           {primary.length > 0 ? '' : 'Actions'}
-        </button>
+        </Button>
       )}
     </div>
   )
@@ -204,9 +204,8 @@ export function Actions({
 
 function ActionButton({ action }: { readonly action: ObjectAction }) {
   return (
-    <button
-      type="button"
-      className={`btn ${action.danger ? 'btn-danger' : ''}`}
+    <Button
+      className={action.danger ? 'btn-danger' : ''}
       disabled={action.disabled !== undefined}
       title={action.disabled}
       onClick={action.run}
@@ -214,7 +213,7 @@ function ActionButton({ action }: { readonly action: ObjectAction }) {
     >
       <action.icon size={14} aria-hidden />
       {action.label}
-    </button>
+    </Button>
   )
 }
 

@@ -13,6 +13,7 @@ import {
   subjectNamespace,
 } from '../../api/rbac/policy'
 import { CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES } from '../../api/resources'
+import { Button } from '../base/button'
 import { useGap } from '../kinds/cluster/visibility'
 import { Explanation } from '../marks/explanation'
 import { useCapability } from '../session/capabilities'
@@ -163,14 +164,13 @@ function SubjectLine({
         <span className="font-medium">{isAccount ? `${namespace}/${name}` : name}</span>
       </span>
       {canImpersonate && kind !== 'Group' && (
-        <button
-          type="button"
-          className="btn h-6 shrink-0 px-2 text-xs"
+        <Button
+          className="h-6 shrink-0 px-2 text-xs"
           aria-label={`Act as ${name}`}
           onClick={() => actAs(session, { user, groups: [] })}
         >
           Act as
-        </button>
+        </Button>
       )}
     </li>
   )

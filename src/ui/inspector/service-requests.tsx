@@ -4,6 +4,7 @@ import type { Service } from '../../api/generated/core-v1'
 import { keyOf, splitKey } from '../../api/object'
 import { ENDPOINTSLICES } from '../../api/resources'
 import type { TrafficResponse } from '../../lab/commands/commands'
+import { Button } from '../base/button'
 import { showRequestTrace } from '../commands/connection-test'
 import { requestText, sendServiceRequest } from '../commands/service-request'
 import { viewsOf } from '../kinds/cluster/views'
@@ -54,14 +55,9 @@ function TryIt({ service }: { readonly service: Service }) {
   }
   return (
     <Section title="Try it">
-      <button
-        type="button"
-        className="btn btn-primary"
-        onClick={() => void send()}
-        data-testid="send-request"
-      >
+      <Button variant="primary" onClick={() => void send()} data-testid="send-request">
         Send request
-      </button>
+      </Button>
       {results.length > 0 && (
         <ol className="mt-2 space-y-1 text-[13px]" aria-label="Responses, newest first">
           {results.map((result) => (

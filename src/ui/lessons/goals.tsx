@@ -1,5 +1,6 @@
 import { FastForward } from 'lucide-react'
 import { useSyncExternalStore } from 'react'
+import { Button } from '../base/button'
 import { usePage, useRun } from '../session/owners/contexts'
 import { raisePanel } from '../session/view/panel-order'
 import { GoalList } from './goal-list'
@@ -25,13 +26,9 @@ export function Goals({ open, isAboveEditor }: Props) {
       {isDone && isAboveEditor && (
         <p className="lesson-wait">
           The step is done.
-          <button
-            type="button"
-            className="btn btn-primary"
-            onClick={() => raisePanel(page, 'lesson')}
-          >
+          <Button variant="primary" onClick={() => raisePanel(page, 'lesson')}>
             Show result
-          </button>
+          </Button>
         </p>
       )}
     </div>
@@ -53,9 +50,7 @@ function WaitLine({ open }: Pick<Props, 'open'>) {
     return (
       <p className="lesson-wait">
         {isVisit ? 'Goals count only in the present.' : 'The clock is paused.'}
-        <button type="button" className="btn" onClick={() => resumeClock(page)}>
-          Resume
-        </button>
+        <Button onClick={() => resumeClock(page)}>Resume</Button>
       </p>
     )
   }
@@ -65,14 +60,9 @@ function WaitLine({ open }: Pick<Props, 'open'>) {
     <p className="lesson-wait">
       {wait === 'slow' ? 'Waiting for the cluster?' : 'The clock runs fast.'}
       {wait !== 'fastest' && (
-        <button
-          type="button"
-          className="btn"
-          data-testid="lesson-faster"
-          onClick={() => setSpeed(session, speed)}
-        >
+        <Button data-testid="lesson-faster" onClick={() => setSpeed(session, speed)}>
           <FastForward size={13} aria-hidden /> Speed {speed}×
-        </button>
+        </Button>
       )}
     </p>
   )

@@ -1,5 +1,6 @@
 import { Check, FileCode, Hourglass, Play, Square } from 'lucide-react'
 import type { LessonFile, Move, Script, Text } from '../../lessons/format/lesson'
+import { Button } from '../base/button'
 import { small } from '../base/window-width'
 import { usePage } from '../session/owners/contexts'
 import { runScript } from './lesson-actions'
@@ -46,9 +47,8 @@ function RunButton({ script, section }: { readonly script: Script; readonly sect
   })
   const { icon: Icon, label, className } = runButtons[state]
   return (
-    <button
-      type="button"
-      className={`btn ${className}`}
+    <Button
+      className={className}
       aria-disabled={state === 'queued'}
       data-testid="lesson-run"
       data-state={state}
@@ -60,7 +60,7 @@ function RunButton({ script, section }: { readonly script: Script; readonly sect
       }}
     >
       <Icon size={13} aria-hidden /> {label}
-    </button>
+    </Button>
   )
 }
 
@@ -76,15 +76,13 @@ export function FileBlock({ file }: { readonly file: LessonFile }) {
           {file.name}{' '}
           {!isListed && <span className="font-normal text-muted">{lineCount} lines</span>}
         </span>
-        <button
-          type="button"
-          className="btn"
+        <Button
           aria-label={`Open ${file.name}`}
           data-testid="lesson-file"
           onClick={() => openFile(page, file) && page.features.editor?.showFile(file.name)}
         >
           Open
-        </button>
+        </Button>
       </div>
       {isListed && file.text.trim() !== '' && (
         <div className="border-t border-line">

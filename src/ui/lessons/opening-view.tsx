@@ -1,3 +1,4 @@
+import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
 import { lessonStore, type Opening, type OpeningFailure } from './open-lesson'
 import { Revealed } from './revealed'
@@ -17,9 +18,9 @@ export function OpeningView({ opening }: { readonly opening: Opening }) {
       >
         <div className="h-full bg-accent transition-[width]" style={{ width: `${percent}%` }} />
       </div>
-      <button type="button" className="btn mt-1 justify-self-end" onClick={opening.cancel}>
+      <Button className="mt-1 justify-self-end" onClick={opening.cancel}>
         Cancel
-      </button>
+      </Button>
     </Revealed>
   )
 }
@@ -40,9 +41,7 @@ export function OpeningFailureView({ failure }: { readonly failure: OpeningFailu
         ))}
       </div>
       <div className="flex justify-end gap-2">
-        <button type="button" className="btn" onClick={dismiss}>
-          Close
-        </button>
+        <Button onClick={dismiss}>Close</Button>
       </div>
     </Revealed>
   )

@@ -1,5 +1,6 @@
 import { ArrowRight } from 'lucide-react'
 import type { MouseEventHandler } from 'react'
+import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
 import { coursePositionOf, openNextLesson } from './courses'
 import { answerQuestion, showHint, showSolution } from './lesson-actions'
@@ -20,49 +21,38 @@ export function StepButtons({ open }: Props) {
   if (phase === 'question') {
     return (
       <div className="lesson-buttons justify-between">
-        <button type="button" className="btn btn-quiet" onClick={() => showAllLessons(page)}>
+        <Button variant="quiet" onClick={() => showAllLessons(page)}>
           All lessons
-        </button>
-        <button
-          type="button"
-          className="btn btn-quiet"
-          onClick={onFirstClick(() => answerQuestion(page, 'skipped'))}
-        >
+        </Button>
+        <Button variant="quiet" onClick={onFirstClick(() => answerQuestion(page, 'skipped'))}>
           Skip the question
-        </button>
+        </Button>
       </div>
     )
   }
   return (
     <div className="lesson-buttons">
       {phase === 'doing' && hints.length > 0 && (
-        <button
-          type="button"
-          className="btn btn-quiet"
+        <Button
+          variant="quiet"
           disabled={open.hintsShown >= hints.length}
           onClick={() => showHint(page)}
         >
           Hint
-        </button>
+        </Button>
       )}
       {phase === 'doing' && hasSolution(open) && (
-        <button
-          type="button"
-          className="btn btn-quiet"
-          disabled={open.isSolutionShown}
-          onClick={() => showSolution(page)}
-        >
+        <Button variant="quiet" disabled={open.isSolutionShown} onClick={() => showSolution(page)}>
           Solution
-        </button>
+        </Button>
       )}
-      <button
-        type="button"
-        className="btn btn-quiet"
+      <Button
+        variant="quiet"
         title="Go back to the start of this step"
         onClick={() => retryStep(page)}
       >
         Retry
-      </button>
+      </Button>
       <NextButton open={open} />
     </div>
   )
@@ -73,15 +63,14 @@ function NextButton({ open }: Props) {
   const isPrimary = !hidesWhy(useVerdict(open)) && isDone
   const { label, run } = nextActionOf(open)
   return (
-    <button
-      type="button"
-      className={`btn ml-auto ${isPrimary ? 'btn-primary' : 'btn-quiet'}`}
+    <Button
+      className={`ml-auto ${isPrimary ? 'btn-primary' : 'btn-quiet'}`}
       title={isDone ? undefined : 'Skip this step'}
       data-testid="lesson-next"
       onClick={onFirstClick(run)}
     >
       {isDone ? label : 'Next'} <ArrowRight size={14} aria-hidden />
-    </button>
+    </Button>
   )
 }
 

@@ -2,6 +2,7 @@ import { Check, Footprints, Lightbulb } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { StoryAnchor } from '../../lab/explanations/story'
 import { trueChoices } from '../../lessons/predictions/solution'
+import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
 import { storyStore } from '../session/teaching/story-state'
 import { EvictionNote, SaveResultButton } from './class/class-controls'
@@ -90,14 +91,14 @@ export function FollowButton({ open }: Props) {
   }, [session, actions])
   if (!anchor) return null
   return (
-    <button
-      type="button"
-      className="btn justify-self-start"
+    <Button
+      icon={Footprints}
+      className="justify-self-start"
       data-testid="lesson-follow"
       onClick={() => storyStore(page).getState().follow(anchor)}
     >
-      <Footprints size={14} aria-hidden /> Follow what happened
-    </button>
+      Follow what happened
+    </Button>
   )
 }
 

@@ -1,4 +1,5 @@
 import { FlaskConical } from 'lucide-react'
+import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
 import { retryStep } from './opening'
 import type { Verdict } from './verdict'
@@ -13,9 +14,9 @@ export function Unjudged({ verdict }: { readonly verdict: Verdict }) {
         <div className="grid justify-items-start gap-1.5">
           <b>Your experiment differed, so it doesn't answer the question.</b>
           <p>{verdict.text}</p>
-          <button type="button" className="btn btn-primary" onClick={() => retryStep(page)}>
+          <Button variant="primary" onClick={() => retryStep(page)}>
             Retry step
-          </button>
+          </Button>
         </div>
       ) : (
         <p>Comparing your experiment with the lesson's…</p>

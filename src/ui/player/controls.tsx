@@ -1,5 +1,6 @@
 import { ArrowUpRight, Maximize, Pause, Play, RotateCcw } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
+import { Button } from '../base/button'
 import { IconButton } from '../base/icon-button'
 import { clockText } from '../base/time'
 import { speedText } from '../clock/speed'
@@ -41,23 +42,18 @@ export function Controls({ hash, canGoBack, canGoOn, canRun = true, actions, chi
   }, [actions])
   return (
     <div className="player-controls">
-      <button type="button" className="btn" aria-disabled={!canGoBack} onClick={actions.back}>
+      <Button aria-disabled={!canGoBack} onClick={actions.back}>
         Back
-      </button>
-      <button
-        type="button"
-        className="btn btn-primary"
-        aria-disabled={!canGoOn}
-        onClick={actions.next}
-      >
+      </Button>
+      <Button variant="primary" aria-disabled={!canGoOn} onClick={actions.next}>
         Next
-      </button>
+      </Button>
       <div className="player-progress">{children}</div>
       <Clock canRun={canRun} onToggle={actions.togglePause} />
-      <button type="button" className="btn btn-quiet" onClick={actions.restart}>
+      <Button variant="quiet" onClick={actions.restart}>
         <RotateCcw size={14} aria-hidden className="sm:hidden" />
         <span className="max-sm:sr-only">Restart</span>
-      </button>
+      </Button>
       <a className="btn btn-quiet" href={`./${hash}`} target="_blank" rel="noreferrer">
         <span className="max-sm:sr-only">Open in Kubarium</span>
         <ArrowUpRight size={15} aria-hidden />

@@ -2,6 +2,7 @@ import { Check, X } from 'lucide-react'
 import { useMemo } from 'react'
 import { solutionMoves, withoutMoves } from '../../lessons/format/moves'
 import { choiceLetter } from '../../lessons/predictions/solution'
+import { Button } from '../base/button'
 import { NoticeText } from '../commands/notice-line'
 import { commandOutputsStore } from '../lessons/command-output'
 import { GoalList } from '../lessons/goal-list'
@@ -40,9 +41,7 @@ export function StepText({ open, playback }: Props) {
     return (
       <p className="player-sentence">
         {difference || "This step's goals weren't met in ten minutes of cluster time."}{' '}
-        <button type="button" className="btn" onClick={playback.retry}>
-          Retry
-        </button>
+        <Button onClick={playback.retry}>Retry</Button>
       </p>
     )
   }
@@ -122,14 +121,9 @@ function Choices({ open, playback, right }: Props & { readonly right?: readonly 
             {text}
           </p>
         ) : (
-          <button
-            key={line}
-            type="button"
-            className="btn player-choice"
-            onClick={() => playback.update({ answer })}
-          >
+          <Button key={line} className="player-choice" onClick={() => playback.update({ answer })}>
             <b className="text-accent">{choiceLetter(answer)}</b> {text}
-          </button>
+          </Button>
         )
       })}
     </div>
@@ -145,13 +139,7 @@ function Goals({ open, playback }: Props) {
       <GoalList open={open} />
       {solution?.length === 0 && <p>This link has no solution. Open it in Kubarium to solve it.</p>}
       {!requests.hasRun && hintsShown < hints.length && (
-        <button
-          type="button"
-          className="btn"
-          onClick={() => playback.update({ hintsShown: hintsShown + 1 })}
-        >
-          Hint
-        </button>
+        <Button onClick={() => playback.update({ hintsShown: hintsShown + 1 })}>Hint</Button>
       )}
       <NoticeText isHidden={false} />
     </div>

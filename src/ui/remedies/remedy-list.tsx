@@ -2,6 +2,7 @@ import './remedies.css'
 import { ChevronDown, ChevronUp, CircleCheck, LoaderCircle, Wrench, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { Obstacle } from '../../transfer/remedies/obstacle'
+import { Button } from '../base/button'
 import { Unbroken } from '../base/unbroken'
 import { formatCount } from '../base/words'
 import { shellStore } from '../commands/shell/shell-state'
@@ -61,24 +62,18 @@ export default function RemedyList() {
           <Chevron size={14} aria-hidden />
         </button>
         {(stop || obstacles.some(({ remedy }) => remedy)) && (
-          <button
-            type="button"
-            className={`btn ${stop ? '' : 'btn-primary'}`}
+          <Button
+            className={stop ? '' : 'btn-primary'}
             data-testid="fix-all"
             onClick={stop ?? fixAll}
           >
             {stop ? 'Stop' : 'Fix all'}
-          </button>
+          </Button>
         )}
         {!stop && (
-          <button
-            type="button"
-            className="btn btn-quiet"
-            aria-label="Close the remedies"
-            onClick={close}
-          >
+          <Button variant="quiet" aria-label="Close the remedies" onClick={close}>
             <X size={14} aria-hidden />
-          </button>
+          </Button>
         )}
       </header>
       {isOpen && (
@@ -97,9 +92,7 @@ export default function RemedyList() {
           <li className="text-muted">
             <p>Remedies change the cluster, not your files.</p>
             {fixed.length > 0 && (
-              <button type="button" className="btn" onClick={() => showShell(session, shell)}>
-                Show terminal
-              </button>
+              <Button onClick={() => showShell(session, shell)}>Show terminal</Button>
             )}
           </li>
         </ul>
@@ -149,9 +142,7 @@ function Row({ obstacle, state, onFix }: RowProps) {
           <CircleCheck size={14} aria-hidden /> Fixed
         </span>
       ) : remedy ? (
-        <button
-          type="button"
-          className="btn"
+        <Button
           title={remedy.lines.join('\n')}
           aria-description={title}
           disabled={isBusy}
@@ -161,7 +152,7 @@ function Row({ obstacle, state, onFix }: RowProps) {
           }}
         >
           {state === 'waiting' ? 'Retry' : remedy.label}
-        </button>
+        </Button>
       ) : (
         <span className="text-muted">No remedy</span>
       )}

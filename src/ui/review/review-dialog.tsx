@@ -2,6 +2,7 @@ import { Check, Copy, Server } from 'lucide-react'
 import { useState } from 'react'
 import { Heading } from 'react-aria-components/Heading'
 import type { Attachment } from '../../lab/host/attachment'
+import { Button } from '../base/button'
 import { copyText } from '../base/clipboard'
 import { ModalDialog } from '../base/modal-dialog'
 import { capitalize } from '../base/words'
@@ -60,26 +61,24 @@ export default function ReviewDialog({ review, attachment }: Props) {
         <p role="status" className="min-w-0 flex-1 text-[13px]" data-testid="review-status">
           {statusOf(review, allowsWrites)}
         </p>
-        <button
-          type="button"
-          className="btn h-9 px-4"
-          // biome-ignore lint/a11y/noAutofocus: a stray Enter must never confirm a write
+        <Button
+          className="h-9 px-4"
+          // A stray Enter must never confirm a write.
           autoFocus
           onClick={cancel}
           data-testid="review-cancel"
         >
           {allowsWrites ? 'Cancel' : 'Close'}
-        </button>
+        </Button>
         {allowsWrites && (
-          <button
-            type="button"
-            className={`btn h-9 px-4 ${isDestructive ? 'btn-danger' : 'btn-primary'}`}
+          <Button
+            className={`h-9 px-4 ${isDestructive ? 'btn-danger' : 'btn-primary'}`}
             disabled={!dryRun?.isConfirmable}
             onClick={confirm}
             data-testid="review-confirm"
           >
             Confirm {verb}
-          </button>
+          </Button>
         )}
       </div>
     </ModalDialog>
@@ -147,15 +146,15 @@ function Script({ script, isTall }: { readonly script: string; readonly isTall: 
             {script}
           </pre>
         </section>
-        <button
-          type="button"
-          className="btn h-[34px] w-24 shrink-0 justify-center"
+        <Button
+          icon={Icon}
+          className="h-[34px] w-24 shrink-0 justify-center"
           onClick={() => void copyText(script).then(setIsCopied)}
           data-testid="review-copy"
         >
-          <Icon size={14} aria-hidden />{' '}
+          {' '}
           <span aria-live="polite">{isCopied ? 'Copied' : 'Copy'}</span>
-        </button>
+        </Button>
       </div>
       {isCopied === false && (
         <p role="alert" className="mt-1">

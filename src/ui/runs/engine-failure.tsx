@@ -1,5 +1,6 @@
 import { RotateCcw, Save, TriangleAlert } from 'lucide-react'
 import type { RecordedRun } from '../../lab/runs/run'
+import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
 import { saveFailedRun } from './save-run'
 
@@ -31,13 +32,13 @@ export function EngineFailure({ message, run, onRestart }: Props) {
         </p>
       </div>
       {run && (
-        <button type="button" className="btn" onClick={() => saveFailedRun(page, run)}>
-          <Save size={14} aria-hidden /> Save this run…
-        </button>
+        <Button icon={Save} onClick={() => saveFailedRun(page, run)}>
+          Save this run…
+        </Button>
       )}
-      <button type="button" className="btn" onClick={onRestart}>
-        <RotateCcw size={14} aria-hidden /> Restart
-      </button>
+      <Button icon={RotateCcw} onClick={onRestart}>
+        Restart
+      </Button>
     </div>
   )
 }

@@ -1,4 +1,5 @@
 import { EyeOff } from 'lucide-react'
+import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { hiddenReason, hidesMachineFaults, spoilersStore } from '../session/teaching/spoilers'
@@ -17,13 +18,9 @@ export function ExerciseBar() {
       <EyeOff size={15} aria-hidden className="shrink-0" />
       <p className="min-w-0 flex-1">{hiddenReason(spoilers)}</p>
       {spoilers.isExercise && (
-        <button
-          type="button"
-          className="btn h-6 shrink-0 px-2 text-xs"
-          onClick={() => endExercise(page)}
-        >
+        <Button className="h-6 shrink-0 px-2 text-xs" onClick={() => endExercise(page)}>
           Show explanations
-        </button>
+        </Button>
       )}
     </div>
   )

@@ -1,4 +1,5 @@
 import { Save, TriangleAlert } from 'lucide-react'
+import { Button } from '../base/button'
 import { useSession } from '../session/owners/contexts'
 import { persistenceStatusStore } from '../session/runs/persist-run'
 import { saveRun } from './save-run'
@@ -19,9 +20,9 @@ export function PersistenceWarning() {
       <span className="flex-1">
         This browser can't store your cluster or progress, so reloading the page may lose them.
       </span>
-      <button type="button" className="btn" onClick={() => saveRun(session)}>
-        <Save size={14} aria-hidden /> Save this run…
-      </button>
+      <Button icon={Save} onClick={() => saveRun(session)}>
+        Save this run…
+      </Button>
     </div>
   )
 }

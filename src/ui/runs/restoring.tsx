@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { Button } from '../base/button'
 import { clockText } from '../base/time'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
@@ -60,18 +61,14 @@ export function Restoring({ until, isVisit, onStop, onSkip }: Props) {
           {clockText(time)} of {clockText(until)}
         </span>
         {onSkip && (
-          <button
-            type="button"
-            className="btn"
+          <Button
             title="Restores only the end of the run, and lists what is left out"
             onClick={onSkip}
           >
             Skip history
-          </button>
+          </Button>
         )}
-        <button type="button" className="btn" onClick={onStop}>
-          {isVisit ? 'Cancel' : 'Start over'}
-        </button>
+        <Button onClick={onStop}>{isVisit ? 'Cancel' : 'Start over'}</Button>
       </div>
     </div>
   )

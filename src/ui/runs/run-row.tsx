@@ -1,6 +1,7 @@
 import { Pencil, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { describeSize } from '../../lab/spec/listed-nodes'
+import { Button } from '../base/button'
 import { clockText } from '../base/time'
 import type { ListedRun } from '../session/runs/storage'
 
@@ -42,35 +43,24 @@ export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
             <p className="truncate font-medium">{title}</p>
             <p className="truncate text-[13px] text-muted">{details.filter(Boolean).join(' · ')}</p>
           </div>
-          <button
-            type="button"
-            className="btn"
+          <Button
+            icon={Pencil}
             aria-label={`${verbFor(name)} the run ${title}`}
-            // biome-ignore lint/a11y/noAutofocus: restores the focus after the name form closes
+            // Restores the focus after the name form closes.
             autoFocus={naming === 'done'}
             onClick={() => setNaming('now')}
           >
-            <Pencil size={14} aria-hidden /> {verbFor(name)}
-          </button>
+            {verbFor(name)}
+          </Button>
           {onOpen && (
-            <button
-              type="button"
-              className="btn"
-              aria-label={`Open the run ${title}`}
-              onClick={onOpen}
-            >
+            <Button aria-label={`Open the run ${title}`} onClick={onOpen}>
               Open
-            </button>
+            </Button>
           )}
           {onDelete && (
-            <button
-              type="button"
-              className="btn px-2"
-              aria-label={`Delete the run ${title}`}
-              onClick={onDelete}
-            >
+            <Button className="px-2" aria-label={`Delete the run ${title}`} onClick={onDelete}>
               <Trash2 size={15} aria-hidden />
-            </button>
+            </Button>
           )}
         </>
       )}
@@ -114,9 +104,9 @@ function NameForm({ name, onDone }: NameFormProps) {
         value={text}
         onChange={(event) => setText(event.target.value)}
       />
-      <button type="submit" className="btn btn-primary">
+      <Button type="submit" variant="primary">
         {verbFor(name)}
-      </button>
+      </Button>
     </form>
   )
 }

@@ -1,5 +1,6 @@
 import { FolderOpen, Save } from 'lucide-react'
 import { useRef, useState } from 'react'
+import { Button } from '../base/button'
 import { DialogFrame } from '../base/dialog-frame'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { RunStart } from '../session/runs/run-start'
@@ -66,12 +67,12 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
           </p>
         )}
         <div className="flex gap-2">
-          <button type="button" className="btn btn-primary" onClick={() => saveRun(session)}>
+          <Button variant="primary" onClick={() => saveRun(session)}>
             <Save size={15} aria-hidden /> Save this run…
-          </button>
-          <button type="button" className="btn" onClick={() => picker.current?.click()}>
+          </Button>
+          <Button onClick={() => picker.current?.click()}>
             <FolderOpen size={15} aria-hidden /> Open a saved run…
-          </button>
+          </Button>
           <input
             ref={picker}
             type="file"

@@ -1,4 +1,5 @@
 import { Target, X } from 'lucide-react'
+import { Button } from '../base/button'
 import { IconButton } from '../base/icon-button'
 import { usePage } from '../session/owners/contexts'
 import { taskStore } from '../session/runs/task'
@@ -18,11 +19,7 @@ export function TaskBar() {
       <p className="enlarged max-h-24 flex-1 overflow-auto font-medium whitespace-pre-line">
         {note}
       </p>
-      {action && (
-        <button type="button" className="btn" onClick={action.run}>
-          {action.label}
-        </button>
-      )}
+      {action && <Button onClick={action.run}>{action.label}</Button>}
       <IconButton
         icon={X}
         label="Hide task"

@@ -1,4 +1,5 @@
 import { GitCompare, History, Undo2 } from 'lucide-react'
+import { Button } from '../base/button'
 import { clockText } from '../base/time'
 import { usePage } from '../session/owners/contexts'
 import { continueFromVisit, endVisit, visitStore } from '../session/runs/visit'
@@ -22,15 +23,13 @@ export function VisitBar() {
       <span className="min-w-60 flex-1">
         You went back to {clockText(moment, 0)}. The present is waiting for you.
       </span>
-      <button type="button" className="btn" onClick={() => openDialog(page, 'compare')}>
-        <GitCompare size={14} aria-hidden /> Compare with the present
-      </button>
-      <button type="button" className="btn" onClick={() => endVisit(page.run)}>
-        <Undo2 size={14} aria-hidden /> Return to the present
-      </button>
-      <button type="button" className="btn" onClick={() => continueFromVisit(page.run)}>
-        Continue from here
-      </button>
+      <Button icon={GitCompare} onClick={() => openDialog(page, 'compare')}>
+        Compare with the present
+      </Button>
+      <Button icon={Undo2} onClick={() => endVisit(page.run)}>
+        Return to the present
+      </Button>
+      <Button onClick={() => continueFromVisit(page.run)}>Continue from here</Button>
     </div>
   )
 }

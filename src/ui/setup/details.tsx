@@ -13,6 +13,7 @@ import {
   type RuntimeName,
   runtimeNames,
 } from '../../lab/spec/spec'
+import { Button } from '../base/button'
 import { NumberInput, RadioButtons, TextField } from '../base/fields'
 import { Toggle } from '../base/toggle'
 import { workerRuntimes } from '../kinds/machine/runtimes'
@@ -76,15 +77,14 @@ function Machines({ form }: Props) {
           max={SEED_MAX}
           onChange={(seed) => change({ seed })}
         />
-        <button
-          type="button"
-          className="btn h-8 px-2"
+        <Button
+          className="h-8 px-2"
           aria-label="Random seed"
           title="Random seed. The same seed gives the same run."
           onClick={() => change({ seed: crypto.getRandomValues(new Uint32Array(1))[0]! })}
         >
           <Dices size={16} aria-hidden />
-        </button>
+        </Button>
       </div>
       <div className="col-span-2">
         <RadioButtons

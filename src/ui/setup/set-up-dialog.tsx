@@ -1,5 +1,6 @@
 import { type FormEvent, useState } from 'react'
 import { type ClusterSpec, mastersMax, workersMax } from '../../lab/spec/spec'
+import { Button } from '../base/button'
 import { DialogFrame } from '../base/dialog-frame'
 import { NumberInput } from '../base/fields'
 import { formatCount } from '../base/words'
@@ -37,16 +38,12 @@ export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec):
         <Sizes form={form} />
         <div className="flex flex-wrap items-center justify-end gap-x-3 gap-y-2 border-t border-line pt-3">
           <p className="mr-auto text-[13px] text-muted">{describeLoss(session)}</p>
-          <button
-            type="button"
-            className="btn h-9 px-4"
-            onClick={() => setDetailed((before) => !before)}
-          >
+          <Button className="h-9 px-4" onClick={() => setDetailed((before) => !before)}>
             {isDetailed ? 'Presets' : 'Customize…'}
-          </button>
-          <button type="submit" className="btn btn-primary h-9 px-4" disabled={isInvalid}>
+          </Button>
+          <Button type="submit" variant="primary" className="h-9 px-4" disabled={isInvalid}>
             Start cluster
-          </button>
+          </Button>
         </div>
       </form>
     </DialogFrame>

@@ -2,6 +2,7 @@ import { ChevronDown, ChevronLeft, Plus, SquareTerminal, X } from 'lucide-react'
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { splitKey } from '../../api/object'
 import { isExam } from '../../lab/spec/spec'
+import { Button } from '../base/button'
 import { copyText } from '../base/clipboard'
 import { IconButton } from '../base/icon-button'
 import { execLine } from '../commands/shell/shell-connection'
@@ -113,9 +114,9 @@ function KubectlBridgeButton() {
     } else notify(page, `Type this into your own terminal: ${line}`)
   }
   return (
-    <button type="button" className="btn h-7 max-[719px]:hidden" title={line} onClick={copy}>
+    <Button className="h-7 max-[719px]:hidden" title={line} onClick={copy}>
       Use my own kubectl
-    </button>
+    </Button>
   )
 }
 
@@ -173,9 +174,9 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
           data-testid="terminal-end"
         >
           {endMessage}
-          <button type="button" className="btn h-7" onClick={() => close(tab.id)}>
+          <Button className="h-7" onClick={() => close(tab.id)}>
             Close tab
-          </button>
+          </Button>
         </p>
       )}
     </div>

@@ -1,4 +1,5 @@
 import { History } from 'lucide-react'
+import { Button } from '../base/button'
 import { clockText } from '../base/time'
 import { Tip } from '../base/tip'
 import { goBackStep } from '../commands/go-back'
@@ -17,17 +18,16 @@ export function BackButton({ session }: { readonly session: Session }) {
     : 'Go back 30 s. Click the timeline to choose another moment'
   return (
     <Tip text={tip} keys={isPast ? undefined : 'b'}>
-      <button
-        type="button"
-        className={`btn shrink-0 px-2 ${isPast ? '' : 'btn-quiet'}`}
+      <Button
+        icon={History}
+        className={`shrink-0 px-2 ${isPast ? '' : 'btn-quiet'}`}
         data-testid="go-back"
         onClick={() => (isPast ? goBack(session.page.run, selectedTime) : goBackStep(session))}
       >
-        <History size={14} aria-hidden />
         <span className={isPast ? '' : 'sr-only'}>
           {isPast ? `Go back to ${clockText(selectedTime, 0)}` : 'Go back 30 s'}
         </span>
-      </button>
+      </Button>
     </Tip>
   )
 }

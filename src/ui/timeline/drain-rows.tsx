@@ -1,4 +1,5 @@
 import { LogOut, X } from 'lucide-react'
+import { Button } from '../base/button'
 import { formatCount, pluralize } from '../base/words'
 import { cancelDrain, type Drain, dismissDrain, drainsStore } from '../commands/machines/drain'
 import { useSession } from '../session/owners/contexts'
@@ -67,14 +68,13 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
       >
         {detailOf(drain)}
       </span>
-      <button
-        type="button"
-        className="btn h-6 px-2 text-xs"
+      <Button
+        className="h-6 px-2 text-xs"
         aria-label={running ? `Cancel the drain of ${node}` : `Hide the drain of ${node}`}
         onClick={() => (running ? cancelDrain(session, id) : dismissDrain(session, id))}
       >
         {running ? 'Cancel' : <X size={13} aria-hidden />}
-      </button>
+      </Button>
     </div>
   )
 }

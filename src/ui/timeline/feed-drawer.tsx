@@ -9,6 +9,7 @@ import {
   useState,
 } from 'react'
 import { EVENTS } from '../../api/resources'
+import { Button } from '../base/button'
 import { clockText } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
 import { StoryButtons } from '../commands/news'
@@ -101,29 +102,26 @@ function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
         {formatCount(count, 'line')}
         {gap && (kind === undefined || kind === 'warning') && `. ${gap}`}
       </span>
-      <button type="button" className="btn ml-auto h-7" onClick={onCopy}>
-        <Copy size={14} aria-hidden />
+      <Button icon={Copy} className="ml-auto h-7" onClick={onCopy}>
         Copy transcript
-      </button>
-      <button
-        type="button"
-        className="btn h-7"
+      </Button>
+      <Button
+        icon={ArrowDownToLine}
+        className="h-7"
         aria-pressed={follows}
         title="Stay at the latest event"
         onClick={onFollow}
       >
-        <ArrowDownToLine size={14} aria-hidden />
         Latest
-      </button>
-      <button
-        type="button"
-        className="btn h-7 px-1.5"
+      </Button>
+      <Button
+        className="h-7 px-1.5"
         aria-label="Hide events"
         title="Hide events (E)"
         onClick={() => set({ feedOpen: false })}
       >
         <X size={14} aria-hidden />
-      </button>
+      </Button>
     </div>
   )
 }

@@ -1,5 +1,6 @@
 import { ScrollText, SquareTerminal } from 'lucide-react'
 import { Suspense, useSyncExternalStore } from 'react'
+import { Button } from '../base/button'
 import { lazyComponent } from '../base/lazy-component'
 import { Tip } from '../base/tip'
 import { shellStore } from '../commands/shell/shell-state'
@@ -45,16 +46,16 @@ export default function Timeline({ hidesHistory }: Props) {
           <ZoomMenu session={session} />
         </div>
         <Tip text="Transcript and events" keys="e">
-          <button
-            type="button"
-            className="btn btn-quiet shrink-0 px-2"
+          <Button
+            variant="quiet"
+            icon={ScrollText}
+            className="shrink-0 px-2"
             aria-expanded={feedOpen}
             onClick={() => set({ feedOpen: !feedOpen })}
             data-testid="feed-toggle"
           >
-            <ScrollText size={14} aria-hidden />
             <span className="min-[720px]:max-[1499px]:sr-only">Transcript</span>
-          </button>
+          </Button>
         </Tip>
         <Needs capability="terminal">
           <TerminalButton />
@@ -67,17 +68,17 @@ export default function Timeline({ hidesHistory }: Props) {
 function TerminalButton() {
   const { isOpen, toggle } = shellStore.use()
   return (
-    <button
-      type="button"
-      className="btn btn-quiet shrink-0 px-2"
+    <Button
+      variant="quiet"
+      icon={SquareTerminal}
+      className="shrink-0 px-2"
       aria-expanded={isOpen}
       onClick={toggle}
       title="Terminal (`)"
       data-testid="terminal-toggle"
     >
-      <SquareTerminal size={14} aria-hidden />
       Terminal
-    </button>
+    </Button>
   )
 }
 

@@ -1,4 +1,5 @@
 import type { NamespaceChoice } from '../../transfer/copy/sources'
+import { Button } from '../base/button'
 
 interface Props {
   /** The empty name stands for the cluster-scoped objects. */
@@ -36,13 +37,9 @@ export function NamespacePicker({ choices, selected, onChange }: Props) {
       </div>
       {choices.length > 2 && (
         <div className="mt-2 flex flex-wrap items-center gap-2">
-          <button
-            type="button"
-            className="btn"
-            onClick={() => onChange(hasSelection ? [] : choices.map(({ name }) => name))}
-          >
+          <Button onClick={() => onChange(hasSelection ? [] : choices.map(({ name }) => name))}>
             {hasSelection ? 'Clear' : 'Select all'}
-          </button>
+          </Button>
           <span className="text-muted">
             {selected.length} of {choices.length} selected
           </span>

@@ -1,6 +1,7 @@
 import './welcome.css'
 import { FastForward, GraduationCap, Play, X } from 'lucide-react'
 import { useEffect, useMemo, useRef } from 'react'
+import { Button } from '../base/button'
 import { runFastUntil } from '../commands/clock'
 import { shellStore } from '../commands/shell/shell-state'
 import { undoHistoryStore } from '../commands/undo-history'
@@ -95,14 +96,14 @@ function WelcomeBar({ step, onStartLesson, onDeploy }: Props & { readonly step: 
       </div>
       <div className="ml-auto flex flex-wrap items-center justify-end gap-1.5">
         {isOffer && (
-          <button type="button" className="btn btn-primary" onClick={deploy}>
-            <Play size={14} aria-hidden /> Deploy an app
-          </button>
+          <Button variant="primary" icon={Play} onClick={deploy}>
+            Deploy an app
+          </Button>
         )}
         {isHealing(step) && (
-          <button type="button" className="btn btn-primary" onClick={speedUp}>
-            <FastForward size={14} aria-hidden /> Speed up
-          </button>
+          <Button variant="primary" icon={FastForward} onClick={speedUp}>
+            Speed up
+          </Button>
         )}
         {(isOffer || step.id === 'healed') && (
           <button
@@ -113,14 +114,9 @@ function WelcomeBar({ step, onStartLesson, onDeploy }: Props & { readonly step: 
             <GraduationCap size={14} aria-hidden /> Start the first lesson
           </button>
         )}
-        <button
-          type="button"
-          className="btn btn-quiet px-1.5"
-          aria-label="Hide the welcome"
-          onClick={close}
-        >
+        <Button variant="quiet" className="px-1.5" aria-label="Hide the welcome" onClick={close}>
           <X size={15} aria-hidden />
-        </button>
+        </Button>
       </div>
     </section>
   )

@@ -10,6 +10,7 @@ import {
   TriangleAlert,
 } from 'lucide-react'
 import { Suspense, useState } from 'react'
+import { Button } from '../../base/button'
 import { lazyComponent } from '../../base/lazy-component'
 import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
@@ -56,15 +57,14 @@ export function Banner({ session }: Props) {
         </p>
         <Loading session={session} access={access} />
         <AccessButton access={access} namespaces={namespaces} />
-        <button
-          type="button"
-          className="btn attach-copy"
+        <Button
+          className="attach-copy"
           aria-haspopup="dialog"
           data-testid="copy-open"
           onClick={() => openDialog(page, 'copy')}
         >
           <FileInput size={13} aria-hidden /> Copy into the simulator…
-        </button>
+        </Button>
       </div>
       <Problem session={session} />
     </section>
@@ -98,15 +98,9 @@ function AccessButton({ access, namespaces }: AccessButtonProps) {
   if (gaps.length === 0) return null
   return (
     <>
-      <button
-        type="button"
-        className="btn"
-        aria-haspopup="dialog"
-        data-testid="attach-access"
-        onClick={() => setIsOpen(true)}
-      >
+      <Button aria-haspopup="dialog" data-testid="attach-access" onClick={() => setIsOpen(true)}>
         <EyeOff size={13} aria-hidden /> {gapsSummary(gaps)}
-      </button>
+      </Button>
       <Suspense>{isOpen && <AccessDialog gaps={gaps} onClose={() => setIsOpen(false)} />}</Suspense>
     </>
   )
@@ -127,9 +121,7 @@ function Problem({ session: { connection } }: Props) {
             <span className="font-mono text-xs">{problem.message}</span>
           </p>
           {['lost', 'intercepted', 'unauthorized'].includes(health.state) && (
-            <button type="button" className="btn" onClick={connection.retry}>
-              Retry
-            </button>
+            <Button onClick={connection.retry}>Retry</Button>
           )}
         </div>
       )}

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
+import { Button } from '../../base/button'
 import { allowedSites, removeSite } from '../../session/downloads/allowed-sites'
 
 /** The part of Settings that lists the sites that the page may download from, if there are any. */
@@ -14,15 +15,9 @@ export function AllowedSitesList() {
     <fieldset className="flex min-w-0 flex-wrap items-center gap-2" aria-label="Allowed sites">
       <span className="font-medium">Downloads allowed from</span>
       {sites.map((site) => (
-        <button
-          key={site}
-          type="button"
-          className="btn"
-          aria-label={`Remove ${site}`}
-          onClick={() => remove(site)}
-        >
+        <Button key={site} aria-label={`Remove ${site}`} onClick={() => remove(site)}>
           {site} <X size={13} aria-hidden />
-        </button>
+        </Button>
       ))}
     </fieldset>
   )

@@ -1,4 +1,5 @@
 import { RefreshCw, X } from 'lucide-react'
+import { Button } from '../../base/button'
 import { IconButton } from '../../base/icon-button'
 import { usePage } from '../../session/owners/contexts'
 import { persistenceStatusStore } from '../../session/runs/persist-run'
@@ -22,9 +23,9 @@ export function NewVersion() {
       className="flex shrink-0 items-center justify-end gap-2 border-t border-line bg-surface px-3 py-1 text-[13px] text-muted"
     >
       <span>A new version is ready. {isRunPersisted && 'Reloading keeps your objects.'}</span>
-      <button type="button" className="btn" onClick={() => location.reload()}>
-        <RefreshCw size={14} aria-hidden /> Reload
-      </button>
+      <Button icon={RefreshCw} onClick={() => location.reload()}>
+        Reload
+      </Button>
       <IconButton
         icon={X}
         label="Hide"

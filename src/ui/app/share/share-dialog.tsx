@@ -1,5 +1,6 @@
 import { Code, Link, TriangleAlert } from 'lucide-react'
 import { useState } from 'react'
+import { Button } from '../../base/button'
 import { copyLink } from '../../base/copy-link'
 import { DialogFrame } from '../../base/dialog-frame'
 import { TextField } from '../../base/fields'
@@ -74,17 +75,15 @@ export function ShareDialog() {
         </Toggle>
         {uncopied && <UncopiedText text={uncopied} />}
         <div className="flex flex-wrap gap-2">
-          <button type="submit" className="btn btn-primary">
+          <Button type="submit" variant="primary">
             <Link size={15} aria-hidden /> Copy link
-          </button>
-          <button
-            type="button"
-            className="btn"
+          </Button>
+          <Button
             title="Shows the cluster in an article or on a slide"
             onClick={() => share('frame')}
           >
             <Code size={15} aria-hidden /> Copy embed code
-          </button>
+          </Button>
         </div>
       </form>
     </DialogFrame>

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { formatBuild } from '../../../lab/runs/build'
 import type { RunFile } from '../../../lab/runs/run-file'
 import { describeSize } from '../../../lab/spec/listed-nodes'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { clockText } from '../../base/time'
 import { isRunLink } from '../../runs/link'
@@ -82,12 +83,10 @@ export function SharedDialog({ onSwitchRun }: { onSwitchRun(next: RunStart): voi
           </p>
         )}
         <div className="flex gap-2">
-          <button type="button" className="btn btn-primary" onClick={open}>
+          <Button variant="primary" onClick={open}>
             Open
-          </button>
-          <button type="button" className="btn" onClick={close}>
-            Cancel
-          </button>
+          </Button>
+          <Button onClick={close}>Cancel</Button>
         </div>
       </div>
     </DialogFrame>

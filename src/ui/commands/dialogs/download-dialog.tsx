@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import type { ConsentQuestion, FileQuestion, Prompt } from '../../session/downloads/prompts'
 import { presenterStore } from '../../session/view/presenter-mode'
@@ -27,12 +28,12 @@ function ConsentDialog(prompt: ConsentQuestion & Prompt) {
         </p>
         <p className="text-muted">The site stays allowed until you remove it in Settings.</p>
         <div className="mt-2 flex justify-end gap-2">
-          <button type="button" className="btn h-9 px-4" onClick={() => answer(false)}>
+          <Button className="h-9 px-4" onClick={() => answer(false)}>
             Cancel
-          </button>
-          <button type="button" className="btn btn-primary h-9 px-4" onClick={() => answer(true)}>
+          </Button>
+          <Button variant="primary" className="h-9 px-4" onClick={() => answer(true)}>
             Allow site
-          </button>
+          </Button>
         </div>
       </div>
     </DialogFrame>
@@ -81,21 +82,21 @@ function FileDialog({ url, reason, answer }: FileQuestion & Prompt) {
           onChange={({ target: { files } }) => files?.[0] && answer(files[0])}
         />
         <div className="mt-2 flex flex-wrap gap-2">
-          <button type="button" className="btn h-9 px-4" onClick={() => picker.current?.click()}>
+          <Button className="h-9 px-4" onClick={() => picker.current?.click()}>
             Choose file…
-          </button>
-          <button type="button" className="btn ml-auto h-9 px-4" onClick={() => answer(false)}>
+          </Button>
+          <Button className="ml-auto h-9 px-4" onClick={() => answer(false)}>
             Cancel
-          </button>
-          <button
-            type="button"
-            className="btn btn-primary h-9 px-4"
+          </Button>
+          <Button
+            variant="primary"
+            className="h-9 px-4"
             hidden={isArchive}
             disabled={text === ''}
             onClick={() => answer(new Blob([text]))}
           >
             Use text
-          </button>
+          </Button>
         </div>
       </div>
     </DialogFrame>

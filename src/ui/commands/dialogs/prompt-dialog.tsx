@@ -1,5 +1,6 @@
 import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
 import { Heading } from 'react-aria-components/Heading'
+import { Button } from '../../base/button'
 import { ModalDialog } from '../../base/modal-dialog'
 import { usePage } from '../../session/owners/contexts'
 import { setDialog } from '../dialog-state'
@@ -58,25 +59,25 @@ export function PromptDialog({
         {children}
         <div className="mt-5 flex justify-end gap-2">
           {onSubmit && (
-            <button
-              type="button"
-              // biome-ignore lint/a11y/noAutofocus: a stray Enter or Space must not confirm a loss
+            <Button
+              // A stray Enter or Space must not confirm a loss.
               autoFocus={danger}
-              className="btn h-9 px-4"
+              className="h-9 px-4"
               onClick={close}
             >
               Cancel
-            </button>
+            </Button>
           )}
-          <button
+          <Button
             type="submit"
-            // biome-ignore lint/a11y/noAutofocus: Enter must close a dialog that only informs
+            // Enter must close a dialog that only informs.
             autoFocus={!onSubmit}
-            className={`btn h-9 px-4 ${danger ? 'btn-danger' : 'btn-primary'}`}
+            variant={danger ? 'danger' : 'primary'}
+            className="h-9 px-4"
             disabled={disabled}
           >
             {submitLabel}
-          </button>
+          </Button>
         </div>
       </form>
     </ModalDialog>

@@ -1,5 +1,6 @@
 import { Files, Layers, ShipWheel } from 'lucide-react'
 import { baseName } from '../../../transfer/app/paths'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { formatCount } from '../../base/words'
 import type { Choice, Opening } from './opening'
@@ -30,9 +31,9 @@ export default function OpeningDialog({ text, share, choice, cancel }: Opening) 
             aria-label="Progress"
           />
         )}
-        <button type="button" className="btn h-9 justify-self-end px-4" onClick={cancel}>
+        <Button className="h-9 justify-self-end px-4" onClick={cancel}>
           Cancel
-        </button>
+        </Button>
       </div>
     </DialogFrame>
   )

@@ -1,5 +1,6 @@
 import { SquareTerminal } from 'lucide-react'
 import { Suspense, useEffect } from 'react'
+import { Button } from '../../base/button'
 import { lazyComponent } from '../../base/lazy-component'
 import { isInOverlay } from '../../base/shortcut-handler'
 import { bindKeys } from '../../commands/keys'
@@ -53,23 +54,22 @@ export function AwaitedFooter({ tab }: AwaitedTab) {
   const page = usePage()
   return (
     <div className="flex h-12 shrink-0 items-center gap-1.5 border-t border-line px-2">
-      <button
-        type="button"
-        className="btn btn-primary h-8"
+      <Button
+        variant="primary"
+        className="h-8"
         onClick={() => saveAwaited(page, tab)}
         data-testid="save-awaited"
       >
         Save <kbd className="font-sans text-xs">{SAVE_KEYS}</kbd>
-      </button>
-      <button
-        type="button"
-        className="btn h-8"
+      </Button>
+      <Button
+        className="h-8"
         title="Close the file without saving it"
         onClick={() => discardAwaited(page, tab)}
         data-testid="discard-awaited"
       >
         Discard
-      </button>
+      </Button>
     </div>
   )
 }

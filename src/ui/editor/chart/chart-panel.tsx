@@ -1,6 +1,7 @@
 import { ChevronRight, CircleX, Download, Play } from 'lucide-react'
 import { type RefObject, Suspense, useEffect, useState } from 'react'
 import type { ChartPreview } from '../../../lab/inspections/charts'
+import { Button } from '../../base/button'
 import { lazyComponent } from '../../base/lazy-component'
 import { Tip } from '../../base/tip'
 import { bindKeys } from '../../commands/keys'
@@ -129,9 +130,9 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
         hidden={isAwaited}
       >
         <Tip text={preview ? `Run ${helmLine(chart, preview)}` : 'Run helm'}>
-          <button
-            type="button"
-            className="btn btn-primary h-8 min-w-0"
+          <Button
+            variant="primary"
+            className="h-8 min-w-0"
             onClick={() => installChart(session, chart)}
             data-testid="install-chart"
           >
@@ -140,12 +141,12 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
               {verb} {release?.name}
             </span>
             <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
-          </button>
+          </Button>
         </Tip>
         <Tip text="Save the chart as a .tgz file">
-          <button type="button" className="btn h-8" onClick={() => downloadChart(session, chart)}>
+          <Button className="h-8" onClick={() => downloadChart(session, chart)}>
             <Download size={14} aria-hidden className="narrow-hidden" /> Download
-          </button>
+          </Button>
         </Tip>
       </div>
     </>

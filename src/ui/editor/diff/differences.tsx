@@ -1,6 +1,7 @@
 import { CircleDot, CirclePlus, Minus, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Heading } from 'react-aria-components/Heading'
+import { Button } from '../../base/button'
 import { ModalDialog } from '../../base/modal-dialog'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { DiffView } from '../../marks/diff/diff-view'
@@ -84,17 +85,12 @@ export default function Differences({ previews, client, onApply, onDone }: Props
         </div>
       </div>
       <div className="mt-4 flex justify-end gap-2">
-        <button type="button" className="btn h-8" onClick={onDone}>
+        <Button className="h-8" onClick={onDone}>
           Close
-        </button>
-        <button
-          type="button"
-          className="btn btn-primary h-8"
-          onClick={onApply}
-          data-testid="apply-differences"
-        >
+        </Button>
+        <Button variant="primary" className="h-8" onClick={onApply} data-testid="apply-differences">
           Apply
-        </button>
+        </Button>
       </div>
     </ModalDialog>
   )

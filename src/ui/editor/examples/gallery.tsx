@@ -1,6 +1,7 @@
 import { Eye, Search, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { Heading } from 'react-aria-components/Heading'
+import { Button } from '../../base/button'
 import { ModalDialog } from '../../base/modal-dialog'
 import { YamlText } from '../../marks/yaml-text'
 import { usePage, useSession } from '../../session/owners/contexts'
@@ -175,22 +176,17 @@ function PreviewPane({ example, onOpen }: PaneProps) {
         <span className="mr-auto text-xs text-muted">
           Enter to open, Ctrl/Cmd + Enter to also apply
         </span>
-        <button
-          type="button"
-          className="btn h-8"
-          onClick={() => onOpen(false)}
-          data-testid="open-example"
-        >
+        <Button className="h-8" onClick={() => onOpen(false)} data-testid="open-example">
           Open
-        </button>
-        <button
-          type="button"
-          className="btn btn-primary h-8"
+        </Button>
+        <Button
+          variant="primary"
+          className="h-8"
           onClick={() => onOpen(true)}
           data-testid="apply-example"
         >
           {example.script ? 'Open and run' : 'Open and apply'}
-        </button>
+        </Button>
       </div>
     </div>
   )

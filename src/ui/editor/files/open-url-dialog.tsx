@@ -1,4 +1,5 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { TextField } from '../../base/fields'
 import { usePage, useSession } from '../../session/owners/contexts'
@@ -43,12 +44,12 @@ export default function OpenUrlDialog() {
           <span role="status" className="mr-auto text-muted">
             {isLoading && 'Downloading…'}
           </span>
-          <button type="button" className="btn h-9 px-4" onClick={close}>
+          <Button className="h-9 px-4" onClick={close}>
             Cancel
-          </button>
-          <button type="submit" className="btn btn-primary h-9 px-4" disabled={url.trim() === ''}>
+          </Button>
+          <Button type="submit" variant="primary" className="h-9 px-4" disabled={url.trim() === ''}>
             Open
-          </button>
+          </Button>
         </div>
       </form>
     </DialogFrame>

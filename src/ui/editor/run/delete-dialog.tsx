@@ -1,4 +1,5 @@
 import { Heading } from 'react-aria-components/Heading'
+import { Button } from '../../base/button'
 import { ModalDialog } from '../../base/modal-dialog'
 import { formatKindCount } from '../../commands/objects/dependents'
 import type { DeletionTarget } from './deletion'
@@ -57,17 +58,12 @@ export default function DeleteDialog({ targets, onConfirm, onDone }: Props) {
         )}
       </ul>
       <div className="flex justify-end gap-2">
-        <button type="button" className="btn h-8" onClick={onDone}>
+        <Button className="h-8" onClick={onDone}>
           Cancel
-        </button>
-        <button
-          type="button"
-          className="btn btn-danger h-8"
-          onClick={onConfirm}
-          data-testid="confirm-delete"
-        >
+        </Button>
+        <Button variant="danger" className="h-8" onClick={onConfirm} data-testid="confirm-delete">
           Delete {objects}
-        </button>
+        </Button>
       </div>
     </ModalDialog>
   )

@@ -1,5 +1,6 @@
 import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus, X } from 'lucide-react'
 import { useEffect, useEffectEvent, useState } from 'react'
+import { Button } from '../../base/button'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { usePage } from '../../session/owners/contexts'
 import { select } from '../../session/view/ui-state'
@@ -57,14 +58,13 @@ export function MessageList({ messages, onDismiss, onDifferences, ...actions }: 
         </span>
         <span className="ml-auto flex shrink-0 items-center">
           {onDifferences && (
-            <button
-              type="button"
-              className="btn mr-1 h-6 px-2 text-xs"
+            <Button
+              className="mr-1 h-6 px-2 text-xs"
               onClick={onDifferences}
               data-testid="show-differences"
             >
               <FileDiff size={13} aria-hidden /> Differences
-            </button>
+            </Button>
           )}
           <button
             type="button"
@@ -145,13 +145,12 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
         )}
         <ForbiddenHelp message={text} />
         {missingNamespace && onCreateNamespace && (
-          <button
-            type="button"
-            className="btn mt-1 flex h-7 px-2 text-xs"
+          <Button
+            className="mt-1 flex h-7 px-2 text-xs"
             onClick={() => onCreateNamespace(missingNamespace)}
           >
             Create namespace and apply
-          </button>
+          </Button>
         )}
       </div>
     </li>

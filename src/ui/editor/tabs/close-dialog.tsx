@@ -1,4 +1,5 @@
 import { Heading } from 'react-aria-components/Heading'
+import { Button } from '../../base/button'
 import { ModalDialog } from '../../base/modal-dialog'
 import type { Tab } from './tab-storage'
 
@@ -24,12 +25,12 @@ export default function CloseDialog({ tab, onClose, onDone }: Props) {
         You've edited this tab. You can reopen it until you leave the page.
       </p>
       <div className="mt-4 flex justify-end gap-2">
-        <button type="button" className="btn h-8" onClick={onDone}>
+        <Button className="h-8" onClick={onDone}>
           Cancel
-        </button>
-        <button
-          type="button"
-          className="btn btn-primary h-8"
+        </Button>
+        <Button
+          variant="primary"
+          className="h-8"
           onClick={() => {
             onClose()
             onDone()
@@ -37,7 +38,7 @@ export default function CloseDialog({ tab, onClose, onDone }: Props) {
           data-testid="confirm-close"
         >
           Close
-        </button>
+        </Button>
       </div>
     </ModalDialog>
   )

@@ -3,6 +3,7 @@ import { Heading } from 'react-aria-components/Heading'
 import { Input } from 'react-aria-components/Input'
 import { Label } from 'react-aria-components/Label'
 import { TextField } from 'react-aria-components/TextField'
+import { Button } from '../../base/button'
 import { ModalDialog } from '../../base/modal-dialog'
 import { usePage } from '../../session/owners/contexts'
 import { tabsStore } from './tabs'
@@ -34,12 +35,12 @@ export default function RenameDialog({ id, onDone }: { readonly id: string; onDo
           />
         </TextField>
         <div className="mt-4 flex justify-end gap-2">
-          <button type="button" className="btn h-8" onClick={onDone}>
+          <Button className="h-8" onClick={onDone}>
             Cancel
-          </button>
-          <button type="submit" className="btn btn-primary h-8" disabled={name.trim() === ''}>
+          </Button>
+          <Button type="submit" variant="primary" className="h-8" disabled={name.trim() === ''}>
             Rename
-          </button>
+          </Button>
         </div>
       </form>
     </ModalDialog>

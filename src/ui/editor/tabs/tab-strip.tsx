@@ -1,6 +1,7 @@
 import { BookOpen, Footprints, X } from 'lucide-react'
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
+import { Button } from '../../base/button'
 import { lazyComponent } from '../../base/lazy-component'
 import { Needs } from '../../session/capabilities'
 import { usePage, useSession } from '../../session/owners/contexts'
@@ -116,16 +117,17 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
       </div>
       <div className="flex shrink-0 items-center px-1" hidden={front === 'lesson'}>
         <Needs capability="lessons">
-          <button
-            type="button"
-            className="btn btn-quiet px-1.5"
+          <Button
+            variant="quiet"
+            icon={BookOpen}
+            className="px-1.5"
             aria-label="Examples"
             title="Browse example manifests"
             onClick={() => openGallery(page)}
             data-testid="examples"
           >
-            <BookOpen size={14} aria-hidden /> <span className="examples-label">Examples</span>
-          </button>
+            <span className="examples-label">Examples</span>
+          </Button>
         </Needs>
         <TabMenu onRename={() => requestRename(active)} onClose={() => requestClose(active)} />
       </div>

@@ -1,5 +1,6 @@
 import { Repeat } from 'lucide-react'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import { Button } from '../../base/button'
 import { clockText } from '../../base/time'
 import { openTrafficTo } from '../../commands/workloads/autoscale'
 import {
@@ -109,14 +110,12 @@ function Traffic({ autoscaler }: { readonly autoscaler: HorizontalPodAutoscaler 
     ))
   }
   return (
-    <button
-      type="button"
-      className="btn"
+    <Button
+      icon={Repeat}
       onClick={() => openTrafficTo(session, autoscaler)}
       data-testid="autoscaler-traffic"
     >
-      <Repeat size={14} aria-hidden />
       Send traffic…
-    </button>
+    </Button>
   )
 }

@@ -2,6 +2,7 @@ import { FileCode2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { callsAnnotation, formatCalls } from '../../../lab/calls/annotation'
 import type { Call } from '../../../lab/calls/call'
+import { Button } from '../../base/button'
 import type { GraphEdge } from '../../kinds/graph/graph'
 import { usePage } from '../../session/owners/contexts'
 import type { CallOrigin } from '../../session/owners/features'
@@ -35,9 +36,9 @@ export function CallSource({ edge: { call, origin } }: { readonly edge: GraphEdg
         </a>
       )}
       {jump && (
-        <button type="button" className="btn" onClick={jump}>
-          <FileCode2 size={14} aria-hidden /> Show in editor
-        </button>
+        <Button icon={FileCode2} onClick={jump}>
+          Show in editor
+        </Button>
       )}
     </div>
   )

@@ -1,6 +1,7 @@
 import { Cable } from 'lucide-react'
 import type { KubeObject } from '../../../api/object'
 import { callsAnnotation } from '../../../lab/calls/annotation'
+import { Button } from '../../base/button'
 import { canEditCalls, openAddCall } from '../../commands/workloads/call-actions'
 import { annotationErrors } from '../../kinds/graph/call-edit'
 import { standInsOf } from '../../kinds/graph/calls'
@@ -72,9 +73,9 @@ function CallList({ object }: Props) {
         )}
       </ExpandableList>
       {canEditCalls(session) && !node.owner && (
-        <button type="button" className="btn mt-2" onClick={() => openAddCall(page, id)}>
-          <Cable size={14} aria-hidden /> Add a call…
-        </button>
+        <Button icon={Cable} className="mt-2" onClick={() => openAddCall(page, id)}>
+          Add a call…
+        </Button>
       )}
     </Section>
   )

@@ -1,5 +1,6 @@
 import { ArrowRight, Pencil, X } from 'lucide-react'
 import { type FormEvent, useEffect, useId, useRef } from 'react'
+import { Button } from '../../base/button'
 import { closeConnectionTest, startTraffic, testConnection } from '../../commands/connection-test'
 import { defaultSource, sourceLabel } from '../../kinds/traffic/request-source'
 import { TRAFFIC_RATES } from '../../kinds/traffic/traffic'
@@ -68,23 +69,16 @@ function RepeatButtons() {
   const isRunning = connectionTestStore.use((state) => state.isRunning)
   return (
     <div className="flex flex-1 flex-wrap gap-1.5">
-      <button
-        type="button"
-        className="btn"
+      <Button
         aria-busy={isRunning}
         onClick={() => void testConnection(session)}
         data-testid="connection-run"
       >
         {isRunning ? 'Testing…' : 'Test again'}
-      </button>
-      <button
-        type="button"
-        className="btn"
-        onClick={() => void startTraffic(session)}
-        data-testid="traffic-start"
-      >
+      </Button>
+      <Button onClick={() => void startTraffic(session)} data-testid="traffic-start">
         Keep sending
-      </button>
+      </Button>
     </div>
   )
 }
@@ -130,24 +124,22 @@ function Form() {
       <SourceSelect value={useSource()} onChange={(value) => change({ from: value })} />
       <TargetInput value={to} onChange={(value) => change({ to: value })} />
       <div className="flex flex-wrap gap-1.5">
-        <button
+        <Button
           type="submit"
-          className="btn btn-primary"
+          variant="primary"
           disabled={isRunning || to.trim() === ''}
           data-testid="connection-run"
         >
           {isRunning ? 'Testing…' : 'Test connection'}
-        </button>
+        </Button>
         <div className="flex items-center gap-1.5">
-          <button
-            type="button"
-            className="btn"
+          <Button
             disabled={to.trim() === ''}
             onClick={() => void startTraffic(session)}
             data-testid="traffic-start"
           >
             Keep sending
-          </button>
+          </Button>
           <RateSelect value={perSecond} onChange={(value) => change({ perSecond: value })} />
         </div>
       </div>

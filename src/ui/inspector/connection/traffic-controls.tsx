@@ -1,5 +1,6 @@
 import { Minus, Plus } from 'lucide-react'
 import type { TrafficState } from '../../../lab/state'
+import { Button } from '../../base/button'
 import { setTrafficRate, stopTraffic } from '../../commands/connection-test'
 import { latencyText, TRAFFIC_RATES } from '../../kinds/traffic/traffic'
 import { useSession } from '../../session/owners/contexts'
@@ -17,9 +18,8 @@ export function TrafficControls({ traffic }: { readonly traffic: TrafficState })
   const session = useSession()
   const { name, perSecond, recent } = traffic
   const step = (label: string, Icon: typeof Plus, rate: number | undefined) => (
-    <button
-      type="button"
-      className="btn w-7 px-0 aria-disabled:opacity-50"
+    <Button
+      className="w-7 px-0 aria-disabled:opacity-50"
       aria-label={label}
       title={label}
       // A disabled button would lose the keyboard's focus.
@@ -27,7 +27,7 @@ export function TrafficControls({ traffic }: { readonly traffic: TrafficState })
       onClick={() => rate !== undefined && void setTrafficRate(session, traffic, rate)}
     >
       <Icon size={14} aria-hidden />
-    </button>
+    </Button>
   )
   return (
     <div className="text-[13px] tabular-nums">
@@ -45,14 +45,13 @@ export function TrafficControls({ traffic }: { readonly traffic: TrafficState })
           Plus,
           TRAFFIC_RATES.find((rate) => rate > perSecond),
         )}
-        <button
-          type="button"
-          className="btn ml-auto"
+        <Button
+          className="ml-auto"
           onClick={() => void stopTraffic(session, name)}
           data-testid="traffic-stop"
         >
           Stop
-        </button>
+        </Button>
       </div>
       <p className="mt-1.5" data-testid="latency" data-micros={recent.latency?.medianMicros}>
         {latencyText(recent)}

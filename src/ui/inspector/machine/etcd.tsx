@@ -1,4 +1,5 @@
 import type { EtcdInspection } from '../../../lab/inspections/inspection'
+import { Button } from '../../base/button'
 import { closeUpActions } from '../../commands/close-up-actions'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { quorumSentence, quorumText, quorumView } from '../../kinds/machine/etcd'
@@ -43,14 +44,9 @@ export function Etcd({
           ? `Leader: ${quorum.leader.machine} (term ${quorum.leader.term}).`
           : 'No leader.'}
       </StatusSummary>
-      <button
-        type="button"
-        className="btn my-2"
-        data-testid="raft-log"
-        onClick={() => closeUp?.run()}
-      >
+      <Button className="my-2" data-testid="raft-log" onClick={() => closeUp?.run()}>
         Show Raft logs
-      </button>
+      </Button>
       <Actions subject={componentSubject(id, 'etcd')} except="kill" />
       <EtcdMembers />
       {inspection ? (

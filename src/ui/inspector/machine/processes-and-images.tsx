@@ -1,6 +1,7 @@
 import { Skull } from 'lucide-react'
 import type { MachineInspection } from '../../../lab/inspections/inspection'
 import type { MachineState } from '../../../lab/state'
+import { Button } from '../../base/button'
 import { durationText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { killProcess, shortProcessName } from '../../commands/machines/machine-commands'
@@ -64,16 +65,16 @@ export function Processes({ machine, inspection }: Props) {
                   : state}
                 {restarts > 0 ? `, ${formatCount(restarts, 'restart')}` : ''}
               </span>
-              <button
-                type="button"
-                className="btn btn-danger h-6 shrink-0 border-transparent px-1.5"
+              <Button
+                variant="danger"
+                className="h-6 shrink-0 border-transparent px-1.5"
                 disabled={state !== 'running'}
                 aria-label={`Kill ${shortName}`}
                 title={state === 'running' ? `Kill ${shortName}` : `${shortName} isn't running`}
                 onClick={() => void killProcess(session, machine.id, name)}
               >
                 <Skull size={13} aria-hidden />
-              </button>
+              </Button>
             </li>
           )
         }}

@@ -2,6 +2,7 @@ import { Fragment } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { SchedulingDecision } from '../../../lab/inspections/inspection'
 import { compareNaturally } from '../../../std/natural-order'
+import { Button } from '../../base/button'
 import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { viewsOf } from '../../kinds/cluster/views'
@@ -50,9 +51,9 @@ export function Scheduling({ pod, decision }: Props) {
           </span>
         )}
       </StatusSummary>
-      <button type="button" className="btn mt-2" onClick={open}>
+      <Button className="mt-2" onClick={open}>
         Open the scheduler
-      </button>
+      </Button>
       {!isScheduled && decision.rejected.length > 0 && (
         <NeededChanges pod={pod} decision={decision} />
       )}

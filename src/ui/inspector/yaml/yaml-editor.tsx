@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { KubeObject } from '../../../api/object'
+import { Button } from '../../base/button'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { useSession } from '../../session/owners/contexts'
 import type { LiveObjectState } from '../live-object'
@@ -40,24 +41,18 @@ export function YamlEditor({ path, draftKey, draft, live }: Props) {
   return (
     <div className="flex h-full flex-col gap-2" data-testid="yaml-editor">
       <div className="flex flex-wrap items-center gap-1.5">
-        <button
-          type="button"
-          className="btn btn-primary"
+        <Button
+          variant="primary"
           disabled={isDeleted}
           title="Ctrl/Cmd+Enter"
           onClick={apply}
           data-testid="yaml-apply"
         >
           {outcome.state === 'sending' ? 'Applying…' : 'Apply'}
-        </button>
-        <button
-          type="button"
-          className="btn"
-          onClick={() => discard(draftKey)}
-          data-testid="yaml-discard"
-        >
+        </Button>
+        <Button onClick={() => discard(draftKey)} data-testid="yaml-discard">
           Discard
-        </button>
+        </Button>
         <span className="ml-auto text-xs text-muted">version {version}</span>
       </div>
       {isDeleted && (
@@ -161,12 +156,12 @@ function ConflictNotice({ changes, outcome, onReload, onKeep }: ConflictNoticePr
         </ul>
       )}
       <span className="mt-1.5 flex flex-wrap gap-1.5">
-        <button type="button" className="btn" onClick={onKeep} data-testid="yaml-keep">
+        <Button onClick={onKeep} data-testid="yaml-keep">
           Keep my changes
-        </button>
-        <button type="button" className="btn" onClick={onReload} data-testid="yaml-reload">
+        </Button>
+        <Button onClick={onReload} data-testid="yaml-reload">
           Use latest version
-        </button>
+        </Button>
       </span>
       <span className="mt-1 block text-xs">
         If you keep your changes, the next Apply overwrites the fields above.

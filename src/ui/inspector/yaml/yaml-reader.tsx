@@ -1,6 +1,7 @@
 import { Check, Copy, FilePen, Pencil } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { KubeObject } from '../../../api/object'
+import { Button } from '../../base/button'
 import { copyText } from '../../base/clipboard'
 import { openObjectText } from '../../commands/objects/object-text'
 import { useSession } from '../../session/owners/contexts'
@@ -23,28 +24,24 @@ export function YamlReader({ object, isDeleted, onEdit }: Props) {
     <div data-testid="yaml" data-version={object.metadata.resourceVersion}>
       <div className="mb-2 flex flex-wrap gap-1.5">
         {!isDeleted && (
-          <button
+          <Button
             ref={edit}
-            type="button"
-            className="btn"
+            icon={Pencil}
             onClick={() => onEdit(editableText(object))}
             data-testid="yaml-edit"
           >
-            <Pencil size={14} aria-hidden />
             Edit
-          </button>
+          </Button>
         )}
         <CopyButton text={main + status} />
 
-        <button
-          type="button"
-          className="btn"
+        <Button
+          icon={FilePen}
           title="Open in a tab of the manifest editor"
           onClick={() => openObjectText(session, name, editableText(object))}
         >
-          <FilePen size={14} aria-hidden />
           Open in editor
-        </button>
+        </Button>
       </div>
       <HighlightedYaml text={main} label="Object as YAML" />
       {status !== '' && (
@@ -64,15 +61,14 @@ function CopyButton({ text }: { readonly text: string }) {
   const copy = async () => setCopied((await copyText(text)) ? text : undefined)
   const Icon = isCopied ? Check : Copy
   return (
-    <button
-      type="button"
-      className="btn px-2"
+    <Button
+      className="px-2"
       aria-label={isCopied ? 'Copied' : 'Copy YAML'}
       title={isCopied ? 'Copied' : 'Copy YAML'}
       onClick={() => void copy()}
     >
       <Icon size={14} aria-hidden />
-    </button>
+    </Button>
   )
 }
 

@@ -1,5 +1,6 @@
 // The menu entries and buttons for use in class. The code behind them loads on first use.
 import { ClipboardCheck, Link, Save } from 'lucide-react'
+import { Button } from '../../base/button'
 import type { MenuEntry } from '../../base/menu-button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
@@ -41,27 +42,26 @@ export function classEntries(page: Page): readonly MenuEntry[] {
 export function SaveResultButton() {
   const page = usePage()
   return (
-    <button
-      type="button"
-      className="btn justify-self-start"
+    <Button
+      icon={Save}
+      className="justify-self-start"
       onClick={() => openDialog(page, 'save-result')}
     >
-      <Save size={14} aria-hidden /> Save result…
-    </button>
+      Save result…
+    </Button>
   )
 }
 
 function SaveProgressButton() {
   const page = usePage()
   return (
-    <button
-      type="button"
-      className="btn shrink-0"
+    <Button
+      className="shrink-0"
       title="Save a file, to continue on another computer"
       onClick={() => withClassFiles(page, ({ saveProgress }) => saveProgress(page))}
     >
       Save progress
-    </button>
+    </Button>
   )
 }
 

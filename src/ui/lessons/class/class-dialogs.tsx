@@ -1,3 +1,4 @@
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { usePage } from '../../session/owners/contexts'
 import { openDialog, uiStore } from '../../session/view/ui-state'
@@ -23,9 +24,7 @@ function ErrorDialog() {
     <DialogFrame title={title} onClose={() => closeDialog(page)}>
       <div className="grid justify-items-start gap-4 text-sm" data-testid="class-error">
         <p className="wrap-anywhere">{message}</p>
-        <button type="button" className="btn" onClick={() => openDialog(page, 'learn')}>
-          Show all lessons
-        </button>
+        <Button onClick={() => openDialog(page, 'learn')}>Show all lessons</Button>
       </div>
     </DialogFrame>
   )

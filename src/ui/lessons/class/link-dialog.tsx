@@ -2,6 +2,7 @@ import { Code, Link } from 'lucide-react'
 import { useState } from 'react'
 import { findLesson } from '../../../lessons/catalog'
 import { withoutSolutions } from '../../../lessons/format/without-solutions'
+import { Button } from '../../base/button'
 import { copyLink } from '../../base/copy-link'
 import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
@@ -77,12 +78,12 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
         )}
         {uncopied && <UncopiedText text={uncopied} />}
         <div className="flex flex-wrap gap-2">
-          <button type="button" className="btn btn-primary" onClick={() => copy('link')}>
+          <Button variant="primary" onClick={() => copy('link')}>
             <Link size={15} aria-hidden /> Copy link
-          </button>
-          <button type="button" className="btn" onClick={() => copy('frame')}>
+          </Button>
+          <Button onClick={() => copy('frame')}>
             <Code size={15} aria-hidden /> Copy embed code
-          </button>
+          </Button>
         </div>
       </div>
     </DialogFrame>

@@ -1,6 +1,7 @@
 import { Download } from 'lucide-react'
 import { useMemo } from 'react'
 import { resultRows, resultsCsv } from '../../../lessons/results/result-rows'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
 import { formatCount } from '../../base/words'
@@ -48,17 +49,10 @@ export function ResultsDialog() {
           </FileButton>
           {rows.length > 0 && (
             <>
-              <button
-                type="button"
-                className="btn"
-                disabled={pending.length > 0}
-                onClick={exportCsv}
-              >
+              <Button disabled={pending.length > 0} onClick={exportCsv}>
                 <Download size={15} aria-hidden /> Export CSV
-              </button>
-              <button type="button" className="btn" onClick={() => clearResults(page)}>
-                Clear
-              </button>
+              </Button>
+              <Button onClick={() => clearResults(page)}>Clear</Button>
             </>
           )}
           <span className="flex-1" />
@@ -89,9 +83,7 @@ function ReplayProgress({ done, left }: { readonly done: number; readonly left: 
       >
         <div className="h-full bg-accent" style={{ width: `${(done / (done + left)) * 100}%` }} />
       </div>
-      <button type="button" className="btn" onClick={() => cancelReplays(page)}>
-        Cancel
-      </button>
+      <Button onClick={() => cancelReplays(page)}>Cancel</Button>
     </>
   )
 }

@@ -6,6 +6,7 @@ import { formatScore, percentOf } from '../../../lessons/exam/score'
 import type { VerifiedExam } from '../../../lessons/exam/verify-exam'
 import type { ResultRow, Scores } from '../../../lessons/results/result-rows'
 import { isEarned } from '../../../lessons/results/verify-run'
+import { Button } from '../../base/button'
 import { usePage } from '../../session/owners/contexts'
 import { OUTCOME_WORDS, OutcomeIcon } from './step-outcome'
 import { openStudentRun } from './student-run'
@@ -72,15 +73,14 @@ function Row({ row }: { readonly row: ResultRow }) {
             const first = steps.find(isEarned) ?? steps[0]
             const label = runs.length > 1 ? `Open step ${(first?.step ?? 0) + 1}` : 'Open'
             return (
-              <button
+              <Button
                 key={index}
-                type="button"
-                className="btn flex whitespace-nowrap"
+                className="flex whitespace-nowrap"
                 aria-label={`${label}: ${name || fileName}`}
                 onClick={() => openStudentRun(page, name || fileName, run)}
               >
                 {label}
-              </button>
+              </Button>
             )
           })}
         </td>

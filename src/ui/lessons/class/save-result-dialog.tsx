@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import { describeExam } from '../../../lessons/exam/verify-exam'
 import { type Result, serializeResult } from '../../../lessons/results/result-file'
 import { checkFile, type ResultRow, resultRows } from '../../../lessons/results/result-rows'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
 import { TextField } from '../../base/fields'
@@ -93,9 +94,9 @@ export function SaveResultDialog({ open }: { readonly open: OpenLesson }) {
         <div role="status" data-testid="result-preview">
           <PreviewText open={open} {...preview} />
         </div>
-        <button type="submit" className="btn btn-primary justify-self-start">
+        <Button type="submit" variant="primary" className="justify-self-start">
           <Save size={15} aria-hidden /> Save result
-        </button>
+        </Button>
       </form>
     </DialogFrame>
   )

@@ -1,6 +1,7 @@
 import { Timer, TriangleAlert } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { formatCount } from '../../../lab/explanations/words'
+import { Button } from '../../base/button'
 import { setDialog } from '../../commands/dialog-state'
 import { NoticeText } from '../../commands/notice-line'
 import { shellStore } from '../../commands/shell/shell-state'
@@ -35,9 +36,7 @@ export function ExamDesk({ open, sitting, terminal, editor }: SittingProps & Exa
         <h1 className="flex-1 truncate text-[15px] font-semibold">{lesson.title}</h1>
         <NoticeText isHidden={false} />
         {sitting.isTimed ? <TimeLeft open={open} sitting={sitting} /> : <p>Untimed</p>}
-        <button type="button" className="btn" onClick={() => confirmFinish(open, sitting)}>
-          Finish…
-        </button>
+        <Button onClick={() => confirmFinish(open, sitting)}>Finish…</Button>
       </header>
       <main className="flex min-h-0 flex-1 max-md:flex-col">
         <ExamTasks open={open} sitting={sitting} />

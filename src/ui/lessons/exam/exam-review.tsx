@@ -9,6 +9,7 @@ import {
 } from '../../../lessons/exam/score'
 import type { Step } from '../../../lessons/format/lesson'
 import { withoutMoves } from '../../../lessons/format/moves'
+import { Button } from '../../base/button'
 import { setDialog } from '../../commands/dialog-state'
 import { SaveResultButton } from '../class/class-controls'
 import { LessonHeader } from '../lesson-header'
@@ -59,9 +60,9 @@ export default function ExamReview({ open }: { readonly open: OpenLesson }) {
       </div>
       <div className="lesson-buttons gap-1 border-t border-line">
         <SaveResultButton />
-        <button type="button" className="btn" onClick={() => confirmRetry(open)}>
-          <RotateCcw size={14} aria-hidden /> Try again…
-        </button>
+        <Button icon={RotateCcw} onClick={() => confirmRetry(open)}>
+          Try again…
+        </Button>
       </div>
     </section>
   )

@@ -1,5 +1,6 @@
 import { durationText, formatCount } from '../../../lab/explanations/words'
 import { pointsOf } from '../../../lessons/exam/score'
+import { Button } from '../../base/button'
 import { MenuButton } from '../../base/menu-button'
 import { NoticeText } from '../../commands/notice-line'
 import { usePage } from '../../session/owners/contexts'
@@ -35,12 +36,12 @@ export function ExamRules({ open }: { readonly open: OpenLesson }) {
         <li>A task earns nothing if you break what it says to keep.</li>
       </ul>
       <div className="mt-1 flex flex-wrap gap-2">
-        <button type="button" className="btn btn-primary" onClick={() => startSitting(open, true)}>
+        <Button variant="primary" onClick={() => startSitting(open, true)}>
           Start exam
-        </button>
-        <button type="button" className="btn mr-auto" onClick={() => startSitting(open, false)}>
+        </Button>
+        <Button className="mr-auto" onClick={() => startSitting(open, false)}>
           Practice untimed
-        </button>
+        </Button>
         <MenuButton
           label="For teachers"
           groups={() => [teacherEntries(page)]}
@@ -49,9 +50,9 @@ export function ExamRules({ open }: { readonly open: OpenLesson }) {
         >
           For teachers
         </MenuButton>
-        <button type="button" className="btn btn-quiet" onClick={() => exitLesson(page)}>
+        <Button variant="quiet" onClick={() => exitLesson(page)}>
           Exit
-        </button>
+        </Button>
       </div>
       <NoticeText isHidden={false} />
     </Revealed>

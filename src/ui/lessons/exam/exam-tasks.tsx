@@ -2,6 +2,7 @@ import { Flag } from 'lucide-react'
 import type { MouseEvent } from 'react'
 import { formatCount } from '../../../lab/explanations/words'
 import { pointsOf } from '../../../lessons/exam/score'
+import { Button } from '../../base/button'
 import { LessonText } from '../lesson-text'
 import type { OpenLesson } from '../open-lesson'
 import type { Sitting } from '../progress-format'
@@ -60,14 +61,14 @@ export function ExamTasks({ open, sitting }: SittingProps) {
           {current + 1}. {task.title}
         </h2>
         <LessonText text={[...task.intro, ...task.instructions]} />
-        <button
-          type="button"
-          className="btn mt-1 shrink-0 self-start"
+        <Button
+          icon={Flag}
+          className="mt-1 shrink-0 self-start"
           onMouseDown={keepFocus}
           onClick={toggleFlag}
         >
-          <Flag size={14} aria-hidden /> {isFlagged ? 'Remove flag' : 'Flag task'}
-        </button>
+          {isFlagged ? 'Remove flag' : 'Flag task'}
+        </Button>
       </section>
     </div>
   )

@@ -1,6 +1,7 @@
 import { Circle, CircleCheck, CircleDot, Zap } from 'lucide-react'
 import type { CatalogLesson } from '../../../lessons/catalog'
 import { percentOf } from '../../../lessons/exam/score'
+import { Button } from '../../base/button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { closeDialog } from '../class/class-dialog'
@@ -26,14 +27,9 @@ export function CourseLessons({ course }: { readonly course: Course }) {
       <div className="mb-1 flex items-center justify-between px-2 min-[720px]:h-9">
         <h4 className="font-semibold max-[719px]:hidden">{course.title}</h4>
         {course.kind === 'challenge' && (
-          <button
-            type="button"
-            className="btn"
-            title="Open a random challenge"
-            onClick={() => breakSomething(page)}
-          >
-            <Zap size={14} aria-hidden /> Break something
-          </button>
+          <Button icon={Zap} title="Open a random challenge" onClick={() => breakSomething(page)}>
+            Break something
+          </Button>
         )}
       </div>
       <ol>

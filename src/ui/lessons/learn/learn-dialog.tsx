@@ -3,6 +3,7 @@ import { ArrowRight, Check, ChevronRight, Timer, Wrench } from 'lucide-react'
 import { useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { CatalogLesson } from '../../../lessons/catalog'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { small } from '../../base/window-width'
 import { usePage } from '../../session/owners/contexts'
@@ -80,11 +81,11 @@ function Suggestion({ lesson }: { readonly lesson: CatalogLesson }) {
   const page = usePage()
   const isBegun = progressStore.use(({ lessons }) => Object.hasOwn(lessons, lesson.id))
   return (
-    <button
-      type="button"
-      className="btn btn-primary h-9 max-w-full px-3"
+    <Button
+      variant="primary"
+      className="h-9 max-w-full px-3"
       data-testid="learn-suggestion"
-      // biome-ignore lint/a11y/noAutofocus: a dialog moves the focus to its main action
+      // A dialog moves the focus to its main action.
       autoFocus
       onClick={() => chooseLesson(page, lesson)}
     >
@@ -92,7 +93,7 @@ function Suggestion({ lesson }: { readonly lesson: CatalogLesson }) {
         {isBegun ? 'Continue' : 'Start'}: {lesson.title}
       </span>
       <ArrowRight size={14} aria-hidden className="shrink-0" />
-    </button>
+    </Button>
   )
 }
 

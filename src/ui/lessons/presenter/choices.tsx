@@ -3,6 +3,7 @@
 import { Check, X } from 'lucide-react'
 import type { CheckedItem } from '../../../lessons/format/lesson'
 import { choiceLetter, trueChoices } from '../../../lessons/predictions/solution'
+import { Button } from '../../base/button'
 import { usePage } from '../../session/owners/contexts'
 import { answerQuestion } from '../lesson-actions'
 import { InlineText } from '../lesson-text'
@@ -70,11 +71,7 @@ export function VoteAdvice({ open }: Pick<Props, 'open'>) {
         {suggestsDiscussion && 'The vote is split. Discuss in pairs.'}
         {earlier && 'Second vote'}
       </span>
-      {suggestsDiscussion && (
-        <button type="button" className="btn" onClick={voteAgain}>
-          Vote again
-        </button>
-      )}
+      {suggestsDiscussion && <Button onClick={voteAgain}>Vote again</Button>}
     </>
   )
 }

@@ -2,6 +2,7 @@ import '../lesson-panel.css'
 import './presented-lesson.css'
 import { ChevronLeft } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { Button } from '../../base/button'
 import { IconButton } from '../../base/icon-button'
 import { isInOverlay } from '../../base/shortcut-handler'
 import { NoticeText } from '../../commands/notice-line'
@@ -112,9 +113,7 @@ function SlideHeader({ open, slide }: SlideProps) {
       </h2>
       {slide === 'question' && <VoteAdvice open={open} />}
       {slide === 'task' && open.hintsShown < stepOf(open).hints.length && (
-        <button type="button" className="btn" onClick={() => showHint(page)}>
-          Hint
-        </button>
+        <Button onClick={() => showHint(page)}>Hint</Button>
       )}
       {slide === 'why' && <FollowButton open={open} />}
       <IconButton
@@ -125,16 +124,15 @@ function SlideHeader({ open, slide }: SlideProps) {
         onClick={() => move(page, 'PageUp')}
       />
       {forward ? (
-        <button
-          type="button"
-          className="btn btn-primary"
+        <Button
+          variant="primary"
           aria-keyshortcuts="PageDown"
           data-testid="slide-forward"
           onClick={() => move(page, 'PageDown')}
         >
           {isSkipping && facts.phase !== 'done' ? 'Skipping…' : forward.label}
           <kbd>Page Down</kbd>
-        </button>
+        </Button>
       ) : (
         <b className="text-ink">
           {facts.phase === 'done' ? 'End of the lesson' : 'Meet the goals to continue'}

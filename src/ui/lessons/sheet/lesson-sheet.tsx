@@ -8,6 +8,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { Button } from '../../base/button'
 import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
 import LessonPanel from '../lesson-panel'
@@ -101,14 +102,14 @@ function Summary({ open }: { readonly open: OpenLesson }): ReactNode {
 function TerminalButton() {
   const toggle = shellStore.use((state) => state.toggle)
   return (
-    <button
-      type="button"
-      className="btn shrink-0"
+    <Button
+      icon={SquareTerminal}
+      className="shrink-0"
       data-testid="lesson-sheet-terminal"
       onClick={toggle}
     >
-      <SquareTerminal size={14} aria-hidden /> Terminal
-    </button>
+      Terminal
+    </Button>
   )
 }
 

@@ -1,3 +1,4 @@
+import { Button } from '../../base/button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { openDialog } from '../../session/view/ui-state'
@@ -11,9 +12,5 @@ function openTemplate(page: Page): void {
 /** Opens a tab with a short lesson that uses every section. */
 export function WriteLessonButton() {
   const page = usePage()
-  return (
-    <button type="button" className="btn" onClick={() => openTemplate(page)}>
-      Write a lesson
-    </button>
-  )
+  return <Button onClick={() => openTemplate(page)}>Write a lesson</Button>
 }

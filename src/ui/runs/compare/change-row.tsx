@@ -2,6 +2,7 @@ import { CircleDot, CircleMinus, CirclePlus } from 'lucide-react'
 import { useId, useMemo, useState } from 'react'
 import { stringify } from 'yaml'
 import type { KubeObject } from '../../../api/object'
+import { Button } from '../../base/button'
 import { DiffView } from '../../marks/diff/diff-view'
 import { lineDiff } from '../../marks/diff/line-diff'
 import { alignKeys, withoutServerFields } from '../../marks/diff/normalize'
@@ -26,16 +27,15 @@ export function ChangeRow({ change }: { readonly change: Change }) {
             {verb === 'changed' ? details.join(', ') : [verb, ...details].join(', ')}
           </span>
         </p>
-        <button
-          type="button"
-          className="btn h-7"
+        <Button
+          className="h-7"
           aria-label={`YAML of ${title}`}
           aria-expanded={isOpen}
           aria-controls={id}
           onClick={() => setOpen(!isOpen)}
         >
           YAML
-        </button>
+        </Button>
       </div>
       <div id={id} className="flex max-h-80 flex-col">
         {isOpen && <YamlChange change={change} />}

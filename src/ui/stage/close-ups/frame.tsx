@@ -10,6 +10,7 @@ import {
   useState,
 } from 'react'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import { Button } from '../../base/button'
 import { ErrorBoundary } from '../../base/error-boundary'
 import { centre } from '../../base/rect'
 import { closeUpOpenerStore } from '../../commands/close-up-actions'
@@ -91,15 +92,15 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
           <Icon aria-hidden />
           <h2>{look.title ?? title}</h2>
           <div ref={setSlot} className="close-up-slot" />
-          <button
-            type="button"
-            className="btn btn-quiet close-up-close"
+          <Button
+            variant="quiet"
+            className="close-up-close"
             aria-label="Close the close-up"
             title="Close (Esc)"
             onClick={() => openCloseUp(page, undefined)}
           >
             <X aria-hidden />
-          </button>
+          </Button>
         </div>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
         <div className="close-up-body" tabIndex={0} data-page-keys>

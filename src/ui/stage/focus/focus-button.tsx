@@ -1,4 +1,5 @@
 import { Expand, Focus } from 'lucide-react'
+import { Button } from '../../base/button'
 import { Tip } from '../../base/tip'
 import { usePage } from '../../session/owners/contexts'
 import type { DirectionState } from '../../session/view/direction-state'
@@ -25,16 +26,15 @@ export function FocusButton() {
   const { label, Icon, run } = toggle
   return (
     <Tip text={label} keys="v">
-      <button
-        type="button"
-        className="btn focus-button"
+      <Button
+        icon={Icon}
+        className="focus-button"
         aria-label={label}
         data-testid="focus-toggle"
         onClick={() => run(page)}
       >
-        <Icon size={14} aria-hidden />
         <span>{label}</span>
-      </button>
+      </Button>
     </Tip>
   )
 }

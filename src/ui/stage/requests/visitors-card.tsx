@@ -2,6 +2,7 @@ import './visitors-card.css'
 import { ChevronDown, CircleX, Users } from 'lucide-react'
 import { Suspense, useMemo } from 'react'
 import type { TrafficState } from '../../../lab/state'
+import { Button } from '../../base/button'
 import { lazyComponent } from '../../base/lazy-component'
 import { MenuButton } from '../../base/menu-button'
 import { formatList } from '../../base/words'
@@ -80,15 +81,14 @@ export function VisitorsCard() {
         <Suspense>
           {stream && session.spec.calls && <UnsimulatedCalls stream={stream.name} />}
         </Suspense>
-        <button
-          type="button"
-          className={`btn ${stream ? '' : 'btn-primary'}`}
+        <Button
+          className={stream ? '' : 'btn-primary'}
           aria-label={stream ? 'Stop visitors' : 'Start visitors'}
           onClick={() => void (stream ? stopVisitors : startVisitors)(session)}
           data-testid="visitors-toggle"
         >
           {stream ? 'Stop' : 'Start'}
-        </button>
+        </Button>
       </fieldset>
     </div>
   )

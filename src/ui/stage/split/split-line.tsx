@@ -1,5 +1,6 @@
 import './split.css'
 import { type CSSProperties, useMemo } from 'react'
+import { Button } from '../../base/button'
 import { healNetwork } from '../../commands/machines/network-split'
 import { type SideVotes, splitText, splitVotes } from '../../kinds/machine/split'
 import { useSession } from '../../session/owners/contexts'
@@ -46,14 +47,13 @@ export function SplitLine() {
         aria-label={`Network split: ${splitText(split)}`}
       >
         <Votes side="Left" votes={left} />
-        <button
-          type="button"
-          className="btn split-heal nopan"
+        <Button
+          className="split-heal nopan"
           aria-label="Heal the network"
           onClick={() => void healNetwork(session)}
         >
           Heal
-        </button>
+        </Button>
         <Votes side="Right" votes={right} />
       </section>
     </>

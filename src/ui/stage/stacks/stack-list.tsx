@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
+import { Button } from '../../base/button'
 import { podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { usePage } from '../../session/owners/contexts'
@@ -93,9 +94,9 @@ function List({ cell }: { readonly cell: Cell }) {
         <span className="ml-auto truncate text-xs text-muted">
           {formatStateCounts(countPodsByState(cell))}
         </span>
-        <button type="button" className="btn h-6 px-1" aria-label="Close" onClick={close}>
+        <Button className="h-6 px-1" aria-label="Close" onClick={close}>
           <X size={13} aria-hidden />
-        </button>
+        </Button>
       </div>
       <ul className="grid min-h-0 gap-1 overflow-auto p-2">
         {cell.pods.map((entry) => (

@@ -1,5 +1,6 @@
 import { Map as MapIcon, Maximize } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { Button } from '../../base/button'
 import { stageOptionsStore } from './stage-options'
 
 interface Props {
@@ -16,20 +17,18 @@ export function StageTools({ minimap, onFit }: Props) {
       {isOpen && minimap}
       <div className="flex items-center gap-1.5">
         {minimap && (
-          <button
-            type="button"
-            className="btn"
+          <Button
             aria-pressed={isOpen}
             aria-label="Minimap"
             title={isOpen ? 'Hide minimap' : 'Show minimap'}
             onClick={() => toggle('minimap')}
           >
             <MapIcon size={14} aria-hidden />
-          </button>
+          </Button>
         )}
-        <button type="button" className="btn" title="Show the whole stage (0)" onClick={onFit}>
-          <Maximize size={14} aria-hidden /> Fit
-        </button>
+        <Button icon={Maximize} title="Show the whole stage (0)" onClick={onFit}>
+          Fit
+        </Button>
       </div>
     </div>
   )

@@ -1,4 +1,5 @@
 import { ScanEye } from 'lucide-react'
+import { Button } from '../../base/button'
 import { xrayStore } from '../../session/view/xray-state'
 
 /**
@@ -8,17 +9,16 @@ import { xrayStore } from '../../session/view/xray-state'
 export function XrayButton() {
   const { on, toggle } = xrayStore.use()
   return (
-    <button
-      type="button"
-      className="btn xray-button"
+    <Button
+      icon={ScanEye}
+      className="xray-button"
       aria-pressed={on}
       aria-label="X-ray"
       title="X-ray: compare the API with the actual machines (X)"
       data-testid="xray"
       onClick={toggle}
     >
-      <ScanEye size={14} aria-hidden />
       <span>X-ray</span>
-    </button>
+    </Button>
   )
 }

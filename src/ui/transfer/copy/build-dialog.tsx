@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { CopyProgress } from '../../../transfer/copy/plan'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
@@ -43,9 +44,9 @@ export default function BuildDialog({ request }: { readonly request: BuildReques
     <DialogFrame title="Building the copy" ignoresOutsideClick onClose={() => close(page)}>
       <div className="grid gap-4 text-sm" data-testid="copy-build">
         {error ? <ErrorNote text={error} /> : <Progress {...progress} />}
-        <button type="button" className="btn justify-self-start" onClick={() => close(page)}>
+        <Button className="justify-self-start" onClick={() => close(page)}>
           {error ? 'Close' : 'Cancel'}
-        </button>
+        </Button>
       </div>
     </DialogFrame>
   )

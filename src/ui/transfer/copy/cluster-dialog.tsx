@@ -1,6 +1,7 @@
 import { ExternalLink } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { CopyPlan } from '../../../transfer/copy/plan'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { randomUuid } from '../../base/random-uuid'
 import { usePage, useSession } from '../../session/owners/contexts'
@@ -59,17 +60,14 @@ export default function ClusterCopyDialog() {
           there affects the real cluster.
         </p>
         <CopyForm read={read} renderStart={(plan) => <OpenLink plan={plan} source={context} />}>
-          <button type="button" className="btn" onClick={() => close(page)}>
-            Cancel
-          </button>
-          <button
-            type="button"
-            className="btn ml-auto"
+          <Button onClick={() => close(page)}>Cancel</Button>
+          <Button
+            className="ml-auto"
             title="Reads the cluster again"
             onClick={() => setRead(() => clusterReader(session))}
           >
             Refresh
-          </button>
+          </Button>
         </CopyForm>
       </div>
     </DialogFrame>
@@ -103,8 +101,8 @@ function OpenLink({ plan, source }: { readonly plan: CopyPlan | undefined; sourc
       {label}
     </a>
   ) : (
-    <button type="button" className="btn btn-primary" disabled>
+    <Button variant="primary" disabled>
       {label}
-    </button>
+    </Button>
   )
 }

@@ -2,6 +2,7 @@ import { FolderOpen } from 'lucide-react'
 import { Fragment, useMemo, useRef } from 'react'
 import type { CopyPlan } from '../../../transfer/copy/plan'
 import { dumpCommand } from '../../../transfer/copy/sources'
+import { Button } from '../../base/button'
 import { ClipboardButton } from '../../base/clipboard-button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { usePage, useSession } from '../../session/owners/contexts'
@@ -58,9 +59,8 @@ export default function FileCopyDialog() {
   const read = useMemo(() => files && fileReader(files), [files])
   const source = namesOf(files ?? [])
   const renderStart = (plan: CopyPlan | undefined) => (
-    <button
-      type="button"
-      className="btn btn-primary"
+    <Button
+      variant="primary"
       data-testid="copy-start"
       disabled={!plan}
       onClick={() => {
@@ -69,7 +69,7 @@ export default function FileCopyDialog() {
       }}
     >
       Start copy
-    </button>
+    </Button>
   )
   return (
     <DialogFrame title="Copy a real cluster" wide onClose={() => close(page)}>
@@ -81,20 +81,18 @@ export default function FileCopyDialog() {
               under Runs.
             </p>
             <CopyForm read={read} renderStart={renderStart}>
-              <button type="button" className="btn mr-auto" onClick={() => close(page)}>
+              <Button className="mr-auto" onClick={() => close(page)}>
                 Cancel
-              </button>
+              </Button>
               {openInEditor && (
-                <button
-                  type="button"
-                  className="btn"
+                <Button
                   onClick={() => {
                     close(page)
                     openInEditor()
                   }}
                 >
                   Open in editor
-                </button>
+                </Button>
               )}
               <FilePicker className="btn" />
             </CopyForm>

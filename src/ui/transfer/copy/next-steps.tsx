@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { compareNaturally } from '../../../std/natural-order'
+import { Button } from '../../base/button'
 import { confirmAndDrain } from '../../commands/machines/confirm-drain'
 import { setZonePower } from '../../commands/machines/zone-power'
 import { useSession } from '../../session/owners/contexts'
@@ -65,9 +66,9 @@ function Experiment({ label, action, choices, testId, run }: ExperimentProps) {
           ))}
         </select>
       </label>
-      <button type="button" className="btn h-8" data-testid={testId} onClick={() => run(choice)}>
+      <Button className="h-8" data-testid={testId} onClick={() => run(choice)}>
         {action}
-      </button>
+      </Button>
     </div>
   )
 }

@@ -1,6 +1,7 @@
 import { Check, Download, TriangleAlert } from 'lucide-react'
 import { useState } from 'react'
 import type { ReplicaComparison } from '../../../transfer/copy/plan'
+import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
 import { usePage, useRun } from '../../session/owners/contexts'
@@ -45,13 +46,12 @@ export default function ReportDialog() {
         </section>
         <div className="flex flex-wrap items-end gap-x-5 gap-y-2">
           <NextSteps onStart={() => close(page)} />
-          <button
-            type="button"
-            className="btn ml-auto"
+          <Button
+            className="ml-auto"
             onClick={() => downloadText('copy-report.md', reportMarkdown(copy), 'text/markdown')}
           >
             <Download size={15} aria-hidden /> Save report
-          </button>
+          </Button>
         </div>
       </div>
     </DialogFrame>

@@ -5,6 +5,7 @@ import type { UserObjectsInspection } from '../../../lab/runs/user-objects'
 import type { NamespaceChoice } from '../../../transfer/copy/sources'
 import { exportNotes } from '../../../transfer/export/export-notes'
 import { groupKindOf } from '../../../transfer/manifests/group-kind'
+import { Button } from '../../base/button'
 import { ClipboardButton } from '../../base/clipboard-button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
@@ -102,14 +103,13 @@ function ExportForm({ documents, changed, ownImages }: Export) {
         <Preview text={text} />
       </div>
       <div className="flex flex-wrap items-center gap-2">
-        <button
-          type="button"
-          className="btn btn-primary"
+        <Button
+          variant="primary"
           disabled={text === ''}
           onClick={() => downloadText(FILE_NAME, text, 'application/yaml')}
         >
           <Download size={15} aria-hidden /> Download
-        </button>
+        </Button>
         <ClipboardButton label="Copy" text={text} />
         <span className="ml-auto text-muted">{formatCount(included.length, 'object')}</span>
       </div>
