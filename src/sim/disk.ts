@@ -6,7 +6,6 @@ import { type Micros, micros } from './time'
 type Undo =
   | { readonly type: 'append'; readonly file: string }
   | { readonly type: 'truncate'; readonly file: string; readonly tail: readonly unknown[] }
-  | { readonly type: 'drop'; readonly file: string; readonly head: readonly unknown[] }
   | {
       readonly type: 'put'
       readonly file: string
@@ -40,8 +39,6 @@ export interface Disk {
   append(file: string, record: unknown): void
   /** Truncates a file to its first `length` records. */
   truncate(file: string, length: number): void
-  /** Removes the first `count` records of a file. */
-  dropFront(file: string, count: number): void
   /** Replaces a whole file atomically, as `rename` does. */
   put(file: string, records: readonly unknown[]): void
   remove(file: string): void
@@ -96,11 +93,6 @@ export class VirtualDisk implements Disk {
   truncate(file: string, length: number): void {
     const tail = this.#files.get(file)?.records.splice(length)
     if (tail && tail.length > 0) this.#logUndo({ type: 'truncate', file, tail })
-  }
-
-  dropFront(file: string, count: number): void {
-    const head = this.#files.get(file)?.records.splice(0, count)
-    if (head && head.length > 0) this.#logUndo({ type: 'drop', file, head })
   }
 
   put(file: string, records: readonly unknown[]): void {
@@ -186,7 +178,6 @@ export class VirtualDisk implements Disk {
     const records = this.#files.get(undo.file)?.records
     if (undo.type === 'append') records?.pop()
     else if (undo.type === 'truncate') records?.push(...undo.tail)
-    else if (undo.type === 'drop') records?.unshift(...undo.head)
     else if (undo.previous) this.#files.set(undo.file, undo.previous)
     else this.#files.delete(undo.file)
   }

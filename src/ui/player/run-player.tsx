@@ -78,6 +78,8 @@ async function readRunLink(hash: string): Promise<RunStart | undefined> {
 }
 
 const rewinderOf = perRun((run) => new Rewinder(run))
+/** Mounts the stage anew for each run, whose stores it fills when it mounts. */
+const stageKeyOf = perRun((run) => run.present.id)
 
 function openRun(page: Page, start: RunStart, engine = page.startEngine(start.spec, start)): void {
   const { bootMoment, past, isHistorySkipped } = start
@@ -132,7 +134,9 @@ function RunPlayer({ first, hash }: { readonly first: RunStart; readonly hash: s
     <>
       <ExerciseBar />
       <RestoreProblems />
-      <PlayerStage>{view === 'tables' ? <TablesView /> : <ArrangedStage />}</PlayerStage>
+      <PlayerStage key={stageKeyOf(run)}>
+        {view === 'tables' ? <TablesView /> : <ArrangedStage />}
+      </PlayerStage>
       <footer className="player-footer enlarged" data-testid="embedded">
         <TextBox>
           {first.note && <p className="player-note">{first.note}</p>}
