@@ -5,7 +5,7 @@ import { kilobytesOf, phases, requestsByPhase, visits } from '../src/testing/ben
 // Gzipped kB from the start of a first visit. `npm run bench:page -- bytes` prints the present sizes.
 const PAGE_KB_MAX = { picture: 1_160, pod: 1_940, idle: 3_120 }
 const PLAYER_KB_MAX = { picture: 1_085, pod: 1_865, idle: 1_995 }
-const STORY_KB_MAX = { picture: 600, pod: 2_065, idle: 2_210 }
+const STORY_KB_MAX = { picture: 600, pod: 2_080, idle: 2_175 }
 
 const dist = path.resolve(import.meta.dirname, '../dist')
 

@@ -81,7 +81,7 @@ test('the page waits for each kind of file, and its run replays', async ({ page 
 })
 
 test('the page and the player wait for a lesson, and download no other', async ({ page }) => {
-  const lesson = /^lesson-.*json/
+  const lesson = /^(lesson|recorded)-.*json/
   host.drop(lesson)
   await page.goto(`${origin}/#lesson=cluster`)
   await host.restoreWhenAwaited(lesson, page)

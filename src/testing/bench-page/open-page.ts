@@ -49,7 +49,7 @@ function installHooks({ spec, settings, disableSharedWorker = false }: PageSetup
     const done = pendingCalls.get(data.id)
     if (!done) return
     pendingCalls.delete(data.id)
-    done(data.type === 'answer' ? data.response : data.value)
+    done(data.response ?? data.value ?? data.results)
   }
   const NativeWorker = window.Worker
   window.Worker = class extends NativeWorker {
@@ -76,8 +76,12 @@ function installHooks({ spec, settings, disableSharedWorker = false }: PageSetup
       engine?.postMessage({ ...message, id: lastId })
     })
   window.benchSend = (request) => callEngine({ type: 'send', request })
+  // An engine ignores an unknown type of message. Builds up to 0.12.0 know only the second.
   window.benchCommand = (commands) =>
-    callEngine({ type: 'call', method: 'command', args: [commands] })
+    Promise.race([
+      callEngine<never>({ type: 'call', method: 'command', args: [commands] }),
+      callEngine<never>({ type: 'command', commands }),
+    ])
   window.benchLongTasks = []
   new PerformanceObserver((list) => {
     for (const { startTime: start, duration } of list.getEntries()) {

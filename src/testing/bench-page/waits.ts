@@ -54,6 +54,7 @@ const places = {
   },
   async 'player-story'(context: OpenPageOptions, by: string) {
     const page = await openPlayer(context, '#lesson=story-worker')
+    await page.getByText('Loading the simulator').waitFor({ state: 'detached' })
     await runCommands(page, [{ type: 'advance', by }])
     for (let step = 2; step <= 4; step += 1) {
       await button(page, 'Next').click()
