@@ -52,11 +52,10 @@ describe('the docs', () => {
 
   it('list every localStorage key', () => {
     const rows = rowsOf('docs/develop/stored-formats.md', 'Settings and editor tabs')
-    const names = uiSources
-      .flatMap((file) => [
-        ...read(file).matchAll(/\b(?:read|write)Setting(?:<[^(]*>)?\('([^']+)'/g),
-      ])
-      .map(([, name]) => `kubarium.${name}`)
+    const setting = /^ {2}(\w+): setting\b.*?(?:, '([\w.]+)')?\),$/gm
+    const names = [...read('src/ui/base/saved-data.ts').matchAll(setting)].map(
+      ([, name, key = name]) => `kubarium.${key}`,
+    )
     expect(names.length).toBeGreaterThan(10)
     expect(names.filter((name) => !rows.some(([key]) => key === name))).toEqual([])
     const samples = files.filter((file) => /\/stored\/\w+\.json$/.test(file))
@@ -155,7 +154,7 @@ describe('the docs', () => {
       ...findInPages(/(?<![\w/.-])((?:src|e2e|docs|\.ci)\/[\w./{},*-]*[\w}/])/g),
     ]
     expect(named.length).toBeGreaterThan(50)
-    const addedByHowTos = findInPages(/^```ts\n\/\/ (src\/.+)/gm).map(({ text }) => text)
+    const addedByHowTos = findInPages(/^```tsx?\n\/\/ (src\/.+)/gm).map(({ text }) => text)
     expect(named.filter(({ text }) => !exists(text) && !addedByHowTos.includes(text))).toEqual([])
   })
 

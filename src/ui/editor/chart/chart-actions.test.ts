@@ -1,6 +1,5 @@
 // @vitest-environment jsdom
 import { expect, it, vi } from 'vitest'
-import { toByteArray } from '../../../std/bytes'
 import { lab } from '../../kinds/machine/lab-fixture'
 import { sessionFixture } from '../../session/owners/session-fixture'
 import { lastApplyOf } from '../../session/work/last-apply'
@@ -9,21 +8,13 @@ import { installChart } from './chart-actions'
 const error = 'Error: INSTALLATION FAILED: namespaces "shop" not found'
 const typed: string[] = []
 
-vi.mock('../../commands/shell/shell-keyboard', () => {
-  let print = (_: Uint8Array) => {}
-  const keyboard = {
-    waitForPrompt: async () => true,
-    subscribeOutput(listener: typeof print) {
-      print = listener
-      return () => {}
-    },
-    typeLine(line: string) {
-      typed.push(line)
-      print(toByteArray(`${error}\r\n~ $ `))
-    },
-  }
-  return { findIdleShell: () => undefined, waitForKeyboard: async () => keyboard }
-})
+vi.mock('../../commands/shell/shell-keyboard', () => ({
+  findIdleShell: () => undefined,
+  async typeAndRead(_session: unknown, lines: readonly string[]) {
+    typed.push(...lines)
+    return `${error}\r\n~ $ `
+  },
+}))
 
 it("records an install's error, with a line that also works for the failed release", async () => {
   const release = { name: 'web', namespace: 'default', isUpgrade: false }

@@ -17,17 +17,17 @@ const gateway: EntryPoint = {
 }
 const balancers = [{ ip: gateway.address, service: 'sys/proxy' }]
 const context = { entryPoints: [gateway], balancers, dns: 'sys/dns' }
-const entryPoint = 'HTTPRoute a/web'
+const gate = 'HTTPRoute a/web'
 const web = { service: 'a/web', pod: 'a/web-1' }
 const proxy = { balancer: gateway.address, service: 'sys/proxy', pod: 'sys/proxy-1' }
 
 it.each<[RequestRoute, string]>([
   [{ caller: 'internet', entry: 'worker-1', ...web }, 'visitors a/web pod:a/web-1'],
   [{ caller: 'internet', entry: 'master-1' }, 'visitors machine:master-1'],
-  [{ caller: 'internet', entryPoint, ...proxy }, 'visitors balancer:sys/proxy /site'],
+  [{ caller: 'internet', gate, ...proxy }, 'visitors balancer:sys/proxy /site'],
   [{ caller: 'internet', ...proxy }, 'visitors balancer:sys/proxy /site sys/proxy pod:sys/proxy-1'],
-  [{ caller: 'pod/sys/proxy-1', entryPoint, ...web }, '/site a/web pod:a/web-1'],
-  [{ caller: 'pod/a/curl', entryPoint, ...proxy, balancer: undefined }, 'pod:a/curl /site'],
+  [{ caller: 'pod/sys/proxy-1', gate, ...web }, '/site a/web pod:a/web-1'],
+  [{ caller: 'pod/a/curl', gate, ...proxy, balancer: undefined }, 'pod:a/curl /site'],
   [{ caller: 'pod/a/curl', pod: 'a/web-1' }, 'pod:a/curl pod:a/web-1'],
   [{ caller: 'outside', stream: 'traffic', service: 'a/web' }, 'visitors a/web'],
 ])('leads %j through %s', (route, stops) => {
