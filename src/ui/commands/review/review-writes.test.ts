@@ -66,7 +66,7 @@ function attach(
     defaultNamespace: 'shop',
     allowsWrites,
   }
-  const members = { attachment, capabilities: new Set(), engine: { transport } }
+  const members = { page, attachment, capabilities: new Set(), engine: { transport } }
   const { session } = sessionFixture(lab([machine('worker-1')]), members)
   const { deployments, cronJobs, pods, nodes } = session.cluster
   for (const [index, table] of [deployments, cronJobs, pods, nodes].entries()) {
