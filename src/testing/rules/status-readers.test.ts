@@ -73,7 +73,7 @@ it('the page reads the status of objects only in ui/kinds', () => {
     .filter(({ fileName }) => path.relative(src, fileName).startsWith('ui/'))
     .flatMap((file) => readingsIn(file, checker))
     // The session reads a CRD's Established condition to start a watch, and never shows it.
-    .filter((reading) => !reading.startsWith('ui/session/lazy-reflectors.ts:'))
+    .filter((reading) => !reading.startsWith('ui/session/objects/lazy-reflectors.ts:'))
   const [inside, outside] = [true, false].map((isInside) =>
     readings.filter((reading) => reading.startsWith('ui/kinds/') === isInside),
   )

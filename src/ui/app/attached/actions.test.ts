@@ -10,11 +10,13 @@ import { actionDialogStore } from '../../commands/dialog-state'
 import { shellStore } from '../../commands/shell/shell-state'
 import { providerSubject } from '../../kinds/cluster/provider'
 import { componentSubject } from '../../kinds/machine/component-catalog'
+import { openLesson } from '../../lessons/opening'
 import { paletteTargets } from '../../palette/targets'
 import { openAttachedSession } from '../../session/attached/session'
 import { Run } from '../../session/owners/run'
 import { Session } from '../../session/owners/session'
 import { pageFixture } from '../../session/owners/session-fixture'
+import type { Store } from '../../session/owners/stores'
 import type { Subject } from '../../session/subject'
 import { CLASS_DIALOGS, uiStore } from '../../session/view/ui-state'
 import { xrayStore } from '../../session/view/xray-state'
@@ -22,6 +24,8 @@ import { actingUserStore } from '../../session/work/acting-user'
 import { connectionTestStore } from '../../session/work/connection-test'
 import { allActions } from '../actions'
 import { commonFeatures } from '../common-features'
+
+vi.mock('../../lessons/opening')
 
 const SIMULATOR_DIALOGS: readonly (string | undefined)[] = [
   ...CLASS_DIALOGS,
@@ -103,32 +107,42 @@ function subjectsOf(session: Session): readonly Subject[] {
 const leavesOf = (actions: readonly ObjectAction[]): readonly Action[] =>
   actions.flatMap((action) => (action.children ? leavesOf(action.children) : [action]))
 
-/** Runs an action and confirms it. Returns whether it used the lab, or opened something that would. */
-async function usesSimulation(action: Action): Promise<boolean> {
-  vi.clearAllMocks()
+function reset<T>(store: Store<T>): void {
+  store.setState(store.getInitialState(), true)
+}
 
+/** Runs an action and confirms it. Returns whether it used the lab, or opened something that would. */
+async function usesSimulation(session: Session, action: Action): Promise<boolean> {
+  vi.clearAllMocks()
+  reset(uiStore(page.run))
+  reset(actionDialogStore(session))
+  reset(shellStore(session))
+  reset(connectionTestStore(session))
+  reset(xrayStore(session))
+  reset(actingUserStore(session))
   action.run()
   await vi.dynamicImportSettled()
-  const { dialog } = actionDialogStore(page.shown).getState()
-  if (dialog?.kind === 'confirm') return usesSimulation({ ...action, run: dialog.run })
+  const { dialog } = actionDialogStore(session).getState()
+  if (dialog?.kind === 'confirm') return usesSimulation(session, { ...action, run: dialog.run })
   return (
-    labCalls.some(({ mock }) => mock.calls.length > 0) ||
+    [...labCalls, vi.mocked(openLesson)].some(({ mock }) => mock.calls.length > 0) ||
     [dialog?.kind, uiStore(page.run).getState().dialog].some((name) =>
       SIMULATOR_DIALOGS.includes(name),
     ) ||
-    shellStore(page.shown).getState().isOpen ||
-    connectionTestStore(page.shown).getState().isOpen ||
-    xrayStore(page.shown).getState().on ||
-    actingUserStore(page.shown).getState().actingAs !== undefined
+    shellStore(session).getState().isOpen ||
+    connectionTestStore(session).getState().isOpen ||
+    xrayStore(session).getState().on ||
+    actingUserStore(session).getState().actingAs !== undefined
   )
 }
 
 /** The ids of the offered actions that use the simulation. */
 async function simulationActions(session: Session): Promise<readonly string[]> {
+  page.run = new Run({ spec: session.spec, id: undefined }, session)
   const ofSubjects = subjectsOf(session).flatMap((subject) => actionsFor(session, subject))
   const found = new Set<string>()
   for (const action of [...allActions(session), ...leavesOf(ofSubjects)]) {
-    if (await usesSimulation(action)) found.add(action.id)
+    if (await usesSimulation(session, action)) found.add(action.id)
   }
   return [...found]
 }
