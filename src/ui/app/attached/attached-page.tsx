@@ -4,6 +4,7 @@ import { AttachError, connectAttached } from '../../../hosts/engine/attached-cli
 import { attachPath } from '../../../lab/host/attachment'
 import { isServedByAttach } from '../../base/attach-mode'
 import { type AttachedSession, openAttachedSession } from '../../session/attached/session'
+import { PageContext } from '../../session/owners/contexts'
 import { Page } from '../../session/owners/page'
 import { Run } from '../../session/owners/run'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
@@ -21,10 +22,16 @@ export async function renderAttachedPage(element: HTMLElement): Promise<void> {
   // A pasted link that differs only in its fragment doesn't load the page again.
   addEventListener('hashchange', () => location.reload())
   const root = createRoot(element)
-  root.render(<LinkScreen state="connecting" />)
   const page = createAttachedPage()
+  const renderScreen = (state: LinkProblem | 'connecting') =>
+    root.render(
+      <PageContext value={page}>
+        <LinkScreen state={state} />
+      </PageContext>,
+    )
+  renderScreen('connecting')
   const session = await connect(page)
-  if (typeof session === 'string') return root.render(<LinkScreen state={session} />)
+  if (typeof session === 'string') return renderScreen(session)
   void unregisterServiceWorker()
   page.run = new Run({ spec: session.spec, id: undefined }, session)
   root.render(<AttachedApp session={session} />)

@@ -1,5 +1,6 @@
 import { createRoot } from 'react-dom/client'
-import { usePage } from '../../session/owners/contexts'
+import { PageContext, usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
 import { studentStore } from '../class/class-dialog'
 import { lessonStore } from '../open-lesson'
@@ -17,11 +18,15 @@ const NEW_ATTEMPT = 'For a new score, start a new attempt from your course page.
 type Props = Subject & { readonly lms: Lms | undefined }
 
 /** Adds a line above the page that shows what the LMS receives. */
-export function renderLmsBar(props: Props): void {
+export function renderLmsBar(page: Page, props: Props): void {
   const container = document.createElement('div')
   document.body.classList.add('flex', 'flex-col')
   document.body.prepend(container)
-  createRoot(container).render(<LmsBar {...props} />)
+  createRoot(container).render(
+    <PageContext value={page}>
+      <LmsBar {...props} />
+    </PageContext>,
+  )
 }
 
 function LmsBar({ source, lesson, lms }: Props) {

@@ -34,7 +34,7 @@ export async function openPackage(
   if (lms) await restoreProgress(page, lms, source)
   if (parsed.ok) {
     if (lms) startReporting(page, lms, { source, lesson: parsed.lesson })
-    renderLmsBar({ source, lesson: parsed.lesson, lms })
+    renderLmsBar(page, { source, lesson: parsed.lesson, lms })
   }
   await openLesson(page, source)
   // Save result must still open after the activity has closed, when the LMS withholds the files.
