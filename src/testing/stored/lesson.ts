@@ -1,7 +1,7 @@
 // A lesson that uses every kind of input. The files in `testdata` are recordings of it, so extend
 // it only together with a new format, and keep `outcomeFacts` and `historyFacts` true for the old
 // recordings.
-import type { Pod, PodList, Service } from '../../api/generated/core-v1'
+import type { Pod, Service } from '../../api/generated/core-v1'
 import type { User } from './user'
 
 const manifests = `apiVersion: v1
@@ -76,7 +76,7 @@ export async function runLesson(user: User): Promise<void> {
 
 async function typeGeneratedNames(user: User): Promise<void> {
   const query = { labelSelector: 'app=web' }
-  const { items } = await user.send<PodList>({ method: 'GET', path: pods, query })
+  const { items } = await user.send<{ items: Pod[] }>({ method: 'GET', path: pods, query })
   const [first, second, third] = items.map(({ metadata }) => metadata.name)
   await user.type(`kubectl -n shop label pod ${first} marked=first\r`)
   await user.type(`kubectl -n shop exec ${first} -- sh -c 'echo changed > /tmp/note'\r`)
@@ -104,7 +104,9 @@ async function editExportedObjects(user: User): Promise<void> {
   await user.send({ method: 'PUT', path: service, body: { ...live, metadata } })
 
   const query = { labelSelector: 'marked=first' }
-  const [pod] = (await user.send<PodList>({ method: 'GET', path: pods, query })).items as [Pod]
+  const [pod] = (await user.send<{ items: Pod[] }>({ method: 'GET', path: pods, query })).items as [
+    Pod,
+  ]
   const exported = await user.output(`kubectl -n shop get pod ${pod.metadata.name} -o yaml`)
   const text = exported.replace('marked: first', 'marked: first\n    replaced: "yes"')
   await user.command({ type: 'writeFile', path: 'pod.yaml', text })
