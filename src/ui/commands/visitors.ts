@@ -2,18 +2,17 @@
 import { Users } from 'lucide-react'
 import { splitKey } from '../../api/object'
 import { anyWorker } from '../../lab/commands/commands'
+import type { Entrance } from '../../lab/entrances/entrances'
+import { otherUrlsOf, serviceUrl } from '../../lab/entrances/entrances'
 import type { TrafficState } from '../../lab/state'
 import { isEmbedded } from '../base/embedded'
 import type { MenuGroups } from '../base/menu-button'
 import { formatCount } from '../base/words'
 import {
   addressText,
-  type Entrance,
   isAtAnyWorker,
   linkedUrls,
   nodeMachines,
-  otherUrlsOf,
-  serviceUrl,
   visitorsOf,
 } from '../kinds/traffic/visitors'
 import type { Session } from '../session/owners/session'
@@ -59,7 +58,8 @@ function targetOf(session: Session, entrance: Entrance): Target {
     from,
     urls: [url = ''],
   } = entrance
-  return { from, url, otherUrls: isLessonRun(session) ? [] : otherUrlsOf(session, entrance) }
+  if (isLessonRun(session)) return { from, url, otherUrls: [] }
+  return { from, url, otherUrls: otherUrlsOf(entrance, openEntrances(session), session.cluster) }
 }
 
 /** Returns the stream that the card shows. Undefined if none runs. */

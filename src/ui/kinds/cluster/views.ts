@@ -1,5 +1,6 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { lacksPodNetwork } from '../../../api/machinery/conditions'
+import { type EntryPoint, entryPointsOf } from '../../../lab/entrances/entry-points'
 import { supports } from '../../session/capabilities'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
@@ -10,7 +11,6 @@ import { reportedComponents } from '../machine/reported-components'
 import { isNotReadyYet, readyStatusOf } from '../machine/state'
 import { NODE_HIDDEN } from '../pod/state'
 import { endpointsByService, type ServiceEndpoint } from '../service/endpoints'
-import { type EntryPoint, entryPointsOf } from '../traffic/entry-points'
 
 type LeaderElectedComponent = ComponentName | 'cloud-controller-manager'
 

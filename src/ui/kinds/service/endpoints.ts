@@ -14,10 +14,6 @@ export interface ServiceEndpoint {
   readonly terminating: boolean
 }
 
-/** Returns the IP addresses or DNS names of a Service's load balancers. */
-export const balancerAddresses = ({ status }: Service): readonly string[] =>
-  (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, hostname }) => ip ?? hostname ?? [])
-
 /**
  * Merges EndpointSlices into one endpoint list per Service key. Each pod appears once, sorted by
  * name.

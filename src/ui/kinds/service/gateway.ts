@@ -1,5 +1,6 @@
 // Status summaries for the Gateway API: GatewayClass, Gateway, HTTPRoute and GRPCRoute.
 import type { Gateway, GatewayClass, GRPCRoute, HTTPRoute } from '../../../api/generated/gateway-v1'
+import { gatewayAddresses, routeServices } from '../../../lab/entrances/addresses'
 import { formatCount, formatList } from '../../base/words'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Detail, Kind, Status } from '../kind'
@@ -41,10 +42,6 @@ export const gateway = {
     Programmed: { yes: 'It serves requests.', no: "It doesn't serve requests." },
   },
 } satisfies Kind<Gateway>
-
-export function gatewayAddresses({ status }: Gateway): readonly string[] {
-  return (status?.addresses ?? []).map(({ value }) => value)
-}
 
 function gatewayStatus(object: Gateway): Status {
   const accepted = conditionOf(object, 'Accepted')
@@ -88,17 +85,6 @@ export const route = {
     return { title: 'Leads', facts: [...parents, ...services] }
   },
 } satisfies Kind<HTTPRoute | GRPCRoute>
-
-/** Returns a route's backend Services, as `namespace/name`. */
-export function routeServices({ metadata, spec }: HTTPRoute | GRPCRoute): readonly string[] {
-  const rules: readonly {
-    readonly backendRefs?: readonly { name: string; namespace?: string }[]
-  }[] = spec?.rules ?? []
-  const refs = rules.flatMap(({ backendRefs = [] }) => backendRefs)
-  return [
-    ...new Set(refs.map(({ name, namespace = metadata.namespace }) => `${namespace}/${name}`)),
-  ]
-}
 
 function routeStatus(object: HTTPRoute | GRPCRoute): Status {
   const parents = object.status?.parents ?? []

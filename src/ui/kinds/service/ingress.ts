@@ -1,4 +1,5 @@
 import type { Ingress, IngressBackend, IngressClass } from '../../../api/generated/networking-v1'
+import { ingressAddresses, ingressServices } from '../../../lab/entrances/addresses'
 import { formatCount, formatList } from '../../base/words'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Detail, Kind, RelatedObjects, Status } from '../kind'
@@ -41,17 +42,6 @@ export const ingressClass = {
     }
   },
 } satisfies Kind<IngressClass>
-
-/** Returns the names of an Ingress's backend Services. */
-export function ingressServices({ spec }: Ingress): readonly string[] {
-  const paths = (spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? [])
-  const backends = [...paths.map(({ backend }) => backend), spec?.defaultBackend]
-  return [...new Set(backends.flatMap((backend) => backend?.service?.name ?? []))]
-}
-
-export function ingressAddresses({ status }: Ingress): readonly string[] {
-  return (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname ?? '')
-}
 
 function statusOf(object: Ingress, { isInferred }: RelatedObjects): Status {
   const addresses = ingressAddresses(object)

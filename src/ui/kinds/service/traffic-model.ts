@@ -3,9 +3,10 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { keyOf, type ResourceRef } from '../../../api/object'
 import { ENDPOINTSLICES, PODS } from '../../../api/resources'
+import { balancerAddresses } from '../../../lab/entrances/addresses'
 import type { MachineState } from '../../../lab/state'
 import { reachOf } from '../machine/reach'
-import { balancerAddresses, type ServiceEndpoint } from './endpoints'
+import type { ServiceEndpoint } from './endpoints'
 
 export type EndpointState = 'ready' | 'not ready' | 'terminating' | 'unreachable'
 

@@ -3,12 +3,12 @@ import { memo, useMemo } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { splitKey } from '../../../api/object'
 import { ENDPOINTSLICES, PODS } from '../../../api/resources'
+import { balancerAddresses } from '../../../lab/entrances/addresses'
 import { widthOf } from '../../base/text-width'
 import { objectMatcher } from '../../kinds/cluster/matcher'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
 import {
-  balancerAddresses,
   endpointsText,
   portsText,
   type ServiceEndpoint,

@@ -1,6 +1,7 @@
 // Chooses the wires that the traffic plane draws.
+
+import type { Entrance } from '../../../lab/entrances/entrances'
 import type { ServiceEndpoint } from '../../kinds/service/endpoints'
-import type { Entrance } from '../../kinds/traffic/visitors'
 import type { Subject } from '../../session/subject'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import { hasAddress, podStop } from './route-stops'

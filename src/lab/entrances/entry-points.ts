@@ -1,11 +1,10 @@
-import type { Gateway, GRPCRoute, HTTPRoute } from '../../../api/generated/gateway-v1'
-import type { Ingress, IngressBackend } from '../../../api/generated/networking-v1'
-import { type KubeObject, keyOf } from '../../../api/object'
-import { compareText } from '../../../std/go-text'
-import { pathOfReference } from '../../session/objects/object-path'
-import { conditionOf } from '../objects/conditions'
-import { gatewayAddresses, routeServices } from '../service/gateway'
-import { ingressAddresses, ingressServices } from '../service/ingress'
+import type { Gateway, GRPCRoute, HTTPRoute } from '../../api/generated/gateway-v1'
+import type { Ingress, IngressBackend } from '../../api/generated/networking-v1'
+import { hasCondition } from '../../api/machinery/conditions'
+import { type KubeObject, keyOf, resourcePath } from '../../api/object'
+import { GATEWAYS, INGRESSES } from '../../api/resources'
+import { compareText } from '../../std/go-text'
+import { gatewayAddresses, ingressAddresses, ingressServices, routeServices } from './addresses'
 
 /** An Ingress or a Gateway: an entry point that routes requests to Services by host and path. */
 export interface EntryPoint {
@@ -43,15 +42,9 @@ export interface EntryObjects {
   readonly routes: readonly (HTTPRoute | GRPCRoute)[]
 }
 
-const versions = {
-  Ingress: 'networking.k8s.io/v1',
-  Gateway: 'gateway.networking.k8s.io/v1',
-} as const
-
 /** Returns the API path of an Ingress or a Gateway. */
 export function entryPointPath(kind: EntryPoint['kind'], { metadata }: KubeObject): string {
-  const { namespace = '', name = '' } = metadata
-  return pathOfReference({ apiVersion: versions[kind], kind, namespace, name })
+  return resourcePath(kind === 'Ingress' ? INGRESSES : GATEWAYS, metadata)
 }
 
 /** Returns the Ingresses and Gateways with their backend Services, sorted by name. */
@@ -107,7 +100,7 @@ function ingressEntryPoint(object: Ingress): EntryPoint {
 function gatewayEntryPoint(object: Gateway, routes: EntryObjects['routes']): EntryPoint {
   const { namespace = '', name = '' } = object.metadata
   const [address = ''] = gatewayAddresses(object)
-  const isProgrammed = conditionOf(object, 'Programmed')?.status === 'True'
+  const isProgrammed = hasCondition(object, 'Programmed')
   const backends = new Map<string, boolean>()
   const rules: Rule[] = []
   const ruleOwners: string[] = []
@@ -116,15 +109,15 @@ function gatewayEntryPoint(object: Gateway, routes: EntryObjects['routes']): Ent
       ({ parentRef }) =>
         `${parentRef.namespace ?? route.metadata.namespace}/${parentRef.name}` === keyOf(object),
     )
-    const hasCondition = (type: string) =>
+    const holds = (type: string) =>
       parents.some(({ conditions = [] }) =>
         conditions.some((condition) => condition.type === type && condition.status === 'True'),
       )
-    if (!hasCondition('Accepted')) continue
+    if (!holds('Accepted')) continue
     ruleOwners.push(`${route.kind} ${keyOf(route)}`)
     rules.push(...routeRules(route as HTTPRoute, address))
     for (const service of routeServices(route)) {
-      backends.set(service, backends.get(service) || (isProgrammed && hasCondition('ResolvedRefs')))
+      backends.set(service, backends.get(service) || (isProgrammed && holds('ResolvedRefs')))
     }
   }
   return {

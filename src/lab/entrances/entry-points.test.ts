@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import type { Gateway, HTTPRoute } from '../../../api/generated/gateway-v1'
-import type { Ingress } from '../../../api/generated/networking-v1'
+import type { Gateway, HTTPRoute } from '../../api/generated/gateway-v1'
+import type { Ingress } from '../../api/generated/networking-v1'
 import { entryPointsOf } from './entry-points'
 
 const metadata = { name: 'site', namespace: 'shop' }
 const none = { ingresses: [], gateways: [], routes: [] }
 
-describe('gatesOf', () => {
+describe('entryPointsOf', () => {
   it('lists the backends of all rules of an Ingress, which are open once it has an address', () => {
     const backend = (name: string) => ({ service: { name, port: { number: 80 } } })
     const paths = ['web', 'api', 'web'].map((name) => ({

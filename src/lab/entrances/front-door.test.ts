@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Deployment } from '../../../api/generated/apps-v1'
+import type { Deployment } from '../../api/generated/apps-v1'
 import { namedHosts, nameScore, proxiedPaths } from './front-door'
 
 it.each([

@@ -1,8 +1,8 @@
 // Guesses which Service an app's users open, and which paths their browsers then call.
-import type { Deployment } from '../../../api/generated/apps-v1'
-import type { ConfigMap, Pod, Service, ServicePort } from '../../../api/generated/core-v1'
-import { selectorMatches } from '../../../api/machinery/selectors'
-import { isOtherProtocol } from '../../../lab/calls/protocol-ports'
+import type { Deployment } from '../../api/generated/apps-v1'
+import type { ConfigMap, Pod, Service, ServicePort } from '../../api/generated/core-v1'
+import { selectorMatches } from '../../api/machinery/selectors'
+import { isOtherProtocol } from '../calls/protocol-ports'
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
