@@ -62,7 +62,7 @@ import { diagnose, storedObjects } from './traffic/diagnosis'
 import { IngressHostResolver } from './traffic/ingress-hosts'
 import { RequestObserver } from './traffic/request-observer'
 import { sendTraffic, type TrafficDeps } from './traffic/traffic'
-import { TrafficGenerator } from './traffic/traffic-generator'
+import { TrafficGenerator, type VisitListener } from './traffic/traffic-generator'
 import { MachineHistory } from './user-actions/machine-history'
 import { errorOf, labelOf, UserActions } from './user-actions/user-actions'
 import type { Laptop } from './workstation/laptop'
@@ -103,6 +103,7 @@ export class Cluster {
   observation: Observation = {}
   /** Called after each `perform`, when the command has taken effect. It must only read. */
   onPerformed: (() => void) | undefined
+  onVisit: VisitListener | undefined
   readonly #machineDeps: MachineDeps
   readonly #readiness: Readiness
   readonly #machineStateCache: MachineStateCache
@@ -166,7 +167,7 @@ export class Cluster {
       findBrokenLink: (hops) =>
         spec.calls ? findBrokenLink(hops, this.sim, storedObjects(this.sim, spec)) : undefined,
     }
-    this.#traffic = new TrafficGenerator(this.#trafficDeps)
+    this.#traffic = new TrafficGenerator(this.#trafficDeps, (visit) => this.onVisit?.(visit))
     this.#split = new NetworkSplit(this.sim)
     this.#readiness = new Readiness(this.sim, spec)
     this.sim.inject('cluster.start', () => {

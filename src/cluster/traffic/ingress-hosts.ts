@@ -33,6 +33,8 @@ export class IngressHostResolver {
   readonly #sim: Simulation
   readonly #publicNames: PublicAddresses
   readonly #hostCache = new Map<string, IngressHost | undefined>()
+  /** What test requests last found for each host that had an address. */
+  readonly #records = new Map<string, IngressHost>()
   #revision = 0
 
   constructor(sim: Simulation, spec: ClusterSpec, publicNames: PublicAddresses) {
@@ -44,6 +46,17 @@ export class IngressHostResolver {
   /** Looks up a host in the simulated public DNS. Undefined if it has no record. */
   address(host: string): string | undefined {
     return this.#publicNames.resolve(host)
+  }
+
+  /**
+   * Like `find`, for a test request. A DNS record would outlast the address in the status, which a
+   * controller removes when it stops. Call it only inside the run, because it remembers the address.
+   */
+  resolve(host: string): IngressHost | undefined {
+    const found = this.find(host)
+    const record = this.#records.get(host)
+    if (found?.address !== undefined) this.#records.set(host, found)
+    return found?.fault === 'no controller' && record?.gate === found.gate ? record : found
   }
 
   /**

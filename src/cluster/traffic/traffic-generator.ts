@@ -27,16 +27,29 @@ const keysMax = 50
 const bodyLengthMax = 1_000
 const requestTimeout: Micros = seconds(5)
 
+/** A request of a stream that has ended, with a response for each of the stream's URLs. */
+export interface EndedVisit {
+  readonly startedAt: Micros
+  readonly responses: readonly TrafficResponse[]
+  /** The first response that failed. Undefined if all succeeded. */
+  readonly failure: TrafficResponse | undefined
+}
+
+/** It must only read. */
+export type VisitListener = (visit: EndedVisit) => void
+
 /** Runs named streams of HTTP requests until they are stopped, and collects their statistics. */
 export class TrafficGenerator {
   readonly #deps: TrafficDeps
+  readonly #onVisit: VisitListener
   readonly #streams = new Map<string, ProcessHandle>()
   #list: readonly TrafficState[] = []
   /** The failed requests of the streams that have been stopped. */
   #earlierFailedCount = 0
 
-  constructor(deps: TrafficDeps) {
+  constructor(deps: TrafficDeps, onVisit: VisitListener) {
     this.#deps = deps
+    this.#onVisit = onVisit
   }
 
   /**
@@ -67,6 +80,7 @@ export class TrafficGenerator {
         { ...command, name },
         {
           send: (target, options) => sendTraffic(deps, from, target, options),
+          onVisit: this.#onVisit,
           diagnose: this.#deps.diagnose,
           findBrokenLink: deps.findBrokenLink,
           findMachineOff: (target) => findMachineOff(deps.sim, target),
@@ -138,6 +152,7 @@ function addResponses(counts: Map<string, number>, key: string, count: number): 
 }
 
 interface StreamDeps extends OutageLookups {
+  readonly onVisit: VisitListener
   send(url: string, options: SendOptions): Future<TrafficResponse> | string
 }
 
@@ -214,10 +229,9 @@ class RequestStream implements Process {
       const receive = (response: TrafficResponse) => {
         responses[index] = response
         if (--pendingCount > 0) return
-        const counted = Math.max(
-          0,
-          responses.findIndex((one) => !succeeded(one)),
-        )
+        const failedIndex = responses.findIndex((one) => !succeeded(one))
+        const counted = Math.max(0, failedIndex)
+        this.#deps.onVisit({ startedAt, responses, failure: responses[failedIndex] })
         this.#count(startedAt, urls[counted] as string, responses[counted] as TrafficResponse)
       }
       const result = this.#deps.send(url, options)

@@ -186,7 +186,7 @@ class TestRequest {
     else {
       const { ingressHosts } = this.#deps
       const address = ingressHosts.address(to.host)
-      const ingressHost = address === undefined ? ingressHosts.find(to.host) : { address }
+      const ingressHost = address === undefined ? ingressHosts.resolve(to.host) : { address }
       if (ingressHost) this.#sendToResolved(ingressHost, 0)
       else this.#send(to.host, 0)
     }
@@ -227,7 +227,7 @@ class TestRequest {
     resolve(sim, this.#datapath, this.#params).onDone(({ address, hops }) => {
       const elapsed = sim.now - startedAt
       const isUnknown = hops.some((hop) => hop.type === 'name' && hop.fault === 'unknown')
-      const ingressHost = isUnknown ? ingressHosts.find(to.host) : undefined
+      const ingressHost = isUnknown ? ingressHosts.resolve(to.host) : undefined
       if (ingressHost) {
         this.#sendToResolved(ingressHost, elapsed)
         return
