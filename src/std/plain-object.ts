@@ -22,6 +22,7 @@ export function withField(
   value: unknown,
 ): unknown {
   if (step === undefined) return value
-  if (Array.isArray(parent)) return parent.with(+step, withField(parent[+step], rest, value))
+  if (Array.isArray(parent))
+    return parent.toSpliced(+step, 1, withField(parent[+step], rest, value))
   return { ...(parent as object), [step]: withField(fieldOf(parent, `${step}`), rest, value) }
 }

@@ -13,11 +13,15 @@ export default defineConfig({
   define: defineBuild('process.env'),
   ssr: { noExternal: true },
   build: {
-    ssr: 'src/hosts/server/main.ts',
+    ssr: true,
     target: 'node20',
     outDir: 'bin',
     rolldownOptions: {
-      output: { entryFileNames: 'kubarium.mjs', chunkFileNames: '[name].mjs' },
+      input: {
+        kubarium: 'src/hosts/server/main.ts',
+        'trial-thread': 'src/hosts/server/what-if/trial-thread.ts',
+      },
+      output: { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' },
     },
   },
 })

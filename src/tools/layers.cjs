@@ -12,7 +12,8 @@ const path = require('node:path')
 const table = {
   ui: [
     'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
-    'engine/(apply-copy|download/route)',
+    'engine/(apply-copy|download/route|trial-worker)',
+    'what-if/(fixes|pool|report|report-text|run-report|shortcut|trial)',
     'lessons',
     'site',
     'shell/language/source',
@@ -26,6 +27,8 @@ const table = {
   'hosts/server': [
     'engine',
     'lessons',
+    'what-if',
+    'transfer/app',
     'cluster',
     'kubectl',
     'cobra/failure',
@@ -37,6 +40,7 @@ const table = {
     'sim',
   ],
   'hosts/engine': [
+    'what-if',
     'site',
     'cluster',
     'helm/editor/inspect',
@@ -49,6 +53,8 @@ const table = {
   ],
 
   lessons: ['site/site-files', 'shell/language/source', 'lab', 'api', 'sim/time'],
+
+  'what-if': ['cluster', 'transfer', 'lab', 'client', 'api', 'sim'],
 
   site: [],
 
@@ -288,6 +294,7 @@ const uiLayers = [
     'welcome',
     'palette',
     'remedies',
+    'what-if',
     'review',
     'runs',
     'transfer',

@@ -76,6 +76,14 @@ async function onFailure(message: string): Promise<void> {
   postToPage({ type: 'failed', message, ...(run ? { run } : {}) })
 }
 
+async function runTrial(
+  { trial }: Extract<ToEngine, { type: 'trial' }>,
+  post: Post,
+): Promise<void> {
+  const { replyTo } = await import('./trial-engine')
+  post({ type: 'tried', reply: await replyTo(trial) })
+}
+
 function end(): void {
   standby?.engine.close()
   self.close()
@@ -88,6 +96,7 @@ function serve(port: Port): void {
       if (data.type === 'start') attachPage(data, post)
       else if (data.type === 'present') detachOnRelease(data.lock)
       else if (data.type === 'end') end()
+      else if (data.type === 'trial') void runTrial(data, post)
       else if (data.type === 'downloaded') page?.downloads.finish(data.id, data.result)
       else if (page) page.receive(data)
       else throw new Error(`"${data.type}" came before "start"`)

@@ -7,6 +7,7 @@ import type { RecordedRun, RunHistory } from '../../lab/runs/run'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { LabState, MachineState } from '../../lab/state'
 import type { Outage } from '../../site/outage'
+import type { Trial, TrialReply } from '../../what-if/trial'
 import type { LabCall } from './lab-calls'
 
 /** A message from the page to its engine worker. */
@@ -23,6 +24,8 @@ export type ToEngine =
    */
   | { readonly type: 'present'; readonly lock: string }
   | { readonly type: 'end' }
+  /** A worker of What if? gets only these, and no `start`. It responds with `tried`. */
+  | { readonly type: 'trial'; readonly trial: Trial }
   /** The response to `download`. `result` is undefined if this engine may not download. */
   | {
       readonly type: 'downloaded'
@@ -89,4 +92,5 @@ export type FromEngine =
   | { readonly type: 'changed'; readonly change: StateChange }
   /** The engine waits for a part of its code. Undefined when that has arrived. */
   | { readonly type: 'outage'; readonly outage: Outage | undefined }
+  | { readonly type: 'tried'; readonly reply: TrialReply }
   | { readonly type: 'failed'; readonly message: string; readonly run?: RecordedRun }

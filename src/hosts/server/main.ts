@@ -2,6 +2,7 @@
 // The entry point of the `kubarium` command. In a clone, `npm start` and `npm run serve` run it.
 import fs from 'node:fs'
 import path from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { formatBuild } from '../../lab/runs/build'
 import { CommandError, UsageError } from './command-line'
 import { serveHelp } from './serve-help'
@@ -17,7 +18,7 @@ function packageRoot(): string {
 const root = packageRoot()
 
 /** Whether an npm script in a clone started the command. The usage then shows the npm commands. */
-const isClone = ['start', 'serve', 'attach', 'replay', 'export', 'lesson'].includes(
+const isClone = ['start', 'serve', 'attach', 'replay', 'export', 'lesson', 'what-if'].includes(
   process.env.npm_lifecycle_event ?? '',
 )
 const startCommand = isClone ? 'npm start --' : 'kubarium'
@@ -38,6 +39,9 @@ const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=UR
          write a lesson or an exam as a SCORM 1.2 zip, for a learning platform
        ${command('serve')} [--port 8001] [--preset NAME] [--masters N] [--workers N] …
          run a cluster without the page, for kubectl; ${command('serve')} --help lists all flags
+       ${command('what-if')} PATH… [--url URL] [--only ID] [--max-outage 10s] [--no-fixes] [--json]
+         try every failure on an app's files, folder, kustomization or chart; also takes the
+         cluster flags of serve; exits with 1 if an experiment is worse than --max-outage
        ${command('replay')} FILE
          replay a saved run, and check that its trace is the same
        ${command('lesson')} test FILE… [--seeds 3] [--seed 1] [--pause 3m] [--quick] [--verbose]
@@ -72,7 +76,12 @@ async function main(args: readonly string[]): Promise<void> {
     logUncaughtExceptions()
   } else if (args[0] === 'replay') await (await import('./replay')).replay(args.slice(1))
   else if (args[0] === 'lesson') await (await import('./lesson')).lessonCommand(args.slice(1), cwd)
-  else if (args[0] === 'export') {
+  else if (args[0] === 'what-if') {
+    const { whatIfCommand } = await import('./what-if/command')
+    const { startThreads } = await import('./what-if/threads')
+    const script = pathToFileURL(path.join(root, 'bin/trial-thread.mjs'))
+    process.exitCode = await whatIfCommand(args.slice(1), cwd, () => startThreads(script))
+  } else if (args[0] === 'export') {
     const { exportCommand } = await import('./export-site')
     await exportCommand(args.slice(1), builtPageDirectory(), cwd)
   } else if (args[0] && !args[0].startsWith('-')) throw new UsageError(`no command "${args[0]}"`)
@@ -91,8 +100,8 @@ function exitWithNpx(): void {
   setInterval(() => process.ppid === parentPid || process.exit(0), 500).unref()
 }
 
-// A signal is how a server ends. An interrupted test of a lesson must not exit with 0.
-if (process.argv[2] !== 'lesson') {
+// A signal is how a server ends. An interrupted test must not exit with 0.
+if (!['lesson', 'what-if'].includes(process.argv[2] ?? '')) {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(0))
 }
 if (process.env.npm_lifecycle_event === 'npx') exitWithNpx()

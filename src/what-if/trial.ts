@@ -1,0 +1,70 @@
+// The jobs that a worker of the pool does. Each begins by replaying a history in a new engine.
+import type { DirectoryFile } from '../lab/inspections/charts'
+import type { RunHistory } from '../lab/runs/run'
+import type { ClusterSpec } from '../lab/spec/spec'
+import type { Experiment, Outcome, Visit, Workload } from './report'
+
+export interface AppFiles {
+  /** The directories to create on the user's computer. */
+  readonly directories: readonly {
+    readonly name: string
+    readonly files: readonly DirectoryFile[]
+  }[]
+  /** The command line that applies them. Running it again is harmless. */
+  readonly line: string
+}
+
+export interface Installation {
+  readonly past: RunHistory
+  /** The remedies that ran, and the objects that the cluster refused, in sentences. */
+  readonly notes: readonly string[]
+}
+
+/** An app that works, while its visitors arrive. */
+export interface Survey {
+  readonly start: RunHistory
+  readonly visit: Visit
+  readonly workloads: readonly Workload[]
+  /** All experiments, the likely worst of each kind first. */
+  readonly experiments: readonly Experiment[]
+  /** The UIDs of the user's pods at the end of the replay, sorted. */
+  readonly replayedPods: readonly string[]
+}
+
+/** Why no experiment can run, in sentences for the user. */
+export interface Refusal {
+  readonly refusal: string
+}
+
+interface Trials {
+  install: [AppFiles, Installation | Refusal]
+  survey: [
+    {
+      /** A URL, or undefined for the app's front door. */
+      readonly visit: Visit | string | undefined
+      /** Command lines that change the app first. */
+      readonly lines?: readonly string[]
+    },
+    Survey | Refusal,
+  ]
+  measure: [Pick<Survey, 'workloads'> & { readonly experiment: Experiment }, Outcome]
+}
+
+export type TrialType = keyof Trials
+export type TrialResult<T extends TrialType> = Trials[T][1]
+export type Trial<T extends TrialType = TrialType> = {
+  [Type in T]: Trials[Type][0] & {
+    readonly type: Type
+    readonly spec: ClusterSpec
+    readonly past: RunHistory | undefined
+  }
+}[T]
+
+/** A worker's reply to a trial. `error` means that its engine crashed. */
+export type TrialReply = { readonly result: TrialResult<TrialType> } | { readonly error: string }
+
+/** A Web Worker or a thread, which runs one trial at a time. */
+export interface TrialWorker {
+  run(trial: Trial): Promise<TrialReply>
+  close(): void
+}

@@ -1,0 +1,59 @@
+import type { Deployment } from '../../api/generated/apps-v1'
+import type { ConfigMap, Pod, Service } from '../../api/generated/core-v1'
+import type { Ingress } from '../../api/generated/networking-v1'
+import { selectorMatches } from '../../api/machinery/selectors'
+import { type KubeObject, keyOf } from '../../api/object'
+import type { AppTables, Table } from '../../lab/entrances/entrances'
+import { groupBy } from '../../std/group-by'
+import { workloadOf } from '../../transfer/remedies/obstacle'
+import type { WorkloadId } from '../report'
+
+/** A cluster's objects at one instant. */
+export class AppObjects implements AppTables {
+  readonly services: Table<Service>
+  readonly deployments: Table<Deployment>
+  readonly ingresses: Table<Ingress>
+  readonly pods: Table<Pod>
+  readonly configMaps: Table<ConfigMap>
+  readonly #byKind: ReadonlyMap<string | undefined, readonly KubeObject[]>
+
+  constructor(objects: readonly KubeObject[]) {
+    this.#byKind = groupBy(objects, ({ kind }) => kind)
+    this.services = this.table('Service')
+    this.deployments = this.table('Deployment')
+    this.ingresses = this.table('Ingress')
+    this.pods = this.table('Pod')
+    this.configMaps = this.table('ConfigMap')
+  }
+
+  table<T extends KubeObject>(kind: string): Table<T> {
+    const all = (this.#byKind.get(kind) ?? []) as readonly T[]
+    const byKey = new Map(all.map((object) => [keyOf(object), object]))
+    return { all: () => all, get: (key) => byKey.get(key) }
+  }
+
+  /** Returns the Service that a pod in `namespace` means by a host such as `db` or `db-0.db.shop`. */
+  serviceAt(host: string, namespace: string): Service | undefined {
+    const [first, second, third] = host.split('.')
+    const keys = [
+      `${second}/${first}`,
+      `${namespace}/${first}`,
+      `${third}/${second}`,
+      `${namespace}/${second}`,
+    ]
+    return keys.map((key) => this.services.get(key)).find(Boolean)
+  }
+}
+
+export function workloadIdOf(pod: Pod): WorkloadId {
+  const { kind, name } = workloadOf(pod)
+  return `${pod.metadata.namespace}/${kind}/${name}`
+}
+
+export function selects({ metadata, spec: { selector } }: Service, pod: Pod): boolean {
+  return (
+    selector !== undefined &&
+    metadata.namespace === pod.metadata.namespace &&
+    selectorMatches({ matchLabels: selector }, pod.metadata.labels)
+  )
+}

@@ -1,0 +1,65 @@
+// Applies an app to a new cluster, with the remedies that the page's Fix all would run.
+import type { Pod } from '../../api/generated/core-v1'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
+import { resourcePath } from '../../api/object'
+import { PODS } from '../../api/resources'
+import { findObstacles } from '../../transfer/remedies/find-obstacles'
+import { FixAll, pollMicros } from '../../transfer/remedies/fix-all'
+import { type AppState, hasCrashed, type LastApply } from '../../transfer/remedies/obstacle'
+import type { AppFiles, Installation, Refusal } from '../trial'
+import { historyOf, runLine, type TrialHost } from './host'
+
+/** Matches the errors of kubectl and Helm after which part of the files is unread. */
+const readError = /error parsing|error converting|error validating|^error: (accumulating|invalid)/m
+
+export async function installApp(
+  host: TrialHost,
+  { directories, line }: AppFiles,
+): Promise<Installation | Refusal> {
+  for (const { name: path, files } of directories) {
+    const [result] = await host.lab.command([{ type: 'writeDirectory', path, files }])
+    if (result?.ok === false) return { refusal: `${result.error}.` }
+  }
+  let lastApply = { line, errors: await errorsOf(host, line) }
+  const plan = new FixAll()
+  const notes: string[] = []
+  while (!readError.test(lastApply.errors)) {
+    const next = plan.next(await appStateOf(host, lastApply), host.cluster.sim.now)
+    if (!next) break
+    for (const { title, remedy } of next) {
+      notes.push(`${title} Remedy: ${remedy?.label}.`)
+      for (const one of remedy?.lines ?? []) {
+        const errors = await errorsOf(host, one)
+        if (remedy?.appliesAgain) lastApply = { line, errors }
+      }
+    }
+    await host.runFor(pollMicros)
+  }
+  const errors = lastApply.errors.trim()
+  const isEmpty = host.cluster.actions.userObjects().objects.length === 0
+  if (readError.test(errors) || isEmpty) return { refusal: `The app can't be applied.\n${errors}` }
+  const remaining = findObstacles(await appStateOf(host, lastApply)).map(({ title }) => title)
+  const refused = errors === '' ? [] : [`The cluster refused a part of the app: ${errors}`]
+  return { past: await historyOf(host), notes: [...notes, ...remaining, ...refused] }
+}
+
+async function errorsOf(host: TrialHost, line: string): Promise<string> {
+  const { stderr } = await runLine(host, line)
+  return stderr.replace(/^warning:.*\n/gim, '')
+}
+
+async function appStateOf({ cluster, transport }: TrialHost, lastApply: LastApply) {
+  const objects = cluster.objects()
+  const logs = new Map<string, string>()
+  for (const pod of objects.filter(({ kind }) => kind === 'Pod') as Pod[]) {
+    for (const { name: container, state } of containerStatusesOf(pod)) {
+      if (!hasCrashed(pod, container)) continue
+      const path = `${resourcePath(PODS, pod.metadata)}/log`
+      const query = { container, previous: `${state?.running !== undefined}` }
+      const { status, body } = await transport.send<string>({ method: 'GET', path, query })
+      if (status === 200) logs.set(`${pod.metadata.uid} ${container}`, String(body))
+    }
+  }
+  const crashLog: AppState['crashLog'] = (pod, name) => logs.get(`${pod.metadata.uid} ${name}`)
+  return { spec: cluster.spec, objects, lastApply, crashLog }
+}

@@ -1,0 +1,106 @@
+import type { Pod } from '../../api/generated/core-v1'
+import { findCondition, isReady } from '../../api/machinery/conditions'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
+import { keyOf } from '../../api/object'
+import type { Refusal, Write } from '../../client/causes'
+import type { Cluster } from '../../cluster/cluster'
+import type { CauseStep } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
+import type { WorkloadId } from '../report'
+import { workloadIdOf } from './app-objects'
+
+/** What happened to one pod since the fault. Times count from the fault. */
+export interface PodRecord {
+  /** The latest version, also after the pod is gone. */
+  pod: Pod
+  readonly workload: WorkloadId
+  /** Undefined for a pod that existed before the fault. */
+  readonly createdAt: Micros | undefined
+  /** The step that began the pod's deletion. */
+  deletion?: { readonly at: Micros; readonly actor: string; readonly verb: string }
+  isGone?: true
+  hasStarted?: true
+  /** Whether the attach/detach controller reported a Multi-Attach error for it. */
+  awaitedDisk?: true
+  /** The API server's latest refusal to evict it. */
+  refusal?: { readonly at: Micros; readonly message: string }
+}
+
+/** Follows every pod through the engine's record of causes. */
+export class PodHistory {
+  readonly #cluster: Cluster
+  readonly #since: Micros
+  /** The latest pod of each name. A StatefulSet uses its names again. */
+  readonly #byKey = new Map<string, PodRecord>()
+  readonly all: PodRecord[] = []
+
+  constructor(cluster: Cluster, pods: readonly Pod[]) {
+    this.#cluster = cluster
+    this.#since = cluster.sim.now
+    for (const pod of pods) this.#add(pod, undefined)
+    cluster.sim.causes.subscribe((step) => step.object?.kind === 'Pod' && this.#read(step))
+  }
+
+  /** The time since the fault. */
+  get elapsed(): Micros {
+    return this.#cluster.sim.now - this.#since
+  }
+
+  /** `key` is `namespace/name`. */
+  find(key = ''): PodRecord | undefined {
+    return this.#byKey.get(key)
+  }
+
+  of(workload: WorkloadId): readonly PodRecord[] {
+    return this.all.filter((record) => record.workload === workload)
+  }
+
+  /** Whether a pod's machine has no power. */
+  isDead({ pod: { spec } }: PodRecord): boolean {
+    return spec.nodeName !== undefined && !this.#cluster.machine(spec.nodeName)?.alive
+  }
+
+  isServing(record: PodRecord): boolean {
+    return isReady(record.pod) && !record.deletion && !this.isDead(record)
+  }
+
+  #add(pod: Pod, createdAt: Micros | undefined): void {
+    const record = { pod, workload: workloadIdOf(pod), createdAt }
+    this.#byKey.set(keyOf(pod), record)
+    this.all.push(record)
+  }
+
+  #read({ object, actor, verb, detail }: CauseStep): void {
+    const record = this.find(`${object?.namespace}/${object?.name}`)
+    const at = this.elapsed
+    const { before, after } = (detail ?? {}) as Partial<Write>
+    if (after && !before) this.#add(after as Pod, at)
+    else if (!record) return
+    else if (verb === 'start') record.hasStarted = true
+    else if (verb === 'attachFailed') record.awaitedDisk = true
+    else if (verb === 'refuse') {
+      const { info, status } = detail as Refusal
+      const message = status.details?.causes?.[0]?.message ?? status.message ?? ''
+      if (info.subresource === 'eviction') record.refusal = { at, message }
+    } else if (before) {
+      if (after) record.pod = after as Pod
+      else record.isGone = true
+      if (!after || after.metadata.deletionTimestamp) record.deletion ??= { at, actor, verb }
+    }
+  }
+}
+
+export const isUnschedulable = (pod: Pod): boolean =>
+  findCondition(pod, 'PodScheduled')?.status === 'False'
+
+/** Says why a pod isn't ready, as a predicate: `is in CrashLoopBackOff`. */
+export function waitingReason(pod: Pod): string {
+  if (isUnschedulable(pod)) {
+    const { message = '' } = findCondition(pod, 'PodScheduled') ?? {}
+    const reasons = message.replace(/\.? (no new claims|preemption:).*|\.$/, '')
+    return `can't be scheduled (${reasons})`
+  }
+  const reason = containerStatusesOf(pod).find(({ state }) => state?.waiting)?.state?.waiting
+    ?.reason
+  return reason ? `is in ${reason}` : "isn't ready"
+}
