@@ -30,6 +30,7 @@ const DialogLayer = lazyComponent(() => import('./dialog-layer'))
 const Palette = lazyComponent(() => import('../palette/palette'))
 const OpenUrlDialog = lazyComponent(() => import('../editor/files/open-url-dialog'))
 const OpeningDialog = lazyComponent(() => import('../editor/app/opening-dialog'))
+const WhatIfDialog = lazyComponent(() => import('../what-if/what-if-dialog'))
 const DownloadDialog = lazyComponent(() => import('../commands/dialogs/download-dialog'))
 
 /** The menus, dialogs and other layers above the page. Loaded after the first paint. */
@@ -80,6 +81,7 @@ export default function Overlays() {
       )}
       <TransferDialogs onCopy={hideWelcome} />
       <Suspense>{dialog === 'open-url' && <OpenUrlDialog />}</Suspense>
+      <Suspense>{dialog === 'what-if' && <WhatIfDialog />}</Suspense>
       <Suspense>{opening && !downloadPrompt && <OpeningDialog {...opening} />}</Suspense>
       <Suspense>
         {downloadPrompt && <DownloadDialog key={downloadPrompt.id} prompt={downloadPrompt} />}

@@ -16,6 +16,7 @@ import { storyStore } from '../session/teaching/story-state'
 import { Announcer } from '../session/view/announcer'
 import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
+import { whatIfStore } from '../session/work/what-if'
 import { Welcome } from '../welcome/welcome'
 import { welcomeStore } from '../welcome/welcome-state'
 import { isPanelShown, useOpenPanels } from './panels'
@@ -30,6 +31,7 @@ const DrainRows = lazyComponent(() =>
 )
 const Timeline = lazyComponent(() => import('../timeline/timeline'))
 const ExamWorkspace = lazyComponent(() => import('./exam-workspace'))
+const WatchBar = lazyComponent(() => import('../what-if/watch-bar'))
 const Overlays = lazyComponent(() => import('./overlays'))
 
 const deployDemo = async (session: Session) => (await import('./deploy-demo')).deployDemo(session)
@@ -79,6 +81,7 @@ function Layout() {
     welcomeStore.use((state) => state.open && !state.isOpenedByUser) && hasWelcome
   const hasLesson = lessonTabStore.use((state) => state.isOpen)
   const hasSlides = lessonTabStore.use((state) => state.isOpen && !state.examView)
+  const watchedId = whatIfStore.use((state) => state.watchedId)
   const isSmall = small.use()
   const captions = (
     <Captions>
@@ -97,7 +100,8 @@ function Layout() {
       <Workspace />
       {hasWelcome && <Welcome onDeploy={deployDemo} onStartLesson={() => startFirstLesson(page)} />}
       <PersistenceWarning />
-      {!isSteppingStory && <VisitBar />}
+      {!isSteppingStory && !watchedId && <VisitBar />}
+      <Suspense>{watchedId && <WatchBar id={watchedId} />}</Suspense>
       {showsTimeline && (
         <ErrorBoundary what="The timeline">
           <Suspense fallback={<footer className="h-[45px] border-t border-line bg-surface" />}>

@@ -17,7 +17,7 @@ interface Props {
 const WIDTHS: { readonly [wide: string]: string } = {
   false: 'w-[min(560px,94vw)]',
   true: 'w-[min(900px,94vw)]',
-  full: 'w-[min(1180px,96vw)]',
+  full: 'w-[min(1180px,96vw)] presenter:w-[96vw]',
 }
 
 /** A centered modal dialog. Esc or a click outside closes it. */

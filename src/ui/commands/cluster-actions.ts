@@ -1,6 +1,9 @@
 import { cutLinks } from '../kinds/machine/reach'
 import { needing } from '../session/capabilities'
+import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
+import { openDialog } from '../session/view/ui-state'
+import { offersWhatIf } from '../session/work/what-if'
 import { actAsActions } from './access/access-actions'
 import { inGroup, type PageAction } from './action'
 import { openConnectionTest } from './connection-test'
@@ -43,6 +46,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
       run: () => openConnectionTest(session),
     },
     toggleVisitorsAction(session),
+    ...(offersWhatIf(session) ? [whatIfAction(page)] : []),
     {
       id: 'split-network',
       needs: 'faults',
@@ -72,4 +76,13 @@ export function clusterActions(session: Session): readonly PageAction[] {
       run: () => setDialog(page, { kind: 'describe-image', form: emptyForm }),
     },
   ])
+}
+
+function whatIfAction(page: Page): Omit<PageAction, 'group'> {
+  return {
+    id: 'what-if',
+    label: 'What if? Try every failure…',
+    keywords: 'chaos resilience survive outage experiment report',
+    run: () => openDialog(page, 'what-if'),
+  }
 }

@@ -2,7 +2,7 @@ import type { Editor } from '../session/owners/features'
 import type { Page } from '../session/owners/page'
 import { fileTabs, showAwaited, userFileTabs, writeFileTab } from './awaited/awaited'
 import { saveChartTabs } from './chart/charts'
-import { openInEditor } from './editor-commands'
+import { openInEditor, requestEditorAction } from './editor-commands'
 import {
   closeStarter,
   provideFile,
@@ -11,7 +11,7 @@ import {
   withdrawFile,
 } from './tabs/lesson-files'
 
-const loadCallEditor = () => import('./calls/call-editor')
+const loadCallEditor = () => import('./edits/call-editor')
 
 /** Returns what other features can do with a page's editor. */
 export function createEditor(page: Page): Editor {
@@ -28,6 +28,9 @@ export function createEditor(page: Page): Editor {
     closeStarter: () => closeStarter(page),
     restoreStarter: () => restoreStarter(page),
     editCall: async (edit) => (await loadCallEditor()).editCall(page.shown, edit),
+    editObjects: async (edits) =>
+      (await import('./edits/edit-objects')).editObjects(page.shown, edits),
+    apply: () => requestEditorAction(page, 'apply'),
     findOrigin: async (origin) => (await loadCallEditor()).findOrigin(page.shown, origin),
   }
 }

@@ -83,7 +83,8 @@ function updateLessonTab(page: Page, state: LessonState): void {
   }
   // After a reload, the exam's screen stays while its run is replayed.
   const examView = open?.lesson.exam && (isExamRunning(open) ? 'screen' : 'review')
-  if (open || !opening) lessonTabStore(page).setState({ examView })
+  if (open || !opening)
+    lessonTabStore(page).setState({ examView, isChallenge: open?.lesson.isChallenge })
 }
 
 function handleChange(page: Page, { open }: LessonState, before: OpenLesson | undefined): void {

@@ -54,7 +54,7 @@ export class ManifestClient {
   }
 
   /** Returns the text with one field set. Undefined if that would change another value too. */
-  setField(text: string, field: FieldRef, value: string): Promise<string | undefined> {
+  setField(text: string, field: FieldRef, value: unknown): Promise<string | undefined> {
     return this.#send<'setField'>({ type: 'setField', text, field, value })
   }
 

@@ -17,7 +17,7 @@ export type ManifestQuery =
       readonly type: 'setField'
       readonly text: string
       readonly field: FieldRef
-      readonly value: string
+      readonly value: unknown
     }
   | { readonly type: 'yaml'; readonly values: readonly unknown[] }
 

@@ -1,29 +1,41 @@
-// Sets one string in a manifest's text. The YAML library's own writer would reformat the rest.
+// Sets one field in a manifest's text. The YAML library's own writer would reformat the rest.
 import { isMap, isNode, isScalar, isSeq, type Pair, type ParsedNode } from 'yaml'
 import { jsonEqual } from '../../../std/json-equal'
 import { withField } from '../../../std/plain-object'
 import type { FieldRef } from './manifest-protocol'
 import { parseManifest, yamlDocuments } from './parse-manifest'
+import { spliceValue } from './set-value'
+import { indentAt, lineEnd, type Splice } from './splice'
 
 type Field = Pair<ParsedNode, ParsedNode | null>
-
-/** Replaces the text from `start` to `end`. */
-interface Splice {
-  readonly start: number
-  readonly end?: number
-  readonly text: string
-}
 
 /**
  * Returns the text with a field set, and with the maps that lead to it added. Undefined if that
  * would change another value too, as it does behind an anchor, an alias or a merge key.
  */
-export function setField(text: string, field: FieldRef, value: string): string | undefined {
+export function setField(text: string, field: FieldRef, value: unknown): string | undefined {
   const documentValue = (source: string) =>
     parseManifest(source).documents.find(({ index }) => index === field.document)?.value
   const before = documentValue(text)
   if (!before) return undefined
-  let node: unknown = yamlDocuments(text)[field.document]?.contents
+  const root = yamlDocuments(text)[field.document]?.contents
+  const splice =
+    (typeof value === 'string' && spliceString(text, root, field, value)) ||
+    spliceValue(text, root, field.path, value)
+  if (!splice) return undefined
+  const { start, end = start } = splice
+  const added = text.includes('\r\n') ? splice.text.replaceAll('\n', '\r\n') : splice.text
+  const result = text.slice(0, start) + added + text.slice(end)
+  return jsonEqual(documentValue(result), withField(before, field.path, value)) ? result : undefined
+}
+
+function spliceString(
+  text: string,
+  root: unknown,
+  field: FieldRef,
+  value: string,
+): Splice | undefined {
+  let node = root
   let deepest: Field | undefined
   let isInFlow = false
   let depth = 0
@@ -36,12 +48,7 @@ export function setField(text: string, field: FieldRef, value: string): string |
     depth += 1
   }
   const keys = field.path.slice(depth).map(String)
-  const splice = deepest && spliceAt(text, deepest, { keys, value, isInFlow })
-  if (!splice) return undefined
-  const { start, end = start } = splice
-  const added = text.includes('\r\n') ? splice.text.replaceAll('\n', '\r\n') : splice.text
-  const result = text.slice(0, start) + added + text.slice(end)
-  return jsonEqual(documentValue(result), withField(before, field.path, value)) ? result : undefined
+  return deepest && spliceAt(text, deepest, { keys, value, isInFlow })
 }
 
 interface Addition {
@@ -82,13 +89,4 @@ function spliceAt(
   const closing = names.slice(1).map((_, depth) => `\n${indent}${step.repeat(depth)}}`)
   const entry = `${lines.join(' {')} ${quoted}${closing.reverse().join('')},`
   return { start: lineEnd(text, start), text: entry }
-}
-
-/** Returns the white space that would put text in the same column as `offset`. */
-function indentAt(text: string, offset: number): string {
-  return text.slice(text.lastIndexOf('\n', offset) + 1, offset).replace(/\S/g, ' ')
-}
-
-function lineEnd(text: string, offset: number): number {
-  return offset + text.slice(offset).search(/\r?\n|$/)
 }

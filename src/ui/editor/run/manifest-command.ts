@@ -9,7 +9,7 @@ import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
 import { impersonationFlags } from '../../session/work/acting-user'
-import { lastApplyOf } from '../../session/work/last-apply'
+import { appliesStore, lastApplyOf } from '../../session/work/last-apply'
 import type { LineSpan } from '../text/text-editor'
 
 /** A tab's name and text, with the lines to act on. `lines` is undefined for the whole tab. */
@@ -140,8 +140,10 @@ export async function runManifest(
   const { code, stderr, isDeclined } = await running.ended
   signal.removeEventListener('abort', running.stop)
   // After a second `kubectl apply` that succeeded, the errors of the first no longer hold.
-  if (action === 'apply' && !isDeclined)
+  if (action === 'apply' && !isDeclined) {
     lastApplyOf(session).set({ line, errors: code === 0 ? '' : stderr })
+    if (code === 0) appliesStore(session.page.run).setState(({ count }) => ({ count: count + 1 }))
+  }
   const outcomes = [...byIndex.values()].sort((a, b) => a.index - b.index)
   const { warnings, error } = parseStderr(stderr)
   const isExplained =

@@ -1,5 +1,7 @@
 // What features offer to each other. They can't import each other, so they get it from their page.
+import type { KubeObject } from '../../../api/object'
 import type { Problem } from '../../../lessons/format/lesson'
+import type { Edits } from '../../../what-if/fixes/changes'
 import type { Subject } from '../subject'
 
 /** `app/create-page.ts` supplies these. */
@@ -40,6 +42,10 @@ export interface Editor {
 
   /** Writes a workload's calls into its manifest, or else shows the text to add. */
   editCall(edit: CallEdit): Promise<void>
+  /** Edits the manifests of objects, or else returns the text to add by hand. */
+  editObjects(edits: readonly ObjectEdit[]): Promise<ManifestEdit | ManualEdit>
+  /** Applies the active tab. */
+  apply(): void
   /** Returns a function that moves the cursor to a field. Undefined if no open file has it. */
   findOrigin(origin: CallOrigin): Promise<(() => unknown) | undefined>
 }
@@ -66,6 +72,26 @@ export interface CallEdit {
   readonly from: string
   readonly to: { readonly id: string; readonly namespace?: string; readonly name: string }
   readonly change: 'add' | 'optional' | 'required' | 'remove'
+}
+
+export interface ObjectEdit {
+  /** The object's ID in the app's graph. */
+  readonly id: string
+  readonly live: KubeObject
+  edit(object: KubeObject): Edits
+}
+
+export interface ManifestEdit {
+  readonly files: readonly string[]
+  /** One name for each tab or app that must be applied. */
+  readonly units: readonly string[]
+  /** Resolves to false, after a notice, if a file has changed since. */
+  undo(): Promise<boolean>
+}
+
+export interface ManualEdit {
+  readonly advice: string
+  readonly text: string
 }
 
 /** The field of a manifest in which a call was found. */

@@ -33,10 +33,17 @@ export async function goBack(run: Run, time: number): Promise<void> {
   const recorded = await shown.engine.lab.run().catch(() => undefined)
   const until = Math.max(time, spoilersStore(run.page).getState().startEndedAt)
   if (!recorded || !Number.isFinite(until) || shown.ended.aborted) return
+  await visitHistory(run, historyUntil(recorded.inputs, until))
+}
+
+/** Shows the end of another history of this cluster. False if its replay was cancelled or failed. */
+export async function visitHistory(run: Run, past: RunHistory): Promise<boolean> {
+  const { shown } = run
   const speed = shown.lab.get()?.speed ?? 1
-  const next = await replayHistory(run, historyUntil(recorded.inputs, until))
+  const next = await replayHistory(run, past)
   if (next) visit(run, next, speed)
   else if (speed !== 0 && !visitStore(run).getState().replay) await sendSpeed(shown, speed)
+  return next !== undefined
 }
 
 /**

@@ -16,6 +16,7 @@ export const hasStoredLesson = (): boolean => readStoredLesson() !== null
 interface LessonTab {
   /** Whether the left panel has a Lesson tab. No code for lessons loads while it has none. */
   readonly isOpen: boolean
+  readonly isChallenge?: boolean
   /** An exam's `screen` replaces the page, and its `review` is in the tab. Undefined without an exam. */
   readonly examView: 'screen' | 'review' | undefined
 }

@@ -50,6 +50,7 @@ export interface UiState {
     | 'export'
     | 'copy'
     | 'copy-report'
+    | 'what-if'
     | ClassDialog
   /** The notice that reports the outcome of the latest action. */
   readonly notice?: Notice

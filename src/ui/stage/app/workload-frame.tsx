@@ -2,6 +2,7 @@
 import { CircleX, Drama, TriangleAlert } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
 import type { GraphNode } from '../../kinds/graph/graph'
+import { WeakSpot } from '../../marks/weak-spot'
 import { StageGroup } from '../stage-item'
 import { useCardAttributes } from './card-parts'
 import { TROUBLE_WORDS, type Trouble } from './trouble'
@@ -33,7 +34,7 @@ export function WorkloadFrame({ node, label, trouble, hasPodItem, className, chi
           {children}
         </StageGroup>
       )}
-      {trouble && <TroubleBadge trouble={trouble} />}
+      {trouble ? <TroubleBadge trouble={trouble} /> : <WeakSpot id={node.id} hasText />}
     </>
   )
 }

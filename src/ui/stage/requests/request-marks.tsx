@@ -1,6 +1,7 @@
 import './request-marks.css'
 import { ViewportPortal } from '@xyflow/react'
 import { X } from 'lucide-react'
+import { useSession } from '../../session/owners/contexts'
 import { uiStore } from '../../session/view/ui-state'
 import { positionOf } from '../surface/placement'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
@@ -13,6 +14,7 @@ interface Props {
 }
 
 export default function RequestMarks({ geometry }: Props) {
+  const { id } = useSession()
   const flows = useFlows((all) => all)
   const selection = uiStore.use((state) => state.selection)
   const marks = placeFailureMarks(flows, useEdges(geometry), {
@@ -22,7 +24,7 @@ export default function RequestMarks({ geometry }: Props) {
   const covered = marks.flatMap(({ cross, caption }) => (caption ? [cross, caption] : cross))
   return (
     <>
-      <RequestDots geometry={geometry} covered={covered} />
+      <RequestDots key={id} geometry={geometry} covered={covered} />
       <ViewportPortal>
         {marks.map((mark) => (
           <Mark key={mark.edge} {...mark} />

@@ -16,9 +16,13 @@ import {
 } from '../../commands/visitors'
 import { sourceLabel } from '../../kinds/traffic/request-source'
 import { addressText, isAtAnyWorker, visitorsOf, visitSummary } from '../../kinds/traffic/visitors'
-import { useSession } from '../../session/owners/contexts'
+import { useRun, useSession } from '../../session/owners/contexts'
 import { deriveAsIs } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
+import { lessonTabStore } from '../../session/teaching/lesson-tab'
+import { spoilersStore } from '../../session/teaching/spoilers'
+import { openDialog } from '../../session/view/ui-state'
+import { offersWhatIf } from '../../session/work/what-if'
 
 const UnsimulatedCalls = lazyComponent(() => import('../calls/unsimulated-calls'))
 
@@ -89,8 +93,27 @@ export function VisitorsCard() {
         >
           {stream ? 'Stop' : 'Start'}
         </Button>
+        <WhatIfButton />
       </fieldset>
     </div>
+  )
+}
+
+function WhatIfButton() {
+  const session = useSession()
+  spoilersStore.use()
+  lessonTabStore.use()
+  const isVisit = useRun((run) => run.isVisit)
+  if (isVisit || !offersWhatIf(session)) return null
+  return (
+    <button
+      type="button"
+      className="visitors-what-if"
+      title="Try every failure on copies of this cluster"
+      onClick={() => openDialog(session.page, 'what-if')}
+    >
+      What if?
+    </button>
   )
 }
 

@@ -7,6 +7,7 @@ import { useHue } from '../../kinds/workloads/hues'
 import { KindIcon } from '../../marks/kind-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { ToneIcon } from '../../marks/tone-icon'
+import { WeakSpot } from '../../marks/weak-spot'
 import { usePage } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import { openMenu } from '../../session/view/ui-state'
@@ -51,6 +52,7 @@ export const WorkloadChips = memo(function WorkloadChips() {
                     rootText={chip === root ? textOfRoot : undefined}
                   />
                 )}
+                {chip === root && <WeakSpot id={`${root.kind} ${root.key}`} />}
               </Card>
             )
           )

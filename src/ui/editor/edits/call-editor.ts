@@ -2,33 +2,18 @@
 import type { KubeObject } from '../../../api/object'
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import { setDialog } from '../../commands/dialog-state'
-import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { notifyDone } from '../../commands/undo-history'
 import { annotationAfter } from '../../kinds/graph/call-edit'
 import { annotationPath, standInsOf } from '../../kinds/graph/calls'
 import { plannedIndex } from '../../kinds/graph/planned-objects'
 import { graphOf } from '../../kinds/graph/source'
 import type { CallEdit, CallOrigin } from '../../session/owners/features'
-import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
-import { perPage } from '../../session/owners/stores'
 import { notify } from '../../session/view/ui-state'
 import { editorLinkOf } from '../../session/work/editor-link'
-import { activeTab, findTab, tabsStore } from '../tabs/tabs'
+import { activeTab, tabsStore } from '../tabs/tabs'
 import { draftsIn, type FoundManifest, findManifest, showFile } from './find-manifest'
-
-const queueOf = perPage(() => ({
-  client: new ManifestClient(),
-  latest: Promise.resolve<unknown>(0),
-}))
-
-/** Runs one task at a time, because each edit builds on the last, and the client holds one text. */
-function enqueue<T>(page: Page, task: () => Promise<T>): Promise<T> {
-  const queue = queueOf(page)
-  const result = queue.latest.then(task, task)
-  queue.latest = result
-  return result
-}
+import { enqueue, queueOf, replaceText } from './replace-text'
 
 export function editCall(session: Session, edit: CallEdit): Promise<void> {
   return enqueue(session.page, () => writeCall(session, edit))
@@ -97,30 +82,6 @@ async function plannedObjects(session: Session, manifest: FoundManifest | undefi
   for (const file of manifest?.files ?? []) drafts.push(...(await draftsIn(session, client, file)))
   return drafts.map(({ object }) => object)
 }
-
-/** Replaces a file's text as one step of the editor's undo. Returns false if it isn't `before`. */
-async function replaceText(
-  session: Session,
-  file: string,
-  [before, after]: readonly [string, string],
-): Promise<boolean> {
-  const { page } = session
-  const editor = await showFile(session, file)
-  if (!editor) return false
-  if (withLf(editor.text()) !== withLf(before)) {
-    notify(page, `${file} has changed meanwhile, so its annotation stays as it is.`, 'bad')
-    return false
-  }
-  editor.replace(after)
-  // The editor has turned any CRLF into LF.
-  tabsStore(page).getState().edit(findTab(page, file)!.id, { text: after })
-  const lines = before.split('\n')
-  const line = after.split('\n').findIndex((text, at) => text !== lines[at]) + 1
-  if (line > 0) editor.reveal({ first: line, last: line })
-  return true
-}
-
-const withLf = (text: string) => text.replaceAll('\r\n', '\n')
 
 function summaryOf({ to, change }: CallEdit, { metadata }: KubeObject): string {
   const call = `the call from ${metadata.name} to ${to.name}`

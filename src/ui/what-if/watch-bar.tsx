@@ -1,0 +1,58 @@
+import { Eye, Play, RotateCcw, Undo2 } from 'lucide-react'
+import { titleClause, visitorsText } from '../../what-if/report-text'
+import { Button } from '../base/button'
+import { useRun } from '../session/owners/contexts'
+import { useLab } from '../session/sources/hooks'
+import { storyStore } from '../session/teaching/story-state'
+import { openDialog } from '../session/view/ui-state'
+import { reportStore } from './report-state'
+import { endWatch, playFault } from './watch'
+
+/** The banner of an experiment on the stage. */
+export default function WatchBar({ id }: { readonly id: string }) {
+  const run = useRun((run) => run)
+  const report = reportStore.use((state) => state.report)
+  const row = report?.rows.find(({ experiment }) => experiment.id === id)
+  const since = report?.start.time ?? 0
+  const hasBegun = useLab((state) => (state?.time ?? 0) > since, [since])
+  return (
+    <section
+      aria-label="Experiment"
+      data-testid="watch-bar"
+      className="enlarged flex flex-wrap items-center gap-x-3 gap-y-1.5 border-t border-line bg-accent-soft px-3 py-1.5 text-sm text-accent"
+    >
+      <Eye size={15} aria-hidden className="shrink-0" />
+      <p role="status" className="min-w-60 flex-1">
+        {row && <b>What if {titleClause(row.experiment.title)}? </b>}
+        {row && hasBegun
+          ? `Measured: ${visitorsText(row)}.`
+          : 'This is a copy. Your own cluster is paused.'}
+      </p>
+      {report && row && (
+        <Button
+          variant={hasBegun ? undefined : 'primary'}
+          icon={hasBegun ? RotateCcw : Play}
+          autoFocus
+          onClick={() => playFault(run, report, row)}
+        >
+          {hasBegun ? 'Start again' : 'Start the failure'}
+        </Button>
+      )}
+      {hasBegun && (
+        <Button
+          onClick={() =>
+            storyStore(run.page)
+              .getState()
+              .follow({ type: 'input', since: since + 1 })
+          }
+        >
+          Follow
+        </Button>
+      )}
+      <Button icon={Undo2} onClick={() => openDialog(run.page, 'what-if')}>
+        Back to the report
+      </Button>
+      <Button onClick={() => endWatch(run)}>Close</Button>
+    </section>
+  )
+}

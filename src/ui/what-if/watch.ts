@@ -1,0 +1,37 @@
+// Shows an experiment's run on the stage. The engine is deterministic, so it is the run that was measured.
+import type { Report, Row } from '../../what-if/report'
+import { FAST_SPEED } from '../commands/clock'
+import type { Run } from '../session/owners/run'
+import { timeOf } from '../session/owners/session'
+import { endVisit, visitHistory } from '../session/runs/visit'
+import { storyStore } from '../session/teaching/story-state'
+import { openDialog } from '../session/view/ui-state'
+import { whatIfStore } from '../session/work/what-if'
+
+/** A longer outage plays at `FAST_SPEED`. */
+const SHORT_OUTAGE_SECONDS = 60
+
+/** Shows the cluster, paused, just before the experiment's fault. False if the replay was cancelled. */
+export async function watch(run: Run, { start }: Report, { experiment }: Row): Promise<boolean> {
+  openDialog(run.page, undefined)
+  storyStore(run.page).getState().close()
+  const isShown = await visitHistory(run, start)
+  if (isShown) whatIfStore(run).setState({ watchedId: experiment.id })
+  return isShown
+}
+
+/** Makes the fault. If the clock or the user has moved on, the experiment first returns to its start. */
+export async function playFault(run: Run, report: Report, row: Row): Promise<void> {
+  const isAtStart = timeOf(run.shown) === report.start.time
+  if (!isAtStart && !(await watch(run, report, row))) return
+  const speed = (row.outcome?.outageSeconds ?? 0) > SHORT_OUTAGE_SECONDS ? FAST_SPEED : 1
+  // A typed line is reported as failed, because it keeps running after its time limit of zero.
+  await run.shown.engine.lab
+    .command([...row.experiment.commands, { type: 'speed', speed }])
+    .catch(() => [])
+}
+
+export function endWatch(run: Run): void {
+  storyStore(run.page).getState().close()
+  endVisit(run)
+}
