@@ -193,6 +193,13 @@ test('the installed package', async ({ page }) => {
     expect(status).toBe(0)
   })
 
+  await test.step('tries a failure in its threads', () => {
+    const app = path.join(root, 'src/testing/fixtures/shop.yaml')
+    const { status, stdout } = run('what-if', app, '--only=leader', '--masters=1', '--no-fixes')
+    expect(stdout).toContain('Your app survives 1 of 1 failure.')
+    expect(status).toBe(0)
+  })
+
   await test.step('prints its version, usage and usage errors', () => {
     const { version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
     expect(run('--version')).toEqual({

@@ -94,6 +94,13 @@ test('App, in light', async ({ browser }) => {
   await saveScreenshot(playground.page, 'app-light')
 })
 
+test('What if?, in light', async ({ browser }) => {
+  const { page } = await openWelcomeApp(browser, 'light')
+  await page.getByRole('button', { name: 'What if?' }).click()
+  await page.locator('[data-testid="what-if"][data-phase="done"]').waitFor()
+  await saveScreenshot(page, 'what-if-light')
+})
+
 test('presenter mode without quorum, in dark', async ({ browser }) => {
   const playground = await openWelcomeApp(browser, 'dark')
   const { page } = playground

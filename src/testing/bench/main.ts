@@ -16,6 +16,7 @@ import { etcdIdleCost, etcdWritesPerSecond } from './etcd-writes'
 import { lessonReplay } from './lesson'
 import type { Measurement } from './measurement'
 import { webernetesFleet } from './webernetes'
+import { whatIfReport } from './what-if'
 
 const now = () => performance.now()
 const groups: { readonly [name: string]: () => Measurement[] | Promise<Measurement[]> } = {
@@ -25,6 +26,7 @@ const groups: { readonly [name: string]: () => Measurement[] | Promise<Measureme
   services: endpointChange,
   idle: idleSpeed,
   lesson: lessonReplay,
+  'what-if': whatIfReport,
   etcd: () => [etcdWritesPerSecond(now), etcdIdleCost(now)],
   'fleet-300': () => kubariumFleet(300, 10),
   'fleet-1000': () => kubariumFleet(1_000, 100),

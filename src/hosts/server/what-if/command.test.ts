@@ -1,0 +1,97 @@
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { localPool, tier } from '../../../testing/what-if/local-pool'
+import { whatIfCommand } from './command'
+import { readApp } from './read-app'
+
+let cwd: string
+beforeEach(() => {
+  cwd = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-what-if-')))
+})
+afterEach(() => {
+  fs.rmSync(cwd, { recursive: true })
+  vi.restoreAllMocks()
+})
+
+function write(files: { readonly [name: string]: string | Buffer }): void {
+  for (const [name, content] of Object.entries(files)) {
+    fs.mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true })
+    fs.writeFileSync(path.join(cwd, name), content)
+  }
+}
+
+async function run(line: string) {
+  const output = { log: '', error: '' }
+  for (const name of ['log', 'error'] as const) {
+    vi.spyOn(console, name).mockImplementation((text) => {
+      output[name] += text
+    })
+  }
+  const code = await whatIfCommand(
+    [...line.split(' '), '--masters=1', '--no-fixes'],
+    cwd,
+    localPool,
+  )
+  return { code, ...output }
+}
+
+const web = tier('web', { service: 'type: NodePort,' })
+
+it('applies remedies, reads UTF-16, and exits with 1 for a longer outage than allowed', async () => {
+  const text = web
+    .replaceAll('{name: web}', '{name: web, namespace: shop}')
+    .replaceAll('\n', '\r\n')
+  write({ 'k8s/WEB.YML': Buffer.from(`\ufeff${text}`, 'utf16le') })
+  const { code, log, error } = await run('k8s --only delete-pod --max-outage 1s --json')
+  expect(JSON.parse(log)).toMatchObject({
+    experiments: [
+      { id: 'delete-pod/shop/Deployment/web', recovered: true, finished: true, lostData: [] },
+    ],
+    notes: [expect.stringMatching(/shop.* Remedy: /)],
+  })
+  expect([code, error]).toEqual([
+    1,
+    'Worse than --max-outage allows: delete-pod/shop/Deployment/web',
+  ])
+  expect((await run('k8s --only delete-pod --max-outage 1m --json')).log).toBe(log)
+})
+
+it.each([
+  ['a missing file', undefined, "Can't read app.yaml. It doesn't exist."],
+  ['text without a manifest', 'hello', 'It has no manifest'],
+  ['a Compose file', 'services:\n  web:\n    image: nginx\n', 'Docker Compose'],
+  ['a syntax error', `${web}---\napiVersion: v1\nkind: Pod\nmetadata: [\n`, 'error parsing'],
+  ['an app without a Service', web.split('---')[1], 'The app has no Service'],
+  [
+    'an app that fails already',
+    web.replace('acme/web:1', 'nginx:nope'),
+    /fail before any fault.*Image/,
+  ],
+])('exits with 2 for %s', async (_, text, message) => {
+  if (text) write({ 'app.yaml': text })
+  expect(await run('app.yaml')).toEqual({ code: 2, log: '', error: expect.stringMatching(message) })
+})
+
+it.each(['app.yaml --only fire', 'app.yaml --max-outage soon', '--json'])('refuses %s', (line) =>
+  expect(run(line)).rejects.toMatchObject({ name: 'UsageError' }),
+)
+
+it("finds an overlay's base, a chart, and the likely app of a repository", () => {
+  write({
+    'repo/base/web.yaml': web,
+    'repo/base/kustomization.yaml': 'resources: [web.yaml]',
+    'repo/prod/kustomization.yaml': 'resources: [../base]',
+    'repo/chart/Chart.yaml': 'name: shop',
+    'repo/chart/templates/web.yaml': web,
+  })
+  const notes: string[] = []
+  const read = (arg: string) => readApp([arg], cwd, (note) => notes.push(note))
+  expect(read('repo/prod').line).toBe('kubectl apply -k repo/prod')
+  expect(read('repo/prod').directories[0]?.files.map(({ name }) => name)).toContain('base/web.yaml')
+  expect(read('repo/chart').line).toBe('helm upgrade --install shop ./shop')
+  expect(notes).toEqual([])
+  read('repo')
+  expect(notes).toEqual([expect.stringContaining('You can also name repo/prod, repo/chart.')])
+})
