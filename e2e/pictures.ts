@@ -55,7 +55,7 @@ async function visit(playground: Playground, url: string): Promise<void> {
 
 async function saveScreenshot(page: Page, name: string): Promise<void> {
   const text = page.locator('.view-lines')
-  if (await text.isVisible()) {
+  if ((await text.isVisible()) && (await page.getByRole('dialog').count()) === 0) {
     await text.click()
     await page.keyboard.press('ControlOrMeta+Home')
   }
@@ -95,7 +95,9 @@ test('App, in light', async ({ browser }) => {
 })
 
 test('What if?, in light', async ({ browser }) => {
-  const { page } = await openWelcomeApp(browser, 'light')
+  const page = await browser.newPage({ viewport })
+  await page.goto('/#lesson=make-it-survive')
+  await page.getByTestId('lesson-run').waitFor()
   await page.getByRole('button', { name: 'What if?' }).click()
   await page.locator('[data-testid="what-if"][data-phase="done"]').waitFor()
   await saveScreenshot(page, 'what-if-light')

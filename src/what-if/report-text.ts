@@ -24,8 +24,9 @@ function errorsText(outcome: Outcome): string {
   if (!recovered) return `not recovered after ${limit}`
   if (failed === 1) return '1 visit fails'
   if (outageSeconds <= barSeconds) return `${failed} visits fail within ${lengthOf(outcome)}`
+  const hasPause = outcome.failedShares.filter((one, at, all) => one > 0 && !all[at - 1]).length > 1
   const share = failed / (outageSeconds * visitsPerSecond)
-  return `${share > 0.95 ? 'all' : `${Math.round(share * 100)}% of`} visits fail for ${lengthOf(outcome)}`
+  return `${share > 0.95 ? 'all' : `${Math.round(share * 100)}% of`} visits fail for ${lengthOf(outcome)}${hasPause ? ' in total' : ''}`
 }
 
 /** Says what visitors went through, as a clause: `all visits fail for 5 min 52 s`. */
@@ -81,28 +82,30 @@ export function beforeText(previous: Report): string {
 export function visitText({ visit: { url, otherUrls = [], from } }: Report): string {
   const others = otherUrls.length > 0 ? ` and ${formatCount(otherUrls.length, 'more path')}` : ''
   const place = from === 'internet' ? '' : ', from inside the cluster'
-  return `Visitors request ${url}${others} twice a second${place}.`
+  return `Visitors request ${url}${others} twice a second${place}. The app's programs are simulated.`
+}
+
+function changeText(before: Outcome, after: Outcome): string {
+  const keepsData = before.lostData.length > 0 && after.lostData.length === 0
+  return `${briefText(before)} → ${briefText(after)}${keepsData ? ', and the data is kept' : ''}`
 }
 
 /** Says what a fix achieved when it was measured. */
 export function effectText(before: Outcome, { after }: Fix): string {
-  return `Measured: ${briefText(before)} → ${briefText(after)}.`
+  return `Measured: ${changeText(before, after)}.`
 }
 
 /** Says which other experiments a fix made worse. Only the first row with that fix lists them. */
 export function worseText(fix: Fix, { rows }: Report): string {
   const text = changesText(fix.changes)
   const isFirst = rows.find((row) => row.fix && changesText(row.fix.changes) === text)?.fix === fix
-  const alike = groupBy(
-    fix.worse,
-    ({ before, after }) => `${briefText(before)} → ${briefText(after)}`,
-  )
+  const alike = groupBy(fix.worse, ({ before, after }) => changeText(before, after))
   const sentences = [...alike].map(
     ([change, all]) =>
-      `It is worse if ${all.map(({ title }) => titleClause(title)).join(' or ')}: ${change}.`,
+      `The fix is worse if ${all.map(({ title }) => titleClause(title)).join(' or ')}: ${change}.`,
   )
   if (isFirst || sentences.length === 0) return sentences.join(' ')
-  return 'It has the drawbacks listed above.'
+  return 'The fix has the drawbacks listed above.'
 }
 
 /** Returns an experiment's title for the middle of a sentence. Names keep their spelling. */

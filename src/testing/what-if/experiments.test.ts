@@ -45,7 +45,7 @@ describe('an app with one replica', () => {
   const off = (names: string) => `for m in ${names}; do lab powerOff --machine $m; done`
   const leader = `$(lab eval "lab.etcd.filter(m, m.role == 'leader')[0].machine" | tr -d '"')`
   it.each([
-    ['power-off', off(node), /waits 5 min \d+ s before it replaces/],
+    ['power-off', off(node), /only after 5 min \d+ s, when its toleration/],
     [
       'zone',
       off(`$(kubectl get nodes -l topology.kubernetes.io/zone=${zone} -o name | cut -d/ -f2)`),
@@ -120,12 +120,12 @@ it('adds changes until a row is cured, and gives a database a volume but no repl
   const db = rowOf(report, 'delete-pod/default/Deployment/db')
   expect(db.outcome).toMatchObject({
     lostData: ['default/Deployment/db'],
-    guesses: ['The call from web to db is a guess.'],
+    guesses: ['The call from web to db is guessed from its configuration.'],
   })
   expect(db.fix!.changes.map(({ kind }) => kind)).toContain('volume')
   expect(db.fix!.changes.map(({ kind }) => kind)).not.toContain('replicas')
   expect(db.fix!.after.lostData).toEqual([])
-  expect(adviceText(db, report)).toContain('needs replication')
+  expect(adviceText(db, report)).toContain('a separate database')
 })
 
 it.each([

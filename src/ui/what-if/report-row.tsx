@@ -59,6 +59,8 @@ export function ReportRow({ row, report, before }: Props) {
   const state = stateOf(row, report)
   const { Icon, label, color } = STATES[state]
   const advice = report.phase === 'done' || fix ? adviceText(row, report) : ''
+  const above = report.rows[report.rows.indexOf(row) - 1]
+  const isRepeated = above && adviceText(above, report) === advice
   const hasChanged = before && outcome && briefText(before) !== briefText(outcome)
   return (
     <tr data-testid="experiment" data-id={experiment.id} data-state={state}>
@@ -80,7 +82,7 @@ export function ReportRow({ row, report, before }: Props) {
         {fix && outcome && (
           <FixOffer id={experiment.id} fix={fix} before={outcome} worse={worseText(fix, report)} />
         )}
-        {advice && <p className="mt-1 text-muted">{advice}</p>}
+        {advice && !isRepeated && <p className="mt-1 text-muted">{advice}</p>}
       </td>
       <td>
         {outcome && (

@@ -137,7 +137,7 @@ function changeText({ kind, value }: Change): string {
     'pre-stop': `a preStop sleep of ${preStopSeconds} s`,
     budget: 'a disruption budget',
     toleration: `eviction after ${tolerationSeconds} s on an unreachable Node`,
-    volume: 'a new, empty volume with the strategy Recreate',
+    volume: 'a new PersistentVolumeClaim, and Recreate as its rollout strategy',
   }[kind]
 }
 

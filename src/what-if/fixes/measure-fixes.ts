@@ -74,17 +74,21 @@ export async function measureFixes(
       return hasRoom
     },
   )
-  await Promise.all(
-    chosen.flat().map(async ({ row, changes }) => {
-      try {
-        const fix = await bench.findFix(row, changes)
-        if (fix) setRow({ ...row, fix })
-      } catch (error) {
-        // A fix that couldn't be measured isn't offered.
-        if (!(error instanceof TrialError)) throw error
-      }
-    }),
-  )
+  const offer = async ({ row, changes }: (typeof proposed)[number]) => {
+    try {
+      const fix = await bench.findFix(row, changes)
+      if (fix) setRow({ ...row, fix })
+    } catch (error) {
+      // A fix that couldn't be measured isn't offered.
+      if (!(error instanceof TrialError)) throw error
+    }
+  }
+  // If all proposals shared the pool at once, the worst row's fix would come as late as the last.
+  const queue = chosen.values()
+  const work = async () => {
+    for (const group of queue) await Promise.all(group.map(offer))
+  }
+  await Promise.all([work(), work()])
 }
 
 /** Runs each survey and experiment once, because rows share their changes. */

@@ -24,7 +24,7 @@ function insteadOfReplicas(workload: Workload): string | undefined {
     return `${name} belongs to the cluster, whose administrator can run more replicas of it.`
   if (!pod) return `Run ${name} in a Deployment.`
   if (isDataStore(pod, ports)) {
-    return `More replicas of ${name} would each have other data. It needs replication, from an operator or a managed service.`
+    return `A second replica of ${name} would be a separate database. It needs an operator or a managed service that copies the data.`
   }
   const hasFiles = pod.volumes?.some((one) => one.persistentVolumeClaim ?? one.hostPath)
   if (hasFiles || kind === 'StatefulSet') {

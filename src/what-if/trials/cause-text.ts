@@ -116,7 +116,9 @@ function downText(id: WorkloadId, facts: Facts): string {
   }
   if (isDead) {
     const disk = first.awaitedDisk ? ' The new pod then waits for its disk.' : ''
-    return `${had} Kubernetes waits ${roughDuration(first.createdAt ?? 0)} before it replaces a pod on an unreachable Node.${disk}`
+    const isEvicted = old.some(({ deletion }) => deletion?.actor === 'taint-eviction-controller')
+    const reason = isEvicted ? ', when its toleration of the unreachable Node runs out' : ''
+    return `${had} A pod is replaced only after ${roughDuration(first.createdAt ?? 0)}${reason}.${disk}`
   }
   if (experiment.kind !== 'rollout') return `${had} Nothing serves until a new pod is ready.`
   const { object } = facts.workloads.find((one) => one.id === id) ?? {}
@@ -191,5 +193,7 @@ function startGuess(groups: readonly FailureGroup[], { pods, isCopy }: Facts): r
       ? nameOf(workload)
       : []
   })
-  return names.length > 0 ? [`The start time of ${listNames(names)} is a guess.`] : []
+  return names.length > 0
+    ? [`The start time of ${listNames(names)} is a guess, because only a stand-in runs.`]
+    : []
 }

@@ -39,7 +39,10 @@ export async function installApp(
   const isEmpty = host.cluster.actions.userObjects().objects.length === 0
   if (readError.test(errors) || isEmpty) return { refusal: `The app can't be applied.\n${errors}` }
   const remaining = findObstacles(await appStateOf(host, lastApply)).map(({ title }) => title)
-  const refused = errors === '' ? [] : [`The cluster refused a part of the app: ${errors}`]
+  const refused =
+    errors === ''
+      ? []
+      : [`Some objects couldn't be created, so the app was tested without them: ${errors}`]
   return { past: await historyOf(host), notes: [...notes, ...remaining, ...refused] }
 }
 

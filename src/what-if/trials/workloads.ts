@@ -66,7 +66,7 @@ function findUsages(objects: AppObjects, { successes, counts, isCopy }: Evidence
   const guessOf = (caller: Pod | undefined, host: string, adjective = '') => {
     if (!caller || caller.metadata.annotations?.[callsAnnotation] !== undefined) return undefined
     if (!isCopy && !caller.spec.containers.some(isStandIn)) return undefined
-    return `The ${adjective}call from ${nameOf(workloadIdOf(caller))} to ${host} is a guess.`
+    return `The ${adjective}call from ${nameOf(workloadIdOf(caller))} to ${host} is guessed from its configuration.`
   }
   const guessAt = (hops: readonly Hop[], index: number) =>
     callsAround(hops, index)
