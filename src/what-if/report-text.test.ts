@@ -4,9 +4,19 @@ import { headline, reportMarkdown, visitorsText } from './report-text'
 
 function row(title: string, changes: Partial<Outcome> = {}): Row {
   const outcome = {
-    ...{ sent: 100, failed: 0, outageSeconds: 0, recovered: true, finished: true, lostData: [] },
-    ...{ cause: '', guesses: [], culprits: [], protectedWorkloads: [], failedShares: [] },
-    ...{ end: { time: 0, traceHash: '' }, ...changes },
+    sent: 100,
+    failed: 0,
+    outageSeconds: 0,
+    recovered: true,
+    finished: true,
+    lostData: [],
+    cause: '',
+    guesses: [],
+    culprits: [],
+    protectedWorkloads: [],
+    failedShares: [],
+    end: { time: 0, traceHash: '' },
+    ...changes,
   }
   return {
     experiment: { id: title, kind: 'drain', title, event: title, commands: [], workloads: [] },
