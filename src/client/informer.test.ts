@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod, PodList } from '../api/generated/core-v1'
+import type { Pod } from '../api/generated/core-v1'
 import { CONFIGMAPS, PODS } from '../api/resources'
 import type { StreamEnd } from '../sim/network'
 import type { Process, ProcessEnv } from '../sim/process'
 import { Simulation } from '../sim/simulation'
 import { type Micros, millis, seconds } from '../sim/time'
 import { apiFixture } from '../testing/fixtures/api-fixture'
-import { ApiClient } from './api-client'
+import { ApiClient, type ObjectList } from './api-client'
 import { Informer } from './informer'
 import type { ApiResponse, WatchEvent } from './request'
 import { isResourceVersionTooLarge } from './result'
@@ -34,7 +34,7 @@ const open: WatchFrame = { type: 'open' }
 const events = (...items: readonly WatchEvent[]): WatchFrame => ({ type: 'events', events: items })
 const end = (response: ApiResponse): WatchFrame => ({ type: 'end', response })
 /** A list as a streaming watch delivers it: an ADDED event per object, then a bookmark. */
-const initialEvents = ({ items, metadata }: PodList): WatchFrame =>
+const initialEvents = ({ items, metadata }: ObjectList<Pod>): WatchFrame =>
   events(...items.map((object) => ({ type: 'ADDED' as const, object })), {
     type: 'BOOKMARK',
     object: { metadata } as Pod,
@@ -68,7 +68,7 @@ class ScriptedServer implements Process {
           const response = this.#lists.shift() ?? list(99)
           if (response === 'late') {
             this.#env.clock.after(seconds(30), () =>
-              stream.send(initialEvents(list(5).body as PodList)),
+              stream.send(initialEvents(list(5).body as ObjectList<Pod>)),
             )
             return
           }
@@ -76,7 +76,7 @@ class ScriptedServer implements Process {
             stream.send(end(response))
             return
           }
-          stream.send(initialEvents(response.body as PodList))
+          stream.send(initialEvents(response.body as ObjectList<Pod>))
         }
         const script = this.#watches.shift() ?? [open]
         if (script === 'refuse') stream.send(end(errorResponse(500, 'InternalError')))

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
 import type { Lease } from '../../api/generated/coordination-v1'
-import type { ComponentStatusList } from '../../api/generated/core-v1'
+import type { ComponentStatus } from '../../api/generated/core-v1'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import { ENDPOINTS, ENDPOINTSLICES, LEASES, SERVICES } from '../../api/resources'
+import type { ObjectList } from '../../client/api-client'
 import { healthPorts } from '../../client/healthz'
 import { minutes, seconds } from '../../sim/time'
 import { type ApiFixture, apiFixture } from '../../testing/fixtures/api-fixture'
@@ -68,8 +69,10 @@ it('probes the local components to serve componentstatuses', () => {
   const api = apiFixture()
   const health = () => {
     const path = '/api/v1/componentstatuses'
-    const { body } = api.runTask(api.client.send<ComponentStatusList>({ method: 'GET', path }))
-    return (body as ComponentStatusList).items.map(({ metadata, conditions }) => {
+    const { body } = api.runTask(
+      api.client.send<ObjectList<ComponentStatus>>({ method: 'GET', path }),
+    )
+    return (body as ObjectList<ComponentStatus>).items.map(({ metadata, conditions }) => {
       const [{ status, message } = { status: '', message: '' }] = conditions ?? []
       return `${metadata.name} ${status} ${message}`
     })
