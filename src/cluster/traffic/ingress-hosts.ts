@@ -49,12 +49,14 @@ export class IngressHostResolver {
   }
 
   /**
-   * Like `find`, for a test request. A DNS record would outlast the address in the status, which a
-   * controller removes when it stops. Call it only inside the run, because it remembers the address.
+   * Like `find`, for a test request. A DNS record would outlast etcd, and the address in the status,
+   * which a controller removes when it stops. Call it only inside the run, because it remembers the
+   * address.
    */
   resolve(host: string): IngressHost | undefined {
     const found = this.find(host)
     const record = this.#records.get(host)
+    if (!found && !newestMember(this.#sim, this.#spec)) return record
     if (found?.address !== undefined) this.#records.set(host, found)
     return found?.fault === 'no controller' && record?.gate === found.gate ? record : found
   }

@@ -245,3 +245,23 @@ describe('when no node is ready', () => {
     expect(unreachable.map(({ effect }) => effect)).toEqual(Array(6).fill('NoSchedule'))
   })
 })
+
+it("an Ingress's host keeps working while the only master is off", () => {
+  const c = scenario({ masters: 1, workers: 2, ingress: true })
+  c.boot()
+  c.apply(`${web('')}---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: { name: web }
+spec:
+  rules:
+    - host: shop.example.com
+      http:
+        paths: [{ path: /, pathType: Prefix, backend: { service: { name: web, port: { number: 80 } } } }]
+`)
+  c.advance(minutes(2))
+  const measure = startTraffic(c, 'internet', 'http://shop.example.com')
+  expect(measure(seconds(2)).failed).toBe(0)
+  c.perform({ type: 'powerOff', machine: 'master-1' })
+  expect(measure(seconds(10)).failed).toBe(0)
+})
