@@ -211,6 +211,7 @@ class RequestStream implements Process {
   #next(): void {
     const startedAt = this.#env.clock.monotonic()
     this.#sent++
+    this.#state = undefined
     const { name, perSecond } = this.#settings
     if (this.#period?.perSecond !== perSecond) {
       this.endPeriod()
