@@ -43,9 +43,9 @@ export default function PresentedLesson({ captions }: { readonly captions: React
   const requests = slideRequestsStore.use()
   const isFollowing = storyStore.use((state) => state.request !== undefined)
   useEffect(() => {
-    addEventListener('keydown', (event) => handlePageKey(page, event), { capture: true })
-    return () =>
-      removeEventListener('keydown', (event) => handlePageKey(page, event), { capture: true })
+    const onKeyDown = (event: KeyboardEvent) => handlePageKey(page, event)
+    addEventListener('keydown', onKeyDown, { capture: true })
+    return () => removeEventListener('keydown', onKeyDown, { capture: true })
   }, [])
   if (opening || failure) {
     return (
