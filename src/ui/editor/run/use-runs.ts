@@ -242,6 +242,7 @@ async function reportFollowedApply(session: Session, messages: readonly Message[
   const { page } = session
   const { request, close } = storyStore(page).getState()
   const story = request && (await session.engine.lab.story(request).catch(() => undefined))
+  if (session.ended.aborted) return
   const rows = story?.rows ?? []
   const error = messages.find(({ tone }) => tone === 'bad')
   if (error && !rows.some(({ isRefused }) => isRefused)) notify(page, error.text, 'bad')
