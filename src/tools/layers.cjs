@@ -14,6 +14,7 @@ const table = {
     'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
     'engine/(apply-copy|download/route|trial-worker)',
     'what-if/(fixes|pool|report|report-text|run-report|shortcut|trial)',
+    'class',
     'lessons',
     'site',
     'shell/language/source',
@@ -26,6 +27,7 @@ const table = {
 
   'hosts/server': [
     'engine',
+    'class',
     'lessons',
     'what-if',
     'transfer/app',
@@ -51,6 +53,8 @@ const table = {
     'api',
     'sim',
   ],
+
+  class: ['lab/commands/checks'],
 
   lessons: ['site/site-files', 'shell/language/source', 'lab', 'api', 'sim/time'],
 
@@ -284,6 +288,7 @@ const uiLayers = [
     'editor',
     'follow',
     'lessons',
+    'join',
     'inspector',
     'tables',
     'timeline',

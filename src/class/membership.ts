@@ -1,0 +1,44 @@
+import { boolean, fields, optional, time } from '../lab/commands/checks'
+import { FINISHED_LESSONS_MAX, NAME_LENGTH_MAX } from './limits'
+import {
+  identifier,
+  type LessonName,
+  lessonName,
+  list,
+  shape,
+  text,
+  type Vote,
+  vote,
+} from './state'
+
+/** What a student's browser keeps about a class. */
+export interface Membership {
+  readonly code: string
+  readonly key: string
+  readonly name: string
+  /** From the relay's welcome. Undefined until the student has joined. */
+  readonly seat?: { readonly classId: string; readonly id: string; readonly token: string }
+  readonly needsHelp?: boolean
+  readonly vote?: Vote
+  readonly finished?: readonly LessonName[]
+  /** The id of the latest destination that the student's page has opened. */
+  readonly visited?: string
+  /** The lesson and step that were open last, and the wall time at which they opened. */
+  readonly opened?: { readonly step: string; readonly atMs: number }
+}
+
+const validateMembership = shape<Membership>({
+  code: identifier,
+  key: identifier,
+  name: text(NAME_LENGTH_MAX),
+  seat: optional(fields({ classId: identifier, id: identifier, token: identifier })),
+  needsHelp: optional(boolean),
+  vote: optional(vote),
+  finished: optional(list(FINISHED_LESSONS_MAX, lessonName)),
+  visited: optional(identifier),
+  opened: optional(fields({ step: identifier, atMs: time })),
+})
+
+/** Undefined unless `value` is a stored membership. */
+export const parseMembership = (value: unknown): Membership | undefined =>
+  validateMembership(value) ? undefined : (value as Membership)

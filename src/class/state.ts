@@ -1,0 +1,194 @@
+// What a student reports to the teacher, and what the teacher shows to every student.
+import { boolean, type Check, count, fields, listOf, oneOf, optional } from '../lab/commands/checks'
+import {
+  CHOICES_MAX,
+  FINISHED_LESSONS_MAX,
+  NAME_LENGTH_MAX,
+  SENTENCE_LENGTH_MAX,
+  TARGETS_MAX,
+  TITLE_LENGTH_MAX,
+} from './limits'
+
+/** A validator for each field of `T`. */
+export type ChecksOf<T> = { readonly [Field in keyof T]-?: Check }
+
+export const shape = <T>(checks: ChecksOf<T>): Check => fields(checks)
+
+export const text =
+  (lengthMax: number): Check =>
+  (value) =>
+    typeof value === 'string' && value.length <= lengthMax
+      ? undefined
+      : `must be a string of at most ${lengthMax} characters`
+
+export const list =
+  (itemsMax: number, item: Check): Check =>
+  (value) =>
+    Array.isArray(value) && value.length > itemsMax
+      ? `must have at most ${itemsMax} items`
+      : listOf(item)(value)
+
+export const identifier = text(100)
+const title = text(TITLE_LENGTH_MAX)
+const sentence = text(SENTENCE_LENGTH_MAX)
+/** A namespace, a slash and a name. */
+const objectKey = text(320)
+
+/** Shortens text to a limit of the protocol. */
+export const clip = (value: string, lengthMax: number): string =>
+  value.length > lengthMax ? `${value.slice(0, lengthMax - 1)}…` : value
+
+export interface LessonName {
+  readonly id: string
+  readonly title: string
+}
+
+export const lessonName = shape<LessonName>({ id: identifier, title })
+
+/** The latest `Mistake` of a step that a student has made. */
+interface MadeMistake {
+  /** Its position among the step's mistakes. Its text may differ between variants. */
+  readonly index: number
+  readonly text: string
+  readonly holds: boolean
+}
+
+/** The step that a student has open. */
+export interface Place {
+  readonly lesson: LessonName
+  /** From 0. */
+  readonly step: number
+  readonly stepCount: number
+  readonly phase: 'question' | 'doing' | 'done'
+  readonly goalsMet: number
+  readonly goalCount: number
+  readonly hints: number
+  readonly isSolutionShown: boolean
+  /** The wall time since the student opened the step. */
+  readonly seconds: number
+  readonly mistake?: MadeMistake | undefined
+}
+
+export interface Vote {
+  readonly poll: string
+  readonly choice: number
+}
+
+/** A student's whole state. Each message replaces the last, so a repeated vote counts once. */
+export interface StudentState {
+  readonly name: string
+  readonly needsHelp: boolean
+  /** False on the light page. */
+  readonly hasCluster: boolean
+  /** The lessons whose last step the student has done. */
+  readonly finished: readonly LessonName[]
+  readonly vote?: Vote | undefined
+  /** Undefined if no lesson is open. */
+  readonly place?: Place | undefined
+}
+
+const place = shape<Place>({
+  lesson: lessonName,
+  step: count,
+  stepCount: count,
+  phase: oneOf('question', 'doing', 'done'),
+  goalsMet: count,
+  goalCount: count,
+  hints: count,
+  isSolutionShown: boolean,
+  seconds: count,
+  mistake: optional(shape<MadeMistake>({ index: count, text: sentence, holds: boolean })),
+})
+
+export const vote = shape<Vote>({ poll: identifier, choice: count })
+
+export const studentState = shape<StudentState>({
+  name: text(NAME_LENGTH_MAX),
+  needsHelp: boolean,
+  hasCluster: boolean,
+  finished: list(FINISHED_LESSONS_MAX, lessonName),
+  vote: optional(vote),
+  place: optional(place),
+})
+
+export interface Student {
+  readonly id: string
+  readonly isOnline: boolean
+  readonly state: StudentState
+}
+
+export const student = shape<Student>({ id: identifier, isOnline: boolean, state: studentState })
+
+/** One round of votes on a question. */
+export interface Poll {
+  readonly id: string
+  /** Identifies the lesson and the step that have the question. */
+  readonly step: string
+  readonly question: string
+  readonly choices: readonly string[]
+  readonly isSecondRound: boolean
+}
+
+/** The parts of the teacher's cluster that the class may break. */
+export interface Targets {
+  readonly machines: readonly { readonly name: string; readonly isOn: boolean }[]
+  /** Keys, as `namespace/name`. */
+  readonly pods: readonly string[]
+}
+
+/** Where the teacher has last brought the class. A student's page fetches the file of that id. */
+export interface Destination {
+  readonly id: string
+  readonly title: string
+}
+
+/** What every student's page shows. A missing field isn't on offer. */
+export interface Board {
+  readonly poll?: Poll | undefined
+  readonly targets?: Targets | undefined
+  readonly destination?: Destination | undefined
+}
+
+const poll = shape<Poll>({
+  id: identifier,
+  step: identifier,
+  question: sentence,
+  choices: list(CHOICES_MAX, sentence),
+  isSecondRound: boolean,
+})
+
+const targets = shape<Targets>({
+  machines: list(TARGETS_MAX, fields({ name: objectKey, isOn: boolean })),
+  pods: list(TARGETS_MAX, objectKey),
+})
+
+export const board = shape<Board>({
+  poll: optional(poll),
+  targets: optional(targets),
+  destination: optional(shape<Destination>({ id: identifier, title })),
+})
+
+/** What a student does to the teacher's cluster. */
+export interface Action {
+  readonly verb: 'powerOff' | 'powerOn' | 'deletePod'
+  /** A machine's name or a pod's key. */
+  readonly target: string
+}
+
+export const action = shape<Action>({
+  verb: oneOf('powerOff', 'powerOn', 'deletePod'),
+  target: objectKey,
+})
+
+export function isOffered({ targets }: Board, { verb, target }: Action): boolean {
+  if (!targets) return false
+  if (verb === 'deletePod') return targets.pods.includes(target)
+  return targets.machines.some(
+    ({ name, isOn }) => name === target && isOn === (verb === 'powerOff'),
+  )
+}
+
+export const podNameOf = (key: string): string => key.replace(/^default\//, '')
+
+/** What the projector shows instead of a student's name. The student's page shows it too. */
+export const aliasOf = (id: string): string => `Student ${id.slice(0, 3).toUpperCase()}`

@@ -1,0 +1,144 @@
+// A student's end of the class, in the light page and in the playground.
+import { createStore } from 'zustand/vanilla'
+import { jsonEqual } from '../std/json-equal'
+import { Link, type LinkStatus, type OpenSocket } from './link'
+import type { Membership } from './membership'
+import {
+  asToStudent,
+  type FileRequest,
+  type FromStudent,
+  type Part,
+  PROTOCOL_VERSION,
+  type ToStudent,
+} from './messages'
+import { partsOf } from './parts'
+import type { Action, Board, Place } from './state'
+
+export interface StudentView {
+  readonly status: LinkStatus
+  readonly membership: Membership
+  readonly board: Board
+  /** The reply to the latest action. The next one is allowed at the wall time `nextAtMs`. */
+  readonly acted?: { readonly isAccepted: boolean; readonly nextAtMs: number }
+}
+
+/** What only a page with a cluster can do. */
+export interface Playground {
+  /** Returns the text of a run or a result, or `''` if the page has none. */
+  readFile(request: FileRequest): Promise<string>
+  /** Opens the file of a destination. */
+  visit(text: string): Promise<void>
+}
+
+interface Options {
+  readonly openSocket: OpenSocket
+  readonly membership: Membership
+  save(membership: Membership): void
+  readonly playground?: Playground
+}
+
+export class StudentClient {
+  readonly store
+  readonly #options: Options
+  readonly #link: Link<ToStudent, FromStudent>
+  #place: Place | undefined
+  /** The destination that this connection has requested, with the parts that have arrived. */
+  #download: { readonly file: string; readonly texts: string[] } | undefined
+  /** The destination that the page has begun to open. */
+  #visiting: string | undefined
+
+  constructor(options: Options) {
+    const { openSocket, membership } = options
+    this.#options = options
+    this.store = createStore<StudentView>(() => ({ status: 'connecting', membership, board: {} }))
+    this.#link = new Link({
+      openSocket,
+      hello: () => {
+        const { seat, code, key } = this.store.getState().membership
+        const version = PROTOCOL_VERSION
+        return seat
+          ? { type: 'resume', version, token: seat.token }
+          : { type: 'join', version, code, key }
+      },
+      validate: asToStudent,
+      onMessage: (message) => this.#receive(message),
+      onStatus: (status) => this.store.setState({ status }),
+    })
+  }
+
+  /** Connects, or reconnects after a final refusal. `membership` may be newer, from another tab. */
+  connect(membership = this.store.getState().membership): void {
+    this.store.setState({ membership })
+    this.#link.connect()
+  }
+
+  close(): void {
+    this.#link.close()
+  }
+
+  /** Saves the changes first, so that they reach the teacher after a lost connection too. */
+  update(changes: Partial<Membership>): void {
+    const membership = { ...this.store.getState().membership, ...changes }
+    this.#options.save(membership)
+    this.store.setState({ membership })
+    this.#sendState()
+  }
+
+  vote(choice: number): void {
+    const { poll } = this.store.getState().board
+    if (poll) this.update({ vote: { poll: poll.id, choice } })
+  }
+
+  report(place: Place | undefined): void {
+    if (jsonEqual(place, this.#place)) return
+    this.#place = place
+    this.#sendState()
+  }
+
+  act(action: Action): void {
+    this.#link.send({ type: 'act', action })
+  }
+
+  #sendState(): void {
+    const { name, needsHelp = false, vote, finished = [] } = this.store.getState().membership
+    const hasCluster = this.#options.playground !== undefined
+    const state = { name, needsHelp, hasCluster, finished, vote, place: this.#place }
+    this.#link.send({ type: 'state', state })
+  }
+
+  #receive(message: ToStudent): void {
+    if (message.type === 'welcome') {
+      const { classId, id, token } = message
+      this.#download = undefined
+      this.update({ seat: { classId, id, token } })
+    } else if (message.type === 'board') this.#showBoard(message.board)
+    else if (message.type === 'acted') {
+      const { isAccepted, waitMs } = message
+      this.store.setState({ acted: { isAccepted, nextAtMs: Date.now() + waitMs } })
+    } else if (message.type === 'request') void this.#upload(message)
+    else if (message.type === 'part') void this.#addPart(message)
+  }
+
+  #showBoard(board: Board): void {
+    this.store.setState({ board })
+    const file = board.destination?.id
+    const known = [this.store.getState().membership.visited, this.#visiting, this.#download?.file]
+    if (!this.#options.playground || file === undefined || known.includes(file)) return
+    this.#download = { file, texts: [] }
+    this.#link.send({ type: 'fetch', file })
+  }
+
+  async #addPart({ file, text, isLast }: Part): Promise<void> {
+    if (this.#download?.file !== file) return
+    this.#download.texts.push(text)
+    if (!isLast) return
+    this.#visiting = file
+    await this.#options.playground?.visit(this.#download.texts.splice(0).join(''))
+    if (this.#visiting === file) this.update({ visited: file })
+  }
+
+  async #upload(request: FileRequest): Promise<void> {
+    const text = await this.#options.playground?.readFile(request)
+    for (const part of partsOf(request.file, text ?? '')) this.#link.send(part)
+  }
+}

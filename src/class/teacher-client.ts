@@ -1,0 +1,170 @@
+// The teacher's end of the class. It holds the room, and sends its policy and board to each new relay.
+import { createStore } from 'zustand/vanilla'
+import { jsonEqual } from '../std/json-equal'
+import { randomCode } from './code'
+import { Link, type LinkStatus, type OpenSocket } from './link'
+import {
+  asToTeacher,
+  type ClassInfo,
+  type FromTeacher,
+  type Part,
+  PROTOCOL_VERSION,
+  type ToTeacher,
+} from './messages'
+import { partsOf } from './parts'
+import { emptyRoom, parseRoom, policyOf, type Room, withStudents } from './room'
+import { type Action, type Board, isOffered, type LessonName, type Student } from './state'
+
+/** How long a student's page may take to send the next part of a file. */
+const UPLOAD_TIMEOUT_MS = 30_000
+
+export interface TeacherView {
+  readonly status: LinkStatus
+  /** Undefined until the page has first reached the relay. */
+  readonly info?: ClassInfo
+  readonly room: Room
+  readonly board: Board
+}
+
+interface Options {
+  readonly openSocket: OpenSocket
+  readonly secret: string
+  loadRoom(classId: string): unknown
+  saveRoom(classId: string, room: Room): void
+}
+
+interface Upload {
+  readonly student: string
+  readonly texts: string[]
+  timer?: ReturnType<typeof setTimeout>
+  resolve(text: string | undefined): void
+}
+
+export class TeacherClient {
+  readonly store = createStore<TeacherView>(() => ({
+    status: 'connecting',
+    room: emptyRoom,
+    board: {},
+  }))
+  /** Receives each action that the board offers. */
+  onAction: (action: Action, student: Student) => unknown = () => {}
+  readonly #options: Options
+  readonly #link: Link<ToTeacher, FromTeacher>
+  readonly #uploads = new Map<string, Upload>()
+  #destinationText = ''
+
+  constructor(options: Options) {
+    this.#options = options
+    this.#link = new Link({
+      openSocket: options.openSocket,
+      hello: () => ({ type: 'teach', version: PROTOCOL_VERSION, secret: options.secret }),
+      validate: asToTeacher,
+      onMessage: (message) => this.#receive(message),
+      onStatus: (status) => {
+        if (status !== 'connected') this.#endUploads(() => true)
+        this.store.setState({ status })
+      },
+    })
+  }
+
+  connect(): void {
+    this.#link.connect()
+  }
+
+  close(): void {
+    this.#link.close()
+    this.#endUploads(() => true)
+  }
+
+  setBoard(changes: Omit<Board, 'destination'>): void {
+    const before = this.store.getState().board
+    const board = { ...before, ...changes }
+    if (jsonEqual(board, before)) return
+    this.#link.send({ type: 'board', board })
+    this.store.setState({ board })
+  }
+
+  /** Brings every student to the lesson or the run in `text`, including those who connect later. */
+  bring(destination: NonNullable<Board['destination']>, text: string): void {
+    this.#destinationText = text
+    this.store.setState(({ board }) => ({ board: { ...board, destination } }))
+    this.#sendBoard()
+  }
+
+  setPolicy(changes: Partial<Pick<Room, 'removed' | 'isClosed'>>): void {
+    const room = withStudents({ ...this.store.getState().room, ...changes }, [])
+    this.#setRoom(room)
+    this.#link.send({ type: 'policy', ...policyOf(room) })
+  }
+
+  /**
+   * Returns a student's result in `lesson`, or else the student's run. Undefined if the page has none,
+   * disconnects or doesn't respond, or if another request to that student follows.
+   */
+  requestFile(student: string, lesson?: LessonName): Promise<string | undefined> {
+    const file = randomCode(12)
+    this.#endUploads((upload) => upload.student === student)
+    if (!this.#link.send({ type: 'request', student, file, lesson })) {
+      return Promise.resolve(undefined)
+    }
+    return new Promise((resolve) => {
+      this.#uploads.set(file, { student, texts: [], resolve })
+      this.#addPart({ file, text: '', isLast: false })
+    })
+  }
+
+  #receive(message: ToTeacher): void {
+    const { room, board } = this.store.getState()
+    if (message.type === 'welcome') {
+      const stored = parseRoom(this.#options.loadRoom(message.classId)) ?? room
+      // The relay's next message has the students who are connected.
+      const students = stored.students.map((student) => ({ ...student, isOnline: false }))
+      this.store.setState({ info: message, room: { ...stored, students } })
+      this.setPolicy({})
+      this.#sendBoard()
+    } else if (message.type === 'students') {
+      this.#setRoom(withStudents(room, message.students))
+      const left = message.students.filter(({ isOnline }) => !isOnline)
+      this.#endUploads((upload) => left.some(({ id }) => id === upload.student))
+    } else if (message.type === 'act') {
+      const student = room.students.find(({ id }) => id === message.student)
+      // The board may have changed while the action was on its way.
+      if (student && isOffered(board, message.action)) this.onAction(message.action, student)
+    } else if (message.type === 'part') this.#addPart(message)
+  }
+
+  #setRoom(room: Room): void {
+    const { info } = this.store.getState()
+    if (info) this.#options.saveRoom(info.classId, room)
+    this.store.setState({ room })
+  }
+
+  /** The destination's file goes first, because students fetch it as soon as they have the board. */
+  #sendBoard(): void {
+    const { board } = this.store.getState()
+    const parts = board.destination ? partsOf(board.destination.id, this.#destinationText) : []
+    for (const part of parts) this.#link.send(part)
+    this.#link.send({ type: 'board', board })
+  }
+
+  #addPart({ file, text, isLast }: Part): void {
+    const upload = this.#uploads.get(file)
+    if (!upload) return
+    const end = () => this.#endUploads((other) => other === upload)
+    upload.texts.push(text)
+    clearTimeout(upload.timer)
+    upload.timer = setTimeout(end, UPLOAD_TIMEOUT_MS)
+    if (!isLast) return
+    upload.resolve(upload.texts.join('') || undefined)
+    end()
+  }
+
+  #endUploads(matches: (upload: Upload) => boolean): void {
+    for (const [file, upload] of this.#uploads) {
+      if (!matches(upload)) continue
+      this.#uploads.delete(file)
+      clearTimeout(upload.timer)
+      upload.resolve(undefined)
+    }
+  }
+}

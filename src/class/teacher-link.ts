@@ -1,0 +1,2 @@
+/** What precedes the secret in the teacher's link. It is the only part of a class that every page loads. */
+export const teacherFragmentPrefix = '#teach='
