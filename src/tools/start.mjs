@@ -1,5 +1,5 @@
 // Rebuilds whatever is out of date, then runs the `kubarium` command.
-// Usage: start.mjs [serve | attach | replay | export | lesson | what-if] [--port N …]
+// Usage: start.mjs [class | serve | attach | replay | export | lesson | what-if] [--port N …]
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ensureBuilt } from './build.mjs'

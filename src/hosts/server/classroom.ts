@@ -1,6 +1,6 @@
 // `kubarium --host ADDRESS`: serves the built page to other computers, without the API or the
 // kubectl bridge.
-import { createServer } from 'node:http'
+import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import os from 'node:os'
 import type { DownloadMirror } from '../engine/download/route'
@@ -26,6 +26,24 @@ export function networkUrls({ address, port }: AddressInfo, interfaces: Interfac
   )
 }
 
+/** Creates a server for the page's files and the mirrors. */
+export function createPageServer(dist: string, mirrors: readonly DownloadMirror[]): Server {
+  const files = pageWithMeta(dist, mirrorMeta(mirrors))
+  return createServer((request, response) => {
+    if (mirrors.length > 0 && isForMirror(request))
+      void handleMirrorRequest(mirrors, request, response)
+    else files(request, response)
+  })
+}
+
+/** Listens on the value of `--host`, and returns the URL. Throws a `UsageError` if it is no address. */
+export function listenOnHost(server: Server, host: string, port: number): Promise<string> {
+  if (!/^[\w.:%[\]-]+$/.test(host) || /^[^:]*:\d*$|\]:/.test(host)) {
+    throw new UsageError(`--host must be an address or a name, such as 0.0.0.0, not "${host}"`)
+  }
+  return listen(server, port, host.replace(/^\[(.*)\]$/, '$1'))
+}
+
 interface ClassroomOptions {
   readonly host: string
   readonly port: number
@@ -37,16 +55,8 @@ export async function serveClassroom(
   dist: string,
   { host, port, mirrors }: ClassroomOptions,
 ): Promise<string> {
-  if (!/^[\w.:%[\]-]+$/.test(host) || /^[^:]*:\d*$|\]:/.test(host)) {
-    throw new UsageError(`--host must be an address or a name, such as 0.0.0.0, not "${host}"`)
-  }
-  const files = pageWithMeta(dist, mirrorMeta(mirrors))
-  const server = createServer((request, response) => {
-    if (mirrors.length > 0 && isForMirror(request))
-      void handleMirrorRequest(mirrors, request, response)
-    else files(request, response)
-  })
-  const url = await listen(server, port, host.replace(/^\[(.*)\]$/, '$1'))
+  const server = createPageServer(dist, mirrors)
+  const url = await listenOnHost(server, host, port)
   const urls = networkUrls(server.address() as AddressInfo, os.networkInterfaces())
   if (urls.length === 0) {
     console.log(`Kubarium serves the page at ${url}`)

@@ -18,9 +18,16 @@ function packageRoot(): string {
 const root = packageRoot()
 
 /** Whether an npm script in a clone started the command. The usage then shows the npm commands. */
-const isClone = ['start', 'serve', 'attach', 'replay', 'export', 'lesson', 'what-if'].includes(
-  process.env.npm_lifecycle_event ?? '',
-)
+const isClone = [
+  'start',
+  'serve',
+  'attach',
+  'replay',
+  'export',
+  'lesson',
+  'what-if',
+  'class',
+].includes(process.env.npm_lifecycle_event ?? '')
 const startCommand = isClone ? 'npm start --' : 'kubarium'
 const command = (name: string) => (isClone ? `npm run ${name} --` : `kubarium ${name}`)
 // npm runs scripts in the package root, and passes the user's directory in `INIT_CWD`.
@@ -31,6 +38,8 @@ const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=UR
          that start with PREFIX from URL
        ${startCommand} --host ADDRESS [--port 4173] [--open] [--mirror PREFIX=URL]…
          serve only the page, to a classroom network; 0.0.0.0 listens on all addresses
+       ${command('class')} [--host 0.0.0.0] [--port 4173] [--new] [--mirror PREFIX=URL]…
+         serve the page with a relay for a live class; --new replaces the links of the last class
        ${command('attach')} [--kubeconfig FILE] [--context NAME] [--namespace A,B] [--allow-writes] [--port 4174]
          show a real cluster in the page; read-only without --allow-writes
        ${command('export')} DIR
@@ -70,6 +79,9 @@ async function main(args: readonly string[]): Promise<void> {
   else if (args[0] === 'attach') {
     const options = { dist: builtPageDirectory(), cwd, version: thisBuild().version }
     await (await import('./attach/attach')).attach(args.slice(1), options)
+    logUncaughtExceptions()
+  } else if (args[0] === 'class') {
+    await (await import('./class/command')).serveClass(args.slice(1), builtPageDirectory())
     logUncaughtExceptions()
   } else if (args[0] === 'serve') {
     await (await import('./headless')).serveHeadless(args.slice(1))

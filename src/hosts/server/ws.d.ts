@@ -15,12 +15,16 @@ declare module 'ws' {
     readonly protocol: string
     /** The number of bytes queued for sending. */
     readonly bufferedAmount: number
-    send(data: Buffer | string): void
+    send(data: Buffer | string, options?: { readonly binary: boolean }): void
+    ping(): void
+    /** Stops reading from the connection. */
+    pause(): void
     close(code?: number, reason?: string): void
     terminate(): void
     addEventListener: globalThis.WebSocket['addEventListener']
     on(event: 'message', listener: (data: Buffer, isBinary: boolean) => void): this
-    on(event: 'close', listener: () => void): this
+    on(event: 'open' | 'ping' | 'pong', listener: () => void): this
+    on(event: 'close', listener: (code: number) => void): this
     on(event: 'error', listener: (error: Error) => void): this
   }
 

@@ -1,0 +1,313 @@
+import { once } from 'node:events'
+import { expect, it } from 'vitest'
+import {
+  GUESSES_BURST,
+  MESSAGE_BYTES_MAX,
+  MESSAGES_BURST,
+  PART_LENGTH,
+  PARTS_MAX,
+  STUDENTS_MAX,
+} from '../../class/limits'
+import { countVotes, onlineIn } from '../../class/room'
+import type { Action, Poll } from '../../class/state'
+import type { StudentClient } from '../../class/student-client'
+import type { TeacherClient } from '../../class/teacher-client'
+import { eventually, TestRelay } from './test-relay'
+
+const state = (name: string) => ({ name, needsHelp: false, hasCluster: true, finished: [] })
+const poll: Poll = { id: 'p', step: 's', question: '?', choices: ['a', 'b'], isSecondRound: false }
+const targets = { machines: [{ name: 'worker-1', isOn: true }], pods: ['default/web'] }
+const powerOff: Action = { verb: 'powerOff', target: 'worker-1' }
+
+const roomOf = (teacher: TeacherClient) => teacher.store.getState().room
+const namesIn = (teacher: TeacherClient) => onlineIn(roomOf(teacher)).map((one) => one.state.name)
+const statusOf = (client: StudentClient | TeacherClient) => client.store.getState().status
+const idOf = (client: StudentClient) => client.store.getState().membership.seat!.id
+
+/** Starts a class with the student Ada. */
+async function startClass() {
+  const relay = await TestRelay.start()
+  const teacher = relay.loadTeacher()
+  const ada = relay.loadStudent('Ada')
+  await eventually(() => namesIn(teacher)).toEqual(['Ada'])
+  const statuses: string[] = []
+  for (const { store } of [teacher, ada]) store.subscribe(({ status }) => statuses.push(status))
+  /** Expects that a vote still goes round, and that neither page has lost its connection. */
+  const expectUndisturbed = async () => {
+    teacher.setBoard({ poll })
+    await eventually(() => ada.store.getState().board.poll).toEqual(poll)
+    ada.vote(1)
+    await eventually(() => countVotes(roomOf(teacher), poll)).toEqual([0, 1])
+    expect(new Set(statuses)).toEqual(new Set(['connected']))
+  }
+  return { relay, teacher, ada, expectUndisturbed }
+}
+
+it("CL1 refuses a student's credentials as the secret, and the teacher's messages from a student", async () => {
+  const { relay, ada, expectUndisturbed } = await startClass()
+  const { code, seat } = ada.store.getState().membership
+  for (const secret of [code, seat!.token, seat!.classId, '']) {
+    expect(await (await relay.raw({ type: 'teach', secret })).refusal()).toBe('credentials')
+  }
+  for (const message of [
+    { type: 'board', board: { targets } },
+    { type: 'policy', removed: [idOf(ada)] },
+    { type: 'request', student: idOf(ada), file: 'f' },
+    { type: 'teach', version: 1, secret: code },
+  ]) {
+    const page = await relay.rawStudent('mallory')
+    page.send(message)
+    expect(await page.refusal()).toBe('malformed')
+  }
+  await expectUndisturbed()
+})
+
+it("CL2 refuses another student's id, and gives a repeated join the same one", async () => {
+  const { relay, ada, expectUndisturbed } = await startClass()
+  const page = await relay.rawStudent('mallory')
+  const { id, token } = await page.first('welcome')
+  const forged = String(token).replace(String(id), idOf(ada))
+  for (const token of [forged, idOf(ada), `${idOf(ada)}.`]) {
+    expect(await (await relay.raw({ type: 'resume', token })).refusal()).toBe('credentials')
+  }
+  page.send({ type: 'state', state: state('Eve'), id: idOf(ada) })
+  expect(await page.refusal()).toBe('malformed')
+  expect((await (await relay.rawStudent(idOf(ada))).first('welcome')).id).not.toBe(idOf(ada))
+  expect((await (await relay.rawStudent('mallory')).first('welcome')).id).toBe(id)
+  await expectUndisturbed()
+})
+
+it('CL3 limits wrong codes, but not a token or the secret from the same address', async () => {
+  const { relay, ada, teacher } = await startClass()
+  const { code } = relay.credentials
+  expect(code).toMatch(/^[\da-hjkmnp-tv-z]{8}$/)
+  const typed = await relay.raw({ type: 'join', code: ` ${code.toUpperCase()}.`, key: 'typed' })
+  await typed.first('welcome')
+  const guess = async () => (await relay.raw({ type: 'join', code: 'wrong', key: 'k' })).refusal()
+  expect(await guess()).toBe('credentials')
+  const refusals = await Promise.all(Array.from({ length: 3 * GUESSES_BURST }, guess))
+  expect(refusals).toContain('guessing')
+  const { token } = ada.store.getState().membership.seat!
+  await (await relay.raw({ type: 'resume', token })).first('welcome')
+  await (await relay.raw({ type: 'teach', secret: relay.credentials.secret })).first('welcome')
+  await eventually(() => [statusOf(ada), statusOf(teacher)]).toEqual(['replaced', 'replaced'])
+})
+
+it('CL4 keeps removed students and newcomers out, also after a restart', async () => {
+  const { relay, teacher, ada } = await startClass()
+  const bo = relay.loadStudent('Bo')
+  await eventually(() => namesIn(teacher)).toEqual(['Ada', 'Bo'])
+  teacher.setPolicy({ removed: [idOf(bo)], isClosed: true })
+  await eventually(() => statusOf(bo)).toBe('removed')
+
+  // Both get in before the teacher is back.
+  teacher.close()
+  await relay.restart()
+  const [boAgain, cy] = [relay.loadStudent('Bo'), relay.loadStudent('Cy')]
+  await eventually(() => [boAgain, cy].map(statusOf)).toEqual(['connected', 'connected'])
+  const reloaded = relay.loadTeacher()
+  await eventually(() => [ada, boAgain, cy].map(statusOf)).toEqual([
+    'connected',
+    'removed',
+    'closed',
+  ])
+  await eventually(() => namesIn(reloaded)).toEqual(['Ada'])
+  expect(roomOf(reloaded).students).toHaveLength(1)
+
+  reloaded.setPolicy({ isClosed: false })
+  await eventually(() => namesIn(reloaded)).toEqual(['Ada', 'Cy'])
+})
+
+it('CL5 lists a student with two tabs once', async () => {
+  const { relay, teacher, ada } = await startClass()
+  relay.loadStudent('Ada').update({ needsHelp: true })
+  await eventually(() => statusOf(ada)).toBe('replaced')
+  await eventually(() => roomOf(teacher).students).toMatchObject([
+    { isOnline: true, state: { needsHelp: true } },
+  ])
+})
+
+it("CL1 CL6 send a student neither the secret nor another student's data", async () => {
+  const { relay, teacher } = await startClass()
+  const watcher = await relay.rawStudent('watcher')
+  const bo = relay.loadStudent('Bo', { readFile: async () => 'run of Bo', visit: async () => {} })
+  teacher.setBoard({ poll, targets })
+  await eventually(() => namesIn(teacher)).toContain('Bo')
+  await eventually(() => bo.store.getState().board.poll).toEqual(poll)
+  bo.vote(0)
+  bo.act(powerOff)
+  expect(await teacher.requestFile(idOf(bo))).toBe('run of Bo')
+  teacher.setPolicy({ removed: [idOf(bo)] })
+  teacher.bring({ id: 'd', title: 'There' }, 'lesson')
+  await eventually(() => watcher.all('board').at(-1)).toHaveProperty('board.destination')
+  watcher.send({ type: 'fetch', file: 'd' })
+  await watcher.first('part')
+  const types = watcher.received.map(({ type }) => type).filter((type) => type !== 'tick')
+  expect(new Set(types)).toEqual(new Set(['welcome', 'board', 'part']))
+  const secrets = [relay.credentials.secret, idOf(bo), 'Bo', 'Ada']
+  expect(JSON.stringify(watcher.received)).not.toMatch(new RegExp(`\\b(${secrets.join('|')})\\b`))
+})
+
+it('CL7 passes only an offered action, once in a while', async () => {
+  const { relay, teacher } = await startClass()
+  const actions: Action[] = []
+  teacher.onAction = (action) => actions.push(action)
+  let page = await relay.rawStudent('mallory')
+  page.send({ type: 'state', state: state('Mallory') })
+  const act = async (action: Action) => {
+    const before = page.all('acted').length
+    page.send({ type: 'act', action })
+    await eventually(() => page.all('acted')).toHaveLength(before + 1)
+    return page.all('acted').at(-1)?.isAccepted
+  }
+  expect(await act(powerOff)).toBe(false)
+  teacher.setBoard({ targets })
+  await eventually(() => page.all('board').at(-1)?.board).toEqual({ targets })
+  expect(await act({ verb: 'powerOff', target: 'master-1' })).toBe(false)
+  expect(await act({ verb: 'powerOn', target: 'worker-1' })).toBe(false)
+  expect(await act({ verb: 'deletePod', target: 'kube-system/etcd' })).toBe(false)
+  expect(await act(powerOff)).toBe(true)
+  page = await relay.rawStudent('mallory')
+  expect(await act({ verb: 'deletePod', target: 'default/web' })).toBe(false)
+  await eventually(() => actions).toEqual([powerOff])
+
+  page.send({ type: 'act', action: { verb: 'typeLine', target: 'ls' } })
+  expect(await page.refusal()).toBe('malformed')
+  page = await relay.rawStudent('late')
+  teacher.close()
+  await eventually(() => page.all('board').at(-1)?.board).toEqual({})
+  expect(await act(powerOff)).toBe(false)
+})
+
+it("CL7 ignores an action whose offer the teacher's page has just withdrawn", async () => {
+  const { teacher, ada, expectUndisturbed } = await startClass()
+  const actions: Action[] = []
+  teacher.onAction = (action) => actions.push(action)
+  teacher.setBoard({ targets })
+  await eventually(() => ada.store.getState().board.targets).toEqual(targets)
+  // The relay still has the offer.
+  teacher.store.setState({ board: {} })
+  ada.act(powerOff)
+  await eventually(() => ada.store.getState().acted?.isAccepted).toBe(true)
+  await expectUndisturbed()
+  expect(actions).toEqual([])
+})
+
+it('CL8 passes only a requested file, from that student and within its limit', async () => {
+  const relay = await TestRelay.start()
+  const teacher = await relay.raw({ type: 'teach', secret: relay.credentials.secret })
+  const [asked, other] = [await relay.rawStudent('asked'), await relay.rawStudent('other')]
+  const part = (text: string) => ({ type: 'part', file: 'f', text, isLast: false })
+  teacher.send({ type: 'request', student: (await asked.first('welcome')).id, file: 'f' })
+  await asked.first('request')
+  other.send(part('forged'))
+  for (let count = 0; count < PARTS_MAX + 3 * MESSAGES_BURST; count++) asked.send(part('own'))
+  expect(await asked.refusal()).toBe('flood')
+  await eventually(() => teacher.all('part')).toEqual(Array(PARTS_MAX).fill(part('own')))
+
+  teacher.send({ type: 'part', file: 'd', text: 'lesson', isLast: true })
+  teacher.send({ type: 'board', board: { destination: { id: 'd', title: 'There' } } })
+  await eventually(() => other.all('board')).toHaveLength(2)
+  for (const file of ['d', 'd', 'f']) other.send({ type: 'fetch', file })
+  other.send({ type: 'act', action: powerOff })
+  await other.first('acted')
+  expect(other.all('part')).toHaveLength(1)
+})
+
+it('CL8 carries a long file whole, and none from a page that is offline', async () => {
+  const { relay, teacher, ada } = await startClass()
+  const text = `"${'😀\0'.repeat(2 * PART_LENGTH)}`
+  const visited: string[] = []
+  const visit = async (file: string) => void visited.push(file)
+  const bo = relay.loadStudent('Bo', { readFile: async () => text, visit })
+  await eventually(() => namesIn(teacher)).toContain('Bo')
+  expect(await teacher.requestFile(idOf(bo))).toBe(text)
+  teacher.bring({ id: 'd', title: 'There' }, text)
+  await eventually(() => visited).toEqual([text])
+  ada.close()
+  expect(await teacher.requestFile(idOf(ada))).toBeUndefined()
+})
+
+it('CL9 CL12 count each vote of a full class once, and refuse one more student', async () => {
+  const relay = await TestRelay.start()
+  const teacher = relay.loadTeacher()
+  teacher.setBoard({ poll })
+  const students = Array.from({ length: STUDENTS_MAX }, (_, n) => relay.loadStudent(`${n}`))
+  await eventually(() => students.every(({ store }) => store.getState().board.poll)).toBe(true)
+  for (const [n, student] of students.entries()) {
+    for (const choice of [0, 0, n % 2]) student.vote(choice)
+  }
+  const half = STUDENTS_MAX / 2
+  await eventually(() => countVotes(roomOf(teacher), poll)).toEqual([half, half])
+  const late = relay.loadStudent('late')
+  await eventually(() => statusOf(late)).toBe('full')
+  students[0]!.close()
+  await eventually(() => namesIn(teacher)).toContain('late')
+  expect(countVotes(roomOf(teacher), poll)).toEqual([half, half])
+})
+
+it("CL11 refuses another site's page, and accepts its own behind a proxy", async () => {
+  const { relay, expectUndisturbed } = await startClass()
+  const handshake = (origin: string, headers = {}) =>
+    once(relay.openSocket({ origin, headers }), 'open').then(
+      () => 'open',
+      ({ message }) => message,
+    )
+  for (const origin of ['http://other.test', 'null', 'http://127.0.0.1:1']) {
+    expect(await handshake(origin)).toContain('403')
+  }
+  expect(await handshake(`http://${relay.host}`)).toBe('open')
+  expect(await handshake('https://school.test:8443', { host: 'school.test' })).toBe('open')
+  expect(await handshake('https://school.test', { 'x-forwarded-host': 'school.test' })).toBe('open')
+  await expectUndisturbed()
+})
+
+it('CL11 refuses bad messages and a flood, and disturbs no other page', async () => {
+  const { relay, expectUndisturbed } = await startClass()
+  expect(await (await relay.raw({ type: 'later', version: 2 })).refusal()).toBe('version')
+  expect(await (await relay.raw({ type: 'join' })).refusal()).toBe('malformed')
+  for (const message of [
+    '{"type":',
+    'null',
+    '['.repeat(100_000),
+    { type: 'constructor' },
+    { type: 'state', state: state('x'.repeat(41)) },
+    { type: 'state', state: { ...state('Eve'), vote: { poll: 'p', choice: -1 } } },
+  ]) {
+    const page = await relay.rawStudent('mallory')
+    page.send(message)
+    expect(await page.refusal()).toBe('malformed')
+  }
+  const large = await relay.rawStudent('large')
+  large.send('x'.repeat(MESSAGE_BYTES_MAX + 1))
+  await eventually(() => large.closeCode).toBe(1009)
+  const flood = await relay.rawStudent('flood')
+  for (let count = 0; count < 5000; count++) flood.send({ type: 'state', state: state('Flood') })
+  await expectUndisturbed()
+  expect(await flood.refusal()).toBe('flood')
+})
+
+it("CL12 drops a page that doesn't read", async () => {
+  const relay = await TestRelay.start(MESSAGE_BYTES_MAX)
+  const teacher = await relay.raw({ type: 'teach', secret: relay.credentials.secret })
+  const slow = await relay.rawStudent('slow')
+  slow.send({ type: 'state', state: state('Slow') })
+  await teacher.first('students')
+  slow.socket.pause()
+  // The kernel's buffers take the first megabytes.
+  const part = JSON.stringify({
+    type: 'part',
+    file: 'd',
+    text: 'x'.repeat(PART_LENGTH),
+    isLast: false,
+  })
+  for (let count = 1; count < PARTS_MAX; count++) teacher.send(part)
+  teacher.send({ type: 'part', file: 'd', text: '', isLast: true })
+  teacher.send({ type: 'request', student: 'none', file: 'f' })
+  await teacher.first('part')
+  slow.send({ type: 'fetch', file: 'd' })
+  await eventually(() => teacher.all('students').at(-1)?.students).toMatchObject([
+    { isOnline: false },
+  ])
+  expect(teacher.closeCode).toBeUndefined()
+})
