@@ -8,6 +8,7 @@ import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
 import { enginePrefetch } from './src/tools/engine-prefetch.ts'
 import { defineBuild } from './src/tools/engine-version.mjs'
 import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts'
+import { joinPage } from './src/tools/join-page-plugin.ts'
 import { lazyImports } from './src/tools/lazy-imports.ts'
 import { lessonFiles } from './src/tools/lesson-files-plugin.ts'
 import { licenses } from './src/tools/licenses.ts'
@@ -45,6 +46,7 @@ export default defineConfig({
     }),
     licensesPlugin,
     offline(),
+    joinPage(),
     plainExports(),
     engineBundle(),
   ],

@@ -6,7 +6,15 @@ import path from 'node:path'
 import { pages } from './pages.mjs'
 import { root } from './setup.mjs'
 
-const sources = ['src', 'public', ...pages, 'vite.config.ts', 'package.json', 'package-lock.json']
+const sources = [
+  'src',
+  'public',
+  ...pages,
+  'join.html',
+  'vite.config.ts',
+  'package.json',
+  'package-lock.json',
+]
 const builds = {
   page: { output: 'dist/index.html', viteArgs: [] },
   command: { output: 'bin/kubarium.mjs', viteArgs: ['--config', 'src/tools/command.config.ts'] },

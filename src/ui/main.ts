@@ -2,6 +2,7 @@ import { type EngineClient, startEngine } from '../hosts/engine/client'
 import type { Moment } from '../lab/runs/moment'
 import type { PackagedLesson } from '../lessons/packaged-lesson'
 import { isAttachUrl } from './base/attach-mode'
+import { takeTeacherSecret } from './base/class-secret'
 import { isEmbedded } from './base/embedded'
 import { trackModality } from './base/modality'
 import { waitForModuleDownloads } from './base/module-downloads'
@@ -19,6 +20,7 @@ import { engineNameFor, freshRunStart, resolveRunStart } from './session/runs/ta
 const root = document.getElementById('root')
 if (!root) throw new Error('index.html has no element with the id "root"')
 
+takeTeacherSecret()
 supportTranslation()
 trackModality()
 correctZoomedRects()
@@ -33,6 +35,7 @@ else if (location.hash.startsWith('#lesson=')) startLesson(root).catch(showLoadE
 else startSimulator(root)
 
 // A pasted link that differs only in its fragment doesn't load the page again.
+addEventListener('hashchange', () => takeTeacherSecret() && location.reload())
 if (!isAttachUrl()) addEventListener('hashchange', () => isAttachUrl() && location.reload())
 
 /** Shows a real cluster. No engine starts, and no run is stored. */

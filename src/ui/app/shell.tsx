@@ -19,6 +19,7 @@ import { viewStore } from '../session/view/view-settings'
 import { whatIfStore } from '../session/work/what-if'
 import { Welcome } from '../welcome/welcome'
 import { welcomeStore } from '../welcome/welcome-state'
+import { ClassLayer } from './class-slots'
 import { isPanelShown, useOpenPanels } from './panels'
 import { TopBar } from './top-bar'
 import { EditorTabs, Lazy, Workspace } from './workspace'
@@ -41,6 +42,7 @@ export function AppShell() {
   useRenderWhenPanelsLoad()
   return (
     <div className="flex h-full flex-col" data-testid="page">
+      <ClassLayer />
       {isExam ? (
         <Lazy what="The exam" fallback={null}>
           <ExamWorkspace />

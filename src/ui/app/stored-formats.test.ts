@@ -4,8 +4,10 @@ import path from 'node:path'
 import { createStore, setMany } from 'idb-keyval'
 import { beforeEach, expect, it } from 'vitest'
 import 'fake-indexeddb/auto'
+import { parseRoom } from '../../class/room'
 import { shellHistoryStore } from '../commands/shell/shell-history'
 import { activeTab, exampleHintOf, isEdited, tabsStore } from '../editor/tabs/tabs'
+import { findMembership } from '../join/memberships'
 import { recentIds } from '../palette/find'
 import { allowedSites } from '../session/downloads/allowed-sites'
 import { pageFixture } from '../session/owners/session-fixture'
@@ -61,6 +63,14 @@ it('remembers that Vim keys are on', () => {
 it('remembers that single-key shortcuts are off', () => {
   loadLocalStorageOf('a2a8771b')
   expect(viewStore(pageFixture()).getState().singleKeys).toBe(false)
+})
+
+it("loads a student's membership and a teacher's room", () => {
+  loadLocalStorageOf('class')
+  const { seat, finished } = findMembership(({ name }) => name === 'Ada') ?? {}
+  expect(finished).toMatchObject([{ id: 'healthy-pods-no-site' }])
+  const room = parseRoom(JSON.parse(localStorage[`kubarium.room.${seat?.classId}`]))
+  expect(room?.students.map(({ id }) => id)).toContain(seat?.id)
 })
 
 it("loads the tab of a chart's file", () => {

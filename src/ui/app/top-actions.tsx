@@ -43,6 +43,7 @@ import { xrayStore } from '../session/view/xray-state'
 import { pictureActions } from '../stage/picture/picture-actions'
 import { transferEntries } from '../transfer/transfer-actions'
 import { welcomeAction } from '../welcome/welcome-state'
+import { ClassButton } from './class-slots'
 import { isPanelShown, toggleManifest, useOpenPanels } from './panels'
 
 type Entry = MenuEntry & NeedsCapability
@@ -60,6 +61,7 @@ export function TopActions() {
   const showsManifest = isPanelShown(page, 'manifest', open)
   return (
     <fieldset className="flex items-center gap-1" aria-label="View" data-testid="view-actions">
+      <ClassButton />
       {hasManifestButton && (
         <Tip text={showsManifest ? 'Hide manifest' : 'Show manifest'} keys="m">
           <Button variant="quiet" aria-pressed={showsManifest} onClick={() => toggleManifest(page)}>

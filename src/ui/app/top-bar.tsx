@@ -8,6 +8,7 @@ import { usePage } from '../session/owners/contexts'
 import { presenterStore } from '../session/view/presenter-mode'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { FocusButton } from '../stage/focus/focus-button'
+import { ClassButton } from './class-slots'
 import { Logo } from './logo'
 import {
   isConnectionTestShown,
@@ -48,6 +49,7 @@ function PresenterBar() {
         <ClockControls />
       </Needs>
       <fieldset className="flex items-center gap-1" aria-label="Panels">
+        <ClassButton />
         <PanelButton
           icon={FileCode}
           label="Manifest"

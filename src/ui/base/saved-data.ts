@@ -1,5 +1,6 @@
 // The table of what the page saves in the browser, and access to the settings among it.
 import type { ClusterSpec } from '../../lab/spec/spec'
+import { studentClassId } from './class-mode'
 import { isEmbedded } from './embedded'
 
 interface Saved {
@@ -42,12 +43,17 @@ const SAVED = {
   /** The cluster that a new browser tab starts. */
   spec: setting<Partial<ClusterSpec> | undefined>(undefined),
   progress: setting<unknown>(undefined, 'lessons'),
+  /** The classes that the user has joined as a student, by their codes. */
+  memberships: setting<unknown>(undefined),
   /** The only manifest of versions without tabs. It is never written. */
   manifest: setting<string | undefined>(undefined),
 
   /** On a real cluster, these two are in `sessionStorage`. A tab's id follows the second key. */
   editorTabs: { in: 'localStorage', key: 'editor.tabs' },
   editorTab: { in: 'localStorage', key: 'editor.tab.' },
+
+  /** A teacher's record of the students. The class's id follows the key. */
+  room: { in: 'localStorage', key: 'room.' },
 
   /** The id of the run that a reload resumes. */
   run: { in: 'sessionStorage' },
@@ -57,6 +63,10 @@ const SAVED = {
   lesson: { in: 'sessionStorage' },
   /** The token of `kubarium attach`. */
   attach: { in: 'sessionStorage' },
+  /** The secret of `kubarium class`. */
+  teacher: { in: 'sessionStorage' },
+  /** What the teacher has asked, and where the class was brought. */
+  teaching: { in: 'sessionStorage' },
   /** The values that have reached a learning platform. The attempt's id follows the key. */
   confirmed: { in: 'sessionStorage', key: 'confirmed.' },
 
@@ -73,8 +83,19 @@ export type Settings = {
 }
 export type SettingName = keyof Settings
 
+/** A student's work in a class is stored apart, so that no private tab or run can reach the teacher. */
+const classScope = studentClassId && `kubarium-class-${studentClassId}`
+/** The rows that are the same inside and outside a class. */
+const OUTSIDE_CLASS: readonly (keyof Table)[] = [
+  'memberships',
+  'theme',
+  'announces',
+  'vimKeys',
+  'singleKeys',
+]
+
 /** The name of the IndexedDB database, and the first part of each key in `localStorage`. */
-export let storageName = 'kubarium'
+export let storageName = classScope ?? 'kubarium'
 
 /** Gives the document stored data of its own. Call it before a page is created. */
 export function scopeStorage(scope: string): void {
@@ -84,6 +105,7 @@ export function scopeStorage(scope: string): void {
 export function storageKey(name: keyof Table): string {
   const { in: storage, key = name }: Saved = SAVED[name]
   if (storage === 'IndexedDB') return key
+  if (classScope) return `${OUTSIDE_CLASS.includes(name) ? 'kubarium' : classScope}.${key}`
   return `${storage === 'localStorage' ? storageName : 'kubarium'}.${key}`
 }
 

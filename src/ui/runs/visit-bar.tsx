@@ -11,7 +11,7 @@ import { openDialog } from '../session/view/ui-state'
  */
 export function VisitBar() {
   const page = usePage()
-  const moment = visitStore.use((state) => state.moment)
+  const moment = visitStore.use((state) => (state.isForeign ? undefined : state.moment))
   if (moment === undefined) return null
   return (
     <div

@@ -1,8 +1,9 @@
 import type { RunFile } from '../../../lab/runs/run-file'
 import { revisionOf } from '../../../lessons/format/revision'
 import { originOf } from '../../../lessons/play/start'
-import type { Result, ResultRun } from '../../../lessons/results/result-file'
+import type { Result, ResultRun, StepReport } from '../../../lessons/results/result-file'
 import { stepsBegunIn } from '../../../lessons/results/run-steps'
+import type { Page } from '../../session/owners/page'
 import { findProof, proofsOf } from '../../session/runs/proofs'
 import { THIS_BUILD } from '../../session/runs/this-build'
 import {
@@ -33,24 +34,40 @@ export async function collectResult(open: OpenLesson): Promise<Omit<Result, 'nam
     current && { ...current, variant: lesson.variant?.number },
     ...(await loadOtherAttempts(open)),
   ]
-  const proven = proofsOf(source.id).map(({ run, revision, variant }) => ({
-    ...run,
-    revision,
-    variant,
-  }))
+  const proven = provenRuns(source.id)
   const isWanted = (run: RunFile) =>
     run.engine === THIS_BUILD.engine &&
     (run.time <= SHORT_RUN_TIME_MAX || proven.length === 0) &&
     stepsBegunIn(run).some((step) => !findProof(source.id, step))
   const unfinished = attempts.flatMap((run) => (run && isWanted(run) ? { ...run, revision } : []))
-  const reports = progressIn(open.session.page, source.id).steps
-  const steps = lesson.steps.map((_, step) => {
-    const { prediction, predictedIn, hintsUsed, isSolutionShown } = reports[step] ?? noStepProgress
-    return { prediction, predictedIn, hintsUsed, isSolutionShown }
-  })
+  const steps = stepReports(open.session.page, source.id, lesson.steps.length)
   // An attempt never replaces a proof, because its later inputs may diverge on another engine.
   const runs = [...unfinished, ...withoutRedundant(proven)]
   return { ...head, steps, runs }
+}
+
+/** Collects the earned steps of a lesson that isn't open. */
+export async function collectStoredResult(
+  page: Page,
+  { id, title }: { readonly id: string; readonly title: string },
+): Promise<Omit<Result, 'name'>> {
+  const proofs = await loadProofs(page, id)
+  const { revision, sitting } = progressIn(page, id)
+  const stepCount = sitting ? 0 : 1 + Math.max(-1, ...proofs.map(({ step }) => step))
+  const steps = stepReports(page, id, stepCount)
+  const runs = withoutRedundant(provenRuns(id))
+  return { ...THIS_BUILD, lesson: title, lessonId: id, revision, steps, runs }
+}
+
+const provenRuns = (lessonId: string): readonly ResultRun[] =>
+  proofsOf(lessonId).map(({ run, revision, variant }) => ({ ...run, revision, variant }))
+
+function stepReports(page: Page, lessonId: string, length: number): readonly StepReport[] {
+  const { steps } = progressIn(page, lessonId)
+  return Array.from({ length }, (_, step) => {
+    const { prediction, predictedIn, hintsUsed, isSolutionShown } = steps[step] ?? noStepProgress
+    return { prediction, predictedIn, hintsUsed, isSolutionShown }
+  })
 }
 
 /** The attempts at this revision's other `Start`s. An entry is undefined if its run is gone. */

@@ -82,15 +82,19 @@ async function check(file: ChosenFile, lesson: Lesson, signal: AbortSignal): Pro
   }
 }
 
-/** Adds a file's row. It replaces the row of the same file, if that was added before. */
+/** Adds a file's row. It replaces an earlier row of that file, unless that has another student's name. */
+export function addRow(page: Page, added: CheckedFile): void {
+  const isSameFile = ({ fileName, claims }: CheckedFile) =>
+    fileName === added.fileName && (!claims || claims.name === added.claims?.name)
+  resultsStore(page).setState(({ checked }) => ({
+    checked: [...checked.filter((row) => !isSameFile(row)), added],
+  }))
+}
+
 function finish(page: Page, file: ChosenFile, added: CheckedFile): void {
   replaysOf(page).delete(file)
-  const isSameFile = ({ fileName, claims }: CheckedFile) =>
-    fileName === added.fileName && claims?.name === added.claims?.name
-  resultsStore(page).setState(({ checked, pending }) => ({
-    checked: [...checked.filter((row) => !isSameFile(row)), added],
-    pending: pending.filter((other) => other !== file),
-  }))
+  addRow(page, added)
+  resultsStore(page).setState(({ pending }) => ({ pending: pending.filter((one) => one !== file) }))
   const { checked, pending } = resultsStore(page).getState()
   if (pending.length === 0) announce(page, `${formatCount(checked.length, 'result')} checked.`)
   startReplays(page)

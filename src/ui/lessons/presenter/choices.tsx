@@ -10,14 +10,22 @@ import { InlineText } from '../lesson-text'
 import type { OpenLesson } from '../open-lesson'
 import { Unjudged } from '../unjudged'
 import { hidesWhy, useVerdict } from '../verdict'
-import { type Counts, isSplit, NO_VOTES, parseCount, percentOf, votesStore } from './votes'
+import {
+  type Counts,
+  isSplit,
+  NO_VOTES,
+  parseCount,
+  percentOf,
+  questionOf,
+  totalOf,
+  type Votes,
+  votesStore,
+} from './votes'
 
 interface Props {
   readonly open: OpenLesson
   readonly choices: readonly CheckedItem[]
 }
-
-const questionOf = ({ source, status }: OpenLesson): string => `${source.id} ${status.step}`
 
 export function OpenChoices({ open, choices }: Props) {
   const page = usePage()
@@ -29,10 +37,11 @@ export function OpenChoices({ open, choices }: Props) {
     )
     votesStore(page).setState({ [question]: { ...votes, counts } })
   }
+  const isLive = votes.voters !== undefined
   return (
     <ol className="slide-choices">
       {choices.map(({ sentence }, choice) => (
-        <li key={choice} className="slide-choice" data-testid="slide-choice">
+        <li key={choice} className="slide-choice" data-testid="slide-choice" data-live={isLive}>
           <button
             type="button"
             className="slide-choice-text"
@@ -43,35 +52,73 @@ export function OpenChoices({ open, choices }: Props) {
               <InlineText inlines={sentence} />
             </span>
           </button>
-          <input
-            className="slide-count"
-            inputMode="numeric"
-            autoComplete="off"
-            placeholder="Votes"
-            aria-label={`Votes for ${choiceLetter(choice)}`}
-            value={votes.counts[choice] ?? ''}
-            onChange={(event) => setCount(choice, event.target.value)}
-          />
+          {votes.isShown && <VoteBar votes={votes} choice={choice} />}
+          {!isLive && (
+            <input
+              className="slide-count"
+              inputMode="numeric"
+              autoComplete="off"
+              placeholder="Votes"
+              aria-label={`Votes for ${choiceLetter(choice)}`}
+              value={votes.counts[choice] ?? ''}
+              onChange={(event) => setCount(choice, event.target.value)}
+            />
+          )}
         </li>
       ))}
     </ol>
   )
 }
 
-/** Suggests a discussion after a split first vote. The second vote starts with empty fields. */
+function VoteBar({ votes, choice }: { readonly votes: Votes; readonly choice: number }) {
+  const { counts, earlier = [] } = votes
+  return (
+    <p className="slide-verdict">
+      <span className="slide-bar" aria-hidden>
+        {[earlier, counts].map(
+          (round, index) =>
+            totalOf(round) > 0 && (
+              <span key={index} style={{ width: `${percentOf(round, choice)}%` }} />
+            ),
+        )}
+      </span>
+      <Tally counts={counts} earlier={earlier} choice={choice} />
+    </p>
+  )
+}
+
+/** Suggests a discussion after a split first vote. The second vote starts with no counts. */
 export function VoteAdvice({ open }: Pick<Props, 'open'>) {
   const page = usePage()
   const question = questionOf(open)
-  const { counts, earlier } = votesStore.use((all) => all[question] ?? NO_VOTES)
-  const voteAgain = () => votesStore(page).setState({ [question]: { counts: [], earlier: counts } })
-  const suggestsDiscussion = !earlier && isSplit(counts)
+  const votes = votesStore.use((all) => all[question] ?? NO_VOTES)
+  const { counts, earlier, voters, isShown } = votes
+  const setVotes = (next: Votes) => votesStore(page).setState({ [question]: next })
+  const total = totalOf(counts)
+  const isLive = voters !== undefined
+  // The first few live votes say nothing about the class.
+  const suggestsDiscussion = !earlier && isSplit(counts) && 2 * total > (voters ?? 0)
   return (
     <>
       <span role="status" className="font-semibold text-ink">
-        {suggestsDiscussion && 'The vote is split. Discuss in pairs.'}
+        {suggestsDiscussion && (isLive ? 'Split vote' : 'The vote is split. Discuss in pairs.')}
         {earlier && 'Second vote'}
       </span>
-      {suggestsDiscussion && <Button onClick={voteAgain}>Vote again</Button>}
+      {isLive && (
+        <>
+          <span className="tabular-nums" data-testid="slide-voted">
+            {total} of {voters} voted
+          </span>
+          <Button onClick={() => setVotes({ ...votes, isShown: !isShown })}>
+            {isShown ? 'Hide votes' : 'Show votes'}
+          </Button>
+        </>
+      )}
+      {(suggestsDiscussion || (isLive && !earlier && total > 0)) && (
+        <Button onClick={() => setVotes({ counts: [], earlier: counts, voters })}>
+          Vote again
+        </Button>
+      )}
     </>
   )
 }

@@ -1,5 +1,6 @@
-// The counts of a show of hands, which the teacher may type in. They aren't stored.
+// The votes on a question: a show of hands that the teacher types in, or those of a live class.
 import { pageStore } from '../../session/owners/stores'
+import type { OpenLesson } from '../open-lesson'
 
 /** The number of votes for each choice. Undefined for a choice whose field is empty. */
 export type Counts = readonly (number | undefined)[]
@@ -8,6 +9,10 @@ export interface Votes {
   readonly counts: Counts
   /** The counts before the class discussed the question. Undefined if it has voted only once. */
   readonly earlier?: Counts | undefined
+  /** How many students of a live class can vote. Undefined for a show of hands. */
+  readonly voters?: number | undefined
+  /** Whether the class sees its live votes before the result. */
+  readonly isShown?: boolean | undefined
 }
 
 export const COUNT_DIGITS_MAX = 3
@@ -17,7 +22,9 @@ const SPLIT_PERCENT_MAX = 70
 
 export const NO_VOTES: Votes = { counts: [] }
 
-/** The votes of each question, keyed by the lesson's id and the step. */
+export const questionOf = ({ source, status }: OpenLesson): string => `${source.id} ${status.step}`
+
+/** The votes of each question, by `questionOf`. */
 export const votesStore = pageStore<{ readonly [question: string]: Votes }>(() => ({}))
 
 /** Reads a typed count, ignoring everything but digits. Undefined if there are none. */

@@ -1,6 +1,7 @@
 // A visit shows an earlier moment of a run in a second session, while the present one is paused.
 import type { RecordingPlan } from '../../../lab/runs/moment'
 import { type Input, isSpeed, type RunHistory } from '../../../lab/runs/run'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import type { Speed } from '../engine/clock-mode'
 import { openSession } from '../open-session'
 import type { Run } from '../owners/run'
@@ -18,6 +19,8 @@ import { waitForReplay } from './wait-for-replay'
 interface VisitState {
   /** The virtual time that the user went back to. Undefined while the page shows the present. */
   readonly moment?: number | undefined
+  /** Whether the visit shows another person's cluster, from which the run can't continue. */
+  readonly isForeign?: boolean
   /** The speed at which the present resumes. */
   readonly speed: Speed
   /** The session that replays the run in the background, and its end. Undefined if there is none. */
@@ -36,30 +39,31 @@ export async function goBack(run: Run, time: number): Promise<void> {
   await visitHistory(run, historyUntil(recorded.inputs, until))
 }
 
-/** Shows the end of another history of this cluster. False if its replay was cancelled or failed. */
-export async function visitHistory(run: Run, past: RunHistory): Promise<boolean> {
+/** A history of the cluster that is shown, or else of another person's, with its `foreignSpec`. */
+type VisitedHistory = RunHistory & { readonly foreignSpec?: ClusterSpec }
+
+/** Shows the end of another history. False if its replay was cancelled or failed. */
+export async function visitHistory(run: Run, past: VisitedHistory): Promise<boolean> {
   const { shown } = run
   const speed = shown.lab.get()?.speed ?? 1
   const next = await replayHistory(run, past)
+  if (next && past.foreignSpec) visitStore(run).setState({ isForeign: true })
   if (next) visit(run, next, speed)
   else if (speed !== 0 && !visitStore(run).getState().replay) await sendSpeed(shown, speed)
   return next !== undefined
 }
 
 /**
- * Replays a history of this run in the background. The caller shows or closes the session. Undefined
+ * Replays a history in the background. The caller shows or closes the session. Undefined
  * if the replay was cancelled or failed, or another one is running.
  */
 export async function replayHistory(
   run: Run,
-  past: RunHistory,
+  { foreignSpec, ...past }: VisitedHistory,
   plan?: RecordingPlan,
 ): Promise<Session | undefined> {
-  const {
-    page,
-    shown,
-    start: { spec },
-  } = run
+  const { page, shown } = run
+  const spec = foreignSpec ?? shown.spec
   const store = visitStore(run)
   if (store.getState().replay || run.ended.aborted) return undefined
   const session = openSession(page, page.startEngine(spec, { past, speed: 0 }), { spec, past })
@@ -95,7 +99,7 @@ export function visit(run: Run, session: Session, resumeSpeed: Speed = 0): void 
 
 export function endVisit(run: Run): void {
   if (!run.isVisit) return
-  visitStore(run).setState({ moment: undefined })
+  visitStore(run).setState({ moment: undefined, isForeign: false })
   run.shown = run.present
   void sendSpeed(run.present, visitStore(run).getState().speed)
 }

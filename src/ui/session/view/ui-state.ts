@@ -51,6 +51,7 @@ export interface UiState {
     | 'copy'
     | 'copy-report'
     | 'what-if'
+    | 'class'
     | ClassDialog
   /** The notice that reports the outcome of the latest action. */
   readonly notice?: Notice

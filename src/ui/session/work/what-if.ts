@@ -3,6 +3,7 @@ import { isEmbedded } from '../../base/embedded'
 import { supports } from '../capabilities'
 import type { Session } from '../owners/session'
 import { runStore } from '../owners/stores'
+import { visitStore } from '../runs/visit'
 import { lessonTabStore } from '../teaching/lesson-tab'
 import { spoilersOf } from '../teaching/spoilers'
 
@@ -23,5 +24,6 @@ export function offersWhatIf(session: Session): boolean {
   const { isQuestionOpen, isExercise } = spoilersOf(session.page)
   const { isChallenge, examView } = lessonTabStore(session.page).getState()
   const isTest = isChallenge || examView !== undefined || isExercise || isQuestionOpen
-  return supports(session, 'runs') && !isEmbedded && !isTest
+  const { isForeign } = visitStore(session.page.run).getState()
+  return supports(session, 'runs') && !isEmbedded && !isTest && !isForeign
 }

@@ -1,0 +1,29 @@
+// The places in the page that a live class fills. Outside a class, they load nothing.
+import { Suspense } from 'react'
+import { studentClassId } from '../base/class-mode'
+import { teacherSecret } from '../base/class-secret'
+import { ErrorBoundary } from '../base/error-boundary'
+import { lazyComponent } from '../base/lazy-component'
+import { small } from '../base/window-width'
+
+const TeacherButton = lazyComponent(() => import('./class/teacher-button'))
+const TeacherLayer = lazyComponent(() => import('./class/teacher-layer'))
+const HelpButton = lazyComponent(() => import('./class/help-button'))
+const StudentLayer = lazyComponent(() => import('./class/student-layer'))
+
+/** The class's button in the top bar. A small window has it in the class's own bar instead. */
+export function ClassButton() {
+  if (small.use()) return null
+  return (
+    <Suspense>{studentClassId ? <HelpButton /> : teacherSecret() && <TeacherButton />}</Suspense>
+  )
+}
+
+/** The class's bars above the page, and its dialog. */
+export function ClassLayer() {
+  return (
+    <ErrorBoundary what="The class">
+      <Suspense>{studentClassId ? <StudentLayer /> : teacherSecret() && <TeacherLayer />}</Suspense>
+    </ErrorBoundary>
+  )
+}

@@ -1,0 +1,40 @@
+import { useEffect, useState } from 'react'
+import { onlineIn } from '../../../class/room'
+import { DialogFrame } from '../../base/dialog-frame'
+import { usePage } from '../../session/owners/contexts'
+import { openDialog } from '../../session/view/ui-state'
+import { BringView } from './bring-view'
+import { ConnectionBar } from './connection-bar'
+import { InviteView } from './invite-view'
+import { RoomView } from './room-view'
+import { teacherOf, useTeacher } from './teacher'
+import { teachingStore } from './teaching'
+
+const TITLES = { invite: 'Join the class', room: 'The class', bring: 'Bring everyone here' }
+
+export function ClassDialog() {
+  const page = usePage()
+  const info = useTeacher((view) => view.info)
+  const [view, setView] = useState<keyof typeof TITLES>(() => {
+    const hasStudents = onlineIn(teacherOf(page).store.getState().room).length > 0
+    return hasStudents && teachingStore(page).getState().hasInvited ? 'room' : 'invite'
+  })
+  useEffect(() => teachingStore(page).setState({ hasInvited: true }), [])
+  const showRoom = () => setView('room')
+  return (
+    <DialogFrame
+      title={TITLES[view]}
+      wide={view === 'bring' || 'full'}
+      onClose={() => openDialog(page, undefined)}
+    >
+      <div className="grid grid-cols-[minmax(0,1fr)] gap-3 text-sm" data-testid="class">
+        <ConnectionBar />
+        {info && view === 'invite' && <InviteView info={info} onDone={showRoom} />}
+        {info && view === 'room' && (
+          <RoomView onInvite={() => setView('invite')} onBring={() => setView('bring')} />
+        )}
+        {info && view === 'bring' && <BringView onBack={showRoom} />}
+      </div>
+    </DialogFrame>
+  )
+}

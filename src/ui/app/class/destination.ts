@@ -1,0 +1,81 @@
+// The file with which the teacher brings the class to a lesson's step or to a cluster.
+import { parseJson } from '../../../class/messages'
+import { type Input, isSpeed, stepBegunBy } from '../../../lab/runs/run'
+import { isPlainObject } from '../../../std/plain-object'
+import { type LessonSource, lessonStore } from '../../lessons/open-lesson'
+import { openLesson } from '../../lessons/opening'
+import { progressIn } from '../../lessons/progress'
+import { countOf } from '../../lessons/progress-format'
+import { loadRunFile } from '../../lessons/stored-run-file'
+import { leaveLesson } from '../../lessons/track-lesson'
+import { readRun } from '../../runs/run-files'
+import type { Page } from '../../session/owners/page'
+import { flushRun } from '../../session/runs/persist-run'
+import { runNameOf, setRunName } from '../../session/runs/storage'
+import { switchRun } from '../../session/runs/switch-run'
+import { waitFor } from '../../session/sources/wait-for'
+import { lessonTabStore } from '../../session/teaching/lesson-tab'
+import { notify } from '../../session/view/ui-state'
+import { applySharedPage } from '../apply-shared-page'
+
+/** Without a step, the lesson continues where the student stopped. `run` is a run file's text. */
+export type DestinationFile =
+  | { readonly lesson: LessonSource; readonly step?: number | undefined }
+  | { readonly run: string }
+
+const KEPT_SUFFIX = ', before the class moved on'
+
+/** Undefined unless the text is such a file. */
+export function parseDestination(text: string): DestinationFile | undefined {
+  const value = parseJson(text)
+  const { lesson, step, run } = isPlainObject(value) ? value : {}
+  if (typeof run === 'string') return { run }
+  if (!isPlainObject(lesson) || typeof lesson.id !== 'string') return undefined
+  if (typeof lesson.text !== 'string' || !/^[\w:-]{1,80}$/.test(lesson.id)) return undefined
+  return { lesson: { id: lesson.id, text: lesson.text }, step: countOf(step) }
+}
+
+/** Opens a destination in a student's page. The student's own runs stay under Runs. */
+export async function visitDestination(page: Page, text: string): Promise<void> {
+  const file = parseDestination(text)
+  if (!file) return
+  const [lesson, tab] = [lessonStore(page), lessonTabStore(page)]
+  // After a reload, the tab's lesson is still opening. An exam's clock would keep running.
+  await waitFor([lesson, tab], () => {
+    const { open, failure } = lesson.getState()
+    const { isOpen, examView } = tab.getState()
+    return (!isOpen || Boolean(open ?? failure)) && examView !== 'screen'
+  })
+  const { open } = lesson.getState()
+  const isThere = 'lesson' in file && open?.source.id === file.lesson.id
+  if (isThere && (file.step === undefined || open.status.step === file.step)) return
+  await flushRun(page)
+  // A lesson keeps its own run until another attempt replaces it.
+  if (!open) await keepRun(page.run.start.id)
+  if ('run' in file) return openCluster(page, file.run)
+  for (const { id } of Object.values(progressIn(page, file.lesson.id).runs)) await keepRun(id)
+  await openLesson(page, file.lesson, file.step)
+  notify(page, 'Your teacher brought the class here. Your earlier work is under Menu, Runs.')
+}
+
+async function openCluster(page: Page, text: string): Promise<void> {
+  const next = await readRun("Your teacher's cluster", text)
+  if (typeof next === 'string') return notify(page, next, 'bad')
+  const note = "This is a copy of your teacher's cluster. Your own is under Menu, Runs."
+  leaveLesson(page)
+  await switchRun(page.run, { ...applySharedPage(page, next), note })
+}
+
+/** Names a run in which the student has done something, because a named run is never deleted. */
+async function keepRun(id: string | undefined): Promise<void> {
+  const run = await loadRunFile(id)
+  if (id === undefined || !run || !hasOwnInput(run.inputs)) return
+  const name = await runNameOf(id)
+  if (!name.endsWith(KEPT_SUFFIX)) await setRunName(id, `${name || 'My cluster'}${KEPT_SUFFIX}`)
+}
+
+/** The inputs before a lesson's first step belong to its `Start`. */
+function hasOwnInput(inputs: readonly Input[]): boolean {
+  const own = inputs.slice(inputs.findIndex(stepBegunBy) + 1)
+  return own.some((input) => !isSpeed(input) && !stepBegunBy(input))
+}

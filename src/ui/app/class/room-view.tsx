@@ -1,0 +1,120 @@
+// The teacher's controls around the list of students.
+import { MapPin, QrCode, Vote, Zap } from 'lucide-react'
+import { useEffect, useRef, useState } from 'react'
+import type { LessonName, Student } from '../../../class/state'
+import { Button } from '../../base/button'
+import { Toggle } from '../../base/toggle'
+import { lessonStore, phaseOf } from '../../lessons/open-lesson'
+import { usePage } from '../../session/owners/contexts'
+import { visitStore } from '../../session/runs/visit'
+import { presenterStore } from '../../session/view/presenter-mode'
+import { openDialog } from '../../session/view/ui-state'
+import { allowBreaking } from './breaking'
+import { collectResults } from './collecting'
+import { RoomSummary } from './room-summary'
+import { openStudentCluster } from './student-cluster'
+import { StudentTable } from './student-table'
+import { exitClass, teacherOf, useTeacher } from './teacher'
+import { teachingStore } from './teaching'
+
+/** Runs one request to students at a time. It ends when the dialog closes. */
+function useRequest() {
+  const [status, setStatus] = useState<{ readonly text?: string; readonly isError?: boolean }>({})
+  const running = useRef<AbortController>(undefined)
+  useEffect(() => () => running.current?.abort(), [])
+  const start = async (
+    text: string,
+    send: (signal: AbortSignal) => Promise<string | undefined>,
+  ) => {
+    running.current?.abort()
+    running.current = new AbortController()
+    const { signal } = running.current
+    setStatus({ text })
+    const error = await send(signal)
+    if (!signal.aborted) setStatus({ text: error, isError: true })
+  }
+  const cancel = () => {
+    running.current?.abort()
+    setStatus({})
+  }
+  return { ...status, start, cancel, setText: (text: string) => setStatus({ text }) }
+}
+
+export function RoomView({ onInvite, onBring }: { onInvite(): void; onBring(): void }) {
+  const page = usePage()
+  const room = useTeacher((view) => view.room)
+  const showsNames = teachingStore.use((state) => state.showsNames === true)
+  const hasQuestion = lessonStore.use(({ open }) => open && phaseOf(open) === 'question')
+  const isForeign = visitStore.use((state) => state.isForeign)
+  const request = useRequest()
+  const client = teacherOf(page)
+  const closeAnd = (action: () => unknown) => () => {
+    openDialog(page, undefined)
+    action()
+  }
+  const open = (student: Student) =>
+    request.start('Fetching the cluster…', (signal) => openStudentCluster(page, student, signal))
+  const collect = (lesson: LessonName) =>
+    request.start('Collecting…', (signal) => {
+      const onProgress = (done: number, total: number) =>
+        signal.aborted || request.setText(`Collecting, ${done} of ${total}…`)
+      return collectResults(page, lesson, { signal, onProgress })
+    })
+  return (
+    <>
+      <div className="flex flex-wrap gap-1.5">
+        <Button icon={QrCode} autoFocus onClick={onInvite}>
+          Show address
+        </Button>
+        <Button icon={MapPin} disabled={isForeign} onClick={onBring}>
+          Bring everyone here…
+        </Button>
+        <Button
+          icon={Vote}
+          disabled={!hasQuestion}
+          title={hasQuestion ? undefined : 'Open a step that has a question first'}
+          onClick={closeAnd(() => presenterStore(page).setState({ on: true }))}
+        >
+          Ask
+        </Button>
+        <Button icon={Zap} disabled={isForeign} onClick={closeAnd(() => allowBreaking(page))}>
+          Let the class break it
+        </Button>
+      </div>
+      <RoomSummary room={room} onCollect={collect} />
+      <p role="status" className={`empty:hidden ${request.isError ? 'text-red' : 'text-muted'}`}>
+        {request.text}
+        {request.text && !request.isError && (
+          <Button className="ml-2" onClick={request.cancel}>
+            Cancel
+          </Button>
+        )}
+      </p>
+      <StudentTable room={room} showsNames={showsNames} onOpen={open} />
+      <div className="flex flex-wrap items-center gap-x-5 gap-y-2">
+        <Toggle
+          isOn={showsNames}
+          onChange={(on) => teachingStore(page).setState({ showsNames: on })}
+        >
+          Show names
+        </Toggle>
+        <Toggle isOn={room.isClosed} onChange={(isClosed) => client.setPolicy({ isClosed })}>
+          Close to newcomers
+        </Toggle>
+        {room.removed.length > 0 && (
+          <Button variant="quiet" onClick={() => client.setPolicy({ removed: [] })}>
+            Allow {room.removed.length} removed again
+          </Button>
+        )}
+        <span className="flex-1 text-right text-[13px] text-muted">Self-reported</span>
+        <Button
+          variant="quiet"
+          title="Delete the list of students from this browser"
+          onClick={() => exitClass(page)}
+        >
+          Exit class
+        </Button>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,61 @@
+// Shows a copy of a student's cluster on the teacher's stage, as a visit. The teacher's own run waits.
+import type { Student } from '../../../class/state'
+import { parseRun } from '../../../lab/runs/run-file'
+import { returnToPresent } from '../../lessons/lesson-actions'
+import { type LessonSource, lessonStore } from '../../lessons/open-lesson'
+import { openLesson } from '../../lessons/opening'
+import { leaveLesson } from '../../lessons/track-lesson'
+import type { Page } from '../../session/owners/page'
+import { runStore } from '../../session/owners/stores'
+import { ENGINE_VERSION } from '../../session/runs/tab-run'
+import { visitHistory } from '../../session/runs/visit'
+import { openDialog, select } from '../../session/view/ui-state'
+import { commandsIn, type TypedCommand } from './run-contents'
+import { teacherOf } from './teacher'
+
+interface StudentCluster {
+  /** Undefined while the stage shows the teacher's own cluster. */
+  readonly student?: Student
+  readonly commands?: readonly TypedCommand[]
+  /** The teacher's lesson, which would direct the stage. It opens again after the visit. */
+  readonly lesson?: LessonSource | undefined
+}
+
+export const studentClusterStore = runStore<StudentCluster>(
+  () => ({}),
+  (store, run) =>
+    run.subscribe(() => {
+      const { student, lesson } = store.getState()
+      if (run.isVisit || !student) return
+      store.setState({}, true)
+      select(run.page, undefined)
+      if (lesson && !lessonStore(run.page).getState().opening) void openLesson(run.page, lesson)
+    }),
+)
+
+/** Returns an error for the teacher. Undefined on success, and if the teacher cancels. */
+export async function openStudentCluster(
+  page: Page,
+  student: Student,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const text = await teacherOf(page).requestFile(student.id)
+  if (signal.aborted) return undefined
+  if (text === undefined) return "The student's page didn't send its cluster. Try again."
+  const parsed = parseRun(text, ENGINE_VERSION)
+  if (!parsed.ok) return `The student's run can't be opened: ${parsed.error}.`
+  const { engine, spec, inputs, time } = parsed.run
+  if (engine !== ENGINE_VERSION) {
+    return 'The student has another version of Kubarium. Both of you should reload the page.'
+  }
+  const { run } = page
+  const store = studentClusterStore(run)
+  if (!store.getState().student) await returnToPresent(page)
+  openDialog(page, undefined)
+  if (!(await visitHistory(run, { foreignSpec: spec, inputs, time }))) return undefined
+  const lesson = lessonStore(page).getState().open?.source ?? store.getState().lesson
+  leaveLesson(page)
+  select(page, undefined)
+  store.setState({ student, commands: commandsIn(parsed.run), lesson })
+  return undefined
+}

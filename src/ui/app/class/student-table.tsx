@@ -1,0 +1,117 @@
+import './student-table.css'
+import { Check, Hand, type LucideIcon, TriangleAlert, WifiOff } from 'lucide-react'
+import { memo, useCallback, useRef } from 'react'
+import { byUrgency, type Condition, conditionOf, type Room } from '../../../class/room'
+import type { Place, Student } from '../../../class/state'
+import { Button } from '../../base/button'
+import { usePage } from '../../session/owners/contexts'
+import { labelOf, teacherOf } from './teacher'
+
+const BADGES: { readonly [condition in Condition]?: readonly [string, string, LucideIcon] } = {
+  needsHelp: ['Needs help', 'tone-red', Hand],
+  stuck: ['Stuck', 'tone-amber', TriangleAlert],
+  offline: ['Offline', 'tone-grey', WifiOff],
+}
+
+const placeText = ({ lesson, step, stepCount }: Place): string =>
+  stepCount > 1 ? `Step ${step + 1} · ${lesson.title}` : lesson.title
+
+function goalsText({ phase, goalsMet, goalCount }: Place): string {
+  if (phase === 'question') return 'Predicting'
+  return phase === 'doing' && goalCount > 0 ? `${goalsMet} of ${goalCount}` : ''
+}
+
+const hintsText = ({ hints, isSolutionShown }: Place): string =>
+  isSolutionShown ? 'Solution' : String(hints)
+
+const timeText = ({ seconds }: Place): string =>
+  seconds < 60 ? '< 1 min' : `${Math.floor(seconds / 60)} min`
+
+interface Props {
+  readonly room: Room
+  readonly showsNames: boolean
+  onOpen(student: Student): void
+}
+
+/** One row for each student, with those who need the teacher first. */
+export function StudentTable({ room, showsNames, onOpen }: Props) {
+  // A row renders only when its student changes, so its callback must keep its identity.
+  const latestOnOpen = useRef(onOpen)
+  latestOnOpen.current = onOpen
+  const open = useCallback((student: Student) => latestOnOpen.current(student), [])
+  if (room.students.length === 0)
+    return <p className="py-6 text-muted">No student has joined yet.</p>
+  return (
+    <div className="class-table">
+      <table>
+        <thead>
+          <tr>
+            {['Student', 'Lesson', 'Goals', 'Hints', 'On step'].map((heading) => (
+              <th key={heading}>{heading}</th>
+            ))}
+            <th>
+              <span className="sr-only">Actions</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {byUrgency(room).map((student) => (
+            <Row key={student.id} student={student} showsNames={showsNames} onOpen={open} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+const Row = memo(function Row(props: Omit<Props, 'room'> & { readonly student: Student }) {
+  const { student, showsNames, onOpen } = props
+  const client = teacherOf(usePage())
+  const { place, hasCluster } = student.state
+  const label = labelOf(student, showsNames)
+  const condition = conditionOf(student)
+  const [word, tone, Icon] = BADGES[condition] ?? []
+  const remove = () =>
+    client.setPolicy({ removed: [...client.store.getState().room.removed, student.id] })
+  return (
+    <tr data-testid="student" data-condition={condition}>
+      <th scope="row">
+        <span className="flex items-center gap-2">
+          <bdi className="truncate">{label}</bdi>
+          {Icon && (
+            <span className={`chip ${tone}`}>
+              <Icon size={12} aria-hidden /> {word}
+            </span>
+          )}
+        </span>
+      </th>
+      <td title={place?.mistake?.holds ? place.mistake.text : undefined}>
+        {place ? (
+          <bdi>{placeText(place)}</bdi>
+        ) : (
+          <span className="text-muted">{hasCluster ? 'No lesson' : 'Votes only'}</span>
+        )}
+      </td>
+      <td>
+        {place && goalsText(place)}
+        {place?.phase === 'done' && (
+          <span className="flex items-center gap-1 text-green">
+            <Check size={14} aria-hidden /> Done
+          </span>
+        )}
+      </td>
+      <td>{place && hintsText(place)}</td>
+      <td>{place && timeText(place)}</td>
+      <td className="text-right">
+        {hasCluster && student.isOnline && (
+          <Button aria-label={`Open cluster of ${label}`} onClick={() => onOpen(student)}>
+            Open cluster
+          </Button>
+        )}{' '}
+        <Button variant="quiet" aria-label={`Remove ${label}`} onClick={remove}>
+          Remove
+        </Button>
+      </td>
+    </tr>
+  )
+})

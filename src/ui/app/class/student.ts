@@ -1,0 +1,121 @@
+// Connects a student's playground to the class. Its storage has only the work of this class.
+import { FINISHED_LESSONS_MAX, SENTENCE_LENGTH_MAX, TITLE_LENGTH_MAX } from '../../../class/limits'
+import { type FileRequest, JOIN_PATH } from '../../../class/messages'
+import { clip, type LessonName, type Place } from '../../../class/state'
+import type { StudentClient } from '../../../class/student-client'
+import { serializeRun } from '../../../lab/runs/run-file'
+import { plainText } from '../../../lessons/format/plain-text'
+import { serializeResult } from '../../../lessons/results/result-file'
+import { studentClassId } from '../../base/class-mode'
+import { connectStudent, findMembership } from '../../join/memberships'
+import { studentStore } from '../../lessons/class/class-dialog'
+import { collectResult, collectStoredResult } from '../../lessons/class/own-result'
+import { lessonStore, type OpenLesson, phaseOf, stepOf } from '../../lessons/open-lesson'
+import { questionOf } from '../../lessons/presenter/votes'
+import { runFileOf } from '../../lessons/stored-run-file'
+import type { Page } from '../../session/owners/page'
+import { pageStore, perPage } from '../../session/owners/stores'
+import { postponeWelcome } from '../../welcome/welcome-state'
+import { visitDestination } from './destination'
+
+/** Goals can change many times a second, so the page reports its place on a timer. */
+const REPORT_INTERVAL_MS = 1000
+/** The time on a step is rounded to this, so that an idle page sends little. */
+const SECONDS_STEP = 10
+
+/** Whether to tell the student that the teacher has opened a copy of their cluster. */
+export const copyNoticeStore = pageStore(() => ({ isShown: false }))
+
+/** Undefined if this browser hasn't joined the class. The page then goes to the form. */
+export const studentOf = perPage((page): StudentClient | undefined => {
+  const membership = findMembership(({ seat }) => seat?.classId === studentClassId)
+  if (!membership) return void location.replace(JOIN_PATH)
+  const client = connectStudent(membership, page.ended, {
+    readFile: (request) => readFile(page, request, membership.name).catch(reportFailure),
+    visit: (text) => visitDestination(page, text).catch(reportError),
+  })
+  studentStore(page).setState({ name: membership.name })
+  const timer = setInterval(() => reportPlace(page, client), REPORT_INTERVAL_MS)
+  page.onClose(() => clearInterval(timer))
+  lessonStore(page).subscribe(({ open }, { open: before }) => {
+    if (!open) return
+    if (before && typeof open.answer === 'number' && before.answer === undefined) {
+      const isAsked = client.store.getState().board.poll?.step === questionOf(open)
+      if (isAsked && questionOf(before) === questionOf(open)) client.vote(open.answer)
+    }
+    recordFinished(client, open)
+  })
+  queueMicrotask(() => postponeWelcome(page))
+  return client
+})
+
+function reportFailure(error: unknown): '' {
+  reportError(error)
+  return ''
+}
+
+async function readFile(page: Page, { lesson }: FileRequest, name: string): Promise<string> {
+  if (!lesson) {
+    const text = serializeRun(await runFileOf(page.run.present))
+    copyNoticeStore(page).setState({ isShown: true })
+    return text
+  }
+  const { open } = lessonStore(page).getState()
+  const isOpen = open?.source.id === lesson.id
+  const result = await (isOpen ? collectResult(open) : collectStoredResult(page, lesson))
+  return serializeResult({ ...result, name })
+}
+
+const nameOf = ({ source, lesson }: OpenLesson): LessonName => ({
+  id: source.id,
+  title: clip(lesson.title, TITLE_LENGTH_MAX),
+})
+
+function recordFinished(client: StudentClient, open: OpenLesson): void {
+  const { lesson, source, status } = open
+  const { finished = [] } = client.store.getState().membership
+  const isLastStep = lesson.exam !== undefined || status.step === lesson.steps.length - 1
+  if (!isLastStep || phaseOf(open) !== 'done' || finished.some(({ id }) => id === source.id)) return
+  client.update({ finished: [...finished, nameOf(open)].slice(-FINISHED_LESSONS_MAX) })
+}
+
+function reportPlace(page: Page, client: StudentClient): void {
+  // The student's other tab has the class, and stores its membership.
+  if (client.store.getState().status === 'replaced') return
+  const { open } = lessonStore(page).getState()
+  client.report(open && placeOf(open, secondsOnStep(client, open)))
+}
+
+/** The time at which the step opened is stored, so that a reload doesn't reset it. */
+function secondsOnStep(client: StudentClient, open: OpenLesson): number {
+  const { membership } = client.store.getState()
+  const step = questionOf(open)
+  const opened = membership.opened?.step === step ? membership.opened : { step, atMs: Date.now() }
+  if (opened !== membership.opened) client.update({ opened })
+  const seconds = Math.max(0, Date.now() - opened.atMs) / 1000
+  return SECONDS_STEP * Math.floor(seconds / SECONDS_STEP)
+}
+
+function placeOf(open: OpenLesson, seconds: number): Place {
+  const { lesson, status } = open
+  const phase = phaseOf(open)
+  const holding = status.mistakes.findIndex(({ holds }) => holds)
+  const index = holding >= 0 ? holding : (status.mistakesMade.at(-1) ?? -1)
+  const message = stepOf(open).mistakes[index]?.message
+  return {
+    lesson: nameOf(open),
+    step: status.step,
+    stepCount: lesson.exam ? 1 : lesson.steps.length,
+    phase,
+    goalsMet: status.goals.filter(({ holds }) => holds).length,
+    goalCount: status.goals.length,
+    hints: open.hintsShown,
+    isSolutionShown: open.isSolutionShown,
+    seconds,
+    mistake: message && {
+      index,
+      text: clip(plainText(message.sentence), SENTENCE_LENGTH_MAX),
+      holds: holding >= 0 && phase !== 'done',
+    },
+  }
+}

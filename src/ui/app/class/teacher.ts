@@ -1,0 +1,73 @@
+// Connects the teacher's page to the relay.
+import { useStore } from 'zustand'
+import { parseJson } from '../../../class/messages'
+import type { Room } from '../../../class/room'
+import { aliasOf, type Student } from '../../../class/state'
+import { TeacherClient, type TeacherView } from '../../../class/teacher-client'
+import { teacherSecret } from '../../base/class-secret'
+import { storageKey } from '../../base/saved-data'
+import { openRelaySocket } from '../../join/memberships'
+import { usePage } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { perPage } from '../../session/owners/stores'
+import { teachingStore } from './teaching'
+
+const roomKey = (classId: string): string => storageKey('room') + classId
+
+/** Undefined if the room isn't stored, or the browser blocks storage. */
+function loadRoom(classId: string): unknown {
+  try {
+    return parseJson(localStorage.getItem(roomKey(classId)) ?? '')
+  } catch {
+    return undefined
+  }
+}
+
+function saveRoom(classId: string, room: Room): void {
+  try {
+    localStorage.setItem(roomKey(classId), JSON.stringify(room))
+  } catch {
+    // The room in memory is newer than a stored one. The page reports failing storage itself.
+    forgetRoom(classId)
+  }
+}
+
+function forgetRoom(classId: string): void {
+  try {
+    localStorage.removeItem(roomKey(classId))
+  } catch {
+    // Storage is blocked, so it has no room.
+  }
+}
+
+export const teacherOf = perPage((page) => {
+  const secret = teacherSecret() ?? ''
+  const client = new TeacherClient({ openSocket: openRelaySocket, secret, loadRoom, saveRoom })
+  const { brought, asked } = teachingStore(page).getState()
+  client.setBoard({ poll: asked?.poll })
+  if (brought) client.bring(brought.destination, brought.text)
+  client.connect()
+  page.onClose(() => client.close())
+  return client
+})
+
+export function useTeacher<T>(select: (view: TeacherView) => T): T {
+  return useStore(teacherOf(usePage()).store, select)
+}
+
+/** How the page names a student, which depends on whether the teacher shows names. */
+export const labelOf = ({ id, state }: Student, showsNames = false): string =>
+  showsNames ? state.name : aliasOf(id)
+
+/** Deletes the students' names and states from this browser, and makes the tab an ordinary one. */
+export function exitClass(page: Page): void {
+  const client = teacherOf(page)
+  const { info } = client.store.getState()
+  client.close()
+  if (info) forgetRoom(info.classId)
+  try {
+    for (const name of ['teacher', 'teaching'] as const) sessionStorage.removeItem(storageKey(name))
+  } finally {
+    location.reload()
+  }
+}

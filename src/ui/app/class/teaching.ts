@@ -1,0 +1,59 @@
+// What the teacher has begun in this tab. It survives a reload, so that the page can send it again.
+import { parseJson } from '../../../class/messages'
+import type { Destination, Poll } from '../../../class/state'
+import { isPlainObject } from '../../../std/plain-object'
+import { teacherSecret } from '../../base/class-secret'
+import { storageKey } from '../../base/saved-data'
+import type { Votes } from '../../lessons/presenter/votes'
+import { pageStore } from '../../session/owners/stores'
+
+/** A longer destination would fill `sessionStorage`, so a reload forgets it. In characters. */
+const STORED_DESTINATION_MAX = 1_000_000
+
+export interface Teaching {
+  /** Whether this tab has already shown the students' address. */
+  readonly hasInvited?: boolean
+  readonly showsNames?: boolean
+  readonly brought?: { readonly destination: Destination; readonly text: string } | undefined
+  /** The latest question. `poll` is undefined once it has closed. */
+  readonly asked?: {
+    readonly id: string
+    readonly question: string
+    readonly votes: Votes
+    readonly poll?: Poll | undefined
+  }
+  /** Where the run was when the class began to break it. Undefined if there is nothing to undo. */
+  readonly breaking?:
+    | {
+        readonly runId: string | undefined
+        readonly inputCount: number
+        readonly time: number
+        readonly isOn: boolean
+      }
+    | undefined
+}
+
+/** Undefined if the tab has no record of this class. */
+function readTeaching(): Teaching | undefined {
+  try {
+    const stored = parseJson(sessionStorage.getItem(storageKey('teaching')) ?? '')
+    return isPlainObject(stored) && stored.secret === teacherSecret() ? stored : undefined
+  } catch {
+    return undefined
+  }
+}
+
+function writeTeaching({ brought, ...rest }: Teaching): void {
+  const fits = (brought?.text.length ?? 0) <= STORED_DESTINATION_MAX
+  const record = { ...rest, brought: fits ? brought : undefined, secret: teacherSecret() }
+  try {
+    sessionStorage.setItem(storageKey('teaching'), JSON.stringify(record))
+  } catch {
+    // The class goes on, and only a reload would forget this.
+  }
+}
+
+export const teachingStore = pageStore<Teaching>(
+  () => readTeaching() ?? {},
+  (store) => store.subscribe(writeTeaching),
+)

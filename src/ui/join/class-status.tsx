@@ -1,0 +1,36 @@
+import { useStore } from 'zustand'
+import { isFinal, type LinkStatus } from '../../class/link'
+import type { StudentClient } from '../../class/student-client'
+import { Button } from '../base/button'
+import { reconnect } from './memberships'
+
+const PROBLEMS: { readonly [status in LinkStatus]?: string } = {
+  offline: "Can't reach the class. Reconnecting…",
+  version: 'Kubarium was updated. Reload the page to rejoin the class.',
+  credentials: 'This class has ended. Ask your teacher for the new link.',
+  guessing: 'Too many wrong codes came from your network. Retrying…',
+  closed: 'The class is closed to newcomers. Ask your teacher to open it.',
+  removed: 'Your teacher removed you from the class.',
+  full: 'The class is full. Retrying…',
+  replaced: 'The class is open in another tab.',
+  malformed: "The class didn't accept a message. Reconnecting…",
+  flood: 'This page sent too many messages. Reconnecting…',
+}
+
+/** Says why the student isn't connected. Renders nothing while all is well. */
+export function ClassStatus({ client }: { readonly client: StudentClient }) {
+  const status = useStore(client.store, (view) => view.status)
+  const problem = PROBLEMS[status]
+  if (!problem) return null
+  return (
+    <p role="status" className="class-note tone-amber" data-testid="class-status">
+      {problem}
+      {status === 'version' && <Button onClick={() => location.reload()}>Reload</Button>}
+      {isFinal(status) && status !== 'version' && (
+        <Button onClick={() => reconnect(client)}>
+          {status === 'replaced' ? 'Use this tab' : 'Retry'}
+        </Button>
+      )}
+    </p>
+  )
+}

@@ -1,0 +1,71 @@
+import { type FormEvent, useState } from 'react'
+import { normalizeCode } from '../../class/code'
+import { NAME_LENGTH_MAX } from '../../class/limits'
+import { Button } from '../base/button'
+
+export interface Entry {
+  readonly name: string
+  readonly code: string
+}
+
+interface Props {
+  readonly initial: Entry
+  /** Whether the relay has refused the initial code. */
+  readonly isCodeWrong: boolean
+  onJoin(entry: Entry): void
+}
+
+export function JoinForm({ initial, isCodeWrong, onJoin }: Props) {
+  const [entry, setEntry] = useState(initial)
+  const [error, setError] = useState(
+    isCodeWrong ? 'No class has this code. Copy it from the projector, after the # sign.' : '',
+  )
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    const name = entry.name.replace(/[\s\p{Cc}]+/gu, ' ').trim()
+    const code = normalizeCode(entry.code)
+    if (name === '') setError('Enter your name.')
+    else if (code === '') setError("Enter the class's code.")
+    else onJoin({ name, code })
+  }
+  return (
+    <form className="grid gap-4" onSubmit={submit}>
+      <label className="grid gap-1 font-medium">
+        Your name
+        <input
+          // biome-ignore lint/a11y/noAutofocus: the page has no other purpose
+          autoFocus
+          autoComplete="name"
+          maxLength={NAME_LENGTH_MAX}
+          value={entry.name}
+          onChange={({ target }) => setEntry({ ...entry, name: target.value })}
+        />
+      </label>
+      {(isCodeWrong || initial.code === '') && (
+        <label className="grid gap-1 font-medium">
+          Class code
+          <input
+            autoCapitalize="none"
+            autoComplete="off"
+            spellCheck={false}
+            value={entry.code}
+            onChange={({ target }) => setEntry({ ...entry, code: target.value })}
+          />
+        </label>
+      )}
+      <p role="alert" className="text-red empty:hidden">
+        {error}
+      </p>
+      <Button type="submit" variant="primary">
+        Join
+      </Button>
+      <div className="grid gap-2 text-sm text-muted">
+        <p>
+          Your teacher sees your name, your votes and your progress. They can open a copy of the
+          cluster that you use in this class, with its files and your commands.
+        </p>
+        <p>Your work outside this class stays private.</p>
+      </div>
+    </form>
+  )
+}
