@@ -2,7 +2,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { type Browser, expect, type Page, test } from '@playwright/test'
+import { WebSocket } from 'ws'
+import { StudentClient } from '../src/class/student-client'
 import { parseExample } from '../src/ui/editor/examples/example'
+import { ClassServer } from './class-server'
 import { Playground } from './page'
 import { recordGif } from './record-gif'
 
@@ -130,4 +133,37 @@ test('a worker dies, and the app heals', async ({ browser }) => {
   })
   expect(gif.length).toBeLessThan(ANIMATION_BYTES_MAX)
   fs.writeFileSync(path.join(directory, 'healing.gif'), gif)
+})
+
+test('a live class votes, in light', async ({ browser }) => {
+  const server = new ClassServer(test.info().outputPath())
+  await server.start()
+  const page = await browser.newPage({ viewport })
+  await new Playground(page).goto(server.link('Teacher', '127.0.0.1'))
+  const code = new URL(server.link('Students', '127.0.0.1')).hash.slice(1)
+  const students = Array.from({ length: 23 }, (_, index) => {
+    const openSocket = () => new WebSocket(`${server.relayUrl}/class`)
+    const membership = { code, key: String(index), name: String(index) }
+    const student = new StudentClient({ openSocket, membership, save: () => {} })
+    student.connect()
+    return student
+  })
+  const vote = async (isSecondRound: boolean, choices: readonly number[]) => {
+    for (const [index, student] of students.entries()) {
+      await expect.poll(() => student.store.getState().board.poll).toMatchObject({ isSecondRound })
+      student.vote(choices[index % choices.length]!)
+    }
+    await page.getByText('23 of 23 voted').waitFor()
+  }
+  await page.getByRole('button', { name: 'Close' }).click()
+  await page.evaluate(() => location.assign('#lesson=quorum'))
+  await page.getByTestId('lesson-choice').first().waitFor()
+  await page.getByTestId('presenter-toggle').click()
+  await vote(false, [0, 1, 2, 0, 2])
+  await page.getByRole('button', { name: 'Vote again' }).click()
+  await vote(true, [0, 0, 1, 0, 0, 2, 0, 0])
+  await page.getByRole('button', { name: 'Show votes' }).click()
+  await saveScreenshot(page, 'class-light')
+  for (const student of students) student.close()
+  server.stop()
 })
