@@ -1,4 +1,4 @@
-// A parsed lesson. `docs/teach/writing-lessons.md` describes the file. Lines are numbered from 1.
+// A parsed lesson. `docs/reference/lesson-format.md` describes the file. Lines are numbered from 1.
 import type { StageDirection, StageTarget } from '../../lab/lessons/stage-direction'
 import type { Micros } from '../../sim/time'
 
