@@ -28,12 +28,15 @@ export function ExamRules({ open }: { readonly open: OpenLesson }) {
       </p>
       <LessonText text={intro} />
       <ul className="grid list-disc gap-1 pl-5">
-        <li>Do the tasks in any order. They share one cluster.</li>
-        <li>You work in a terminal. The stage and all hints are hidden.</li>
+        <li>Do the tasks in any order. All tasks use the same cluster.</li>
+        <li>You work in a terminal. The picture of the cluster and all hints are hidden.</li>
         <li>The timer keeps running if you reload or close the page.</li>
-        <li>At the end, your shells close and the cluster is judged once.</li>
+        <li>Your work is checked only once, at the end. Commands that still run are stopped.</li>
         <li>A partly solved task can earn some of its points.</li>
-        <li>A task earns nothing if you break what it says to keep.</li>
+        <li>
+          Some tasks name things that must not change. If you change one of them, you get no points
+          for that task.
+        </li>
       </ul>
       <div className="mt-1 flex flex-wrap gap-2">
         <Button variant="primary" onClick={() => startSitting(open, true)}>
