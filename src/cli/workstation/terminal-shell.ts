@@ -1,5 +1,5 @@
 import type { Task } from '../../sim/task'
-import { shellInGroup } from '../../userland/shell/language/typing/interactive'
+import { interactiveShellOf, shellInGroup } from '../../userland/shell/language/typing/interactive'
 import { TerminalLine } from '../../userland/shell/terminal-line'
 import { EditorBridge, editorBridges } from '../login/editor-bridge'
 import { type CompletionDeps, complete, type ShellCompletions } from './complete'
@@ -17,6 +17,11 @@ export interface TerminalScreen {
   onEdit: ConstructorParameters<typeof EditorBridge>[0]
 }
 
+export interface ShellEnvironment {
+  readonly directory: string
+  readonly exported: ReadonlyMap<string, string>
+}
+
 /** The operations that the page can perform on a terminal's shell. */
 export interface TerminalShell {
   type(bytes: string): void
@@ -26,6 +31,8 @@ export interface TerminalShell {
   hangUp(): void
   /** Returns the completions for the last word of a line. Completion doesn't affect the run. */
   complete(line: string, deps: CompletionDeps): Task<ShellCompletions>
+  /** The login shell's environment, also after it has exited. Undefined until it has started. */
+  environment(): ShellEnvironment | undefined
   /** Whether a program is blocked reading from the terminal, or the shell has exited. */
   readonly isWaiting: boolean
 }
@@ -78,6 +85,10 @@ export function openTerminalShell(
       return foregroundShell
         ? yield* complete(foregroundShell, line, deps)
         : { from: line.length, words: [] }
+    },
+    environment: () => {
+      const shell = process && interactiveShellOf(process)
+      return shell && { directory: shell.files.cwd, exported: shell.variables.exported() }
     },
     hangUp: () => {
       terminal.close()

@@ -3,7 +3,7 @@ import type { Machine } from '../../sim/machine'
 import type { ProcessEnv } from '../../sim/process'
 import { type Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
-import type { OnFrame, Shells } from './shells'
+import type { OnFrame, Shells, TerminalRequest } from './shells'
 
 /** How often the console checks the power state of a machine that isn't running. */
 export const pollInterval: Micros = millis(250)
@@ -19,7 +19,7 @@ export interface ConsoleTarget {
 }
 
 interface TerminalOptions {
-  readonly name: string
+  readonly request: TerminalRequest
   readonly machine: Machine
   readonly onFrame: OnFrame
   connect(): Task<ConsoleTarget>
@@ -54,12 +54,12 @@ export class ConsoleTerminal implements Connection {
   }
 
   *#runShells(): Task<void> {
-    const { name, connect } = this.#options
+    const { request, connect } = this.#options
     for (;;) {
       const { shells, notice, ended } = yield* connect()
       this.#print(notice)
       let isCurrent = true
-      const shell = shells.open(name, (frame) => isCurrent && this.#forward(frame))
+      const shell = shells.open(request, (frame) => isCurrent && this.#forward(frame))
       this.#shell = shell
       if (this.#size) shell.send(this.#size)
       for (const input of this.#typedAhead.splice(0)) shell.send(input)

@@ -154,7 +154,8 @@ export class Laptop {
   /** Opens an interactive shell on a terminal. */
   open({ query }: Pick<ApiRequest, 'query'>, onFrame: OnFrame): Connection {
     onFrame({ type: 'open' })
-    return this.#shells.open(query?.shell ?? '', onFrame)
+    const request = { name: query?.shell ?? '', resumes: query?.resume === 'true' }
+    return this.#shells.open(request, onFrame)
   }
 
   /** Undefined if no interactive shell with that name is open. */

@@ -94,3 +94,21 @@ it('uses the workstation while the machine is off, and keeps /root', () => {
   expect(press('lab powerOn controlplane\r')).toContain(prompt)
   expect(press('g a notes\r')).toBe(`a\r\n${prompt}`)
 })
+
+it('resumes the directory and exported variables of a shell that was hung up, on request', () => {
+  const reconnect = (resume: string) =>
+    act(() => {
+      terminal.send({ type: 'hangUp' })
+      const request = { method: 'POST', path: shellPath, query: { resume } } as const
+      terminal = cluster.connect(request, (frame) => frames.push(frame))
+    })
+  const show = () => press('echo "$PWD,$do,$unexported,$SHLVL"\r')
+  press('mkdir /opt/work; cd /opt/work; export do="-o yaml"; unexported=1\r')
+  reconnect('true')
+  expect(show()).toBe('/opt/work,-o yaml,,1\r\nroot@controlplane:/opt/work# ')
+  press('rmdir /opt/work\r')
+  reconnect('true')
+  expect(show()).toBe(`/root,-o yaml,,1\r\n${prompt}`)
+  reconnect('false')
+  expect(show()).toBe(`/root,,,1\r\n${prompt}`)
+})

@@ -8,7 +8,7 @@ import { storedTree } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
 import { type ConsoleTarget, ConsoleTerminal, pollInterval } from './console-terminal'
 import type { RootSession } from './root-session'
-import { exitFrame, type OnFrame, Shells } from './shells'
+import { exitFrame, type OnFrame, Shells, type TerminalRequest } from './shells'
 
 const home = '/root'
 
@@ -65,10 +65,10 @@ export class MachineConsole {
     this.#workstation?.closeShell(session)
   }
 
-  open(name: string, onFrame: OnFrame): Connection {
+  open(request: TerminalRequest, onFrame: OnFrame): Connection {
     const { machine } = this.#options
     return new ConsoleTerminal(this.#env, {
-      name,
+      request,
       machine,
       onFrame,
       connect: () => this.#connect(),

@@ -24,6 +24,13 @@ export interface Login {
   readonly variables: { readonly HOME: string; readonly USER: string; readonly PS1?: string }
 }
 
+export interface TerminalRequest {
+  /** Identifies the shell in completion requests. May be empty. */
+  readonly name: string
+  /** Whether it takes the directory and exported variables of the shell that was typed into last. */
+  readonly resumes: boolean
+}
+
 export const exitFrame = (code: number): ConnectionFrame => ({
   type: 'done',
   response: { status: 200, body: { kind: 'Status', code } },
@@ -40,6 +47,8 @@ export class Shells {
   readonly #shells = new Map<string, HeadlessShell>()
   /** The open interactive shells, by the name that the page gave each when it opened it. */
   readonly #terminals = new Map<string, TerminalShell>()
+  /** The interactive shell that got the latest keys. It may have exited. */
+  #lastUsed: TerminalShell | undefined
 
   /** `env` is that of the user's computer, which still delivers output after a machine has stopped. */
   constructor(env: ProcessEnv, login: Login) {
@@ -72,9 +81,10 @@ export class Shells {
   }
 
   /** Opens an interactive shell on a terminal. */
-  open(name: string, onFrame: OnFrame): Connection {
+  open({ name, resumes }: TerminalRequest, onFrame: OnFrame): Connection {
     const outputs = new OutputBatcher(this.#env, onFrame)
-    const shell = openTerminalShell(this.#options('xterm-256color'), {
+    const options = this.#options('xterm-256color')
+    const shell = openTerminalShell(resumes ? this.#resumed(options) : options, {
       show: (bytes) => outputs.write(1, bytes),
       onMode: (isRaw) => {
         outputs.flush()
@@ -93,6 +103,7 @@ export class Shells {
     if (name !== '') this.#terminals.set(name, shell)
     return {
       send: (input) => {
+        if (input.type === 'bytes') this.#lastUsed = shell
         if (input.type === 'bytes') shell.type(input.bytes)
         else if (input.type === 'edited') shell.finishEdit(input.id, input.text)
         else if (input.type === 'resize') shell.resize(input.columns, input.rows)
@@ -140,6 +151,21 @@ export class Shells {
         if (input.type === 'hangUp') program.hangUp()
       },
       isWaiting: () => program.hasExited,
+    }
+  }
+
+  /** If the last shell's directory has been removed, the new one starts at home. */
+  #resumed(options: HeadlessShellOptions): HeadlessShellOptions {
+    const environment = this.#lastUsed?.environment()
+    if (!environment) return options
+    const { directory, exported } = environment
+    const { computer, user } = this.#login
+    const isDirectory = options.files.list(directory).ok
+    return {
+      computer,
+      // Bash would add one to the level.
+      variables: new Map([...exported].filter(([name]) => name !== 'SHLVL')),
+      files: isDirectory ? computer.files.for(user, directory) : options.files,
     }
   }
 

@@ -5,6 +5,8 @@ import type { ApiRequest } from '../../../client/request'
 import { shellPath } from '../../../lab/lab'
 import { recordTerminalInput } from '../../session/downloads/consent-state'
 import type { Session } from '../../session/owners/session'
+import { perSession } from '../../session/owners/stores'
+import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import type { ShellContainer } from './shell-state'
 
 interface ShellCallbacks {
@@ -32,9 +34,23 @@ export function execLine({ pod, container }: ShellContainer): string {
   return `kubectl exec -it ${namespaceFlag}${name} -c ${container} -- sh`
 }
 
-function requestFor(target: ShellContainer | undefined, shell: string): ApiRequest {
+const openedShellsOf = perSession(() => ({ count: 0 }))
+
+/** After a reload, an exam's first shell continues in the directory and variables of the last one. */
+function resumeQuery(session: Session): ApiRequest['query'] {
+  const isFirst = ++openedShellsOf(session).count === 1
+  const isExam = lessonTabStore(session.page).getState().examView === 'screen'
+  return isFirst && isExam ? { resume: 'true' } : {}
+}
+
+function requestFor(
+  session: Session,
+  target: ShellContainer | undefined,
+  shell: string,
+): ApiRequest {
   const query = { stdin: 'true', stdout: 'true', tty: 'true' }
-  if (!target) return { method: 'POST', path: shellPath, query: { ...query, shell } }
+  if (!target)
+    return { method: 'POST', path: shellPath, query: { ...query, shell, ...resumeQuery(session) } }
   const { namespace, name } = splitKey(target.pod)
   return {
     method: 'POST',
@@ -64,7 +80,7 @@ export class ShellConnection {
     shellCount += 1
     const shell = `shell-${shellCount}`
     this.#shell = target ?? { shell }
-    const request = requestFor(target, shell)
+    const request = requestFor(session, target, shell)
     this.#connection = session.engine.transport.connect(request, (frame) =>
       this.#handleFrame(frame),
     )

@@ -8,6 +8,9 @@ export function registerInteractive(shell: Shell): void {
   shells.set(shell.process, shell)
 }
 
+/** Returns a process's interactive shell, also after it has exited. Undefined if it ran none. */
+export const interactiveShellOf = (process: Process): Shell | undefined => shells.get(process)
+
 /** Returns a computer's most recently started interactive shell. Undefined if it has none. */
 export function latestShell({ processes }: Computer): Shell | undefined {
   const process = processes.all.findLast((runningProcess) => shells.has(runningProcess))
