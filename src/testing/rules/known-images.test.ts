@@ -33,7 +33,7 @@ These ${all.length} repositories have simulated files and programs. A trailing \
 
 The depth varies. nginx reads its configuration, and Redis and PostgreSQL run queries. Many other servers only
 open their ports, and some tools only print their version. An image that is marked as complete fails like the real
-one when a program, a port or a path is missing. For the others, Kubarium [guesses](../use/own-images.md#what-kubarium-guesses).
+one when a program, a port or a path is missing. For the others, Kubarium [guesses](images.md#what-kubarium-guesses).
 
 Any other image runs as a generic server on its declared ports, unless its pull fails. A pull fails if the name
 has no slash and isn't an official Docker Hub image, if it is a typo of a name below, or if it looks like

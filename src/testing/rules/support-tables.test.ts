@@ -129,14 +129,14 @@ function listOf({ unsimulated }: SupportTable, dashes = ''): string {
 }
 
 const section = (title: string, text: string) =>
-  `### ${title}\n\n${text.replace(/(.{1,120})(?: |$)/gm, '$1\n').trim()}\n`
+  `## ${title}\n\n${text.replace(/(.{1,120})(?: |$)/gm, '$1\n').trim()}\n`
 
-it('lists the unsimulated settings on the limits page', async () => {
+it('lists the unsimulated settings on their page', async () => {
   const rows = podFieldSupport.unsimulated.map(
     ({ paths, sentence }) => `| ${code(paths)} | ${sentence} |\n`,
   )
   const sections = [
-    `### Pod spec\n\n| Field | In Kubarium |\n| - | - |\n${rows.join('')}`,
+    `## Pod spec\n\n| Field | In Kubarium |\n| - | - |\n${rows.join('')}`,
     section('KubeletConfiguration', `${listOf(kubeletFieldSupport)}.`),
     section('KubeSchedulerConfiguration', `${listOf(schedulerFieldSupport)}.`),
     ...Object.entries(flagSupport).map(([program, table]) => {
@@ -146,7 +146,7 @@ it('lists the unsimulated settings on the limits page', async () => {
     }),
     section('Controllers', `${code([...missingControllers].sort())}.`),
   ]
-  const page = path.resolve(import.meta.dirname, '../../../docs/reference/limits.md')
+  const page = path.resolve(import.meta.dirname, '../../../docs/reference/unsimulated-settings.md')
   const marker = '<!-- The rest is generated: npx vitest run support-tables --update -->\n'
   const [written] = fs.readFileSync(page, 'utf8').split(marker)
   await expect([written + marker, ...sections].join('\n')).toMatchFileSnapshot(page)

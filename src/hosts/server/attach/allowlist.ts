@@ -1,4 +1,4 @@
-// Decides which of the page's requests may reach a real cluster. `docs/use/real-clusters.md` lists them.
+// Decides which of the page's requests may reach a real cluster. `docs/reference/attach.md` lists them.
 import { findResource } from '../../../api/machinery/discovery'
 import { type RequestInfo, requestInfo } from '../../../api/machinery/request-info'
 import type { ApiRequest } from '../../../client/request'
