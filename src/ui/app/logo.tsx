@@ -44,11 +44,23 @@ export function Logo() {
   )
 }
 
+/** Includes the machines that were added after the start. Undefined until the engine has responded. */
+function useMachineCount(role: 'master' | 'worker'): number | undefined {
+  return useLab(
+    (state) => state?.machines.filter((machine) => machine.role === role).length,
+    [role],
+  )
+}
+
 function ClusterChip() {
   const page = usePage()
   const { spec } = useSession()
   const voterCount = useLab((state) => state?.etcdVoterCount, [])
-  const current = spec.nodes ? 'a simulated copy of a real cluster' : sizeOf(page, spec, voterCount)
+  const masters = useMachineCount('master') ?? spec.masters
+  const workers = useMachineCount('worker') ?? spec.workers
+  const current = spec.nodes
+    ? 'a simulated copy of a real cluster'
+    : sizeOf(page, { ...spec, masters }, voterCount)
   return (
     <Tip text={`New cluster… Current: ${current}`} keys="n">
       <Button
@@ -57,8 +69,8 @@ function ClusterChip() {
         onClick={() => openDialog(page, 'set-up')}
         data-testid="cluster-chip"
       >
-        {spec.nodes ? 'Copy' : <Count count={spec.masters} noun="master" />}&nbsp;·&nbsp;
-        <Count count={spec.nodes?.length ?? spec.workers} noun={spec.nodes ? 'node' : 'worker'} />
+        {spec.nodes ? 'Copy' : <Count count={masters} noun="master" />}&nbsp;·&nbsp;
+        <Count count={spec.nodes?.length ?? workers} noun={spec.nodes ? 'node' : 'worker'} />
         <ChevronDown size={14} aria-hidden className="ml-1" />
       </Button>
     </Tip>
