@@ -52,6 +52,23 @@ function BlockView({ block, renderMove }: Pick<Props, 'renderMove'> & { readonly
   )
 }
 
+/** A word of the shell, in which quoted spaces don't separate. */
+const SHELL_WORD = /((?:'[^']*'|"[^"]*"|\S)+)/
+
+/** Stays on one line if it fits there. Otherwise a quoted word wraps at its spaces. */
+function ShellWord({ word }: { readonly word: string }): ReactNode {
+  const parts = word.split(/( +)/)
+  if (word.trim() === '' || (parts.length === 1 && !word.includes('-'))) return word
+  if (parts.length === 1) return <span className="lesson-word break-all">{word}</span>
+  return (
+    <span className="lesson-word">
+      {parts.map((part, index) => (
+        <ShellWord key={index} word={part} />
+      ))}
+    </span>
+  )
+}
+
 /** Code whose long lines wrap at spaces, with a hanging indent, so that none is cut off. */
 export function Listing({ text }: { readonly text: string }) {
   return (
@@ -61,10 +78,8 @@ export function Listing({ text }: { readonly text: string }) {
         .split('\n')
         .map((line, index) => (
           <span key={index}>
-            {line.split(/( +)/).map((word, position) => (
-              <span key={position} className={word.includes('-') ? 'lesson-word' : undefined}>
-                {word}
-              </span>
+            {line.split(SHELL_WORD).map((word, position) => (
+              <ShellWord key={position} word={word} />
             ))}
             {'\n'}
           </span>
