@@ -22,7 +22,7 @@ test('an exam survives a reload and translation, is scored by replay, and ends w
   const screen = page.getByTestId('terminal-screen')
   // `TypedShell` reads the cluster's clock, which an exam hides.
   const run = async (line: string, printed: string) => {
-    await expect(screen).toContainText('~#')
+    await expect(screen).toContainText('root@controlplane:')
     await expect(screen.getByRole('textbox')).toBeFocused()
     await page.keyboard.type(`${line}\n`)
     await expect(screen).toContainText(printed)
@@ -35,6 +35,7 @@ test('an exam survives a reload and translation, is scored by replay, and ends w
   await skipMinutes(-10)
   await click('Start exam')
   await run('kubectl scale deploy web --replicas=2', 'scaled')
+  await run('export app=web; mkdir work; cd work', '~/work#')
   await click('Flag task')
   await click('2. Complete a ConfigMap 4 points')
   await expect(screen.getByRole('textbox')).toBeFocused()
@@ -45,7 +46,8 @@ test('an exam survives a reload and translation, is scored by replay, and ends w
   await translatePage(page)
   await expect(page.getByRole('timer')).toHaveText(/^\d:\d\d left/)
   await expect(page.getByRole('heading', { name: '2. Complete a ConfigMap' })).toBeVisible()
-  await run('kubectl apply -f settings.yaml', 'created')
+  await run('echo $app in $PWD', 'web in /root/work')
+  await run('kubectl apply -f ../settings.yaml', 'created')
   await click('Finish…')
   await expect(page.getByText('1 flagged task')).toBeVisible()
   await click('Finish exam')
@@ -57,9 +59,9 @@ test('an exam survives a reload and translation, is scored by replay, and ends w
   const downloaded = page.waitForEvent('download')
   await click('Save result')
   const args = [kubarium, 'lesson', 'check', exam, await (await downloaded).path()]
-  expect(execFileSync(process.execPath, args, { encoding: 'utf8' })).toContain(
-    '6 of 10 points (60%)',
-  )
+  const printed = execFileSync(process.execPath, args, { encoding: 'utf8' })
+  expect(printed).toContain('6 of 10 points (60%)')
+  expect(printed).toContain('Self-reported: attempt 1, no solutions shown before.')
 
   await click('Try again…')
   await click('Try again')

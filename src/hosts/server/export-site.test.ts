@@ -76,6 +76,7 @@ it.each([
   [['a', '--scorm']],
   [['a', '--scorm', 'no-such-lesson']],
   [['a', '--no-solutions']],
+  [['a', '--no-review']],
   [['a', '--pass-mark', '66']],
   [['a', '--scorm', 'exam-ckad', '--pass-mark', '101']],
 ])('rejects the arguments %j', async (args) => {
@@ -115,6 +116,17 @@ it("writes an exam's pass mark as the mastery score, and refuses one for a lesso
   await exportPackage('exam.md', '--pass-mark', '66')
   expect(manifest()).toContain('</title><adlcp:masteryscore>66</adlcp:masteryscore></item>')
   await expect(exportPackage('quorum', '--pass-mark', '66')).rejects.toThrow('needs an exam')
+})
+
+it("withholds an exam's review, and refuses that for a lesson", async () => {
+  write('dist/index.html', '<head></head>')
+  const page = async (flag: string) => {
+    await exportPackage('exam-cka', flag)
+    return strFromU8(unzipSync(fs.readFileSync(inRoot('out/exam-cka-scorm.zip')))['index.html']!)
+  }
+  expect(await page('--no-solutions')).toContain('### Why')
+  expect(await page('--no-review')).not.toContain('### Why')
+  await expect(exportPackage('quorum', '--no-review')).rejects.toThrow('needs an exam')
 })
 
 it("lists an invalid lesson's problems, and writes no package", async () => {

@@ -25,6 +25,7 @@ export async function exportCommand(args: string[], dist: string, cwd: string): 
   const flags = {
     scorm: { type: 'string' },
     'no-solutions': { type: 'boolean' },
+    'no-review': { type: 'boolean' },
     'pass-mark': { type: 'string' },
   } as const
   const { values, positionals } = parseArguments(args, flags)
@@ -32,20 +33,24 @@ export async function exportCommand(args: string[], dist: string, cwd: string): 
   if (!target || positionals.length > 1) throw new UsageError('export takes one directory')
   const directory = path.resolve(cwd, target)
   const hidesSolutions = values['no-solutions'] === true
+  const hidesReview = values['no-review'] === true
   const mark = values['pass-mark']
   const passMark =
     typeof mark === 'string' ? parseIntegerFlag('pass-mark', mark, 1, 100) : undefined
   if (typeof values.scorm === 'string') {
     const { scormPackage } = await import('./scorm-package')
-    const options = { cwd, hidesSolutions, passMark }
+    const options = { cwd, hidesSolutions, hidesReview, passMark }
     const [name, zip] = await scormPackage(readSite(dist), values.scorm, options)
     exportSite(dist, directory, new Map([[name, zip]]))
     console.log(`Exported ${path.join(directory, name)}`)
     console.log('  Upload it to your learning platform as a SCORM 1.2 package.')
-    if (!hidesSolutions) console.log('  Students can see its solutions. --no-solutions hides them.')
+    if (!hidesSolutions && !hidesReview) {
+      console.log('  Students can see its solutions. --no-solutions hides them.')
+    }
     return
   }
   if (hidesSolutions) throw new UsageError('--no-solutions needs --scorm LESSON')
+  if (hidesReview) throw new UsageError('--no-review needs --scorm EXAM')
   if (passMark) throw new UsageError('--pass-mark needs --scorm EXAM')
   const count = exportSite(dist, directory)
   console.log(`Exported ${count} files to ${directory}`)

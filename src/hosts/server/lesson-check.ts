@@ -3,6 +3,7 @@ import path from 'node:path'
 import { formatCount } from '../../lab/explanations/words'
 import type { RunHistory } from '../../lab/runs/run'
 import type { ClusterSpec } from '../../lab/spec/spec'
+import { describeAttempt } from '../../lessons/exam/attempt'
 import { formatScore } from '../../lessons/exam/score'
 import { describeExam } from '../../lessons/exam/verify-exam'
 import { parseLesson } from '../../lessons/format/parse-lesson'
@@ -70,7 +71,8 @@ function formatRow({
   if (!scores) return [`${status}: ${subject}`, ...indent([reason ?? ''])]
   if (scores.exam) {
     const topics = scores.exam.topics.map((score) => `${score.topic}: ${formatScore(score)}.`)
-    return [`${status}: ${subject}`, ...indent([describeExam(scores.exam), ...topics])]
+    const lines = [describeExam(scores.exam), ...topics, describeAttempt(scores.attempt)]
+    return [`${status}: ${subject}`, ...indent(lines)]
   }
   const { steps, stepsDone, failedRequests, predictionsMade, predictionsRight, hintsUsed } = scores
   const failed =

@@ -44,7 +44,7 @@ const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=UR
          show a real cluster in the page; read-only without --allow-writes
        ${command('export')} DIR
          write the page as a static site, for any web host
-       ${command('export')} DIR --scorm LESSON [--no-solutions] [--pass-mark PERCENT]
+       ${command('export')} DIR --scorm LESSON [--no-solutions] [--no-review] [--pass-mark PERCENT]
          write a lesson or an exam as a SCORM 1.2 zip, for a learning platform
        ${command('serve')} [--port 8001] [--preset NAME] [--masters N] [--workers N] …
          run a cluster without the page, for kubectl; ${command('serve')} --help lists all flags

@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { zipSync } from 'fflate'
 import { parseLesson } from '../../lessons/format/parse-lesson'
-import { withoutSolutions } from '../../lessons/format/without-solutions'
+import { withoutReview, withoutSolutions } from '../../lessons/format/without-solutions'
 import { scormMetaName } from '../../lessons/packaged-lesson'
 import { CommandError } from './command-line'
 import type { Site } from './export-site'
@@ -15,6 +15,7 @@ const titleLengthMax = 200
 interface Options {
   readonly cwd: string
   readonly hidesSolutions: boolean
+  readonly hidesReview: boolean
   /** An exam's mastery score, in percent. Undefined if it is only completed, and never passed. */
   readonly passMark: number | undefined
 }
@@ -23,7 +24,7 @@ interface Options {
 export async function scormPackage(
   site: Site,
   name: string,
-  { cwd, hidesSolutions, passMark }: Options,
+  { cwd, hidesSolutions, hidesReview, passMark }: Options,
 ): Promise<readonly [fileName: string, zip: Buffer]> {
   const { id, text } = await readLesson(name, cwd)
   const parsed = parseLesson(text)
@@ -36,7 +37,11 @@ export async function scormPackage(
       `--pass-mark needs an exam. ${name} is completed when all steps are done.`,
     )
   }
-  const lesson = JSON.stringify({ id, text: hidesSolutions ? withoutSolutions(text) : text })
+  if (hidesReview && !parsed.lesson.exam) {
+    throw new CommandError(`--no-review needs an exam. For ${name}, use --no-solutions.`)
+  }
+  const hide = hidesReview ? withoutReview : hidesSolutions ? withoutSolutions : undefined
+  const lesson = JSON.stringify({ id, text: hide?.(text) ?? text })
   const stem = path.parse(name).name
   const files = {
     'imsmanifest.xml': Buffer.from(

@@ -12,6 +12,20 @@ import { declaredFormatVersion } from './version'
  * tasks are independent, so none keeps them.
  */
 export function withoutSolutions(text: string, fromStep = 0): string {
+  return removeSecrets(text, { fromStep, removesWhy: false })
+}
+
+/** Like `withoutSolutions`, but an exam also loses each `Why`, which often gives the answer away. */
+export function withoutReview(text: string, fromStep = 0): string {
+  return removeSecrets(text, { fromStep, removesWhy: true })
+}
+
+interface Removal {
+  readonly fromStep: number
+  readonly removesWhy: boolean
+}
+
+function removeSecrets(text: string, { fromStep, removesWhy }: Removal): string {
   const source = repairMarkers(normalizeSource(text))
   const root = parseMarkdown(source)
   const version = declaredFormatVersion(source)
@@ -27,6 +41,7 @@ export function withoutSolutions(text: string, fromStep = 0): string {
     ...steps.flatMap(({ sections }, index) =>
       sections.flatMap((section) => hiddenNodes(section, !isExam && index < fromStep)),
     ),
+    ...(isExam && removesWhy ? steps.flatMap(({ sections }) => sections.flatMap(whyNodes)) : []),
     // The first comment of a later version is its marker.
     ...nodesBelow(root)
       .filter(isComment)
@@ -46,9 +61,14 @@ export function withoutSolutions(text: string, fromStep = 0): string {
 
 const nodesBelow = (root: Nodes): Nodes[] => Array.from(descendants(root), ({ node }) => node)
 
+const contentOf = ({ nodes }: Section) => nodes.filter(({ type }) => type !== 'definition')
+
+const whyNodes = (section: Section): readonly Nodes[] =>
+  sectionNameOf(section) === 'Why' ? [section.heading, ...contentOf(section)] : []
+
 function hiddenNodes(section: Section, keepsSolution: boolean): readonly Nodes[] {
   const name = sectionNameOf(section)
-  const nodes = section.nodes.filter(({ type }) => type !== 'definition')
+  const nodes = contentOf(section)
   if (name === 'Solution') return keepsSolution ? [] : nodes
   if (name !== 'Mistake') return []
   return nodes.flatMap((node) =>

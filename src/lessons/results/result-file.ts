@@ -4,6 +4,7 @@ import { count } from '../../lab/commands/checks'
 import type { Build } from '../../lab/runs/build'
 import { buildName, parseRunValue, type RunFile, serializeRun } from '../../lab/runs/run-file'
 import { type Fields, isPlainObject } from '../../std/plain-object'
+import { type AttemptReport, parseAttemptReport } from '../exam/attempt'
 import { variantOf } from '../format/variant-number'
 
 /** What the student's page recorded about a step. No replay can confirm it. */
@@ -19,7 +20,10 @@ export interface StepReport {
 /** What the student's page recorded about an exam. It never changes the score. */
 export interface SittingReport {
   readonly isTimed: boolean
-  readonly points: number
+  /** Undefined if the page hasn't stored the points of this attempt. */
+  readonly points?: number | undefined
+  /** Undefined if the attempt was started before version 0.16.0. */
+  readonly attempt?: AttemptReport | undefined
 }
 
 export interface ResultRun extends RunFile {
@@ -148,8 +152,12 @@ function parseStepReport(step: unknown): StepReport {
 }
 
 function parseSittingReport(sitting: unknown): SittingReport | undefined {
-  const { isTimed, points } = isPlainObject(sitting) ? sitting : {}
-  return typeof points === 'number' ? { isTimed: isTimed === true, points } : undefined
+  if (!isPlainObject(sitting)) return undefined
+  return {
+    isTimed: sitting.isTimed === true,
+    points: typeof sitting.points === 'number' ? sitting.points : undefined,
+    attempt: parseAttemptReport(sitting.attempt),
+  }
 }
 
 export function shorten(text: string, lengthMax: number): string {

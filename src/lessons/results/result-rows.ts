@@ -2,6 +2,7 @@
 
 import { formatList, pluralize } from '../../lab/explanations/words'
 import { formatBuild } from '../../lab/runs/build'
+import type { AttemptReport } from '../exam/attempt'
 import { isFullScore, percentOf } from '../exam/score'
 import { examNotes, type VerifiedExam } from '../exam/verify-exam'
 import type { Lesson } from '../format/lesson'
@@ -48,6 +49,8 @@ export interface ResultRow {
 export interface Scores {
   /** Undefined unless the lesson is an exam. A task is then done if it earned all its points. */
   readonly exam?: VerifiedExam | undefined
+  /** Self-reported. Undefined unless the result of an exam records it. */
+  readonly attempt?: AttemptReport | undefined
   /** One outcome for each step of the lesson. */
   readonly steps: readonly StepOutcome[]
   readonly stepsDone: number
@@ -212,6 +215,7 @@ function scoresOf(copy: Lesson, { claims, verdict }: CheckedFile): Scores | unde
   )
   return {
     exam,
+    attempt: exam && claims.sitting?.attempt,
     steps,
     stepsDone: steps.filter((outcome) => outcome === 'done').length,
     failedRequests: failed.length > 0 ? sum(failed) : undefined,
@@ -245,6 +249,14 @@ const examColumns: readonly CsvColumn[] = [
   ['Percent', ({ scores }) => scores?.exam && percentOf(scores.exam)],
 ]
 
+const attemptColumns: readonly CsvColumn[] = [
+  ['Attempt (self-reported)', ({ scores }) => scores?.attempt?.number],
+  [
+    'Solutions shown before (self-reported)',
+    ({ scores }) => scores?.attempt && (scores.attempt.wereSolutionsShown ? 'yes' : 'no'),
+  ],
+]
+
 /** Counts have columns of their own, because a spreadsheet would read `2/3` as a date. */
 export function resultsCsv(lesson: Lesson, rows: readonly ResultRow[]): string {
   const columns: readonly CsvColumn[] = [
@@ -263,6 +275,7 @@ export function resultsCsv(lesson: Lesson, rows: readonly ResultRow[]): string {
           ? [`Task ${step + 1}`, ({ scores }) => scores?.exam?.tasks[step]?.points]
           : [`Step ${step + 1}`, ({ scores }) => scores?.steps[step]],
     ),
+    ...(lesson.exam ? attemptColumns : []),
   ]
   const lines = rows.map((row) => columns.map(([, cell]) => cell(row)))
   return formatCsv([columns.map(([title]) => title), ...lines])

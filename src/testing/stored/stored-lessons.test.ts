@@ -102,6 +102,7 @@ it('parses the progress file that 50d60180 saved, with its runs and proofs', () 
     'crashes-at-once': { variant, steps: { 0: { isDone: true, hintsUsed: 1 } } },
     'exam-ckad': { variant, sitting: { isOver: true }, score: { points: 23, pointsMax: 100 } },
   })
+  expect(lessons['exam-ckad']?.attempts).toEqual({ count: 1, wereSolutionsShown: true })
   expect([...file.runs.keys()]).toEqual(Object.values(lessons).map(({ runs }) => runs[0]?.id))
   expect(file.proofs).toMatchObject(Object.keys(lessons).map((lessonId) => ({ lessonId, variant })))
 })

@@ -100,7 +100,8 @@ describe('the results that 50d60180 saved', () => {
   })
 
   it('score an exam', async () => {
-    const exam = (await check('exam-ckad'))?.exam
+    const { exam, attempt } = (await check('exam-ckad')) ?? {}
+    expect(attempt).toBeUndefined()
     expect(exam).toMatchObject({ points: 23, pointsMax: 100 })
     expect(exam?.topics.map(({ points }) => points)).toEqual([7, 5, 5, 6, 0])
     const solved = exam?.tasks.flatMap(({ points }, index) => (points > 0 ? index + 1 : []))

@@ -67,6 +67,8 @@ function RunStatus() {
   const session = useSession()
   const replay = visitStore.use((state) => state.replay)
   const isPostponed = postponedRunStore.use((state) => state.session === session)
+  // An exam shows its replay itself, without the buttons that would replace its cluster.
+  const isExam = lessonTabStore.use((state) => state.examView === 'screen')
   const failure = failureStore.use((state) => state.failure)
   const { past, outcome } = run.start
   const restart = () => restartRun(run, session.spec)
@@ -80,7 +82,7 @@ function RunStatus() {
           <Restoring until={replay.until} isVisit onStop={() => cancelReplay(run)} />
         </SessionContext>
       )}
-      {past && !run.isVisit && !isPostponed && (
+      {past && !run.isVisit && !isPostponed && !isExam && (
         <Restoring
           key={session.id}
           until={past.time}

@@ -55,6 +55,9 @@ const SAVED = {
   /** A teacher's record of the students. The class's id follows the key. */
   room: { in: 'localStorage', key: 'room.' },
 
+  /** A student's attempts at a packaged exam, across the platform's own attempts. A hash follows the key. */
+  examAttempts: { in: 'localStorage', key: 'attempts.' },
+
   /** The id of the run that a reload resumes. */
   run: { in: 'sessionStorage' },
   /** That id, followed by the name of the run's worker. */
@@ -106,7 +109,8 @@ export function storageKey(name: keyof Table): string {
   const { in: storage, key = name }: Saved = SAVED[name]
   if (storage === 'IndexedDB') return key
   if (classScope) return `${OUTSIDE_CLASS.includes(name) ? 'kubarium' : classScope}.${key}`
-  return `${storage === 'localStorage' ? storageName : 'kubarium'}.${key}`
+  const isScoped = storage === 'localStorage' && name !== 'examAttempts'
+  return `${isScoped ? storageName : 'kubarium'}.${key}`
 }
 
 /** Returns `localStorage`. Throws if the browser denies access to it, and always in an embedded page. */

@@ -3,21 +3,27 @@ import { usePage } from '../session/owners/contexts'
 import { lessonStore, type Opening, type OpeningFailure } from './open-lesson'
 import { Revealed } from './revealed'
 
+export function SetupProgress({ fraction }: Pick<Opening, 'fraction'>) {
+  const percent = Math.round(fraction * 100)
+  return (
+    <div
+      role="progressbar"
+      aria-label="Setup"
+      aria-valuenow={percent}
+      className="h-1.5 overflow-hidden rounded-full bg-grey-soft"
+    >
+      <div className="h-full bg-accent transition-[width]" style={{ width: `${percent}%` }} />
+    </div>
+  )
+}
+
 /** The progress of a cluster that is being set up for a step. */
 export function OpeningView({ opening }: { readonly opening: Opening }) {
-  const percent = Math.round(opening.fraction * 100)
   return (
     <Revealed label={`Opening ${opening.title}`} className="p-4">
       <h2 className="lesson-title">{opening.title}</h2>
       <p className="text-muted">Setting up the cluster…</p>
-      <div
-        role="progressbar"
-        aria-label="Setup"
-        aria-valuenow={percent}
-        className="h-1.5 overflow-hidden rounded-full bg-grey-soft"
-      >
-        <div className="h-full bg-accent transition-[width]" style={{ width: `${percent}%` }} />
-      </div>
+      <SetupProgress fraction={opening.fraction} />
       <Button className="mt-1 justify-self-end" onClick={opening.cancel}>
         Cancel
       </Button>

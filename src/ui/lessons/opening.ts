@@ -23,6 +23,7 @@ import { notify } from '../session/view/ui-state'
 import { clearEarnedSteps } from './attempt-runs'
 import { showError } from './class/class-dialog'
 import { loadProofs } from './earned-steps'
+import { pauseExamWhileOpening } from './exam/restoring'
 import { returnToPresent } from './lesson-actions'
 import {
   type LessonSource,
@@ -42,6 +43,7 @@ import {
   conflictsWithPresenter,
   variantForNewAttempt,
   variantToOpen,
+  withNextExamVariant,
   withVariant,
 } from './variants'
 import { verdictOf } from './verdict'
@@ -62,6 +64,7 @@ export async function openLesson(page: Page, source: LessonSource, step?: number
   }
   const task = new OpeningTask(page, lesson.title)
   const subject = { source, lesson }
+  pauseExamWhileOpening(task, subject)
   const wanted = Math.max(
     0,
     Math.min(step ?? progressIn(page, source.id).latestStep, lesson.steps.length - 1),
@@ -165,11 +168,12 @@ async function beginAt(task: OpeningTask, subject: Subject, wanted: number): Pro
 /** False if the setup failed or was cancelled. */
 async function beginInNewCluster(task: OpeningTask, subject: Subject, wanted: number) {
   const { page } = task
-  const { lesson } = subject
+  const { source, lesson } = subject.lesson.exam ? withNextExamVariant(page, subject) : subject
   const step = lastReachableStep(page, lesson, originOf(lesson, wanted).firstStep, wanted)
   const setup = await newCluster(lesson, step)
   const played = await switchToLessonRun(task, {
-    ...subject,
+    source,
+    lesson,
     setup,
     viewOf: () => newStepView,
     isNewAttempt: true,
@@ -281,6 +285,7 @@ export async function continueAfterReload(page: Page): Promise<void> {
   const { source, step, view } = stored
   const task = new OpeningTask(page, parsed.lesson.title)
   const subject = { source, lesson: parsed.lesson }
+  pauseExamWhileOpening(task, subject)
   const storedViewOf = await loadStoredViews(task, subject)
   if (!storedViewOf) return
   const viewOf = (at: number) => (at === step ? view : storedViewOf(at))
@@ -298,7 +303,8 @@ async function adoptCurrentRun(
   const { page } = task
   postponedRunStore(page).getState().startOwnRun?.()
   const session = page.run.present
-  await waitUntilUp(session, () => {})
+  const end = page.run.start.past?.time
+  await waitUntilUp(session, (time) => end && task.setProgress(Math.min(1, time / end)))
   const run = await session.engine.lab.run().catch(() => undefined)
   const status = statusIn(session)
   if (task.signal.aborted || !run || !status || !isRunOf(subject.lesson, run)) return false

@@ -1,4 +1,5 @@
 // The stored format of the user's progress. `docs/develop/stored-formats.md` describes it.
+import { type AttemptReport, parseAttemptReport } from '../../lessons/exam/attempt'
 import { variantOf } from '../../lessons/format/variant-number'
 
 export const PROGRESS_FORMAT = 3
@@ -23,6 +24,14 @@ export interface AttemptRun {
   readonly variant?: number | undefined
 }
 
+/** What the user has done in all attempts at an exam. */
+export interface Attempts {
+  /** How many attempts have been started, timed or not. */
+  readonly count: number
+  /** Whether a review has shown solutions or explanations. */
+  readonly wereSolutionsShown: boolean
+}
+
 /** The user's latest attempt at an exam. */
 export interface Sitting {
   /** The wall-clock time of the start. */
@@ -33,6 +42,12 @@ export interface Sitting {
   /** The position of the task that is shown. */
   readonly task: number
   readonly flagged: readonly number[]
+  /** Undefined if the attempt was started before version 0.16.0. */
+  readonly attempt?: AttemptReport | undefined
+  /** The wall time that restoring the cluster has taken, which doesn't count. Undefined is 0. */
+  readonly pausedMs?: number | undefined
+  /** Undefined until the attempt is judged. */
+  readonly points?: number | undefined
 }
 
 export interface StoredScore {
@@ -54,6 +69,8 @@ export interface LessonProgress {
   readonly latestStep: number
   /** Undefined unless the user has started the exam in its latest cluster. */
   readonly sitting?: Sitting | undefined
+  /** Undefined until an exam has been started. */
+  readonly attempts?: Attempts | undefined
   /** An exam's best score. Undefined until an attempt has been judged. */
   readonly score?: StoredScore | undefined
 }
@@ -97,20 +114,38 @@ export function parseProgress(json: unknown): Progress | undefined {
 }
 
 function parseLesson(json: unknown): LessonProgress {
-  const { revision, steps, runs, latestStep, sitting, score } = fieldsOf(json)
+  const { revision, steps, runs, latestStep, attempts } = fieldsOf(json)
+  const sitting = parseSitting(fieldsOf(json).sitting)
+  const score = parseScore(fieldsOf(json).score)
+  // Before 0.16.0, attempts weren't counted, and every review had at least the explanations.
+  const uncounted = (sitting ?? score) && { count: 1, wereSolutionsShown: score !== undefined }
   return {
     variant: variantOf(fieldsOf(json).variant),
     revision: stringOf(revision),
     steps: parseByStep(steps, parseStep),
     runs: parseByStep(runs, parseAttemptRun),
     latestStep: countOf(latestStep) ?? 0,
-    sitting: parseSitting(sitting),
-    score: parseScore(score),
+    sitting,
+    attempts: parseAttempts(attempts) ?? uncounted,
+    score,
   }
 }
 
+export function parseAttempts(json: unknown): Attempts | undefined {
+  const count = countOf(fieldsOf(json).count)
+  if (count === undefined) return undefined
+  return { count, wereSolutionsShown: fieldsOf(json).wereSolutionsShown === true }
+}
+
+/** Combines two records of one exam's attempts. Nothing is undone. */
+export function mergeAttempts(a?: Attempts, b?: Attempts): Attempts | undefined {
+  if (!a || !b) return a ?? b
+  const wereSolutionsShown = a.wereSolutionsShown || b.wereSolutionsShown
+  return { count: Math.max(a.count, b.count), wereSolutionsShown }
+}
+
 function parseSitting(json: unknown): Sitting | undefined {
-  const { startedAtMs, isTimed, isOver, task, flagged } = fieldsOf(json)
+  const { startedAtMs, isTimed, isOver, task, flagged, attempt, pausedMs, points } = fieldsOf(json)
   if (typeof startedAtMs !== 'number') return undefined
   return {
     startedAtMs,
@@ -118,6 +153,9 @@ function parseSitting(json: unknown): Sitting | undefined {
     isOver: isOver === true,
     task: countOf(task) ?? 0,
     flagged: Array.isArray(flagged) ? flagged.filter(Number.isInteger) : [],
+    attempt: parseAttemptReport(attempt),
+    pausedMs: countOf(pausedMs),
+    points: typeof points === 'number' ? points : undefined,
   }
 }
 

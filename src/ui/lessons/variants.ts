@@ -1,4 +1,5 @@
 // Chooses the variant in which a lesson opens.
+import { variantOfAttempt } from '../../lessons/exam/attempt'
 import { parseVariant } from '../../lessons/format/parse-variant'
 import { firstVariant, variantFor } from '../../lessons/format/variant-number'
 import { randomUuid } from '../base/random-uuid'
@@ -10,12 +11,21 @@ import { hasBegun } from './progress-format'
 
 type Subject = Pick<OpenLesson, 'source' | 'lesson'>
 
+function learnerVariant(page: Page): number {
+  updateProgress(page, (all) => ({ ...all, variant: all.variant ?? variantFor(randomUuid()) }))
+  return progressStore(page).getState().variant ?? firstVariant
+}
+
 /** The user's variant of a lesson. One that was begun before it had `Vary` keeps its first values. */
 export function ownVariant(page: Page, id: string): number {
   const progress = progressIn(page, id)
-  if (hasBegun(progress)) return progress.variant ?? firstVariant
-  updateProgress(page, (all) => ({ ...all, variant: all.variant ?? variantFor(randomUuid()) }))
-  return progressStore(page).getState().variant ?? firstVariant
+  return hasBegun(progress) ? (progress.variant ?? firstVariant) : learnerVariant(page)
+}
+
+/** Each attempt at an exam has another variant, also in presenter mode. */
+export function withNextExamVariant(page: Page, subject: Subject): Subject {
+  const attempt = (progressIn(page, subject.source.id).attempts?.count ?? 0) + 1
+  return withVariant(subject, variantOfAttempt(learnerVariant(page), attempt))
 }
 
 /** A class that watches the presenter sees the first values, as in the player. */

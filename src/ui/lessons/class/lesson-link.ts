@@ -10,6 +10,8 @@ export interface LessonLink {
   readonly step?: number | undefined
   /** Whether the page removes the solutions from `step` on. A packed lesson comes without them. */
   readonly hidesSolutions: boolean
+  /** Whether the page removes an exam's solutions and explanations. Undefined is false. */
+  readonly hidesReview?: boolean | undefined
 }
 
 export type ParsedLink =
@@ -20,10 +22,11 @@ export type ParsedLink =
 const VERSION = '1'
 
 export async function encodeLessonHash(link: LessonLink): Promise<string> {
-  const { lesson, step, hidesSolutions } = link
+  const { lesson, step, hidesSolutions, hidesReview } = link
   const options = [
     ...(step === undefined ? [] : [`step=${step + 1}`]),
     ...(hidesSolutions ? ['solutions=off'] : []),
+    ...(hidesReview ? ['review=off'] : []),
   ]
   const value = 'id' in lesson ? lesson.id : `${VERSION}.${await packText(lesson.text)}`
   return `#${[`lesson=${value}`, ...options].join('&')}`
@@ -38,7 +41,11 @@ export async function decodeLessonHash(hash: string): Promise<ParsedLink> {
     return { ok: false, error: 'Its step must be a whole number, and the first step is 1.' }
   }
   const step = stepText === null ? undefined : Number(stepText) - 1
-  const options = { step, hidesSolutions: parameters.get('solutions') === 'off' }
+  const options = {
+    step,
+    hidesSolutions: parameters.get('solutions') === 'off',
+    hidesReview: parameters.get('review') === 'off' || undefined,
+  }
   const [, version, packed = ''] = /^(\d+)\.(.*)/s.exec(value) ?? []
   if (version === undefined) return { ok: true, link: { lesson: { id: value }, ...options } }
   if (version !== VERSION) {

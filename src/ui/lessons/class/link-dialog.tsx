@@ -1,7 +1,8 @@
 import { Code, Link } from 'lucide-react'
 import { useState } from 'react'
 import { findLesson } from '../../../lessons/catalog'
-import { withoutSolutions } from '../../../lessons/format/without-solutions'
+import { hasReview } from '../../../lessons/exam/review'
+import { withoutReview, withoutSolutions } from '../../../lessons/format/without-solutions'
 import { Button } from '../../base/button'
 import { copyLink } from '../../base/copy-link'
 import { DialogFrame } from '../../base/dialog-frame'
@@ -23,14 +24,17 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
   const [target, setTarget] = useState<'lesson' | 'step'>('lesson')
   const isHomework = lesson.steps.some(({ solutions }) => solutions[0]?.length === 0)
   const [hidesSolutions, setHidesSolutions] = useState(isHomework)
+  const lacksReview = lesson.exam !== undefined && !hasReview(lesson)
+  const [hidesReview, setHidesReview] = useState(lacksReview)
   const [uncopied, setUncopied] = useState<string>()
   const isBuiltIn = findLesson(source.id) !== undefined
   const copy = async (form: 'link' | 'frame') => {
     const step = target === 'step' ? status.step : undefined
-    const text = hidesSolutions ? withoutSolutions(source.text, step) : source.text
+    const hide = hidesReview ? withoutReview : hidesSolutions ? withoutSolutions : undefined
+    const text = hide?.(source.text, step) ?? source.text
     const hash = encodeLessonHash(
       isBuiltIn
-        ? { lesson: { id: source.id }, step, hidesSolutions }
+        ? { lesson: { id: source.id }, step, hidesSolutions, hidesReview }
         : { lesson: { text }, step, hidesSolutions: false },
     )
     const outcome = await copyLink(hash, {
@@ -66,12 +70,18 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
             onChange={setTarget}
           />
         )}
-        {!isHomework && (
+        {lesson.exam && !lacksReview && (
+          <Toggle isOn={hidesReview} onChange={setHidesReview}>
+            Leave out the review, for a graded exam
+          </Toggle>
+        )}
+        {hidesReview && <p className="text-muted">{reviewNote(isBuiltIn)}</p>}
+        {!isHomework && !hidesReview && (
           <Toggle isOn={hidesSolutions} onChange={setHidesSolutions}>
             Leave out solutions, for homework
           </Toggle>
         )}
-        {hidesSolutions && (
+        {hidesSolutions && !hidesReview && (
           <p className="text-muted">
             {homeworkNote(isBuiltIn, target === 'step' && status.step > 0)}
           </p>
@@ -88,6 +98,11 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
       </div>
     </DialogFrame>
   )
+}
+
+function reviewNote(isBuiltIn: boolean): string {
+  const shown = 'Students see their points and goals, but no solutions or explanations.'
+  return isBuiltIn ? `${shown} They can still find this exam's review under Learn.` : shown
 }
 
 function homeworkNote(isBuiltIn: boolean, opensLaterStep: boolean): string {

@@ -13,7 +13,13 @@ import { notify } from '../../session/view/ui-state'
 import { addProofs, loadProofs, migratedProofs } from '../earned-steps'
 import { lessonStore } from '../open-lesson'
 import { progressIn, progressStore, updateLessonProgress, updateProgress } from '../progress'
-import { type AttemptRun, betterScore, hasBegun, type LessonProgress } from '../progress-format'
+import {
+  type AttemptRun,
+  betterScore,
+  hasBegun,
+  type LessonProgress,
+  mergeAttempts,
+} from '../progress-format'
 import { loadRunFile, storeRunFile } from '../stored-run-file'
 import { hasFinishedRevision } from '../suggestions'
 import { leaveLesson } from '../track-lesson'
@@ -63,6 +69,7 @@ export async function openProgress(page: Page, file: ChosenFile): Promise<void> 
       variant: isAdopted || !hasBegun(local) ? added.variant : local.variant,
       steps: mergeSteps(local, added),
       runs: { ...local.runs, ...runs },
+      attempts: mergeAttempts(local.attempts, added.attempts),
       score: betterScore(local.score, added.score),
       sitting: isAdopted ? added.sitting : (local.sitting ?? added.sitting),
       latestStep: isAdopted ? added.latestStep : local.latestStep,

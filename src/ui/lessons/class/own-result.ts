@@ -13,7 +13,7 @@ import {
   recordEarnedSteps,
   SHORT_RUN_TIME_MAX,
 } from '../earned-steps'
-import { collectExam } from '../exam/sitting'
+import { collectExam, sittingReportOf } from '../exam/sitting'
 import type { OpenLesson } from '../open-lesson'
 import { progressIn } from '../progress'
 import { noStepProgress } from '../progress-format'
@@ -56,7 +56,8 @@ export async function collectStoredResult(
   const stepCount = sitting ? 0 : 1 + Math.max(-1, ...proofs.map(({ step }) => step))
   const steps = stepReports(page, id, stepCount)
   const runs = withoutRedundant(provenRuns(id))
-  return { ...THIS_BUILD, lesson: title, lessonId: id, revision, steps, runs }
+  const head = { ...THIS_BUILD, lesson: title, lessonId: id, revision }
+  return { ...head, steps, sitting: sitting && sittingReportOf(sitting), runs }
 }
 
 const provenRuns = (lessonId: string): readonly ResultRun[] =>

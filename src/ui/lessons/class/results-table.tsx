@@ -2,6 +2,7 @@
 
 import { Check, CircleHelp, X } from 'lucide-react'
 import { capitalize, durationText } from '../../../lab/explanations/words'
+import type { AttemptReport } from '../../../lessons/exam/attempt'
 import { formatScore, percentOf } from '../../../lessons/exam/score'
 import type { VerifiedExam } from '../../../lessons/exam/verify-exam'
 import type { ResultRow, Scores } from '../../../lessons/results/result-rows'
@@ -34,12 +35,13 @@ export function ResultsTable({ rows }: { readonly rows: readonly ResultRow[] }) 
             <th className={CELL}>{isExam ? 'Points' : 'Failed requests'}</th>
             <th className={CELL}>{isExam ? 'By topic' : <>Predictions {selfReported}</>}</th>
             <th className={CELL}>{isExam ? 'Cluster time' : <>Hints {selfReported}</>}</th>
+            {isExam && <th className={CELL}>Attempt {selfReported}</th>}
             <th className={CELL}>Run</th>
           </tr>
         </thead>
         <tbody>
           {rows.map((row) => (
-            <Row key={`${row.fileName} ${row.name}`} row={row} />
+            <Row key={`${row.fileName} ${row.name}`} row={row} isExam={isExam} />
           ))}
         </tbody>
       </table>
@@ -47,7 +49,7 @@ export function ResultsTable({ rows }: { readonly rows: readonly ResultRow[] }) 
   )
 }
 
-function Row({ row }: { readonly row: ResultRow }) {
+function Row({ row, isExam }: { readonly row: ResultRow; readonly isExam: boolean }) {
   const page = usePage()
   const { name, fileName, status, reason, scores, notes, runs } = row
   const { Icon, color } = STATUS_MARKS[status]
@@ -57,7 +59,7 @@ function Row({ row }: { readonly row: ResultRow }) {
         <bdi className="block font-medium">{name}</bdi>
         <bdi className="block text-xs text-muted">{fileName}</bdi>
       </th>
-      <td className={`${CELL} wrap-anywhere`} colSpan={scores ? 1 : 6}>
+      <td className={`${CELL} wrap-anywhere`} colSpan={scores ? 1 : isExam ? 7 : 6}>
         <p className={`flex items-center gap-1 font-medium ${color}`}>
           <Icon size={15} aria-hidden /> {capitalize(status)}
         </p>
@@ -67,6 +69,7 @@ function Row({ row }: { readonly row: ResultRow }) {
         ))}
       </td>
       {scores && (scores.exam ? <ExamCells exam={scores.exam} /> : <ScoreCells scores={scores} />)}
+      {scores && isExam && <AttemptCell attempt={scores.attempt} />}
       {scores && (
         <td className={`${CELL} space-y-1`}>
           {runs.map(({ run, steps }, index) => {
@@ -127,5 +130,14 @@ function ExamCells({ exam }: { readonly exam: VerifiedExam }) {
       </td>
       <td className={CELL}>{durationText(exam.duration)}</td>
     </>
+  )
+}
+
+function AttemptCell({ attempt }: { readonly attempt: AttemptReport | undefined }) {
+  return (
+    <td className={CELL}>
+      {attempt?.number ?? 'Not recorded'}
+      {attempt?.wereSolutionsShown && <p className="text-amber">Solutions shown before</p>}
+    </td>
   )
 }

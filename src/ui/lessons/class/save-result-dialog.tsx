@@ -1,5 +1,6 @@
 import { Save } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { describeAttempt } from '../../../lessons/exam/attempt'
 import { describeExam } from '../../../lessons/exam/verify-exam'
 import { type Result, serializeResult } from '../../../lessons/results/result-file'
 import { checkFile, type ResultRow, resultRows } from '../../../lessons/results/result-rows'
@@ -113,7 +114,13 @@ function PreviewText({ open, row, error, isUnchecked }: Preview & { readonly ope
   if (!scores) {
     return <p className="text-red">This result won't be verified. {reason} Restart the lesson.</p>
   }
-  if (scores.exam) return <p>Your teacher will see {describeExam(scores.exam)}</p>
+  if (scores.exam) {
+    return (
+      <p>
+        Your teacher will see {describeExam(scores.exam)} {describeAttempt(scores.attempt)}
+      </p>
+    )
+  }
   return (
     <>
       <p className="mb-1 font-medium">

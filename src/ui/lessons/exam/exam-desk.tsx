@@ -1,5 +1,5 @@
 import { Timer, TriangleAlert } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { formatCount } from '../../../lab/explanations/words'
 import { Button } from '../../base/button'
 import { setDialog } from '../../commands/dialog-state'
@@ -11,7 +11,7 @@ import { setSpeed } from '../lesson-actions'
 import type { OpenLesson } from '../open-lesson'
 import type { Sitting } from '../progress-format'
 import { ExamTasks, type SittingProps } from './exam-tasks'
-import { secondsLeft, updateSitting } from './sitting'
+import { secondsLeft, timeLeftText, updateSitting } from './sitting'
 
 export interface ExamPanels {
   readonly terminal: ReactNode
@@ -26,6 +26,8 @@ const TIMER_POLL_MS = 250
 export function ExamDesk({ open, sitting, terminal, editor }: SittingProps & ExamPanels) {
   const { lesson, session } = open
   const hasShell = shellStore.use(({ isOpen }) => isOpen)
+  /** The terminal's or the editor's input, whichever had the keyboard focus last. */
+  const lastInput = useRef<HTMLElement>(undefined)
   useEffect(() => void setSpeed(session, 1), [session])
   useEffect(() => {
     if (!hasShell) shellStore(session).getState().open()
@@ -39,8 +41,13 @@ export function ExamDesk({ open, sitting, terminal, editor }: SittingProps & Exa
         <Button onClick={() => confirmFinish(open, sitting)}>Finish…</Button>
       </header>
       <main className="flex min-h-0 flex-1 max-md:flex-col">
-        <ExamTasks open={open} sitting={sitting} />
-        <div className="flex min-h-0 min-w-0 flex-1 flex-col">
+        <ExamTasks open={open} sitting={sitting} focusInput={() => lastInput.current?.focus()} />
+        <div
+          className="flex min-h-0 min-w-0 flex-1 flex-col"
+          onFocusCapture={({ target }) => {
+            if (target.matches('textarea, [role="textbox"]')) lastInput.current = target
+          }}
+        >
           {editor && <div className="enlarged min-h-0 flex-3 border-b border-line">{editor}</div>}
           <div className="min-h-0 flex-1">{terminal}</div>
         </div>
@@ -69,7 +76,7 @@ function TimeLeft({ open, sitting }: SittingProps) {
   return (
     <p role="timer" className={`flex items-center gap-1.5 font-semibold tabular-nums ${tone}`}>
       <Icon size={15} aria-hidden />
-      {Math.floor(left / 60)}:{String(left % 60).padStart(2, '0')} left
+      {timeLeftText(left)}
     </p>
   )
 }

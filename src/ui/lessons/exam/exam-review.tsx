@@ -1,5 +1,6 @@
 import { ChevronDown, CircleCheck, CircleX, RotateCcw, TriangleAlert } from 'lucide-react'
 import type { TaskResult } from '../../../lab/lessons/lesson-step'
+import { hasReview } from '../../../lessons/exam/review'
 import {
   formatScore,
   isFullScore,
@@ -17,6 +18,7 @@ import { InlineText, LessonText } from '../lesson-text'
 import type { OpenLesson } from '../open-lesson'
 import { restartLesson } from '../opening'
 import { Revealed } from '../revealed'
+import { passMarksStore } from './pass-marks'
 import { useSitting } from './sitting'
 
 function confirmRetry(open: OpenLesson): void {
@@ -34,6 +36,7 @@ export default function ExamReview({ open }: { readonly open: OpenLesson }) {
   const { steps } = open.lesson
   const { tasks } = open.status
   const isTimed = useSitting(open)?.isTimed
+  const passMark = passMarksStore.use((marks) => marks[open.source.id])
   if (!tasks) return null
   const score = scoreExam(steps, tasks)
   return (
@@ -45,6 +48,14 @@ export default function ExamReview({ open }: { readonly open: OpenLesson }) {
             <b className="mr-2 text-3xl font-semibold">{percentOf(score)}%</b> {formatScore(score)}
             {!isTimed && ', untimed'}
           </p>
+          {passMark !== undefined && (
+            <p
+              className={`font-medium ${percentOf(score) >= passMark ? 'text-green' : 'text-red'}`}
+            >
+              {percentOf(score) >= passMark ? 'You reached' : 'You are below'} the pass mark of{' '}
+              {passMark}%.
+            </p>
+          )}
           {score.topics.map((topic) => (
             <p key={topic.topic} className="flex justify-between gap-2 text-[13px]">
               {topic.topic} <span className="shrink-0 text-muted">{formatScore(topic)}</span>
@@ -56,7 +67,10 @@ export default function ExamReview({ open }: { readonly open: OpenLesson }) {
             <TaskReview key={task.line} number={index + 1} task={task} result={tasks[index]!} />
           ))}
         </div>
-        <p className="text-[13px] text-muted">Changes to the cluster no longer count.</p>
+        <p className="text-[13px] text-muted">
+          {!hasReview(open.lesson) && 'This exam comes without solutions. '}Changes to the cluster
+          no longer count.
+        </p>
       </div>
       <div className="lesson-buttons gap-1 border-t border-line">
         <SaveResultButton />

@@ -30,12 +30,15 @@ export function ExamRules({ open }: { readonly open: OpenLesson }) {
       <ul className="grid list-disc gap-1 pl-5">
         <li>Do the tasks in any order. All tasks use the same cluster.</li>
         <li>You work in a terminal. The picture of the cluster and all hints are hidden.</li>
-        <li>The timer keeps running if you reload or close the page.</li>
+        <li>You can reload the page. The timer keeps running while the page is closed.</li>
         <li>Your work is checked only once, at the end. Commands that still run are stopped.</li>
         <li>A partly solved task can earn some of its points.</li>
         <li>
           Some tasks name things that must not change. If you change one of them, you get no points
           for that task.
+        </li>
+        <li>
+          Your result shows the number of this attempt. Untimed practice counts as an attempt.
         </li>
       </ul>
       <div className="mt-1 flex flex-wrap gap-2">

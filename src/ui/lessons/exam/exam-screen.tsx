@@ -10,15 +10,21 @@ import { OpeningFailureView, OpeningView } from '../opening-view'
 import { showLessonTab } from '../track-lesson'
 import { ExamDesk, type ExamPanels } from './exam-desk'
 import { ExamRules } from './exam-rules'
+import { pausedTimerStore } from './restoring'
+import { RestoringView } from './restoring-view'
 import { useSitting } from './sitting'
 
 /** Takes the place of the whole page until the exam is judged. */
 export default function ExamScreen(panels: ExamPanels) {
   const { open, opening, failure } = lessonStore.use()
+  const { seconds } = pausedTimerStore.use()
   if (open && !opening && !failure) return <OpenExam open={open} {...panels} />
   return (
     <Card>
-      {opening && <OpeningView opening={opening} />}
+      {opening && seconds === undefined && <OpeningView opening={opening} />}
+      {opening && seconds !== undefined && (
+        <RestoringView opening={opening} secondsLeft={seconds} />
+      )}
       {failure && <OpeningFailureView failure={failure} />}
     </Card>
   )

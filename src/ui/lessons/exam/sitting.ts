@@ -1,15 +1,16 @@
 // The user's attempt at the open exam: its start, its end and its score.
 
+import { hasReview } from '../../../lessons/exam/review'
 import { scoreExam } from '../../../lessons/exam/score'
 import type { Lesson } from '../../../lessons/format/lesson'
 import { revisionOf } from '../../../lessons/format/revision'
-import type { Result } from '../../../lessons/results/result-file'
+import type { Result, SittingReport } from '../../../lessons/results/result-file'
 import type { Page } from '../../session/owners/page'
 import { deleteProofs, findProof, proofsOf, putProof } from '../../session/runs/proofs'
 import { continues } from '../earned-steps'
 import type { OpenLesson } from '../open-lesson'
 import { progressIn, progressStore, requestPersistence, updateLessonProgress } from '../progress'
-import { betterScore, lessonProgressOf, type Sitting } from '../progress-format'
+import { betterScore, lessonProgressOf, mergeAttempts, type Sitting } from '../progress-format'
 import { runFileOf } from '../stored-run-file'
 
 /** Undefined until the user starts the exam. */
@@ -19,7 +20,14 @@ export function useSitting({ source }: OpenLesson): Sitting | undefined {
 
 export function startSitting({ session, source }: OpenLesson, isTimed: boolean): void {
   const sitting = { startedAtMs: Date.now(), isTimed, isOver: false, task: 0, flagged: [] }
-  updateLessonProgress(session.page, source.id, () => ({ sitting }))
+  updateLessonProgress(session.page, source.id, ({ attempts }) => {
+    const count = (attempts?.count ?? 0) + 1
+    const wereSolutionsShown = attempts?.wereSolutionsShown ?? false
+    return {
+      sitting: { ...sitting, attempt: { number: count, wereSolutionsShown } },
+      attempts: { count, wereSolutionsShown },
+    }
+  })
 }
 
 export function updateSitting({ session, source }: OpenLesson, changes: Partial<Sitting>): void {
@@ -29,9 +37,15 @@ export function updateSitting({ session, source }: OpenLesson, changes: Partial<
 }
 
 /** The wall time left, in whole seconds. Infinite in an untimed run. */
-export function secondsLeft({ exam }: Lesson, { startedAtMs, isTimed }: Sitting): number {
+export function secondsLeft({ exam }: Lesson, sitting: Sitting): number {
+  const { startedAtMs, isTimed, pausedMs = 0 } = sitting
   if (!exam || !isTimed) return Number.POSITIVE_INFINITY
-  return Math.max(0, Math.ceil((startedAtMs + exam.duration / 1000 - Date.now()) / 1000))
+  const endsAtMs = startedAtMs + pausedMs + exam.duration / 1000
+  return Math.max(0, Math.ceil((endsAtMs - Date.now()) / 1000))
+}
+
+export function timeLeftText(seconds: number): string {
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')} left`
 }
 
 /** Stores a judged exam's score if it is the user's best, and its run as the proof of step 0. */
@@ -40,7 +54,9 @@ export async function recordExam({ source, lesson, status, session }: OpenLesson
   const { points, pointsMax } = scoreExam(lesson.steps, status.tasks)
   const isTimed = progressIn(session.page, source.id).sitting?.isTimed ?? false
   const latest = { points, pointsMax, isTimed }
-  updateLessonProgress(session.page, source.id, ({ score }) => ({
+  updateLessonProgress(session.page, source.id, ({ score, sitting, attempts }) => ({
+    sitting: sitting && { ...sitting, points },
+    attempts: mergeAttempts(attempts, { count: 1, wereSolutionsShown: hasReview(lesson) }),
     score: betterScore(score, latest),
   }))
   void requestPersistence(session.page)
@@ -53,18 +69,22 @@ export async function recordExam({ source, lesson, status, session }: OpenLesson
   await putProof({ lessonId: source.id, step: 0, revision, variant: lesson.variant?.number, run })
 }
 
+export function sittingReportOf({ isTimed, points, attempt }: Sitting): SittingReport {
+  return { isTimed, points, attempt }
+}
+
 /** Returns the parts of a result file for the open exam. It has no run until it is judged. */
 export async function collectExam(open: OpenLesson): Promise<Pick<Result, 'runs' | 'sitting'>> {
-  const { source, lesson, status } = open
+  const { source, status } = open
   await recordExam(open)
-  const isTimed = progressIn(open.session.page, source.id).sitting?.isTimed ?? false
+  const { sitting } = progressIn(open.session.page, source.id)
   return {
-    sitting: status.tasks && { isTimed, points: scoreExam(lesson.steps, status.tasks).points },
+    sitting: status.tasks && (sitting ? sittingReportOf(sitting) : { isTimed: false }),
     runs: proofsOf(source.id).map(({ run, revision, variant }) => ({ ...run, revision, variant })),
   }
 }
 
-/** Removes the previous attempt, except for its score. */
+/** Removes the previous attempt, except for its score and its part in the count. */
 export async function clearSitting(page: Page, id: string): Promise<void> {
   updateLessonProgress(page, id, () => ({ sitting: undefined }))
   await deleteProofs(proofsOf(id))

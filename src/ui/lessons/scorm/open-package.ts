@@ -7,14 +7,16 @@ import { proofsOf } from '../../session/runs/proofs'
 import { studentStore } from '../class/class-dialog'
 import { mergeSteps } from '../class/progress-file'
 import { addProofs, loadProofs } from '../earned-steps'
+import { passMarksStore } from '../exam/pass-marks'
 import type { LessonSource } from '../open-lesson'
 import { openLesson } from '../opening'
 import { progressIn, progressStore, updateLessonProgress, updateProgress } from '../progress'
-import { betterScore, noLessonProgress, noProgress } from '../progress-format'
+import { betterScore, mergeAttempts, noLessonProgress, noProgress } from '../progress-format'
 import { ownLesson } from '../sources'
 import type { Subject } from '../switch-run'
 import { leaveLesson } from '../track-lesson'
 import { createConfirmedCommit } from './confirmed-commit'
+import { countEarlierAttempts } from './earlier-attempts'
 import { gradeOf } from './grade'
 import type { Lms } from './lms'
 import { renderLmsBar, reportStore } from './lms-bar'
@@ -33,12 +35,19 @@ export async function openPackage(
   leaveLesson(page)
   if (lms) await restoreProgress(page, lms, source)
   if (parsed.ok) {
+    if (lms && parsed.lesson.exam) prepareExam(page, lms, source)
     if (lms) startReporting(page, lms, { source, lesson: parsed.lesson })
     renderLmsBar(page, { source, lesson: parsed.lesson, lms })
   }
   await openLesson(page, source)
   // Save result must still open after the activity has closed, when the LMS withholds the files.
   void Promise.allSettled([import('../../base/menu-list'), import('../class/class-dialogs')])
+}
+
+function prepareExam(page: Page, lms: Lms, { id }: LessonSource): void {
+  countEarlierAttempts(page, lms.get('cmi.core.student_id'), id)
+  const passMark = Number(lms.get('cmi.student_data.mastery_score'))
+  if (passMark > 0) passMarksStore(page).setState({ [id]: passMark })
 }
 
 /** Merges the LMS's progress into the browser's, whose clusters continue unless they are behind. */
@@ -60,6 +69,7 @@ async function restoreProgress(page: Page, lms: Lms, { id, text }: LessonSource)
     return {
       ...base,
       steps: mergeSteps(local, saved),
+      attempts: mergeAttempts(local.attempts, saved.attempts),
       score: betterScore(local.score, saved.score),
     }
   })
