@@ -247,8 +247,15 @@ const MASTER_COMPONENTS = [
 /** Names a component that has stopped on a running machine. Undefined if none has. */
 function stoppedComponent({ role, power, processes, isReset }: MachineState): string | undefined {
   if (power !== 'on' || isReset) return undefined
+  const stateOf = (component: string) => processes.find(({ name }) => name === component)?.state
+  // A static pod whose manifest was moved away has no process at all.
+  const isMissing = (component: string) =>
+    /^kube-(scheduler|controller-manager)$/.test(component) &&
+    stateOf('kube-apiserver') === 'running'
   return (role === 'worker' ? NODE_COMPONENTS : MASTER_COMPONENTS).find(([component]) =>
-    processes.some(({ name, state }) => name === component && state !== 'running'),
+    stateOf(component) === undefined
+      ? isMissing(component)
+      : processes.some(({ name, state }) => name === component && state !== 'running'),
   )?.[1]
 }
 

@@ -7,6 +7,8 @@ const CLEARANCE = CHAIN_GAP / 2
 /** The width of a card's round corner, where no line starts. */
 const CORNER = 12
 const BELOW_CHIPS = 3
+/** The lines end at a rail just below the control plane. */
+export const BELOW_CONTROL = 5
 
 /**
  * Routes a worker's heartbeat from its card up to the control plane, through the nearest gap between
@@ -25,7 +27,7 @@ export function heartbeatPath(layout: StageLayout, card: Rect): readonly Point[]
   ]
     .filter(isFree)
     .reduce((best, one) => (Math.abs(one - preferred) < Math.abs(best - preferred) ? one : best))
-  const end = { x, y: control.y + control.height }
+  const end = { x, y: control.y + control.height + BELOW_CONTROL }
   if (isInFirstRow && Math.abs(x - preferred) <= card.width / 2 - CORNER)
     return [{ x, y: card.y }, end]
   const level = workersTop - SPACING[layout.density].aboveWorkers + BELOW_CHIPS

@@ -1,5 +1,6 @@
 import './load.css'
 import { PODS } from '../../../api/resources'
+import { SECOND } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
 import { noMetricsText, type Resource, usageText } from '../../kinds/load/usage'
@@ -11,7 +12,7 @@ import { useNodeMetrics } from '../../session/objects/metrics'
 import type { Usage } from '../../session/objects/metrics-query'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useDerived } from '../../session/sources/hooks'
+import { useDerived, useLab } from '../../session/sources/hooks'
 import { cardWidthClass } from '../cards/card-width-class'
 import { useStageContext } from '../stage-context'
 import { BUSY_MEMORY_SHARE } from './worker-load'
@@ -40,6 +41,9 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   const total = { cpu: capacity.cpuMilliTotal, memory: capacity.memoryBytesTotal }
   const requested = { cpu: capacity.cpuMilli, memory: capacity.memoryBytes }
   const noSample = noMetricsText(metrics, useCapability('xray'))
+  const { spec } = useSession()
+  const isNew = useLab((state) => (state?.time ?? 0) < METRICS_START, [])
+  const isStarting = spec.metrics && isNew && metrics.state !== 'loading'
   const used = metrics.samples.get(id)
   const cpuShare = Math.max(requested.cpu, used?.cpu ?? 0) / total.cpu
   const usedMemory = (used?.memory ?? 0) > total.memory * BUSY_MEMORY_SHARE ? used!.memory : 0
@@ -75,13 +79,21 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
       {used ? (
         line('used', used)
       ) : (
-        <span className="no-usage" title={noSample} data-testid="no-usage">
-          {NO_USAGE[metrics.state]}
+        <span
+          className="no-usage"
+          title={isStarting ? STARTING_TEXT : noSample}
+          data-testid="no-usage"
+        >
+          {isStarting ? 'measuring' : NO_USAGE[metrics.state]}
         </span>
       )}
     </div>
   )
 }
+
+/** The virtual time that a new cluster's metrics-server may take for its first sample. */
+const METRICS_START = 60 * SECOND
+const STARTING_TEXT = 'metrics-server is starting, and has no sample yet.'
 
 const NO_USAGE = {
   loading: '',

@@ -1,6 +1,7 @@
 import './planes.css'
 import { HeartCrack } from 'lucide-react'
 import { memo } from 'react'
+import { centre } from '../../base/rect'
 import { durationText, SECOND } from '../../base/time'
 import {
   type Heartbeat,
@@ -15,7 +16,7 @@ import { derive } from '../../session/sources/derive'
 import { useDerived, useValue } from '../../session/sources/hooks'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { tierOf } from '../layout/component-slots'
-import { heartbeatPath } from '../layout/heartbeat-path'
+import { BELOW_CONTROL, heartbeatPath } from '../layout/heartbeat-path'
 import { roundedPath } from '../layout/polyline'
 import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
 import { useStageContext } from '../stage-context'
@@ -47,10 +48,29 @@ export function HeartbeatLines() {
   if (layout.tiers && !(hasKubelets && model.masters.length > 0)) return null
   return (
     <svg className="heartbeats" width={layout.width} height={layout.height} aria-hidden>
+      <HeartbeatRail />
       {model.workers.map((id) => (
         <HeartbeatLine key={id} id={id} />
       ))}
     </svg>
+  )
+}
+
+/** Joins the lines, because a heartbeat goes to any API server, and not to the master above it. */
+function HeartbeatRail() {
+  const { model, layout } = useStageContext()
+  const ends = model.workers.flatMap((id) => {
+    const card = layout.machines.get(id)
+    return card ? heartbeatPath(layout, card).at(-1)! : []
+  })
+  if (!ends[0]) return null
+  const { y } = ends[0]
+  const middle = centre(layout.control).x
+  const xs = [middle, ...ends.map(({ x }) => x)]
+  return (
+    <g>
+      <path d={`M${Math.min(...xs)} ${y}H${Math.max(...xs)}M${middle} ${y}v${-BELOW_CONTROL}`} />
+    </g>
   )
 }
 
