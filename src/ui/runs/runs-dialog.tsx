@@ -47,7 +47,7 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
   }
   return (
     <DialogFrame title="Runs" onClose={close}>
-      <div className="grid gap-4 text-sm" data-testid="runs">
+      <div className="grid grid-cols-[minmax(0,1fr)] gap-4 text-sm" data-testid="runs">
         <p className="text-muted">
           This browser keeps your cluster, so reloading the page brings it back. A saved run has
           everything that happened, and opens in later versions too.
@@ -94,7 +94,7 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
         {others.length > 0 && (
           <section aria-label="Earlier runs">
             <h3 className="mb-1 font-semibold">Earlier runs</h3>
-            <ul className="grid gap-1">
+            <ul className="grid grid-cols-[minmax(0,1fr)] gap-1">
               {others.map((run) => {
                 const isLocked = lockedIds.has(run.id)
                 return (

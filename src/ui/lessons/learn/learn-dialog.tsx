@@ -38,22 +38,24 @@ export default function LearnDialog() {
     <DialogFrame title="Learn" wide onClose={() => closeDialog(page)}>
       <div className="-mt-2 -mb-1" data-testid="learn-dialog">
         <div className="learn-path">
-          {suggested && <Suggestion lesson={suggested} />}
-          {Object.entries(groups).map(([title, group]) => (
-            <div key={title}>
-              <h3 className="mt-2 mb-0.5 text-xs font-semibold text-muted">{title}</h3>
-              <ol className="-ml-2 max-[719px]:-mr-2">
-                {group.map((course) => (
-                  <CourseRow
-                    key={course.id}
-                    course={course}
-                    isExpanded={course === expanded}
-                    onToggle={() => toggle(course)}
-                  />
-                ))}
-              </ol>
-            </div>
-          ))}
+          <div className="learn-courses">
+            {suggested && <Suggestion lesson={suggested} />}
+            {Object.entries(groups).map(([title, group]) => (
+              <div key={title}>
+                <h3 className="mt-2 mb-0.5 text-xs font-semibold text-muted">{title}</h3>
+                <ol className="-ml-2 max-[719px]:-mr-2">
+                  {group.map((course) => (
+                    <CourseRow
+                      key={course.id}
+                      course={course}
+                      isExpanded={course === expanded}
+                      onToggle={() => toggle(course)}
+                    />
+                  ))}
+                </ol>
+              </div>
+            ))}
+          </div>
         </div>
         <div className="mt-2 flex flex-wrap items-center justify-between gap-2 border-t border-line pt-2">
           <p className="text-xs text-muted">
