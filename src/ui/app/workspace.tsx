@@ -1,9 +1,10 @@
-import { type ReactNode, Suspense, useEffect } from 'react'
+import './workspace.css'
+import { type CSSProperties, type ReactNode, Suspense, useEffect } from 'react'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyComponent } from '../base/lazy-component'
-import { readSetting, writeSetting } from '../base/saved-data'
+import { readSetting } from '../base/saved-data'
 import { type SidePanel, Split } from '../base/split'
-import { narrow, small, useWindowWidth } from '../base/window-width'
+import { narrow, small, THREE_COLUMNS_WIDTH_MIN, useWindowWidth } from '../base/window-width'
 import { shellStore } from '../commands/shell/shell-state'
 import { Remedies } from '../remedies/remedies'
 import { Needs } from '../session/capabilities'
@@ -15,7 +16,18 @@ import { type Panel, scriptTabStore } from '../session/view/panel-order'
 import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
+import { STAGE_HEIGHT_MIN, terminalHeightStore } from '../terminal/terminal-height'
 import { AccessBar } from './access-bar'
+import {
+  INSPECTOR_WIDTH,
+  inspectorPanel,
+  type LeftWork,
+  leftPanel,
+  lessonWidthBesideEditor,
+  PANEL_WIDTH_MIN,
+  presenterPanelWidth,
+  presenterTerminalWidth,
+} from './panel-sizes'
 import { frontTab, isPanelShown, useOpenPanels } from './panels'
 import { StageBar } from './stage-bar'
 
@@ -30,25 +42,6 @@ const TerminalPanel = lazyComponent(() => import('../terminal/terminal-panel'))
 const preloadAfterMs = 1_000
 
 export const preloadLessonPanels = () => Promise.all([EditorTabs.preload(), LessonPanel.preload()])
-
-const PANEL_WIDTH_MIN = 240
-const INSPECTOR_WIDTH = 300
-/** The width that a lesson, the editor and a readable stage need side by side. */
-const THREE_COLUMNS_WIDTH_MIN = 1_200
-
-/** The width of the panel in presenter mode: a third of the window, and no less than its type needs. */
-function presenterPanelWidth(windowWidth: number): number {
-  return Math.max(380, Math.round(windowWidth / 3))
-}
-
-/** The width that the stage needs in presenter mode, at the smallest type scale. */
-const PRESENTER_STAGE_WIDTH_MIN = 640
-
-/** The terminal takes up to half of the window, so that a line of `kubectl get pods` fits. */
-function presenterTerminalWidth(windowWidth: number): number {
-  const spare = Math.min(windowWidth / 2, windowWidth - PRESENTER_STAGE_WIDTH_MIN)
-  return Math.max(presenterPanelWidth(windowWidth), Math.floor(spare))
-}
 
 /**
  * The stage and the panels around it: lesson, manifest and Follow on the left, the inspector on the right,
@@ -81,8 +74,9 @@ export function Workspace() {
   const front = open.at(-1)
   const isOneAtATime = isPresenting || isSmall
   const showsTabs = isOneAtATime ? front === tab : !isInspectorLeft || tab !== 'manifest'
-  const hasRoom = windowWidth - (isInspecting ? INSPECTOR_WIDTH : 0) >= THREE_COLUMNS_WIDTH_MIN
-  const isLessonBeside = hasRoom && tab === 'manifest' && open.includes('lesson')
+  const room = windowWidth - (isInspecting && !isInspectorLeft ? INSPECTOR_WIDTH : 0)
+  const work = useLeftWork(tab, open.includes('lesson'), room >= THREE_COLUMNS_WIDTH_MIN)
+  const isLessonBeside = work === 'writing' || work === 'scripting'
   const column = (hasTabs || isInspectorLeft) && (
     <div className="enlarged flex h-full flex-col divide-y divide-line">
       {hasTabs && (
@@ -97,7 +91,6 @@ export function Workspace() {
       )}
     </div>
   )
-  const tabsPanel = useTabsPanel({ isLessonBeside, canWiden: hasRoom && tab === 'manifest' })
   const left: SidePanel = isPresenting
     ? {
         id: 'presenter-panel',
@@ -107,17 +100,18 @@ export function Workspace() {
         hidden: front === 'terminal',
         content: column,
       }
-    : { ...tabsPanel, content: column }
+    : { ...leftPanel(work, room), content: column }
   const right = isInspecting &&
     !isInspectorLeft && {
-      ...savedPanel('inspector-panel', 'Inspector width', 'inspectorWidth', INSPECTOR_WIDTH),
+      ...inspectorPanel(),
       content: <InspectorView />,
     }
   const isStageCovered = isSmall && !hasLesson && (front === 'manifest' || front === 'inspector')
   // A lesson needs the height, so the terminal is then below the stage only.
   const isFullHeight = open.includes('lesson')
+  const isTerminalShown = isPanelShown(page, 'terminal', open)
   return (
-    <main className="min-h-0 flex-1">
+    <Main room={room} hasWideTerminal={isLessonBeside && isTerminalShown && !isPresenting}>
       <Split left={isFullHeight && left}>
         <div className={`flex h-full ${isPresenting ? 'flex-row-reverse' : 'flex-col'}`}>
           <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
@@ -140,40 +134,50 @@ export function Workspace() {
             )}
           </div>
           <Terminal
-            isShown={isPanelShown(page, 'terminal', open)}
+            isShown={isTerminalShown}
             width={isPresenting ? presenterTerminalWidth(windowWidth) : undefined}
           />
         </div>
       </Split>
+    </Main>
+  )
+}
+
+interface MainProps {
+  readonly room: number
+  readonly hasWideTerminal: boolean
+  readonly children: ReactNode
+}
+
+/** Holds the sizes that several panels share, for `workspace.css`. */
+function Main({ room, hasWideTerminal, children }: MainProps) {
+  const types = lessonTabStore.use((state) => state.isOpen && state.types)
+  const height = terminalHeightStore.use((state) => state.terminalHeight)
+  const sizes = {
+    '--lesson-width': `${lessonWidthBesideEditor(room)}px`,
+    '--terminal-height': height && `min(${height}px, 100vh - ${STAGE_HEIGHT_MIN}px)`,
+  }
+  return (
+    <main
+      className="workspace min-h-0 flex-1"
+      style={sizes as CSSProperties}
+      data-types={types}
+      data-wide-terminal={hasWideTerminal}
+    >
+      {children}
     </main>
   )
 }
 
-/** The left panel is wider with a lesson beside the editor, and with a script in it. */
-function useTabsPanel({ isLessonBeside = false, canWiden = false }) {
-  const share = Math.round(useWindowWidth() / 4)
-  const isScript = scriptTabStore.use(({ isShown }) => isShown) && canWiden
-  const saved = savedPanel('editor-panel', 'Manifest width', 'manifestWidth', 340)
-  const { label, min, width } = saved
-  if (isLessonBeside)
-    return { id: 'writing-panel', label, min: 600, width: share + (isScript ? 520 : 420) }
-  return isScript ? { id: 'script-panel', label, min, width: Math.max(width, share + 220) } : saved
-}
-
-/** Returns a side panel whose width is saved under `setting`. */
-function savedPanel(
-  id: string,
-  label: string,
-  setting: `${'manifest' | 'inspector'}Width`,
-  defaultWidth: number,
-) {
-  return {
-    id,
-    label,
-    width: readSetting(setting) ?? defaultWidth,
-    min: PANEL_WIDTH_MIN,
-    onResizeEnd: (width: number) => writeSetting(setting, width),
-  }
+/** `front` is the tab in front. A script's lines are longer than a manifest's. */
+function useLeftWork(front: Panel | undefined, hasLesson: boolean, hasRoom: boolean): LeftWork {
+  const isScript = scriptTabStore.use(({ isShown }) => isShown)
+  const isReview = lessonTabStore.use(({ examView }) => examView === 'review')
+  if (front === 'follow') return 'follow'
+  if (front === 'lesson' && isReview) return 'review'
+  if (front !== 'manifest' || !hasRoom) return hasLesson ? 'lesson' : 'manifest'
+  if (hasLesson) return isScript ? 'scripting' : 'writing'
+  return isScript ? 'script' : 'manifest'
 }
 
 /**
@@ -256,10 +260,10 @@ interface TerminalProps {
 function Terminal({ isShown, width }: TerminalProps) {
   const hasShell = shellStore.use((state) => state.tabs.length > 0)
   if (!hasShell) return null
-  const placeholder = <div className="h-[clamp(170px,26vh,420px)] bg-surface" />
+  const placeholder = <div className="h-(--terminal-height) bg-surface" />
   return (
     <div
-      className={`shrink-0 border-line ${width === undefined ? 'border-t' : 'border-r'}`}
+      className={`workspace-terminal shrink-0 border-line ${width === undefined ? 'border-t' : 'border-r'}`}
       style={{ width }}
       hidden={!isShown}
     >

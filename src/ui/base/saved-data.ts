@@ -35,6 +35,9 @@ const SAVED = {
   follow: setting(false),
   manifestWidth: setting<number | undefined>(undefined, 'size.manifest'),
   inspectorWidth: setting<number | undefined>(undefined, 'size.inspector'),
+  /** The widths of the left panel for other work than a manifest. */
+  panelWidths: setting<{ readonly [work: string]: number } | undefined>(undefined, 'size.panels'),
+  terminalHeight: setting<number | undefined>(undefined, 'size.terminal'),
   recentCommands: setting<readonly string[]>([], 'palette.recent'),
   welcome: setting<{ readonly seen?: boolean }>({}, 'tour'),
   /** The shell's history, oldest first. */

@@ -1,7 +1,16 @@
-import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef, useState } from 'react'
+import {
+  type CSSProperties,
+  type KeyboardEvent,
+  type PointerEvent,
+  type ReactNode,
+  useRef,
+  useState,
+} from 'react'
 
 export interface SidePanel {
   readonly id: string
+  /** Distinguishes the widths of a panel that has one for each kind of content. */
+  readonly sizeKey?: string
   /** The accessible name of the panel's separator: `Manifest width`. */
   readonly label: string
   /** The panel's width in pixels until the user moves the separator. */
@@ -32,9 +41,9 @@ const ARROW_KEY_STEP = 16
  */
 export function Split({ left, right, children }: Props) {
   const [userWidths, setUserWidths] = useState<{ readonly [id: string]: number }>({})
-  const widthOf = (panel: SidePanel) => userWidths[panel.id] ?? panel.width
+  const widthOf = (panel: SidePanel) => userWidths[panel.sizeKey ?? panel.id] ?? panel.width
   const resize = (panel: SidePanel, width: number) => {
-    setUserWidths((old) => ({ ...old, [panel.id]: width }))
+    setUserWidths((old) => ({ ...old, [panel.sizeKey ?? panel.id]: width }))
   }
   const columns = [`minmax(${CENTER_WIDTH_MIN}px, 1fr)`]
   const available = `100% - ${CENTER_WIDTH_MIN + 2}px`
@@ -42,12 +51,17 @@ export function Split({ left, right, children }: Props) {
     const other = right ? widthOf(right) : 0
     columns.unshift(`clamp(${left.min}px, ${widthOf(left)}px, ${available} - ${other}px)`, '1px')
   }
+  // For content that reaches below the left panel. It is right if the split fills the window.
+  const leftWidth = left ? columns[0]?.replace('100%', '100vw') : undefined
   if (right) {
     const other = left ? left.min : 0
     columns.push('1px', `clamp(${right.min}px, ${widthOf(right)}px, ${available} - ${other}px)`)
   }
   return (
-    <div className="split" style={{ gridTemplateColumns: columns.join(' ') }}>
+    <div
+      className="split"
+      style={{ gridTemplateColumns: columns.join(' '), '--left-width': leftWidth } as CSSProperties}
+    >
       {left && (
         <>
           <div id={left.id} className="relative min-w-0 overflow-hidden" hidden={left.hidden}>
@@ -58,7 +72,7 @@ export function Split({ left, right, children }: Props) {
           )}
         </>
       )}
-      <div className="relative min-w-0 overflow-hidden">{children}</div>
+      <div className="split-center">{children}</div>
       {right && (
         <>
           <Separator panel={right} width={widthOf(right)} sign={-1} onResize={resize} />

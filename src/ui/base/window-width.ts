@@ -23,6 +23,10 @@ export const narrow = belowWidth(1100)
 /** Matches a window that fits only the stage: a phone, or a page at high zoom. */
 export const small = belowWidth(720)
 
+/** The width that a lesson, the editor and a readable stage need side by side. */
+export const THREE_COLUMNS_WIDTH_MIN = 1_200
+export const belowThreeColumns = belowWidth(THREE_COLUMNS_WIDTH_MIN)
+
 /** Calls `listener` whenever the window is resized. Returns a function that unsubscribes. */
 export function onResize(listener: () => void): () => void {
   addEventListener('resize', listener)

@@ -6,6 +6,7 @@ import { openInEditor, requestEditorAction } from './editor-commands'
 import {
   closeStarter,
   provideFile,
+  putFirst,
   restoreStarter,
   showFile,
   withdrawFile,
@@ -25,6 +26,7 @@ export function createEditor(page: Page): Editor {
     provideFile: (name, text) => provideFile(page, name, text),
     withdrawFile: (name, text) => withdrawFile(page, name, text),
     showFile: (name) => showFile(page, name),
+    putFirst: (names, active) => putFirst(page, names, active),
     closeStarter: () => closeStarter(page),
     restoreStarter: () => restoreStarter(page),
     editCall: async (edit) => (await loadCallEditor()).editCall(page.shown, edit),

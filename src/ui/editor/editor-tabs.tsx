@@ -46,7 +46,7 @@ export default function EditorTabs(props: Props) {
           {lesson}
         </div>
       )}
-      <div className="min-h-0 flex-1" hidden={front !== 'manifest'}>
+      <div className="editor-column min-h-0 flex-1" hidden={front !== 'manifest'}>
         {hasEditor && <EditorPanel isInFront={front === 'manifest' && !isCovered} />}
       </div>
       {follow && (

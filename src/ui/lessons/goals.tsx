@@ -5,7 +5,7 @@ import { usePage, useRun } from '../session/owners/contexts'
 import { raisePanel } from '../session/view/panel-order'
 import { GoalList } from './goal-list'
 import { resumeClock, setSpeed } from './lesson-actions'
-import { type OpenLesson, phaseOf } from './open-lesson'
+import { type OpenLesson, phaseOf, stepOf } from './open-lesson'
 import { scriptQueueStore } from './script-queue'
 import { useStepActions } from './step-story'
 import { waitOf } from './wait'
@@ -40,10 +40,15 @@ function WaitLine({ open }: Pick<Props, 'open'>) {
   const { session, status } = open
   const firstActionAt = useStepActions(open, ([first]) => first?.time)
   const firstRunAt = scriptQueueStore.use((state) => state.firstRunAt)
+  // Time can't meet a goal about a command that the user has yet to run.
+  const awaitsCommand = stepOf(open).goals.some(
+    ({ check }, index) => check.includes('ran(') && !status.goals[index]?.holds,
+  )
+  const actedAt = firstRunAt ?? (awaitsCommand ? undefined : firstActionAt)
   const isVisit = useRun((run) => run.isVisit)
   const wait = useSyncExternalStore(session.lab.subscribe, () => {
     const lab = session.lab.get()
-    return lab && waitOf(lab, status, firstRunAt ?? firstActionAt)
+    return lab && waitOf(lab, status, actedAt)
   })
   if (wait === undefined) return null
   if (wait === 'paused') {

@@ -8,7 +8,7 @@ import type { Page } from '../session/owners/page'
 import { type Session, timeOf } from '../session/owners/session'
 import { cancelReplay, endVisit } from '../session/runs/visit'
 import { storyStore } from '../session/teaching/story-state'
-import { openStepFiles } from './lesson-files'
+import { arrangeStep } from './arrange-step'
 import {
   type Answer,
   hasSolution,
@@ -54,7 +54,7 @@ export function answerQuestion(page: Page, answer: Answer): void {
     recordStep(page, open.source.id, open.status.step, { prediction: answer, predictedIn })
   }
   updateOpenLesson(page, { answer })
-  openStepFiles({ ...open, answer })
+  arrangeStep({ ...open, answer })
   prepareVerdict(open)
   void resumeClock(page)
 }

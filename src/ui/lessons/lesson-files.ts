@@ -60,3 +60,7 @@ function allFiles({ steps }: Lesson): readonly LessonFile[] {
     ...filesOf([...step.hints.flat(), ...(step.solutions[0] ?? [])]),
   ])
 }
+
+export const lessonFileNames = (lesson: Lesson): readonly string[] => [
+  ...new Set(allFiles(lesson).map(({ name }) => name)),
+]

@@ -6,11 +6,10 @@ import { usePage } from '../session/owners/contexts'
 import { runScript } from './lesson-actions'
 import { openFile } from './lesson-files'
 import { Listing } from './lesson-text'
+import { lessonStore } from './open-lesson'
 import { scriptQueueStore, stopScripts } from './script-queue'
 import { ScriptTranscript } from './script-transcript'
-
-/** A longer file is shown only in its tab, because it would push the instructions out of view. */
-const LISTED_LINES_MAX = 8
+import { LISTED_LINES_MAX, lineCountOf } from './step-work'
 
 interface Props {
   readonly move: Move
@@ -66,10 +65,12 @@ function RunButton({ script, section }: { readonly script: Script; readonly sect
 
 export function FileBlock({ file }: { readonly file: LessonFile }) {
   const page = usePage()
-  const lineCount = file.text.trimEnd().split('\n').length
+  const lineCount = lineCountOf(file.text)
   const isListed = lineCount <= LISTED_LINES_MAX
+  const hasListing = isListed && file.text.trim() !== ''
+  const hasTab = lessonStore.use(({ open }) => open?.openedFiles.includes(file.line))
   return (
-    <div className="lesson-block">
+    <div className="lesson-block" data-only-opens={hasTab && !hasListing}>
       <div className="flex items-center gap-1.5 py-1.5 pr-2 pl-2.5 text-[13px]">
         <FileCode size={14} aria-hidden className="shrink-0 text-muted" />
         <span className="min-w-0 flex-1 font-medium">
@@ -84,7 +85,7 @@ export function FileBlock({ file }: { readonly file: LessonFile }) {
           Open
         </Button>
       </div>
-      {isListed && file.text.trim() !== '' && (
+      {hasListing && (
         <div className="border-t border-line">
           <Listing text={file.text} />
         </div>

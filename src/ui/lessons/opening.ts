@@ -20,6 +20,7 @@ import { postponedRunStore } from '../session/runs/postponed-run'
 import { deleteProofs, findProof, proofsOf } from '../session/runs/proofs'
 import { presenterStore } from '../session/view/presenter-mode'
 import { notify } from '../session/view/ui-state'
+import { arrangeStep } from './arrange-step'
 import { clearEarnedSteps } from './attempt-runs'
 import { showError } from './class/class-dialog'
 import { loadProofs } from './earned-steps'
@@ -311,6 +312,7 @@ async function adoptCurrentRun(
   const open = { ...subject, session, status, ...viewOf(status.step) }
   lessonStore(session.page).setState({ open })
   task.finish()
+  arrangeStep(open)
   return true
 }
 

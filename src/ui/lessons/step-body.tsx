@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react'
 import type { Move, Text } from '../../lessons/format/lesson'
 import { choiceLetter } from '../../lessons/predictions/solution'
 import { usePage } from '../session/owners/contexts'
@@ -17,9 +18,10 @@ export function StepBody({ open }: Props) {
   const { hintsShown, isSolutionShown } = open
   const step = stepOf(open)
   const phase = phaseOf(open)
+  const body = useTaskInView()
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys scroll the focused text
-    <div className="lesson-body" tabIndex={0}>
+    <div ref={body} className="lesson-body" tabIndex={0}>
       <Introduction open={open} />
       {phase === 'question' && <Question open={open} />}
       {phase !== 'question' && (
@@ -45,6 +47,19 @@ export function StepBody({ open }: Props) {
       {phase === 'done' && <StepResult open={open} />}
     </div>
   )
+}
+
+/** If a step's text is taller than the panel, it opens at its task, and the introduction is above. */
+function useTaskInView() {
+  const body = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    const reveal = () =>
+      body.current?.querySelector('[data-task]')?.scrollIntoView({ block: 'nearest' })
+    // The step's layout gives the panel its width after this render.
+    const frame = requestAnimationFrame(reveal)
+    return () => cancelAnimationFrame(frame)
+  }, [])
+  return body
 }
 
 /** The text before the question. It folds away once the question is answered, to make room. */
@@ -82,7 +97,7 @@ function Question({ open }: Props) {
   const { prediction } = stepOf(open)
   if (!prediction) return null
   return (
-    <fieldset className="lesson-section" aria-labelledby="lesson-question">
+    <fieldset className="lesson-section" aria-labelledby="lesson-question" data-task>
       <p className="lesson-label">Predict</p>
       <div id="lesson-question" className="lesson-question">
         <LessonText text={prediction.question} renderMove={renderFile} />
@@ -128,7 +143,12 @@ function Instructions({ open }: Props) {
     </>
   )
   // Without a question, the instructions appear together with the introduction, which comes first.
-  if (!prediction) return <div className="lesson-section">{content}</div>
+  if (!prediction)
+    return (
+      <div className="lesson-section" data-task>
+        {content}
+      </div>
+    )
   return <Revealed label="Instructions">{content}</Revealed>
 }
 

@@ -8,10 +8,11 @@ import { findRun } from '../session/runs/storage'
 import { openRunSession, switchRun } from '../session/runs/switch-run'
 import { setTabRunId } from '../session/runs/tab-run'
 import { waitForReplay } from '../session/runs/wait-for-replay'
+import { arrangeStep } from './arrange-step'
 import { deleteReplacedRun, recordRun } from './attempt-runs'
 import { clearSitting } from './exam/sitting'
 import { setSpeed } from './lesson-actions'
-import { openStepFiles, replaceShadowingTabs } from './lesson-files'
+import { replaceShadowingTabs } from './lesson-files'
 import { isExamRunning, lessonStore, type OpenLesson, phaseOf, type StepView } from './open-lesson'
 import { type Played, type Setup, waitUntilUp } from './setups'
 import { runFileOf, storeRunFile } from './stored-run-file'
@@ -126,7 +127,7 @@ export async function switchToLessonRun(
   task.finish()
   page.features.editor?.closeStarter()
   if (setup.play) await replaceShadowingTabs(session)
-  openStepFiles(lessonStore(page).getState().open ?? open)
+  arrangeStep(lessonStore(page).getState().open ?? open)
   // An exam's screen starts the clock itself.
   if (phaseOf(open) !== 'question' && !isExamRunning(open)) await setSpeed(session, 1)
   if (replacedId !== undefined && replacedId === previousId)

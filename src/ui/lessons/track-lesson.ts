@@ -11,12 +11,13 @@ import { raisePanel } from '../session/view/panel-order'
 import { presenterStore } from '../session/view/presenter-mode'
 import { notify } from '../session/view/ui-state'
 import { announceChanges } from './announcements'
+import { arrangeStep } from './arrange-step'
 import { recordRun } from './attempt-runs'
 import { directStage } from './direct-stage'
 import { recordEarnedSteps } from './earned-steps'
 import { recordExam } from './exam/sitting'
 import { setSpeed } from './lesson-actions'
-import { closeFiles, openStepFiles } from './lesson-files'
+import { closeFiles } from './lesson-files'
 import {
   isDiagnosing,
   isExamRunning,
@@ -99,7 +100,7 @@ function handleChange(page: Page, { open }: LessonState, before: OpenLesson | un
   if (!open) return
   if (isSameStep && before) announceChanges(open, before)
   // A step in another run gets its files after the switch, which would clear a notice about them.
-  else if (!lessonStore(page).getState().opening) openStepFiles(open)
+  else if (!lessonStore(page).getState().opening) arrangeStep(open)
   if (open.status === before?.status) return
   // If two tabs have a lesson open, the tab that the user works in holds the attempt.
   const { present, start } = page.run
@@ -107,7 +108,9 @@ function handleChange(page: Page, { open }: LessonState, before: OpenLesson | un
   if (open.lesson.exam) void recordExam(open)
   else if (!isSameStep) void recordEarnedSteps(open)
   else if (phaseOf(open) === 'done') void recordEarnedSteps(open, open.status.step)
-  if (phaseOf(open) === 'done') slowDown(open)
+  if (phaseOf(open) !== 'done') return
+  slowDown(open)
+  lessonTabStore(page).setState(({ stepsDone = 0 }) => ({ stepsDone: stepsDone + 1 }))
 }
 
 /** Slows a fast clock down, so that the stage stays as Why describes it. */

@@ -1,21 +1,19 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
+import { usePage } from '../session/owners/contexts'
+import { STAGE_HEIGHT_MIN, terminalHeightStore } from './terminal-height'
 
 /** The terminal's minimum height in pixels, enough for a line or two. */
 const HEIGHT_MIN = 96
 const STEP = 16
-/** The pixels of the window's height that the terminal must leave for the stage and the bars. */
-const RESERVED_HEIGHT = 320
 
-const heightMax = () => Math.max(HEIGHT_MIN, window.innerHeight - RESERVED_HEIGHT)
-
-interface Props {
-  /** The terminal's height in pixels. Undefined until the user has resized it. */
-  readonly height: number | undefined
-  onResize(height: number): void
-}
+const heightMax = () => Math.max(HEIGHT_MIN, window.innerHeight - STAGE_HEIGHT_MIN)
 
 /** The terminal's top edge, which resizes it by dragging or with the arrow keys. */
-export function HeightSeparator({ height, onResize }: Props) {
+export function HeightSeparator() {
+  const page = usePage()
+  const height = terminalHeightStore.use((state) => state.terminalHeight)
+  const onResize = (terminalHeight: number) =>
+    terminalHeightStore(page).setState({ terminalHeight })
   const drag = useRef<{ readonly y: number; readonly height: number }>(undefined)
   const renderedHeight = (element: Element) =>
     element.parentElement?.getBoundingClientRect().height ?? 0

@@ -32,7 +32,6 @@ interface Props {
 /** The terminal panel, with a tab for each shell on the user's simulated computer or in a container. */
 export default function TerminalPanel({ isShown, isBesideStage, canHide = true }: Props) {
   const { tabs, current, opener, add, hide } = shellStore.use()
-  const [height, setHeight] = useState<number>()
   const hideAndRestoreFocus = () => {
     hide()
     if (opener instanceof HTMLElement) opener.focus()
@@ -40,11 +39,11 @@ export default function TerminalPanel({ isShown, isBesideStage, canHide = true }
   return (
     <section
       className="terminal-panel enlarged relative flex flex-col bg-surface"
-      style={{ height: isBesideStage ? '100%' : height }}
+      style={{ height: isBesideStage ? '100%' : 'var(--terminal-height)' }}
       aria-label="Terminal"
       data-testid="terminal"
     >
-      {!isBesideStage && <HeightSeparator height={height} onResize={setHeight} />}
+      {!isBesideStage && <HeightSeparator />}
       <div className="flex h-9 shrink-0 items-center gap-1 px-2 text-[13px]">
         <div role="tablist" aria-label="Shells" className="flex min-w-0 gap-1 overflow-x-auto">
           {tabs.map((tab) => (

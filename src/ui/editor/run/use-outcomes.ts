@@ -1,5 +1,7 @@
 import { type RefObject, useCallback, useEffect, useRef, useState } from 'react'
+import { shellHistoryStore } from '../../commands/shell/shell-history'
 import { usePage } from '../../session/owners/contexts'
+import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { announce } from '../../session/view/announce'
 import type { Tab } from '../tabs/tab-storage'
 import { activeTab, tabsStore } from '../tabs/tabs'
@@ -32,14 +34,26 @@ export type SetOutcome = (
 export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcomes, SetOutcome] {
   const page = usePage()
   const [outcomes, setOutcomes] = useState<Outcomes>({})
+  /** The shell's history at the time of each tab's error. */
+  const historyAtError = useRef(new Map<string, readonly string[]>())
   const setOutcome = useCallback<SetOutcome>(
     (tab, messages, previews = []) => {
       setOutcomes((all) => ({ ...all, [tab]: { messages, previews } }))
       editor.current?.markErrors(tab, errorMarks(messages))
+      if (!messages.some(({ tone }) => tone === 'bad')) historyAtError.current.delete(tab)
+      else historyAtError.current.set(tab, shellHistoryStore(page).getState().typedLines)
       if (messages.length > 0) announce(page, formatAnnouncement(messages))
     },
     [editor],
   )
+  // When a lesson's step is done, an error is outdated if the user has typed a command since. Otherwise
+  // the step may be about that error.
+  const stepsDone = lessonTabStore.use((state) => state.stepsDone)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each step that is done
+  useEffect(() => {
+    const { typedLines } = shellHistoryStore(page).getState()
+    for (const [tab, lines] of historyAtError.current) if (lines !== typedLines) setOutcome(tab, [])
+  }, [stepsDone, setOutcome])
   // An app's file gets its marks when its tab is shown, and only once, because edits clear them.
   const marked = useRef(new Map<string, readonly Message[]>())
   const active = tabsStore.use((state) => state.active)

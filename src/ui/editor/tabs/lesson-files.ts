@@ -71,3 +71,12 @@ export function showFile(page: Page, name: string): void {
   tabsStore(page).getState().show(tab.id)
   focusEditor(page)
 }
+
+/** Puts a lesson's tabs first, and selects the tab `active`. False if there is no such tab. */
+export function putFirst(page: Page, names: readonly string[], active?: string): boolean {
+  const { moveFirst, show } = tabsStore(page).getState()
+  const tab = active === undefined ? undefined : findTab(page, active)
+  moveFirst(names)
+  if (tab) show(tab.id)
+  return tab !== undefined
+}

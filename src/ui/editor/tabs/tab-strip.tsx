@@ -49,11 +49,16 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
   const showsManifest = front === 'manifest'
   const current = showsManifest ? active : front === 'follow' ? FOLLOW_TAB_ID : LESSON_TAB_ID
 
+  // biome-ignore lint/correctness/useExhaustiveDependencies: other tabs move the selected one
   useEffect(() => {
-    document
-      .getElementById(showsManifest ? tabElementId(current) : current)
-      ?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-  }, [current, showsManifest])
+    const reveal = () =>
+      document
+        .getElementById(showsManifest ? tabElementId(current) : current)
+        ?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    const observer = new ResizeObserver(reveal)
+    observer.observe(list.current!)
+    return () => observer.disconnect()
+  }, [current, showsManifest, ids])
 
   const focusActive = () => {
     requestAnimationFrame(() =>

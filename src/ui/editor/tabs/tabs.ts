@@ -41,6 +41,8 @@ export interface TabsState {
   /** Links a tab to the file of a chart or an app, whose text has the digest `origin`. */
   link(id: string, owner: TabOwner, origin: string): void
   show(id: string): void
+  /** Moves the tabs with these names to the front, in that order. */
+  moveFirst(names: readonly string[]): void
   rename(id: string, name: string): void
   /** Updates a tab's text or cursor in memory, without persisting it. */
   edit(id: string, changes: Partial<Pick<Tab, 'text' | 'cursor'>>): void
@@ -159,6 +161,10 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
     },
     link: (id, { chart, app }, origin) => update(id, { chart, app, origin }),
     show: (active) => change({ active }),
+    moveFirst(names) {
+      const rankOf = ({ name }: Tab) => (names.includes(name) ? names.indexOf(name) : names.length)
+      change({ tabs: get().tabs.toSorted((a, b) => rankOf(a) - rankOf(b)) })
+    },
     rename(id, requested) {
       const { tabs } = get()
       const others = tabs.filter((tab) => tab.id !== id)

@@ -37,6 +37,8 @@ export interface Editor {
   provideFile(name: string, text: string): boolean
   withdrawFile(name: string, text: string): void
   showFile(name: string): void
+  /** Puts a lesson's tabs first, and selects the tab `active`. False if there is no such tab. */
+  putFirst(names: readonly string[], active?: string): boolean
   closeStarter(): void
   restoreStarter(): void
 

@@ -17,6 +17,10 @@ interface LessonTab {
   /** Whether the left panel has a Lesson tab. No code for lessons loads while it has none. */
   readonly isOpen: boolean
   readonly isChallenge?: boolean
+  /** Whether the user has to think of commands in the open step. */
+  readonly types?: boolean
+  /** Counts the steps that were done, so that the editor can drop the errors made on the way. */
+  readonly stepsDone?: number
   /** An exam's `screen` replaces the page, and its `review` is in the tab. Undefined without an exam. */
   readonly examView: 'screen' | 'review' | undefined
 }

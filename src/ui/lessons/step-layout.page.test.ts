@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest'
+import { renderPage } from '../../testing/page/page'
+import { shellHistoryStore } from '../commands/shell/shell-history'
+import { tabsStore } from '../editor/tabs/tabs'
+
+it("opens the step's file first, offers no wait for a command, and drops outdated errors", async () => {
+  const page = await renderPage({ hash: '#lesson=first-manifest&step=2' })
+  await page.shows(() => expect(page.get('lesson').dataset.phase).toBe('question'))
+  tabsStore(page.owner).getState().open('other.yaml', 'a: 1')
+  await page.click(page.all('lesson-choice')[0]!)
+  expect(page.all('tab').at(-1)?.dataset.name).toBe('other.yaml')
+  expect(page.get('tab', { name: 'cache.yaml' }).getAttribute('aria-selected')).toBe('true')
+  expect(document.querySelector('[data-two-columns]')).not.toBeNull()
+
+  await page.click('apply')
+  await page.advance('20s')
+  expect(page.has('lesson-faster')).toBe(false)
+
+  // This step is about its error, which stays. In the next one, a typed command overcomes it.
+  const pod = (env: string) => `apiVersion: v1
+kind: Pod
+metadata: { name: cache }
+spec: { containers: [{ name: cache, image: "redis:7", env: [{ name: TZ, value: UTC }${env}] }] }
+`
+  const finishStep = () => page.until(() => expect(page.get('lesson').dataset.phase).toBe('done'))
+  const editorText = () => document.querySelector('.editor-column')?.textContent
+  await page.apply(pod(''))
+  await finishStep()
+  expect(editorText()).toContain('Forbidden')
+  await page.click('lesson-next')
+  await page.shows(() => expect(page.get('lesson').dataset.step).toBe('3'))
+  await page.apply(pod(', { name: WORKERS, value: "4" }'))
+  await page.until(() => expect(editorText()).toContain('Forbidden'))
+  const line = 'kubectl replace --force -f new-cache.yaml'
+  shellHistoryStore(page.owner).getState().add(line)
+  await page.command({ type: 'typeLine', session: 'test', line })
+  await finishStep()
+  expect(editorText()).not.toContain('Forbidden')
+
+  const move = 'ssh master-1 sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp/'
+  await page.command({ type: 'typeLine', session: 'test', line: move })
+  await page.advance('1m')
+  expect(document.querySelector('.stage-head')?.textContent).toContain(
+    "The scheduler isn't running",
+  )
+})

@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest'
+import { findLesson } from '../../lessons/catalog'
+import { parseLesson } from '../../lessons/format/parse-lesson'
+import { workOf } from './step-work'
+
+const watching = { file: undefined, types: false, needsTerminal: false }
+const typing = { file: undefined, types: true, needsTerminal: true }
+
+it.each([
+  ['a Run button', 'quorum', 0, false, watching],
+  ['a blank file to write', 'first-manifest', 0, false, { ...watching, file: 'web.yaml' }],
+  ['a question that hides its file', 'first-manifest', 1, true, watching],
+  ['a question about a script', 'first-controller', 0, true, { ...watching, file: 'podset.js' }],
+  [
+    "an edit of an earlier step's file",
+    'first-controller',
+    2,
+    true,
+    { ...watching, file: 'podset.js' },
+  ],
+  [
+    'a long file with a Run button',
+    'network-policy',
+    1,
+    false,
+    { ...watching, file: 'protect-db.yaml' },
+  ],
+  ["the learner's own turn", 'debugging-pods', 4, false, typing],
+  ['a challenge', 'healthy-pods-no-site', 0, false, typing],
+])('finds the work in a step with %s', async (_, id, step, isQuestionOpen, expected) => {
+  const parsed = parseLesson(await findLesson(id)!.loadText())
+  expect(parsed.ok && workOf(parsed.lesson, step, isQuestionOpen)).toEqual(expected)
+})
