@@ -90,7 +90,9 @@ describe('the docs', () => {
     expect(rows.sort()).toEqual(directories)
     const diagram = /```mermaid\n.*\n([^`]+)/.exec(page)?.[1] ?? ''
     const groups = Array.from(diagram.matchAll(/subgraph (\w+)/g), ([, name]) => name)
-    const boxes = new Set(diagram.replace(/subgraph.*|\bend$|-- .* -->/gm, '').match(/\w[\w-]*/g))
+    const boxes = new Set(
+      diagram.replace(/subgraph.*|\bend$|-- .* -->|\w+(?=\[)/gm, '').match(/\w[\w-]*/g),
+    )
     expect([...boxes].filter((name) => !groups.includes(name)).sort()).toEqual(directories)
   })
 

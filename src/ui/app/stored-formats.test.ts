@@ -17,7 +17,9 @@ import { themeChoiceStore } from '../session/view/theme-choice'
 import { viewStore } from '../session/view/view-settings'
 import { stageOptionsStore } from '../stage/surface/stage-options'
 import { tablesStore } from '../tables/tables-state'
+import { terminalHeightStore } from '../terminal/terminal-height'
 import { welcomeStore } from '../welcome/welcome-state'
+import { leftPanel } from './panel-sizes'
 
 function readFixture(file: string): string {
   return fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')
@@ -71,6 +73,14 @@ it("loads a student's membership and a teacher's room", () => {
   expect(finished).toMatchObject([{ id: 'healthy-pods-no-site' }])
   const room = parseRoom(JSON.parse(localStorage[`kubarium.room.${seat?.classId}`]))
   expect(room?.students.map(({ id }) => id)).toContain(seat?.id)
+})
+
+it("keeps the user's own sizes, each for its kind of work", () => {
+  loadLocalStorageOf('sizes')
+  expect(terminalHeightStore(pageFixture()).getState().terminalHeight).toBe(300)
+  expect(leftPanel('lesson', 1366).width).toBe(500)
+  expect(leftPanel('follow', 1920).width).toBeGreaterThan(500)
+  expect(leftPanel('review', 1366).width).toBe(683)
 })
 
 it("loads the tab of a chart's file", () => {
