@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { Playground } from './page'
+import { choose, Playground, waitForSave } from './page'
 
 test('the page fits projectors, narrow windows and phones', async ({ page }) => {
   const playground = new Playground(page)
@@ -11,6 +11,27 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     expect(bar!.y).toBeGreaterThanOrEqual(Math.floor(main!.y + main!.height))
     await welcome.getByRole('button', { name: 'Hide' }).click()
     await expect(page.getByRole('button', { name: 'Go back 30 s' })).toBeInViewport()
+  })
+
+  await test.step('no dialog cuts off a button at 1280×720', async () => {
+    const fromMenu = (entry: string) => () => choose(page, 'page-menu-toggle', entry)
+    const dialog = page.getByRole('dialog')
+    await waitForSave(page)
+    await fromMenu('runs')()
+    await dialog.getByRole('button', { name: /^Name the run/ }).click()
+    await page.keyboard.type(`${'A long name '.repeat(6)}\n`)
+    await expect(dialog).toContainText('A long name')
+    await dialog.getByRole('button', { name: 'Close' }).click()
+    for (const open of [
+      ...['learn', 'cluster-chip', 'examples'].map((id) => () => page.getByTestId(id).click()),
+      ...['runs', 'share', 'reset', 'split', 'settings', 'keys'].map(fromMenu),
+    ]) {
+      await open()
+      await expect(dialog.getByRole('button').first()).toBeVisible()
+      await expect.poll(() => cutButtons(page)).toEqual([])
+      await page.keyboard.press('Escape')
+      await expect(dialog).toHaveCount(0)
+    }
   })
 
   await test.step('all panels stay reachable in a narrow window', async () => {
@@ -98,6 +119,22 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     await expect(zone).not.toBeInViewport()
   })
 })
+
+/** Returns the dialog's buttons that its box cuts off. A list inside the dialog may scroll vertically. */
+function cutButtons(page: Page): Promise<readonly (string | null)[]> {
+  return page.getByRole('dialog').evaluate((dialog) => {
+    const box = dialog.parentElement!.getBoundingClientRect()
+    const isInList = (element: Element | null): boolean =>
+      element !== null &&
+      element !== dialog &&
+      (getComputedStyle(element).overflowY === 'auto' || isInList(element.parentElement))
+    const isCut = (button: Element) => {
+      const { right, bottom } = button.getBoundingClientRect()
+      return right > box.right || (bottom > box.bottom && !isInList(button))
+    }
+    return [...dialog.querySelectorAll('.btn')].filter(isCut).map(({ textContent }) => textContent)
+  })
+}
 
 /**
  * Counts the matching elements that overlap a later match horizontally or are cut off by the
