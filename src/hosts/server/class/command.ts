@@ -21,7 +21,7 @@ export async function serveClass(args: readonly string[], dist: string): Promise
   const server = createPageServer(dist, mirrors)
   server.prependListener('request', (request) => {
     // The students' address has no extension, because they may have to type it.
-    request.url = request.url?.replace(new RegExp(`^/${JOIN_PATH}(?=\\?|$)`), '$&.html')
+    if (request.url?.split('?')[0] === `/${JOIN_PATH}`) request.url = `/${JOIN_PATH}.html`
   })
   // Listen first, so that a mistaken second start with --new doesn't replace the running class.
   const boundUrl = await listenOnHost(
