@@ -63,14 +63,14 @@ test('a manifest typed outside of the editor changes nothing, and Open focuses t
 
   await test.step('in a lesson, with the focus on the page', async () => {
     await page.evaluate(() => location.assign('#lesson=first-manifest'))
-    await expect(lesson.getByRole('button', { name: 'Open web.yaml' })).toBeVisible()
+    await expect(page.locator('[data-two-columns]')).toBeVisible()
     await lesson.getByText('This manifest created the pod').click()
     await expectTypingIsHarmless(page, web(3, 'nginx:1.27'))
     await expect(lesson).toHaveAttribute('data-step', '1')
   })
 
   await test.step('the text typed while Monaco loads is kept', async () => {
-    await lesson.getByRole('button', { name: 'Open web.yaml' }).click()
+    await editor.getByRole('textbox').click()
     await expect(editor.getByRole('textbox')).toBeFocused()
     await page.keyboard.type('# my first')
     await expect(editor).toHaveAttribute('data-state', 'loading')
