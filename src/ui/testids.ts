@@ -66,6 +66,7 @@
  * | `terminal`, `terminal-toggle` | the terminals below the stage, and the button that opens them; `terminal-screen` is the active one, `terminal-end` explains why it ended |
  * | `timeline`, `feed-toggle`, `feed` | event feed; each `feed-line` has `data-reason`, and `data-pointed` when a timeline mark refers to it |
  * | `strip`, `mark`, `ahead`, `next-timer` | the time axis and its marks (`data-kind`: `you`, `fault`, `failure`, `election`, `rollout`, `recovery`; `data-count`), the pending timers, and the earliest of them |
+ * | `exam-restoring` | the replay of a running exam, with its paused timer |
  * | `cluster-chip`, `set-up`, `quorum` | opens the setup dialog; its form; its quorum line |
  * | `tables-toggle`, `connection-toggle`, `presenter-toggle` | above the stage, the first only in a large cluster or with the tables open; in the top bar |
  * | `page-menu-toggle`, `page-menu` | the menu at the right end of the top bar; any open menu of a button, whose items have `data-entry` |

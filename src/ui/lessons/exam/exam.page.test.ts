@@ -3,11 +3,14 @@ import { expect, it, vi } from 'vitest'
 import text from '../../../lessons/exam/testdata/sample.md?raw'
 import { renderPage } from '../../../testing/page/page'
 import { decodeLessonHash } from '../class/lesson-link'
+import { lessonStore } from '../open-lesson'
 import { openLesson } from '../opening'
 import { ownLesson } from '../sources'
+import { OpeningTask } from '../switch-run'
 import { passMarksStore } from './pass-marks'
+import { pauseExamWhileOpening } from './restoring'
 
-it('moves between tasks with the keyboard in the terminal, and shows the pass mark', async () => {
+it('keeps the keyboard in the terminal and the exam during a replay, and shows the pass mark', async () => {
   const page = await renderPage({ spec: { masters: 1, workers: 1 } })
   const click = async (name: string | RegExp) =>
     page.click(await page.shows(() => page.role('button', name)))
@@ -25,6 +28,14 @@ it('moves between tasks with the keyboard in the terminal, and shows the pass ma
   expect(document.activeElement).toBe(shell)
   await click('First task')
   page.role('heading', '1. Scale a Deployment')
+
+  // A replay that lasts until the test ends it.
+  const replay = new OpeningTask(page.owner, 'Exam')
+  pauseExamWhileOpening(replay, lessonStore(page.owner).getState().open!)
+  await page.wait()
+  expect(page.text('exam-restoring')).toMatch(/The timer is paused, with 19:\d\d left/)
+  expect(page.roles('button', /./)).toEqual([])
+  replay.finish()
 
   passMarksStore(page.owner).setState({ [source.id]: 50 })
   await click('Finish…')
