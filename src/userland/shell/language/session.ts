@@ -4,6 +4,8 @@ import { type Bytes, textOf } from '../../../std/bytes'
 import { jobLine } from './builtins/jobs'
 import { Interrupted, ShellError } from './control'
 import { handleThrown, reportSyntaxError } from './errors'
+import { addToHistory, findEvent } from './history'
+import { expandHistory } from './history-expansion'
 import { isDone } from './jobs'
 import { recordLine } from './line-recording'
 import { prompt } from './prompt'
@@ -65,8 +67,11 @@ export function* runInput(shell: Shell): Task<number> {
       }
       return shell.status
     }
-    text += textOf(line)
+    const expanded = yield* expandLine(shell, textOf(line), text)
+    if (expanded === undefined) continue
+    text += expanded
     if (line !== '' && !isComplete(text)) continue
+    if (shell.options.has('history')) shell.history = addToHistory(shell.history, text)
     const typed = shell.isInteractive ? text.trim() : undefined
     if (typed !== undefined) shell.process.computer.onCommandLine?.(typed)
     const source = new Source(text, linesBefore)
@@ -76,6 +81,21 @@ export function* runInput(shell: Shell): Task<number> {
     const continues = yield* typed ? recordLine(shell, typed, run) : run
     if (!continues) return shell.status
   }
+}
+
+/**
+ * Applies history expansion, and prints the line if that changed it. Undefined after an error, which
+ * discards the line.
+ */
+function* expandLine(shell: Shell, line: string, earlierLines: string): Task<string | undefined> {
+  if (!shell.options.has('histexpand') || !shell.options.has('history')) return line
+  const expanded = expandHistory(line, (event) => findEvent(shell.history, event), earlierLines)
+  if (typeof expanded !== 'string') {
+    yield* shell.reportError(expanded.error)
+    return undefined
+  }
+  if (expanded !== line) yield* shell.printError(expanded)
+  return expanded
 }
 
 const blockBytes = 1_024

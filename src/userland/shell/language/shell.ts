@@ -19,6 +19,7 @@ import {
   expandWords,
 } from './expand'
 import type { Fields } from './fields'
+import { emptyHistory } from './history'
 import { Jobs } from './jobs'
 import { type Dialect, formatShellMessage, type ShellMessage } from './messages'
 import { quoteForTrace } from './quoting'
@@ -66,6 +67,7 @@ export class Shell implements ArithmeticScope {
   /** The options registered with `complete`, by command name. */
   completions = new Map<string, string>()
   options = new Set<string>()
+  history = emptyHistory
   descriptors = new Descriptors()
   jobs = new Jobs()
   traps: Traps
@@ -391,6 +393,7 @@ export class Shell implements ArithmeticScope {
       aliases: new Map(this.aliases),
       completions: new Map(this.completions),
       options: new Set([...this.options].filter((option) => option !== 'monitor')),
+      history: this.history,
       descriptors: this.descriptors.copy(),
       directoryStack: this.directoryStack,
       mainPid: this.mainPid,

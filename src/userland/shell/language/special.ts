@@ -59,6 +59,7 @@ export const optionLetters: { readonly [letter: string]: string } = {
   C: 'noclobber',
   e: 'errexit',
   f: 'noglob',
+  H: 'histexpand',
   m: 'monitor',
   n: 'noexec',
   u: 'nounset',
@@ -67,7 +68,7 @@ export const optionLetters: { readonly [letter: string]: string } = {
 }
 
 /** The order in which each shell lists the option letters in `$-`. */
-const flagOrder = { ash: 'ubaCvxsnmifec', dash: 'ubaCvxsnmife', bash: 'abefhimnuvxBCsc' }
+const flagOrder = { ash: 'ubaCvxsnmifec', dash: 'ubaCvxsnmife', bash: 'abefhimnuvxBCHsc' }
 
 function flags(shell: Shell): string {
   return [...flagOrder[shell.dialect]]

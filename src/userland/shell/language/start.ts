@@ -52,6 +52,7 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
     becomeInteractive(shell)
     shell.options.add('-i')
     if (process.terminal) shell.options.add('monitor')
+    if (dialect === 'bash') shell.options.add('histexpand')
   }
   return yield* runToExit(shell, process, function* () {
     if (invocation.isLogin || shell.isInteractive) yield* runStartupFiles(shell, invocation.isLogin)
@@ -66,7 +67,7 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
 function becomeInteractive(shell: Shell): void {
   shell.isInteractive = true
   registerInteractive(shell)
-  if (shell.dialect === 'bash') shell.options.add('expand_aliases')
+  if (shell.dialect === 'bash') shell.options.add('expand_aliases').add('history')
   shell.traps.becomeInteractive()
 }
 
@@ -77,7 +78,8 @@ const missingCommandMessages = {
 }
 
 /**
- * Runs an interactive bash without a terminal. It calls `onPrompt` instead of printing a prompt.
+ * Runs an interactive bash without a terminal. It calls `onPrompt` instead of printing a prompt. Its
+ * lines come from lessons and programs, so `!!` stays text, as in a script.
  */
 export function* runWithoutTerminal(
   process: Process,

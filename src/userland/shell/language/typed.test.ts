@@ -115,6 +115,27 @@ it('runs each line as it arrives through a pipe, without prompts', () => {
   })
 })
 
+it.each([
+  [['echo a', 'echo !!', '!!'], 'a\necho echo a\necho a\necho echo a\necho a\n'],
+  [['echo a', 'echo b', '!2', '!-2', '!ec c'], 'a\nb\necho a\na\necho b\nb\necho b c\nb c\n'],
+  [['false', '!nosuch', 'echo $?'], 'bash: !nosuch: event not found\n1\n'],
+  [['history -c', 'echo !$'], 'bash: !$: event not found\n'],
+  [['cat <<E', '!!', 'E'], '!!\n'],
+  [['set +H', 'echo !!'], '!!\n'],
+  [["bash -c 'echo !! !$'"], '!! !$\n'],
+  [
+    [': a', ': a', ' : b', '', ': c', '!!', 'history 3 | cat'],
+    ': c\n    2  : a\n    3  : c\n    4  history 3 | cat\n',
+  ],
+  [
+    ['history -c', 'history', 'history x'],
+    '    1  history\nbash: history: x: numeric argument required\n',
+  ],
+])('keeps the history of %j', (lines, expected) => {
+  const { screen } = typeLines({ program: bash, hasTerminal: true }, ['PS1= PS2=', ...lines])
+  expect(screen).toBe(`root@test:/# ${expected}`)
+})
+
 const signalled: readonly [script: string, stdout: string, code: number | undefined][] = [
   ["trap 'exit 0' TERM; sleep 900 & wait", '', 0],
   ["trap 'echo bye; exit 3' TERM; while true; do sleep 2; done", 'bye\n', 3],

@@ -8,6 +8,7 @@ import { completion } from './completion'
 import { directoryBuiltins } from './directories'
 import { flow } from './flow'
 import { getopts } from './getopts'
+import { history } from './history'
 import { jobs } from './jobs'
 import { kill } from './kill'
 import { limitBuiltins } from './limits'
@@ -43,6 +44,7 @@ const builtins: { readonly [name: string]: Builtin } = {
   ...completion,
   ...limitBuiltins,
   ...trap,
+  history,
   readarray: read.mapfile as Builtin,
   ':': succeed,
   true: succeed,
@@ -75,6 +77,7 @@ const bashOnly = new Set([
   'declare',
   'dirs',
   'disown',
+  'history',
   'mapfile',
   'popd',
   'pushd',

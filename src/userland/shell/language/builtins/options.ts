@@ -51,7 +51,8 @@ export function setOptions(shell: Shell, words: readonly string[]): readonly str
       const name =
         letter === 'o' ? rest.shift() : letter === 'E' ? 'errtrace' : optionLetters[letter]
       if (letter === 'o' && name === undefined) return rest
-      if (name === undefined) return `${word[0]}${letter}`
+      if (name === undefined || (letter === 'H' && !isKnown(shell, name)))
+        return `${word[0]}${letter}`
       if (letter === 'o' && !isKnown(shell, name)) return `${word[0]}o ${name}`
       if (isOn) shell.options.add(name)
       else shell.options.delete(name)
