@@ -78,6 +78,13 @@ it('vim indents YAML with spaces, leaves a paste alone, and highlights a selecti
   expect(files.read('/pod.yaml')).toMatchObject({ value: 'a:\n  b:\n  c:\n    d:\n' })
 })
 
+it('vi inserts a bracketed paste in normal mode as text, also if it arrives in parts', () => {
+  const keys = ['\x1b[200~kubectl get', ' pods -A\n\x1b[201~ZZ']
+  expect(runOnTerminal(['vi', '/hello'], ...keys).files.read('/hello')).toMatchObject({
+    value: 'kubectl get pods -A\none\ntwo\n',
+  })
+})
+
 it('top refreshes until q is pressed', () => {
   const result = runOnTerminal(['top', '-d', '0.1'], '', 'q')
   expect(result.screens[0]?.match(/Load average/g)?.length).toBeGreaterThan(5)

@@ -5,7 +5,7 @@ import { ViSession } from './session'
 
 /**
  * Returns an editor after pressing `keys`, in which `␛` is Escape, `⏎` Return, `⌫`
- * Backspace and `→` the right arrow.
+ * Backspace, `→` the right arrow, `▦` Ctrl+V, and `📋` a paste of two lines.
  */
 function applyKeys(content: string, keys: string): ViEditor {
   const denied = () => ({ ok: false, error: 'EACCES' }) as const
@@ -15,6 +15,8 @@ function applyKeys(content: string, keys: string): ViEditor {
     '⏎': '\r',
     '⌫': '\x7f',
     '→': '\x1b[C',
+    '▦': '\x16',
+    '📋': '\x1b[200~dd\n :q\x1b[201~',
   }
   for (const key of keys) editor.press(codes[key] ?? key)
   return editor
@@ -65,8 +67,56 @@ it.each([
   ['?f.⏎nx', 'one two three\nour five\n  six\n'],
   ['ddoa⏎b␛yyuu\x12', 'four five\n  six\n'],
   ['dd:e!⏎', sample],
+  [':g/o/d⏎p', '  six\nfour five\n'],
+  [':v/f/d⏎', 'four five\n'],
+  [':2,$g!/six/d⏎', 'one two three\n  six\n'],
+  [':g/i/s//I/⏎', 'one two three\nfour fIve\n  sIx\n'],
+  [':g/five/s/o/0/⏎', 'one two three\nf0ur five\n  six\n'],
+  [':g/e/d⏎u', sample],
+  ['📋', 'dd\n :qone two three\nfour five\n  six\n'],
+  ['$d📋x', 'one two threedd\n :\nfour five\n  six\n'],
+  ['wve📋', 'one dd\n :q three\nfour five\n  six\n'],
+  [':set ai⏎GA📋', 'one two three\nfour five\n  sixdd\n :q\n'],
+  [':s/one/📋⏎', 'dd  :q two three\nfour five\n  six\n'],
+  ['📋u', sample],
 ])('%s', (keys, expected) => {
   expect(applyKeys(sample, keys).session.text.content).toBe(expected)
+})
+
+// The results are those of Vim 9.0.
+it.each([
+  ['▦GI# ␛', '# a:|#   bb: 1|# |#   c: 22'],
+  ['jll▦jjI- ␛', 'a:|  - bb: 1||  - c: 22'],
+  ['▦GI# ␛u', 'a:|  bb: 1||  c: 22'],
+  ['▦jI#␛.', '##a:|##  bb: 1||  c: 22'],
+  ['▦jIx⏎␛', 'x|a:|  bb: 1||  c: 22'],
+  ['jll▦jjA!␛', 'a:|  b!b: 1|   !|  c!: 22'],
+  ['▦G$A;␛', 'a:;|  bb: 1;|;|  c: 22;'],
+  ['j▦jjld', 'a:|bb: 1||c: 22'],
+  ['jll▦jjlD', 'a:|  ||  '],
+  ['jll▦jjcxy␛', 'a:|  xyb: 1||  xy: 22'],
+  ['j▦jjr#', 'a:|# bb: 1||# c: 22'],
+  ['j▦jj>', 'a:|    bb: 1||    c: 22'],
+  ['j▦jj2>', 'a:|      bb: 1||      c: 22'],
+  ['▦G<', 'a:|bb: 1||c: 22'],
+  ['▦jlyP', 'a:a:|    bb: 1||  c: 22'],
+  ['▦jlyG$p', 'a:|  bb: 1||  c: 22a:|         '],
+  ['▦j:s/:/=/⏎', 'a=|  bb= 1||  c: 22'],
+  ['▦j▦x', 'a:| bb: 1||  c: 22'],
+])('block: %s', (keys, expected) => {
+  const editor = applyKeys('a:\n  bb: 1\n\n  c: 22\n', `:set et sw=2⏎${keys}`)
+  expect(editor.session.text.lines.join('|')).toBe(expected)
+})
+
+it('highlights a block', () => {
+  const { text } = renderScreen(applyKeys(sample, 'l▦jl'), { columns: 40, top: 0 })
+  expect(text).toContain('o\x1b[7mne\x1b[0m two')
+  expect(text).toContain('f\x1b[7mou\x1b[0mr five')
+  expect(text).toContain('-- VISUAL BLOCK --')
+})
+
+it('accepts :syntax on', () => {
+  expect(applyKeys(sample, ':syntax on⏎').session.message).toBe('')
 })
 
 it.each([
@@ -74,6 +124,8 @@ it.each([
   [':9d⏎', 'Invalid range'],
   [':wq /etc/hosts⏎', "Can't open file for writing: Permission denied"],
   [':set nu wrap⏎', '":set wrap" is not simulated'],
+  [':g/zzz/d⏎', 'Pattern not found: zzz'],
+  [':g/o/normal x⏎', 'only d and s are simulated'],
   [':sort⏎', '":sort" is not simulated'],
   ['yG99999999pggyG9999p', 'Resulting text too long'],
 ])('%s fails', (keys, message) => {

@@ -1,5 +1,15 @@
+import {
+  type Block,
+  deleteBlock,
+  fillBlock,
+  putBlock,
+  shiftBlock,
+  startBlockInsert,
+  yankBlock,
+} from './block'
 import { runExCommand } from './ex'
 import { insertKey, specialKeys } from './insert-mode'
+import { pastedText } from './keys'
 import { motionKeys, motionOf, textObjectKeys, textObjectOf } from './motions'
 import {
   autoIndent,
@@ -17,6 +27,9 @@ import type { ViSession } from './session'
 import { indentOf, inOrder, type Position, ViError } from './text-buffer'
 
 const countMax = 10_000
+const ctrlV = '\x16'
+/** The keys that start a selection of characters, of lines and of a block. */
+const visualKeys = new Set(['v', 'V', ctrlV])
 
 /** The commands that abbreviate others, such as `x` for `dl`. */
 const shorthands = new Map(
@@ -42,11 +55,13 @@ export class ViEditor {
   pendingKeys = ''
   /** The number of rows of text on the screen. */
   height = 23
-  /** The fixed end of the selection. Undefined outside visual mode. */
-  #anchor: (Position & { readonly isLinewise: boolean }) | undefined
+  /** The fixed end of the selection, and the key that started it. Undefined outside visual mode. */
+  #anchor: (Position & { readonly key: string }) | undefined
   /** The column that `j` and `k` aim for. Undefined if it is the cursor's. */
   #wantedColumn: number | undefined
   #lastChange: Change | undefined
+  /** Copies the typed text to a block's other lines. Undefined unless inserting in a block. */
+  #finishBlockInsert: (() => void) | undefined
 
   constructor(session: ViSession) {
     this.session = session
@@ -56,7 +71,22 @@ export class ViEditor {
   get selection(): Span | undefined {
     if (!this.#anchor) return undefined
     const [from, { row, column }] = inOrder(this.#anchor, this.session.text.cursor)
-    return { from, to: { row, column: column + 1 }, isLinewise: this.#anchor.isLinewise }
+    return { from, to: { row, column: column + 1 }, isLinewise: this.#anchor.key === 'V' }
+  }
+
+  /** Undefined unless the selection is a block. */
+  get block(): Block | undefined {
+    const anchor = this.#anchor
+    if (anchor?.key !== ctrlV) return undefined
+    const { row, column, line } = this.session.text
+    // In a short line, the corner is just past the last character.
+    const corner = Math.min(this.#wantedColumn ?? column, line.length)
+    return {
+      first: Math.min(anchor.row, row),
+      last: Math.max(anchor.row, row),
+      left: Math.min(anchor.column, corner),
+      right: this.#wantedColumn === Infinity ? Infinity : Math.max(anchor.column, corner) + 1,
+    }
   }
 
   press(key: string): void {
@@ -64,6 +94,7 @@ export class ViEditor {
     try {
       if (key === '\x1b' || key === '\x03') this.#escape()
       else if (this.mode === 'command line') this.#editCommandLine(key)
+      else if (this.mode === 'normal' && pastedText(key) !== undefined) this.#paste(key)
       else if (this.mode === 'normal') this.#parseCommand(this.pendingKeys + key)
       else {
         this.#lastChange?.inserted.push(key)
@@ -83,11 +114,27 @@ export class ViEditor {
     this.mode = 'normal'
     this.pendingKeys = ''
     this.#anchor = undefined
+    const finish = this.#finishBlockInsert
+    this.#finishBlockInsert = undefined
+    finish?.()
+  }
+
+  /**
+   * Inserts a paste in normal or visual mode, as Vim does: in place of the selection, before the
+   * cursor in the first column, and otherwise after it.
+   */
+  #paste(key: string): void {
+    this.pendingKeys = ''
+    this.#parseCommand(this.#anchor ? 'c' : this.session.text.column === 0 ? 'i' : 'a')
+    this.press(key)
+    this.#escape()
   }
 
   #editCommandLine(key: string): void {
     const { session, pendingKeys: line } = this
-    if (key === '\r') this.pendingKeys = ''
+    const pasted = pastedText(key)
+    if (pasted !== undefined) this.pendingKeys += pasted.replace(/\n$/, '').replaceAll('\n', ' ')
+    else if (key === '\r') this.pendingKeys = ''
     else if (key === '\x7f') this.pendingKeys = line.slice(0, -1)
     else if (!key.startsWith('\x1b')) this.pendingKeys += key
     if (this.pendingKeys === '') this.mode = 'normal'
@@ -103,10 +150,11 @@ export class ViEditor {
 
   /** Runs a command once it is complete: a count, an operator with its own count, and a key. */
   #parseCommand(keys: string): void {
-    const { selection } = this
+    const { selection, block } = this
     const syntax = selection ? /^([1-9]\d*|)()()(.*)$/s : /^([1-9]\d*|)([dcy<>]?)([1-9]\d*|)(.*)$/s
     const [, first, operator = '', second, rest = ''] = syntax.exec(keys) ?? []
-    const isIncomplete = (operator || selection ? /^[gfFtTia]?$/ : /^[gfFtTrZzmq@"']?$/).test(rest)
+    const prefixes = operator || selection ? /^[gfFtTia]?$/ : /^[gfFtTrZzmq@"']?$/
+    const isIncomplete = prefixes.test(rest) || (block !== undefined && rest === 'r')
     this.pendingKeys = isIncomplete ? keys : ''
     if (isIncomplete) return
     const product = Number(first || 1) * Number(second || 1)
@@ -116,10 +164,13 @@ export class ViEditor {
     const screens = screensByKey.get(key)
     if (screens) this.#move(screens > 0 ? 'j' : 'k', Math.ceil(Math.abs(screens) * this.height))
     else if (!operator && motionKeys.test(key)) this.#move(key, count)
+    else if (visualKeys.has(key) && !operator) this.#toggleSelection(key)
     else {
       this.#wantedColumn = undefined
       if (operator) this.#operate({ operator, key, count })
-      else if (selection && !/^[vV/?]$/.test(key)) this.#runOnSelection(selection, key, count)
+      else if (block && /^([dxXDcsCyYIA<>]|r\P{Cc})$/u.test(key))
+        this.#runOnBlock(block, key, count)
+      else if (selection && !/^[/?]$/.test(key)) this.#runOnSelection(selection, key, count)
       else this.#run(key, count)
     }
   }
@@ -140,11 +191,7 @@ export class ViEditor {
     else if (/^[iaIAoO]$/.test(key)) this.#change(count, () => this.#startInsert(key))
     else if (/^([pPJ~]|r\P{Cc})$/u.test(key)) this.#change(count, (times) => this.#edit(key, times))
     else if (/^[:/?]$/.test(key)) this.#startCommandLine(key)
-    else if (key === 'v' || key === 'V') {
-      const isLinewise = key === 'V'
-      const isSameMode = this.#anchor?.isLinewise === isLinewise
-      this.#anchor = isSameMode ? undefined : { ...(this.#anchor ?? text.cursor), isLinewise }
-    } else if (key === '*') {
+    else if (key === '*') {
       const word = text.line.slice(...(textObjectOf(text, 'iw') ?? []))
       if (/^\w+$/.test(word)) this.#search(`\\<${word}\\>`, true)
     } else if (key === 'u') for (let left = count ?? 1; left > 0; left--) text.undo()
@@ -157,6 +204,39 @@ export class ViEditor {
   #startCommandLine(start: string): void {
     this.mode = 'command line'
     this.pendingKeys = start
+  }
+
+  #toggleSelection(key: string): void {
+    const anchor = this.#anchor
+    this.#anchor =
+      anchor?.key === key ? undefined : { ...(anchor ?? this.session.text.cursor), key }
+    // A block that starts after `$` extends to the end of each line.
+    if (key !== ctrlV) this.#wantedColumn = undefined
+  }
+
+  #runOnBlock({ first, last, left, right }: Block, key: string, count: number | undefined): void {
+    const { session } = this
+    const { text } = session
+    this.#anchor = undefined
+    session.selectedRows = { first, last }
+    text.moveTo({ row: first, column: left }, true)
+    text.commit()
+    const width = key === 'D' || key === 'C' ? Infinity : right - left
+    // A repeat acts on a block of the same size at the cursor.
+    const run = () => {
+      const { row, column } = text
+      const lastRow = Math.min(row + last - first, text.lines.length - 1)
+      const block = { first: row, last: lastRow, left: column, right: column + width }
+      if (key === 'y' || key === 'Y') yankBlock(session, block)
+      else if (/^[<>]/.test(key)) shiftBlock(session, block, (key === '>' ? 1 : -1) * (count ?? 1))
+      else if (key[0] === 'r') fillBlock(text, block, key.slice(1))
+      else if (key !== 'I' && key !== 'A') deleteBlock(session, block)
+      if (!/^[IAcsC]/.test(key)) return
+      this.#finishBlockInsert = startBlockInsert(text, block, /[IA]/.test(key) ? key : 'c')
+      this.mode = 'insert'
+    }
+    if (key === 'y' || key === 'Y') run()
+    else this.#change(count, run)
   }
 
   #runOnSelection(selection: Span, key: string, count: number | undefined): void {
@@ -225,7 +305,8 @@ export class ViEditor {
   #edit(key: string, times = 1): void {
     const { session } = this
     const { text } = session
-    if (key === 'p' || key === 'P') put(session, key === 'p', times)
+    const putRegister = session.register.isBlock ? putBlock : put
+    if (key === 'p' || key === 'P') putRegister(session, key === 'p', times)
     else if (key === 'J') join(session, times)
     else if (key === '~') overwrite(session, times, toggleCase)
     else if (text.column + times <= text.line.length) {

@@ -15,6 +15,8 @@ interface ExCall {
   /** Whether the name is followed by `!`. */
   readonly isForced: boolean
   readonly argument: string
+  /** Whether `:global` has chosen a line. Undefined outside `:global`. */
+  readonly isChosen?: (line: string) => boolean
 }
 
 /** The commands by their names in Vim's help, in which the part in brackets may be cut short. */
@@ -50,6 +52,8 @@ const commands: { readonly [names: string]: (session: ViSession, call: ExCall) =
   '>': (session, { rows, argument }) => shift(session, rows, argument.split('>').length),
   '<': (session, { rows, argument }) => shift(session, rows, -argument.split('<').length),
   's[ubstitute]': substitute,
+  'g[lobal]': (session, call) => runGlobal(session, call, !call.isForced),
+  'v[global]': (session, call) => runGlobal(session, call, false),
   'ret[ab]': ({ text, settings }, { rows }) => {
     const expanded = text.linesIn(rows).map((line) => expandTabs(line, settings))
     if (settings.expandtab) text.replaceLines(rows, expanded)
@@ -57,15 +61,15 @@ const commands: { readonly [names: string]: (session: ViSession, call: ExCall) =
   'se[t] setl[ocal]': ({ settings }, { argument }) => setOptions(settings, argument.trim()),
   'u[ndo]': ({ text }) => text.undo(),
   'red[o]': ({ text }) => text.redo(),
-  // Matches are never highlighted.
-  'noh[lsearch]': () => {},
+  // Matches and syntax are never highlighted.
+  'noh[lsearch] sy[ntax]': () => {},
 }
 
 /** Runs an ex command such as `w`, `q!` or `%s/a/b/`. Throws `ViError` if it fails. */
 export function runExCommand(session: ViSession, line: string): void {
   const [, range = '', name = '', bang, argument = ''] =
     /^[:\s]*((?:[\d.$%,+-]|'[<>])*)\s*([a-z]+|[<>]|)(!?)\s*(.*)$/s.exec(line) ?? []
-  const rows = parseRange(session, range || (/^(w|x|ret)/.test(name) ? '%' : '.'))
+  const rows = parseRange(session, range || (/^([wxgv]|ret)/.test(name) ? '%' : '.'))
   if (name + argument === '') {
     session.text.moveToRow(rows.last)
     return
@@ -128,7 +132,41 @@ function yank(session: ViSession, { rows }: ExCall): void {
   session.register = { text: session.text.linesIn(rows).join('\n'), isLinewise: true }
 }
 
-function substitute(session: ViSession, { rows, argument }: ExCall): void {
+/** `:g/pattern/d` and `:g/pattern/s/a/b/`, on the lines that match or on those that don't. */
+function runGlobal(session: ViSession, call: ExCall, isMatchWanted: boolean): void {
+  const { text } = session
+  const { rows, argument } = call
+  const [pattern = ''] = splitAtDelimiter(argument)
+  const command = afterPattern(argument).trim()
+  const [, name = '', rest = ''] = /^([a-z]*)\s*(.*)$/s.exec(command) ?? []
+  const isDelete = isAbbreviation(command, 'd[elete]')
+  if (!isDelete && !isAbbreviation(name, 's[ubstitute]'))
+    throw new ViError('After :g or :v, only d and s are simulated')
+  const expression = compilePattern(session, pattern)
+  const isChosen = (line: string) => Boolean(expression.search(bytesOf(line), 0)) === isMatchWanted
+  const lines = text.linesIn(rows)
+  const lastChosen = lines.findLastIndex(isChosen)
+  if (lastChosen < 0) {
+    const problem = isMatchWanted ? 'not found' : 'found in every line'
+    throw new ViError(`Pattern ${problem}: ${session.lastSearch.pattern}`)
+  }
+  if (!isDelete) {
+    substitute(session, { ...call, argument: rest, isChosen })
+    return
+  }
+  const kept = lines.filter((line) => !isChosen(line))
+  session.register = { text: lines[lastChosen] ?? '', isLinewise: true }
+  text.replaceLines(rows, kept)
+  text.moveToRow(rows.first + lastChosen + 1 - (lines.length - kept.length))
+}
+
+/** Returns what follows the second delimiter, such as `d` for `/a\/b/d`. */
+function afterPattern(argument: string): string {
+  const [, end] = [...argument.matchAll(/\\?./gsu)].filter(([token]) => token === argument[0])
+  return end ? argument.slice(end.index + 1) : ''
+}
+
+function substitute(session: ViSession, { rows, argument, isChosen }: ExCall): void {
   const { text } = session
   const [pattern = '', replacement = '', flags = ''] = splitAtDelimiter(argument)
   if (/[^gie ]/.test(flags)) throw new ViError(`The flags "${flags}" are not simulated: use g or i`)
@@ -139,7 +177,8 @@ function substitute(session: ViSession, { rows, argument }: ExCall): void {
   const lines: string[] = []
   let lastRow: number | undefined
   for (const line of text.linesIn(rows)) {
-    const replaced = substituteIn(bytesOf(line), substitution, expression)
+    const isSkipped = isChosen?.(line) === false
+    const replaced = isSkipped ? undefined : substituteIn(bytesOf(line), substitution, expression)
     if (replaced === undefined) lines.push(line)
     else
       for (const part of textOf(replaced).split('\n')) lastRow = rows.first + lines.push(part) - 1

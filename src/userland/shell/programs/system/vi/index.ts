@@ -5,6 +5,7 @@ import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { keyboardOf } from '../../text/terminal-streams'
 import { ViEditor } from './editor'
+import { keysOf, readTyped } from './keys'
 import { renderScreen } from './screen'
 import { ViSession } from './session'
 
@@ -65,7 +66,7 @@ function* runOnScreen(
     yield* process.print(enterAlternateScreen)
     while (session.exitCode === undefined) {
       yield* draw()
-      const typed = textOf(yield* keys.read())
+      const typed = yield* readTyped(keys)
       if (typed === '') session.exitCode = 1
       session.message = ''
       for (const key of keysOf(typed, editor.mode === 'insert')) {
@@ -91,15 +92,3 @@ function startupCommands({ files, variables }: Process, path = ''): readonly str
   const userCommands = withoutComments.match(/\bset?(local)? .+/g)
   return [/\.ya?ml$/.test(path) ? ['set et sw=2 sts=2'] : [], userCommands ?? []].flat()
 }
-
-/** Splits input into keystrokes. In insert mode, a pasted text stays whole, and so isn't indented. */
-function keysOf(typed: string, isInsertMode: boolean): readonly string[] {
-  if (isInsertMode && /^[\P{Cc}\t\r\n]{2,}$/u.test(typed)) return [typed]
-  return (typed.match(keyPattern) ?? []).map((key) =>
-    key.replace('\x1bO', '\x1b[').replace('\n', '\r').replace('\b', '\x7f'),
-  )
-}
-
-/** Matches one keystroke: a single character, or an escape sequence such as an arrow key's. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences start with ESC
-const keyPattern = /\x1b(?:\[[\d;]*[~A-Z]|O[A-DFH])|[\s\S]/gu

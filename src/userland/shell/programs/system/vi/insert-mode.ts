@@ -1,3 +1,4 @@
+import { pastedText, printable } from './keys'
 import { motionOf } from './motions'
 import { autoIndent } from './operators'
 import type { ViSession } from './session'
@@ -23,11 +24,13 @@ export function insertKey(session: ViSession, key: string): void {
   const before = line.slice(0, column)
   const width = expandTabs(before, settings).length
   const tabWidth = settings.softtabstop || settings.tabstop
-  if (key.startsWith('\x1b')) applySpecialKey(session, specialKeys.get(key) ?? '')
+  const pasted = pastedText(key)
+  if (pasted !== undefined) text.type(pasted)
+  else if (key.startsWith('\x1b')) applySpecialKey(session, specialKeys.get(key) ?? '')
   else if (key === '\r') text.type(`\n${autoIndent(session, row).slice(0, column)}`)
   else if (key === '\t' && settings.expandtab && !settings.paste)
     text.type(' '.repeat(tabWidth - (width % tabWidth)))
-  else if (key !== '\x7f') text.type(key.replace(/\r\n?/g, '\n').replace(/[^\P{Cc}\t\n]/gu, ''))
+  else if (key !== '\x7f') text.type(printable(key))
   else if (column > 0) {
     const softTab = settings.softtabstop > 0 ? before.slice(-(width % tabWidth || tabWidth)) : ''
     const [removed = ' '] = / +$/.exec(softTab) ?? /.$/su.exec(before.slice(-2)) ?? []

@@ -1,5 +1,4 @@
 import type { ViEditor } from './editor'
-import type { Span } from './operators'
 import { expandTabs, type Settings } from './settings'
 
 interface Viewport {
@@ -13,7 +12,7 @@ interface Viewport {
  * returns the new top row.
  */
 export function renderScreen(editor: ViEditor, view: Viewport): { text: string; top: number } {
-  const { height, selection, session } = editor
+  const { height, session } = editor
   const { settings } = session
   const { lines, line, row, column } = session.text
   // Like Vim, scroll by a row to a neighbor of the screen, and center any other row.
@@ -32,10 +31,10 @@ export function renderScreen(editor: ViEditor, view: Viewport): { text: string; 
       left,
       left + width,
     )
-    const [start, end] = selectedColumns(selection, top + index).map((column) =>
+    const [start, end] = selectedColumns(editor, top + index).map((column) =>
       Math.max(0, visibleText(line.slice(0, column), settings).length - left),
     )
-    if (start === undefined) return number + shown
+    if (start === undefined || line.length < (editor.block?.left ?? 0)) return number + shown
     const selected = `\x1b[7m${shown.slice(start, end) || ' '}\x1b[0m`
     return number + shown.slice(0, start) + selected + shown.slice(end)
   })
@@ -51,8 +50,9 @@ export function renderScreen(editor: ViEditor, view: Viewport): { text: string; 
 }
 
 /** Returns where the selection starts and ends in a row. Empty if it doesn't touch the row. */
-function selectedColumns(selection: Span | undefined, row: number): readonly number[] {
+function selectedColumns({ selection, block }: ViEditor, row: number): readonly number[] {
   if (!selection || row < selection.from.row || row > selection.to.row) return []
+  if (block) return [block.left, block.right]
   const { from, to, isLinewise } = selection
   return [
     row === from.row && !isLinewise ? from.column : 0,
@@ -60,11 +60,12 @@ function selectedColumns(selection: Span | undefined, row: number): readonly num
   ]
 }
 
-function statusLine({ mode, selection, session }: ViEditor, width: number): string {
+function statusLine({ mode, selection, block, session }: ViEditor, width: number): string {
   const { text, path = '[No Name]', message, settings } = session
   if (message) return visibleText(message, settings).slice(0, width)
   let label = visibleText(path, settings) + (text.isChanged ? ' [+]' : '')
   if (mode === 'insert') label = '-- INSERT --'
+  else if (block) label = '-- VISUAL BLOCK --'
   else if (selection) label = selection.isLinewise ? '-- VISUAL LINE --' : '-- VISUAL --'
   const ruler = `  ${text.row + 1},${text.column + 1}`
   return (label.padEnd(width - ruler.length) + ruler).slice(-width)

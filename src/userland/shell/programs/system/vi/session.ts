@@ -2,6 +2,12 @@ import type { UserFiles } from '../../../../files/file-system'
 import { defaultSettings, type Settings } from './settings'
 import { type Rows, TextBuffer } from './text-buffer'
 
+interface Register {
+  readonly text: string
+  readonly isLinewise: boolean
+  readonly isBlock?: boolean
+}
+
 /** The state that vi's keys and its ex commands share. */
 export class ViSession {
   readonly text: TextBuffer
@@ -10,7 +16,7 @@ export class ViSession {
   /** The path of the file being edited. Undefined if the buffer has no file name yet. */
   path: string | undefined
   /** The unnamed register: the text that was last deleted or yanked. */
-  register = { text: '', isLinewise: false }
+  register: Register = { text: '', isLinewise: false }
   lastSearch = { pattern: '', isForward: true }
   /** The rows of the last visual selection, `'<,'>`. Undefined before the first. */
   selectedRows: Rows | undefined
