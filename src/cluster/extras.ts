@@ -15,6 +15,7 @@ import { redisOperator } from '../add-ons/operator/redis-operator'
 import { machineComputer, machinePrograms } from '../cli/login/machine-computer'
 import { systemProcesses } from '../cli/login/system-processes'
 import { CommandLog } from '../cli/workstation/command-log'
+import { adviceOnMachine } from '../cli/workstation/missing-programs'
 import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
 import { describeWrites, isObjectWrite } from '../explain/stories/object-write'
@@ -64,6 +65,7 @@ export const extras = {
   inspectChartFiles,
   loginOptions,
   machineComputer,
+  adviceOnMachine,
   machinePrograms,
   systemProcesses,
   // The sentences of the captions, Follow and Why.

@@ -52,6 +52,8 @@ const alternatives: readonly (readonly [names: string, advice: string])[] = [
   ['emacs gedit', 'use vi, or open the file in the editor with nano'],
   ['tmux screen', 'choose "New shell" above the terminal'],
   ['man', 'use "COMMAND --help" or "kubectl explain"'],
+  ['tcpdump', 'test a connection with "curl -v URL" or "ping HOST"'],
+  ['traceroute', 'use ping, or run "apt-get update; apt-get install traceroute" on a node'],
   ['brew snap choco', 'type "help" to see the programs that are installed'],
 ]
 
@@ -61,3 +63,9 @@ export function adviceForMissing(name: string): string | undefined {
   const placeholder = /(?<=own |-- )NAME/
   return text && `This simulated computer has no ${name}, so ${text.replace(placeholder, name)}.`
 }
+
+/** Like `adviceForMissing`, for the tools that users expect on a machine after `ssh`. */
+export const adviceOnMachine = (name: string): string | undefined =>
+  ['man', 'screen', 'tcpdump', 'tmux', 'traceroute'].includes(name)
+    ? adviceForMissing(name)
+    : undefined

@@ -56,6 +56,10 @@ it.each([
   ['mysql -u root', 127, '"kubectl exec -it POD -- mysql"'],
   ['helmet', 127, 'helmet: command not found'],
   ['ssh worker-1 docker ps', 127, 'docker: command not found'],
+  ['man ls', 127, 'no man, so use "COMMAND --help"'],
+  ['ssh worker-1 tmux', 127, 'no tmux, so choose "New shell"'],
+  ['ssh worker-1 tcpdump', 127, 'no tcpdump, so test a connection with "curl -v URL"'],
+  ['ssh worker-1 traceroute master-1', 127, '"apt-get update; apt-get install traceroute"'],
   [
     'minikube docker-env',
     1,

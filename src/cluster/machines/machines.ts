@@ -245,10 +245,11 @@ function cloudKubeletOptions(
 
 function sshdUnit(deps: MachineDeps, node?: NodeSpec): Unit {
   const factory = sshd((env) => {
-    const { loginOptions, machineComputer } = deps.extras()
+    const { adviceOnMachine, loginOptions, machineComputer } = deps.extras()
     const options = () => loginOptions(deps, node)
     if (node && isExam(deps.spec)) return deps.laptop().logIn(node.name, options).computer
-    return machineComputer(env, options(), { commands: deps.lab.commandLog })
+    const tools = { commands: deps.lab.commandLog, adviceForMissing: adviceOnMachine }
+    return machineComputer(env, options(), tools)
   })
   return { name: 'sshd', factory, description: 'OpenSSH server', command: '/usr/sbin/sshd -D' }
 }

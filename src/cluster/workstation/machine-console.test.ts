@@ -58,11 +58,17 @@ it.each([
   ['scp node01:/tmp/pki/sa.* /opt; echo /opt/sa*', '/opt/sa.key /opt/sa.pub\n'],
   [`k apply -f - <<EOF\n${manifest}EOF`, 'configmap/a unchanged\n'],
   ['k proxy >/dev/null & sleep 1; kill $!; wait; ! pgrep kubectl', ''],
+  ['echo done!!', 'done!!\n'],
   ['whereis kubelet', 'kubelet: /usr/bin/kubelet\n'],
   ['grep -c "Started kubelet.service" /var/log/syslog', '1\n'],
   ['service sshd stop; hostname; service sshd start', 'controlplane\n'],
 ])('%s', (line, stdout) => {
   expect(type(line)).toEqual({ stdout, stderr: '', exitCode: 0 })
+})
+
+it('repeats a typed line with sudo !!', () => {
+  press('id -u\r')
+  expect(press('sudo !!\r')).toBe(`sudo id -u\r\n0\r\n${prompt}`)
 })
 
 it("opens another machine's file in the editor", () => {
