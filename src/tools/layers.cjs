@@ -17,7 +17,7 @@ const table = {
     'class',
     'lessons',
     'site',
-    'shell/language/source',
+    'shell/language/(source|history-expansion)',
     'transfer',
     'explain',
     'lab',

@@ -2,7 +2,7 @@ import { FitAddon } from '@xterm/addon-fit'
 import { type ITheme, Terminal } from '@xterm/xterm'
 import { paletteOf } from '../session/view/palette'
 import { SCROLLBACK_LINES } from './output-queue'
-import { filterKey, forwardInsertedText } from './text-input'
+import { bracketPastes, filterKey, forwardInsertedText } from './text-input'
 import { blockUnsafeSequences } from './unsafe-sequences'
 
 /**
@@ -34,6 +34,7 @@ export function openScreen(
   terminal.textarea?.setAttribute('aria-label', 'Type a command')
   terminal.attachCustomKeyEventHandler((event) => filterKey(terminal, event))
   forwardInsertedText(terminal)
+  bracketPastes(terminal, terminal.element!)
   limitAnnouncements(container)
   return { terminal, fit }
 }

@@ -1,5 +1,6 @@
 import type { Terminal } from '@xterm/xterm'
 import type { TextToEdit } from '../../client/connection'
+import { expandHistory } from '../../userland/shell/language/history-expansion'
 import { PromptDetector } from '../commands/shell/prompt-detector'
 import { ShellConnection } from '../commands/shell/shell-connection'
 import { shellHistoryStore } from '../commands/shell/shell-history'
@@ -47,6 +48,8 @@ export class ShellView implements ShellKeyboard {
    * was unknown.
    */
   #pendingInput: string[] = []
+  /** The latest line of this shell in the history. Undefined before the first. */
+  #previousLine: string | undefined
   #takeFirstLine: (() => string | undefined) | undefined
 
   constructor(
@@ -217,11 +220,21 @@ export class ShellView implements ShellKeyboard {
 
   #submit(line: string): void {
     this.#prompt.noteLineSent()
-    shellHistoryStore(this.#page).getState().add(line)
+    this.#addToHistory(line)
     const run = () => this.#connection.sendInput(`${line}\r`)
     const sent = line.trim() === '' ? undefined : this.#files?.pushTabs()
     if (sent) sent.then(run, run)
     else run()
+  }
+
+  /** As in bash, the Up key recalls a line with `!!` and `!$` expanded. */
+  #addToHistory(line: string): void {
+    const expanded = expandHistory(line, (event) =>
+      event === '!' ? this.#previousLine : undefined,
+    )
+    const recalled = typeof expanded === 'string' ? expanded : line
+    if (/^\S/.test(recalled)) this.#previousLine = recalled
+    shellHistoryStore(this.#page).getState().add(recalled)
   }
 
   /** Opens a program's text in the editor, until the user saves or discards it. */

@@ -33,8 +33,35 @@ export function forwardInsertedText(terminal: Terminal): void {
 }
 
 /**
- * Returns whether xterm should handle a key. Cmd+K is left to the command palette and Ctrl+V to the
- * browser, which pastes. Ctrl+C copies while text is selected, as in Windows Terminal.
+ * Sends a paste to a full-screen program between the markers of xterm's bracketed paste, so that vi
+ * doesn't run it as commands. Programs can't request that themselves (`unsafe-sequences.ts`).
+ */
+export function bracketPastes(terminal: Terminal, container: HTMLElement): void {
+  const onPaste = (event: ClipboardEvent) => {
+    if (terminal.buffer.active.type !== 'alternate') return
+    event.preventDefault()
+    event.stopPropagation()
+    // Without ESC, the text can't contain the end marker.
+    const text = event.clipboardData?.getData('text/plain').replaceAll('\x1b', '')
+    if (text) terminal.input(`\x1b[200~${text}\x1b[201~`)
+  }
+  container.addEventListener('paste', onPaste, { capture: true })
+}
+
+/** Whether the screen shows vi in normal or visual mode. Its last row has the mode or the command line. */
+function isViAwaitingCommand({ buffer, rows }: Terminal): boolean {
+  const screen = buffer.active
+  if (screen.type !== 'alternate' || screen.cursorY === rows - 1) return false
+  return !screen
+    .getLine(rows - 1)
+    ?.translateToString()
+    .startsWith('-- INSERT --')
+}
+
+/**
+ * Returns whether xterm should handle a key. Cmd+K is left to the command palette, and Ctrl+Shift+V
+ * to the browser, which pastes. So is Ctrl+V, except where it selects a block in vi. Ctrl+C copies
+ * while text is selected, as in Windows Terminal.
  */
 export function filterKey(terminal: Terminal, event: KeyboardEvent): boolean {
   const key = event.key.toLowerCase()
@@ -42,7 +69,7 @@ export function filterKey(terminal: Terminal, event: KeyboardEvent): boolean {
   if (!event.ctrlKey || event.altKey || navigator.platform.startsWith('Mac')) return true
   // `code` identifies the key on layouts without Latin letters.
   const letter = /^[a-z]$/.test(key) ? key : event.code.replace('Key', '').toLowerCase()
-  if (letter === 'v') return false
+  if (letter === 'v') return !event.shiftKey && isViAwaitingCommand(terminal)
   if (letter !== 'c' || !terminal.hasSelection() || event.type !== 'keydown') return true
   event.preventDefault()
   void copyText(terminal.getSelection())
