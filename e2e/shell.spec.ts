@@ -132,8 +132,13 @@ test('the terminal and the editor', async ({ page, context }) => {
     await text.focus()
     await page.keyboard.type(':wq\n')
     await expect(text).toBeFocused()
-    await page.keyboard.type(':%s/2/3/\n:w\ndd:q!\n')
-    await expect(shell.screen).toContainText('__b:_3,')
+    await page.keyboard.press('Control+V')
+    await expect(status).toContainText('VISUAL BLOCK')
+    await page.keyboard.press('Escape')
+    await page.keyboard.type('oextra')
+    await page.keyboard.press('Escape')
+    await page.keyboard.type(':g/extra/d\n:%s/2/3/\n:w\ndd:q!\n')
+    await expect(shell.screen).toContainText(/__b:_3,\s*~ \$/)
   })
 
   await test.step('the prompt comes back when the machine under vi goes down', async () => {

@@ -42,13 +42,25 @@ for (const [name, prefix, command] of FILE_COMMANDS) {
 Vim.defineEx('delete', 'd', (vim, { line = vim.getCursor().line, lineEnd = line }) => {
   for (const key of `${line + 1}Gd${lineEnd + 1}G`) Vim.handleKey(vim, key)
 })
+// Syntax is always highlighted.
+Vim.defineEx('syntax', 'sy', () => {})
 Vim.map('ZZ', ':wq', 'normal')
 Vim.map('ZQ', ':q!', 'normal')
-// Leave copying and pasting to the browser. Ctrl+Q selects a block, as in Vim on Windows.
+// Leave copying to the browser. Ctrl+V pastes only in insert mode, and Ctrl+Shift+V in every mode.
 Vim.unmap('<C-c>')
-Vim.unmap('<C-v>')
 // Patterns use Vim's syntax instead of JavaScript's.
 Vim.setOption('pcre', false)
+
+/**
+ * Adds the methods of CodeMirror that `:g` and `:v` call and monaco-vim lacks. They visit lines from
+ * the top, so a line that is still to come keeps its distance from the end.
+ */
+function addLineHandles(vim: VimAdapterInstance): void {
+  Object.assign(vim, {
+    getLineHandle: (line: number) => ({ text: vim.getLine(line), fromEnd: vim.lastLine() - line }),
+    getLineNumber: ({ fromEnd }: { fromEnd: number }) => vim.lastLine() - fromEnd,
+  })
+}
 
 /** Turns Vim's keys on in an editor. Returns a function that turns them off. */
 export function attachVimKeys(
@@ -70,6 +82,7 @@ export function attachVimKeys(
   }
   const vim = initVimMode(monacoEditor, statusBar, LabeledStatusBar)
   pages.set(vim, page)
+  addLineHandles(vim)
   let isInserting = false
   vim.on('vim-mode-change', ({ mode }: { mode: string }) => {
     isInserting = mode === 'insert'
