@@ -21,3 +21,10 @@ export const onEnterRules: languages.OnEnterRule[] = [
   },
   { beforeText: /:\s*([|>][-+]?)?\s*$/, action: { indentAction: INDENT } },
 ]
+
+/** Returns the indentation of the new line when the user presses Enter after `text`, by those rules. */
+export function indentAfter(text: string): string {
+  const { action } = onEnterRules.find(({ beforeText }) => beforeText.test(text)) ?? {}
+  const level = action?.indentAction === INDENT ? '  ' : ''
+  return (/^ */.exec(text)?.[0] ?? '') + level + (action?.appendText ?? '')
+}

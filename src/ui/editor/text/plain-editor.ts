@@ -1,6 +1,8 @@
 import type { TextRange } from '../../commands/manifest/parse-manifest'
+import { indentAfter } from '../monaco/on-enter'
 import type { Tab } from '../tabs/tab-storage'
 import type { TextEditor, TextEditorOptions } from './text-editor'
+import { textKind } from './text-kind'
 
 /**
  * Creates the textarea fallback for when Monaco fails to load. Editing and all actions still work,
@@ -13,13 +15,10 @@ export function createPlainEditor({
   onSelect,
 }: Pick<TextEditorOptions, 'container' | 'tab' | 'onChange' | 'onSelect'>): TextEditor {
   let shown: Tab = tab
-  const area = document.createElement('textarea')
-  area.className = 'plain-editor'
-  area.setAttribute('aria-label', 'Manifest in YAML')
-  area.spellcheck = false
-  area.wrap = 'off'
+  const area = createTextArea()
   container.append(area)
   area.addEventListener('input', () => onChange(shown.id, area.value))
+  indentOnEnter(area, () => textKind({ ...shown, text: area.value }) === 'manifest')
   for (const type of ['select', 'keyup', 'click']) area.addEventListener(type, onSelect)
   const lineAt = (offset: number) => area.value.slice(0, offset).split('\n').length
   const show = (next: Tab) => {
@@ -76,6 +75,26 @@ export function createPlainEditor({
     isChecked: () => false,
     dispose: () => area.remove(),
   }
+}
+
+function createTextArea(): HTMLTextAreaElement {
+  const area = document.createElement('textarea')
+  area.className = 'plain-editor'
+  area.setAttribute('aria-label', 'Manifest in YAML')
+  area.spellcheck = false
+  area.wrap = 'off'
+  return area
+}
+
+/** Indents new lines as Monaco does, because users also type here while it loads. */
+function indentOnEnter(area: HTMLTextAreaElement, isYaml: () => boolean): void {
+  area.addEventListener('keydown', (event) => {
+    const { key, ctrlKey, metaKey, isComposing } = event
+    if (key !== 'Enter' || ctrlKey || metaKey || isComposing || !isYaml()) return
+    const before = area.value.slice(0, area.selectionStart)
+    const indent = indentAfter(before.slice(before.lastIndexOf('\n') + 1))
+    if (indent && document.execCommand('insertText', false, `\n${indent}`)) event.preventDefault()
+  })
 }
 
 /** Converts a 1-based line and column to a string offset. */
