@@ -1,5 +1,6 @@
 // Shows a copy of a student's cluster on the teacher's stage, as a visit. The teacher's own run waits.
 import type { Student } from '../../../class/state'
+import { commandsIn, type TypedCommand } from '../../../lab/runs/run-contents'
 import { parseRun } from '../../../lab/runs/run-file'
 import { returnToPresent } from '../../lessons/lesson-actions'
 import { type LessonSource, lessonStore } from '../../lessons/open-lesson'
@@ -10,7 +11,6 @@ import { runStore } from '../../session/owners/stores'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
 import { visitHistory } from '../../session/runs/visit'
 import { openDialog, select } from '../../session/view/ui-state'
-import { commandsIn, type TypedCommand } from './run-contents'
 import { teacherOf } from './teacher'
 
 interface StudentCluster {

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import type { Input, RecordedRun } from '../../../lab/runs/run'
+import type { Input, RecordedRun } from './run'
 import { commandsIn, filesIn, secretsIn } from './run-contents'
 
 const sample = (name: string): RecordedRun =>

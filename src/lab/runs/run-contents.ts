@@ -1,8 +1,9 @@
 // What a run's inputs hold, for a teacher who is about to share it or who reads a student's.
-import type { ProgramBody } from '../../../lab/lab'
-import type { Input, RecordedRun } from '../../../lab/runs/run'
-import { textOf } from '../../../std/bytes'
-import { formatCommandLine } from '../../../std/command-line'
+
+import { textOf } from '../../std/bytes'
+import { formatCommandLine } from '../../std/command-line'
+import type { ProgramBody } from '../lab'
+import type { Input, RecordedRun } from './run'
 
 const sortedSet = (names: readonly string[]): readonly string[] => [...new Set(names)].sort()
 
