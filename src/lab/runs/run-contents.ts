@@ -1,4 +1,4 @@
-// What a run's inputs hold, for a teacher who is about to share it or who reads a student's.
+// What a run's inputs hold, for a teacher who is about to share it, reads a student's, or records a lesson.
 
 import { textOf } from '../../std/bytes'
 import { formatCommandLine } from '../../std/command-line'
@@ -7,19 +7,21 @@ import type { Input, RecordedRun } from './run'
 
 const sortedSet = (names: readonly string[]): readonly string[] => [...new Set(names)].sort()
 
-function filesWrittenBy(input: Input): readonly string[] {
-  if ('open' in input) return Object.keys((input.open.body as ProgramBody | undefined)?.files ?? {})
+/** The files that an input writes to the user's computer, each as its path and its text. */
+export function filesWrittenBy(input: Input): readonly (readonly [string, string])[] {
+  if ('open' in input)
+    return Object.entries((input.open.body as ProgramBody | undefined)?.files ?? {})
   if (!('command' in input)) return []
   const { command } = input
-  if (command.type === 'writeFile') return [command.path]
+  if (command.type === 'writeFile') return [[command.path, command.text]]
   if (command.type !== 'writeDirectory') return []
-  return command.files.map(({ name }) => `${command.path}/${name}`)
+  return command.files.map(({ name, data }) => [`${command.path}/${name}`, textOf(data)])
 }
 
 /** The paths of all files whose text is in a run, including those that were deleted later. */
 export function filesIn({ inputs, state }: RecordedRun): readonly string[] {
   return sortedSet([
-    ...inputs.flatMap(filesWrittenBy),
+    ...inputs.flatMap(filesWrittenBy).map(([path]) => path),
     ...(state?.files ?? []).map(({ path }) => path),
   ])
 }
@@ -54,7 +56,7 @@ export function commandsIn({ inputs }: RecordedRun): readonly TypedCommand[] {
 }
 
 /** Applies Backspace and Ctrl+C, and drops other keys that aren't text. */
-function editedLine(bytes: string): string {
+export function editedLine(bytes: string): string {
   const kept: string[] = []
   // biome-ignore lint/suspicious/noControlCharactersInRegex: matches the sequences of arrow keys
   for (const key of textOf(bytes).replace(/\x1b\[[\d;]*[A-Za-z~]/g, '')) {

@@ -3,6 +3,7 @@ import { ErrorBoundary } from '../base/error-boundary'
 import { lazyComponent } from '../base/lazy-component'
 import { small } from '../base/window-width'
 import { startFirstLesson } from '../lessons/learn-actions'
+import { recordingStore } from '../lessons/record/recording-state'
 import { ExerciseBar } from '../runs/exercise-bar'
 import { PersistenceWarning } from '../runs/persistence-warning'
 import { RestoreProblems } from '../runs/restore-report'
@@ -27,6 +28,7 @@ import { EditorTabs, Lazy, Workspace } from './workspace'
 const Captions = lazyComponent(() => import('../presenter/captions'))
 const PresentedLesson = lazyComponent(() => import('../lessons/presenter/presented-lesson'))
 const LessonSheet = lazyComponent(() => import('../lessons/sheet/lesson-sheet'))
+const RecordingBar = lazyComponent(() => import('../lessons/record/recording-bar'))
 const DrainRows = lazyComponent(() =>
   import('../timeline/drain-rows').then((part) => ({ default: part.DrainRows })),
 )
@@ -84,6 +86,7 @@ function Layout() {
   const hasLesson = lessonTabStore.use((state) => state.isOpen)
   const hasSlides = lessonTabStore.use((state) => state.isOpen && !state.examView)
   const watchedId = whatIfStore.use((state) => state.watchedId)
+  const isRecording = recordingStore.use((state) => state.isOn) && hasWelcome
   const isSmall = small.use()
   const captions = (
     <Captions>
@@ -96,6 +99,7 @@ function Layout() {
         <TopBar />
       </ErrorBoundary>
 
+      <Suspense>{isRecording && <RecordingBar />}</Suspense>
       <TaskBar />
       <ExerciseBar />
       <RestoreProblems />

@@ -1,5 +1,6 @@
 import {
   CaseLower,
+  CircleDot,
   Command,
   Download,
   Eye,
@@ -27,6 +28,7 @@ import { small } from '../base/window-width'
 import { setDialog } from '../commands/dialog-state'
 import { openSplitDialog } from '../commands/machines/network-split'
 import { openFilter, openSearch } from '../filter/search-tools'
+import { recordLesson } from '../lessons/record/recording-state'
 import { paletteStore } from '../palette/palette-state'
 import { saveRun } from '../runs/save-run'
 import { type NeedsCapability, needing, supported } from '../session/capabilities'
@@ -110,6 +112,12 @@ function runEntries(session: Session): readonly Entry[] {
     },
     { id: 'save-run', label: 'Save this run…', icon: Download, run: () => saveRun(session) },
     { id: 'runs', label: 'Runs…', icon: History, run: () => openDialog(page, 'runs') },
+    {
+      id: 'record-lesson',
+      label: 'Record a lesson',
+      icon: CircleDot,
+      run: () => recordLesson(page),
+    },
     { id: 'reset', label: 'Reset cluster…', keys: 'r', icon: RotateCcw, run: confirmReset },
   ])
 }

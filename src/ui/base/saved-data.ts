@@ -67,6 +67,8 @@ const SAVED = {
   engine: { in: 'sessionStorage' },
   /** The lesson that a reload continues. */
   lesson: { in: 'sessionStorage' },
+  /** The marks of the lesson that is being recorded. */
+  recording: { in: 'sessionStorage' },
   /** The token of `kubarium attach`. */
   attach: { in: 'sessionStorage' },
   /** The secret of `kubarium class`. */

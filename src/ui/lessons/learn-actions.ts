@@ -2,6 +2,7 @@
 import { inGroup, type PageAction } from '../commands/action'
 import type { Page } from '../session/owners/page'
 import { openDialog } from '../session/view/ui-state'
+import { recordLesson } from './record/recording-state'
 
 export function learnActions(page: Page): readonly PageAction[] {
   return inGroup('View', [
@@ -16,6 +17,12 @@ export function learnActions(page: Page): readonly PageAction[] {
       label: 'Break something',
       keywords: 'random challenge fix it',
       run: () => void withCourses((courses) => courses.openRandomChallenge(page)),
+    },
+    {
+      id: 'record-lesson',
+      label: 'Record a lesson',
+      keywords: 'teach write',
+      run: () => recordLesson(page),
     },
   ])
 }

@@ -6,7 +6,7 @@ import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { notify, openDialog } from '../../session/view/ui-state'
 import { persistentStorageStore } from '../progress'
-import { WriteLessonButton } from '../test/write-lesson-button'
+import { RecordLessonButton, WriteLessonButton } from '../test/write-lesson-button'
 import { FileButton } from './file-button'
 
 async function withClassFiles(
@@ -91,6 +91,7 @@ export function LearnFileButtons() {
         Open lesson…
       </FileButton>
       <WriteLessonButton />
+      <RecordLessonButton />
       <SaveProgressButton />
       <FileButton
         accept=".json"

@@ -2,6 +2,7 @@ import { Button } from '../../base/button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { openDialog } from '../../session/view/ui-state'
+import { recordLesson } from '../record/recording-state'
 import template from './template.md?raw'
 
 function openTemplate(page: Page): void {
@@ -13,4 +14,9 @@ function openTemplate(page: Page): void {
 export function WriteLessonButton() {
   const page = usePage()
   return <Button onClick={() => openTemplate(page)}>Write a lesson</Button>
+}
+
+export function RecordLessonButton() {
+  const page = usePage()
+  return <Button onClick={() => recordLesson(page)}>Record a lesson</Button>
 }

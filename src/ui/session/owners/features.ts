@@ -18,8 +18,8 @@ interface NamedText {
 }
 
 export interface Editor {
-  /** Opens text in a tab of its own. */
-  open(name: string, text: string): void
+  /** Opens text in a tab of its own. Returns false, and says so, if there is no room for a tab. */
+  open(name: string, text: string): boolean
   /**
    * Opens text for a waiting program. Returns the function to call when the program stops waiting.
    */

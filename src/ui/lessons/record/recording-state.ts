@@ -1,0 +1,22 @@
+// Whether this tab records a lesson. This file loads with the page, and the recorder only on use.
+import { isEmbedded } from '../../base/embedded'
+import { storageKey } from '../../base/saved-data'
+import type { Page } from '../../session/owners/page'
+import { pageStore } from '../../session/owners/stores'
+import { openDialog } from '../../session/view/ui-state'
+
+/** The marks as JSON. Null if the tab has no recording, or storage is blocked. */
+export function storedMarks(): string | null {
+  try {
+    return isEmbedded ? null : sessionStorage.getItem(storageKey('recording'))
+  } catch {
+    return null
+  }
+}
+
+export const recordingStore = pageStore(() => ({ isOn: storedMarks() !== null }))
+
+export function recordLesson(page: Page): void {
+  openDialog(page, undefined)
+  recordingStore(page).setState({ isOn: true })
+}
