@@ -24,7 +24,7 @@ const clamp = (min: number, value: number, max: number) =>
   Math.round(Math.max(min, Math.min(value, max)))
 
 /** The lesson's column beside the editor. */
-export const lessonWidthBesideEditor = (room: number): number => clamp(340, 0.3 * room, 520)
+export const lessonWidthBesideEditor = (room: number): number => clamp(340, 0.32 * room, 540)
 
 /** `room` is the window's width without the inspector. */
 function defaultWidth(work: LeftWork, room: number): number {

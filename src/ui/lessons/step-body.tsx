@@ -54,7 +54,7 @@ function useTaskInView() {
   const body = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const reveal = () =>
-      body.current?.querySelector('[data-task]')?.scrollIntoView({ block: 'nearest' })
+      body.current?.querySelector('.lesson-task')?.scrollIntoView({ block: 'nearest' })
     // The step's layout gives the panel its width after this render.
     const frame = requestAnimationFrame(reveal)
     return () => cancelAnimationFrame(frame)
@@ -97,7 +97,7 @@ function Question({ open }: Props) {
   const { prediction } = stepOf(open)
   if (!prediction) return null
   return (
-    <fieldset className="lesson-section" aria-labelledby="lesson-question" data-task>
+    <fieldset className="lesson-section lesson-task" aria-labelledby="lesson-question">
       <p className="lesson-label">Predict</p>
       <div id="lesson-question" className="lesson-question">
         <LessonText text={prediction.question} renderMove={renderFile} />
@@ -123,33 +123,35 @@ function Question({ open }: Props) {
 function Instructions({ open }: Props) {
   const { prediction, instructions } = stepOf(open)
   const predicted = typeof open.answer === 'number' ? prediction?.choices[open.answer] : undefined
+  const recap = prediction && phaseOf(open) === 'doing' && (
+    <div className="text-[13px] text-muted">
+      <LessonText text={prediction.question} />
+      {predicted && (
+        <p>
+          You predicted:{' '}
+          <span className="font-medium text-ink">
+            <InlineText inlines={predicted.sentence} />
+          </span>
+        </p>
+      )}
+    </div>
+  )
   const content = (
     <>
-      {prediction && phaseOf(open) === 'doing' && (
-        <div className="text-[13px] text-muted">
-          <LessonText text={prediction.question} />
-          {predicted && (
-            <p>
-              You predicted:{' '}
-              <span className="font-medium text-ink">
-                <InlineText inlines={predicted.sentence} />
-              </span>
-            </p>
-          )}
-        </div>
-      )}
       {instructions.length > 0 && <p className="lesson-label">Do</p>}
       <RunnableText text={instructions} />
     </>
   )
   // Without a question, the instructions appear together with the introduction, which comes first.
-  if (!prediction)
-    return (
-      <div className="lesson-section" data-task>
+  if (!prediction) return <div className="lesson-section lesson-task">{content}</div>
+  return (
+    <>
+      {recap}
+      <Revealed label="Instructions" className="lesson-task">
         {content}
-      </div>
-    )
-  return <Revealed label="Instructions">{content}</Revealed>
+      </Revealed>
+    </>
+  )
 }
 
 /** Before the instructions, a file has its button, but a script can't be run. */

@@ -8,6 +8,7 @@ const typing = { file: undefined, types: true, needsTerminal: true }
 
 it.each([
   ['a Run button', 'quorum', 0, false, watching],
+  ['a file beside a picture of the machines', 'pods', 1, false, watching],
   ['a blank file to write', 'first-manifest', 0, false, { ...watching, file: 'web.yaml' }],
   ['a question that hides its file', 'first-manifest', 1, true, watching],
   ['a question about a script', 'first-controller', 0, true, { ...watching, file: 'podset.js' }],

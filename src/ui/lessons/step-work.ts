@@ -48,7 +48,9 @@ export function workOf(lesson: Lesson, position: number, isQuestionOpen: boolean
   const laterWords = wordsIn(step.instructions)
   const isNamed = ({ name }: LessonFile) => words.includes(name) || laterWords.includes(name)
   const named = stepFiles(step).length > 0 ? [] : earlier.filter(isNamed)
-  const file = [...toEdit, ...toRead, ...named][0]?.name
+  // The machines and a close-up need the stage's whole width, so a file to read waits in its tab.
+  const isPicture = step.show?.view === 'machines' || step.show?.open !== undefined
+  const file = [...toEdit, ...(isPicture && !isOwnWork ? [] : [...toRead, ...named])][0]?.name
 
   const types = isOwnWork && file === undefined
   const namesCommand = words.some((word) => /^(kubectl|helm|ssh|kubeadm|etcdctl)$/.test(word))

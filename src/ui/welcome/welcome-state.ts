@@ -1,6 +1,7 @@
 import { readSetting, writeSetting } from '../base/saved-data'
 import type { Page } from '../session/owners/page'
 import { pageStore, sessionStore } from '../session/owners/stores'
+import { hasStoredLesson } from '../session/teaching/lesson-tab'
 
 interface WelcomeState {
   /** Whether the bar offers the demo app and the first lesson. */
@@ -11,7 +12,7 @@ interface WelcomeState {
 
 /** The offer opens on its own until the user has answered or dismissed it. */
 export const welcomeStore = pageStore<WelcomeState>(() => ({
-  open: !readSetting('welcome')?.seen,
+  open: !readSetting('welcome')?.seen && !hasStoredLesson(),
   isOpenedByUser: false,
 }))
 
