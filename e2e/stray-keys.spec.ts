@@ -42,7 +42,7 @@ async function expectTypingIsHarmless(page: Page, text: string): Promise<void> {
   await expect(page.locator('[role="dialog"], [role="alertdialog"]')).toHaveCount(0)
 }
 
-test('a manifest typed outside of the editor changes nothing, and Open focuses the editor', async ({
+test('a manifest typed outside of the editor changes nothing, and a click focuses the editor', async ({
   page,
 }) => {
   const playground = new Playground(page)
@@ -70,7 +70,7 @@ test('a manifest typed outside of the editor changes nothing, and Open focuses t
   })
 
   await test.step('the text typed while Monaco loads is kept', async () => {
-    await editor.getByRole('textbox').click()
+    await editor.click()
     await expect(editor.getByRole('textbox')).toBeFocused()
     await page.keyboard.type('# my first')
     await expect(editor).toHaveAttribute('data-state', 'loading')

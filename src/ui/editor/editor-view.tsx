@@ -4,6 +4,7 @@ import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { useTypeScale } from '../session/view/presenter-mode'
 import { type Theme, useTheme } from '../session/view/theme'
+import { requestEditorAction } from './editor-commands'
 import { editorRequestsStore } from './requests'
 import { shownEditorStore } from './shown-editor'
 import { directoryOf } from './tabs/tab-storage'
@@ -168,11 +169,15 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
 
 const PREVIEW_CHARACTERS_MAX = 4_000
 
-/** The start of the active tab's text, in the place where Monaco will draw it. */
+/** The start of the active tab's text, in the place where Monaco will draw it. A click makes it editable. */
 function TextPreview() {
+  const page = usePage()
   const text = tabsStore.use((state) => activeTab(state).text.slice(0, PREVIEW_CHARACTERS_MAX))
   return (
-    <pre className="absolute inset-0 cursor-progress overflow-hidden pt-2.5 pl-13 font-mono text-[13px] leading-5 text-muted">
+    <pre
+      onPointerUp={() => requestEditorAction(page, 'focus')}
+      className="absolute inset-0 cursor-text overflow-hidden pt-2.5 pl-13 font-mono text-[13px] leading-5 text-muted"
+    >
       {text}
     </pre>
   )
