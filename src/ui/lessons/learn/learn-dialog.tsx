@@ -36,7 +36,7 @@ export default function LearnDialog() {
     setChosen(small.matches() && course === chosen ? undefined : course)
   return (
     <DialogFrame title="Learn" wide onClose={() => closeDialog(page)}>
-      <div className="-mt-2 -mb-1" data-testid="learn-dialog">
+      <div className="learn-content -mt-2 -mb-1" data-testid="learn-dialog">
         <div className="learn-path">
           <div className="learn-courses">
             {suggested && <Suggestion lesson={suggested} />}
