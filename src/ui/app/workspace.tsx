@@ -173,7 +173,9 @@ function Main({ room, hasWideTerminal, children }: MainProps) {
 function useLeftWork(front: Panel | undefined, hasLesson: boolean, hasRoom: boolean): LeftWork {
   const isScript = scriptTabStore.use(({ isShown }) => isShown)
   const isReview = lessonTabStore.use(({ examView }) => examView === 'review')
+  const types = lessonTabStore.use((state) => state.types)
   if (front === 'follow') return 'follow'
+  if (front === 'lesson' && types && !isReview) return 'typing'
   if (front === 'lesson' && isReview) return 'review'
   if (front !== 'manifest' || !hasRoom) return hasLesson ? 'lesson' : 'manifest'
   if (hasLesson) return isScript ? 'scripting' : 'writing'

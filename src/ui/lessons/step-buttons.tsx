@@ -69,7 +69,7 @@ function NextButton({ open }: Props) {
       data-testid="lesson-next"
       onClick={onFirstClick(run)}
     >
-      {isDone ? label : 'Next'} <ArrowRight size={14} aria-hidden />
+      {isDone ? label : 'Skip'} <ArrowRight size={14} aria-hidden />
     </Button>
   )
 }
