@@ -30,7 +30,7 @@ function writeStep({ goals, givenFiles, moves, warnings }: DraftStep): string {
     '### Show',
     ...showOf(goals),
     '### Do',
-    comment('Say here what the learner must do.'),
+    comment('Say here what the learner must do. You may also change the title of the step.'),
     ...blocksOf(givenFiles),
     '',
     ...goals.map(({ sentence, check }) => `- ${escapeMarkdown(sentence)} \`${check}\``),
@@ -42,8 +42,9 @@ function writeStep({ goals, givenFiles, moves, warnings }: DraftStep): string {
 
 function showOf(goals: readonly Goal[]): readonly string[] {
   const names = [...new Set(goals.flatMap(({ focus }) => focus ?? []))].slice(0, focusNamesMax)
-  const view = names.includes('workers') || names.includes('machines') ? 'machines' : 'app'
-  return [`- view: ${view}`, ...(names.length > 0 ? [`- focus: ${names.join(', ')}`] : [])]
+  const isAboutMachines = names.includes('workers') || names.includes('machines')
+  // In App, a focus would hide the rest of the teacher's app.
+  return isAboutMachines ? ['- view: machines', `- focus: ${names.join(', ')}`] : ['- view: app']
 }
 
 /** Consecutive commands share a block. */
