@@ -28,7 +28,7 @@ export function joinPage(): Plugin {
           emptyOutDir: false,
           copyPublicDir: false,
           modulePreload: false,
-          rolldownOptions: { input: 'join.html' },
+          rolldownOptions: { input: 'join.html', checks: { bundlerTimings: false } },
         },
       })
     },
