@@ -69,9 +69,7 @@ it('streams a log over a WebSocket, and rejects an invalid handshake', async () 
   const messages: string[] = []
   const socket = new WebSocket(`ws://${path}/log`, 'binary.k8s.io')
   socket.on('message', (data) => messages.push(String(data)))
-  await new Promise<void>((resolve) => {
-    socket.on('close', resolve)
-  })
+  await new Promise((resolve) => socket.on('close', resolve))
   expect(messages.join('')).toContain('start worker process')
   const headers = { connection: 'upgrade', upgrade: 'websocket' }
   const status = await new Promise((resolve) => {
