@@ -155,7 +155,7 @@ function Main({ room, hasWideTerminal, children }: MainProps) {
   const height = terminalHeightStore.use((state) => state.terminalHeight)
   const sizes = {
     '--lesson-width': `${lessonWidthBesideEditor(room)}px`,
-    '--terminal-height': height && `min(${height}px, 100vh - ${STAGE_HEIGHT_MIN}px)`,
+    '--own-terminal-height': height && `min(${height}px, 100vh - ${STAGE_HEIGHT_MIN}px)`,
   }
   return (
     <main
