@@ -1,4 +1,4 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page, test } from '@playwright/test'
 import { choose, Playground, waitForSave } from './page'
 
 test('the page fits projectors, narrow windows and phones', async ({ page }) => {
@@ -15,7 +15,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
 
   await test.step('no dialog cuts off a button at 1280×720', async () => {
     const fromMenu = (entry: string) => () => choose(page, 'page-menu-toggle', entry)
-    const dialog = page.getByRole('dialog')
+    const dialog = page.getByRole('dialog').or(page.getByRole('alertdialog'))
     await waitForSave(page)
     await fromMenu('runs')()
     await dialog.getByRole('button', { name: /^Name the run/ }).click()
@@ -28,7 +28,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     ]) {
       await open()
       await expect(dialog.getByRole('button').first()).toBeVisible()
-      await expect.poll(() => cutButtons(page)).toEqual([])
+      await expect.poll(() => cutButtons(dialog)).toEqual([])
       await page.keyboard.press('Escape')
       await expect(dialog).toHaveCount(0)
     }
@@ -121,8 +121,8 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
 })
 
 /** Returns the dialog's buttons that its box cuts off. A list inside the dialog may scroll vertically. */
-function cutButtons(page: Page): Promise<readonly (string | null)[]> {
-  return page.getByRole('dialog').evaluate((dialog) => {
+function cutButtons(locator: Locator): Promise<readonly (string | null)[]> {
+  return locator.evaluate((dialog) => {
     const box = dialog.parentElement!.getBoundingClientRect()
     const isInList = (element: Element | null): boolean =>
       element !== null &&

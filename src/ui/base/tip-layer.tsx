@@ -44,7 +44,7 @@ export function TipLayer() {
             UNSTABLE_portalContainer={landmark}
             offset={6}
             placement="bottom"
-            className="tip z-50 flex max-w-72 items-center gap-2 rounded-lg bg-ink px-2.5 py-1 font-medium whitespace-pre-line wrap-anywhere text-page shadow-lg"
+            className="tip pointer-events-none z-50 flex max-w-72 items-center gap-2 rounded-lg bg-ink px-2.5 py-1 font-medium whitespace-pre-line wrap-anywhere text-page shadow-lg"
           >
             {tip}
             {keys && (
