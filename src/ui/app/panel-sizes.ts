@@ -37,7 +37,7 @@ function defaultWidth(work: LeftWork, room: number): number {
     manifest,
     script: Math.max(manifest, Math.round(room / 4) + 220),
     lesson: reading(0.34, 560),
-    typing: reading(0.42, 620),
+    typing: reading(0.41, 620),
     writing,
     scripting: writing + 80,
     follow: reading(0.27, 560),

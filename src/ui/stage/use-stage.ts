@@ -34,6 +34,8 @@ import { CARDS_ZOOM_MAX } from './surface/zoom-level'
 const FOOTER_HEIGHT = 14
 /** A narrower stage folds its healthy masters, in screen pixels. */
 const FOLD_WIDTH = 480
+/** A low stage prefers the reduced layout even if it is this much too tall, because the usual one shows no pods there. */
+const NEARLY_FITS = 1.25
 
 export function useStage({ width, height, typeScale }: FrameSize): StageContextValue {
   const session = useSession()
@@ -70,7 +72,8 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     let layout = layOutStage(
       reduceForApp(width < FOLD_WIDTH ? { ...whole, ...folded } : whole, folded),
     )
-    const fits = (one: StageLayout) => one.height * one.scale * typeScale <= height
+    const fits = (one: StageLayout, share = 1) =>
+      one.height * one.scale * typeScale <= height * share
     if (request && (request.targets.length > 0 || (height < LOW_HEIGHT && !fits(layout)))) {
       const isBrief = isLargeApp && request.targets.length === 0
       const brief = { foldsServices: isBrief, hasOneChipLine: isBrief }
@@ -79,7 +82,7 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
       // Many workers' cards need the overview, which only the usual layout has.
       const isSmall = (form === 'all' ? ids : marked).length <= SMALL_WORKERS_MAX
       const reduced = isSmall && layOutFocus(input, CARDS_ZOOM_MAX / typeScale)
-      if (reduced && (!input.showsAll || fits(reduced))) layout = reduced
+      if (reduced && (!input.showsAll || fits(reduced, NEARLY_FITS))) layout = reduced
     }
     return {
       views,
