@@ -92,9 +92,29 @@ export function InlineText({ inlines }: { readonly inlines: readonly Inline[] })
   return inlines.map((inline, index) => <InlineView key={index} inline={inline} />)
 }
 
+/** A longer word may not fit into a phone's column. */
+const UNBROKEN_LENGTH_MAX = 28
+
+/** Wraps at spaces, and not after a flag's hyphens. */
+function InlineCode({ text }: { readonly text: string }) {
+  return (
+    <code className="lesson-code">
+      {text.split(/( +)/).map((word, index) =>
+        word.includes('-') && word.length <= UNBROKEN_LENGTH_MAX ? (
+          <span key={index} className="whitespace-nowrap">
+            {word}
+          </span>
+        ) : (
+          word
+        ),
+      )}
+    </code>
+  )
+}
+
 function InlineView({ inline }: { readonly inline: Inline }): ReactNode {
   if ('text' in inline) {
-    return inline.type === 'code' ? <code className="lesson-code">{inline.text}</code> : inline.text
+    return inline.type === 'code' ? <InlineCode text={inline.text} /> : inline.text
   }
   const children = <InlineText inlines={inline.children} />
   if (inline.type !== 'link') {
