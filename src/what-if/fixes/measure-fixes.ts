@@ -51,6 +51,26 @@ function improves(before: Outcome, after: Outcome): boolean {
   return keepsData || (hasDrawback(before, after) && !hasDrawback(after, before))
 }
 
+/**
+ * Returns the rows of the machines from which a fix's rollout may have moved pods to the machine of
+ * `one`. `affected` has the experiments that hit a changed workload after that rollout.
+ */
+export function possibleOrigins(
+  one: Experiment,
+  changes: readonly Change[],
+  rows: readonly Row[],
+  affected: readonly Experiment[],
+): readonly Row[] {
+  const hosts = rows.filter(
+    ({ experiment }) => experiment.kind === one.kind && touches(experiment, changes),
+  )
+  const isNewHost = !hosts.some(({ experiment }) => experiment.id === one.id)
+  // These changes use more machines on purpose, so a new host is their own drawback.
+  const spreads = changes.some(({ kind }) => ['replicas', 'spread', 'zone spread'].includes(kind))
+  if (isNewHost && !spreads) return hosts
+  return hosts.filter(({ experiment }) => !affected.some(({ id }) => id === experiment.id))
+}
+
 /** Calls `setRow` for each row that gets a fix. */
 export async function measureFixes(
   pool: Pool,
@@ -155,13 +175,9 @@ class FixBench {
         const before = rows.find(({ experiment }) => experiment.id === one.id)?.outcome
         if (one.id === id || !before || !hasDrawback(after, before)) return []
         // If the pods have only moved, their old machine had the same outcome.
-        const left = rows.filter(
-          ({ experiment }) =>
-            experiment.kind === one.kind &&
-            touches(experiment, changes) &&
-            !affected.some((other) => other.id === experiment.id),
+        const hasMoved = possibleOrigins(one, changes, rows, affected).some(
+          ({ outcome }) => outcome && !hasDrawback(after, outcome),
         )
-        const hasMoved = left.some(({ outcome }) => outcome && !hasDrawback(after, outcome))
         return hasMoved ? [] : [{ title: one.title, before, after }]
       }),
     )
