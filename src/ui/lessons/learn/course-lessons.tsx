@@ -32,6 +32,7 @@ export function CourseLessons({ course }: { readonly course: Course }) {
           </Button>
         )}
       </div>
+      <p className="learn-lessons-summary">{course.summary}</p>
       <ol>
         {course.lessons.map((lesson, index) => (
           <li key={lesson.id}>

@@ -130,7 +130,7 @@ function CourseRow({ course, isExpanded, onToggle }: CourseRowProps) {
           <span className="tabular-nums">
             {done} of {course.lessons.length} done
           </span>
-          <span className="col-span-2">{course.summary}</span>
+          <span className="learn-summary col-span-2">{course.summary}</span>
         </span>
         <ChevronRight size={14} aria-hidden className="learn-chevron" />
       </button>
