@@ -92,11 +92,13 @@ export function InlineText({ inlines }: { readonly inlines: readonly Inline[] })
   return inlines.map((inline, index) => <InlineView key={index} inline={inline} />)
 }
 
-/** A longer word may not fit into a phone's column. */
+/** Longer code may not fit into a phone's column. */
 const UNBROKEN_LENGTH_MAX = 28
 
-/** Wraps at spaces, and not after a flag's hyphens. */
+/** Short code stays on one line. Longer code wraps at spaces, and not after a flag's hyphens. */
 function InlineCode({ text }: { readonly text: string }) {
+  if (text.length <= UNBROKEN_LENGTH_MAX)
+    return <code className="lesson-code whitespace-nowrap">{text}</code>
   return (
     <code className="lesson-code">
       {text.split(/( +)/).map((word, index) =>
