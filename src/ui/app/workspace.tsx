@@ -16,6 +16,7 @@ import { type Panel, scriptTabStore } from '../session/view/panel-order'
 import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
+import { EntryCards } from '../stage/cards/lazy-entry-cards'
 import { STAGE_HEIGHT_MIN, terminalHeightStore } from '../terminal/terminal-height'
 import { AccessBar } from './access-bar'
 import {
@@ -60,6 +61,10 @@ export function Workspace() {
   useEffect(() => {
     viewStore(page).setState({ editorOpen: !isSmall && readSetting('editorOpen') })
   }, [isSmall])
+  useEffect(() => {
+    // A lesson may begin with visitors, and their wire is drawn before their card has loaded.
+    if (hasLesson) void EntryCards.preload()
+  }, [hasLesson])
   const isEngineLoaded = useIsEngineLoaded()
   useEffect(() => {
     if (!isEngineLoaded) return

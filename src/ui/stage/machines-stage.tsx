@@ -9,6 +9,7 @@ import { usePage, useSession } from '../session/owners/contexts'
 import { useTypeScale } from '../session/view/presenter-mode'
 import { xrayStore } from '../session/view/xray-state'
 import { Cards } from './cards/cards'
+import { EntryCards } from './cards/lazy-entry-cards'
 import { mountProgressStore, useMountedParts } from './cards/mounted-parts'
 import { Lanes } from './lanes'
 import { SPACING } from './layout/sizes'
@@ -62,8 +63,6 @@ const MINIMAP = (
     <OverviewMinimap />
   </Suspense>
 )
-
-const EntryCards = lazyComponent(() => import('./cards/entry-cards'))
 
 function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
   const stage = useStage(frameSize)

@@ -1,0 +1,3 @@
+import { lazyComponent } from '../../base/lazy-component'
+
+export const EntryCards = lazyComponent(() => import('./entry-cards'))
