@@ -34,7 +34,7 @@ import { CARDS_ZOOM_MAX } from './surface/zoom-level'
 const FOOTER_HEIGHT = 14
 /** A narrower stage folds its healthy masters, in screen pixels. */
 const FOLD_WIDTH = 480
-/** A low stage prefers the reduced layout even if it is this much too tall, because the usual one shows no pods there. */
+/** A low stage accepts a reduced layout that is this much too tall, because the usual one shows no pods there. */
 const NEARLY_FITS = 1.25
 
 export function useStage({ width, height, typeScale }: FrameSize): StageContextValue {
