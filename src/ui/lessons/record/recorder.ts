@@ -15,6 +15,8 @@ interface RecorderState {
   readonly marks: readonly Mark[]
   /** What the recorder waits for. Undefined while it waits for the teacher. */
   readonly activity?: string | undefined
+  /** Undefined unless the steps are being tried in a new cluster. */
+  readonly stopRehearsal?: (() => void) | undefined
   /** Why this cluster can't be recorded. Undefined if it can. */
   readonly obstacle?: string | undefined
   /** Undefined unless the teacher is choosing goals. */
@@ -97,9 +99,14 @@ export const finishRecording = (page: Page): Promise<void> =>
     if (draft.steps.length === 0)
       return notify(page, 'Nothing is recorded yet. Change something first.')
     const engine = page.startEngine(specForStart({ ...draft, moves: [], line: 1 }, 1), { speed: 0 })
+    const store = recorderStore(page)
+    const stopped = new Promise<undefined>((resolve) => {
+      store.setState({ stopRehearsal: () => resolve(undefined) })
+    })
     try {
-      recorderStore(page).setState({ draft: await rehearse(engine.lab, draft) })
+      store.setState({ draft: await Promise.race([rehearse(engine.lab, draft), stopped]) })
     } finally {
+      store.setState({ stopRehearsal: undefined })
       engine.close()
     }
   })

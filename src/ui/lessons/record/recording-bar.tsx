@@ -30,7 +30,7 @@ export default function RecordingBar() {
   const page = usePage()
   const present = useRun((run) => run.present)
   const isVisit = useRun((run) => run.isVisit)
-  const { marks, activity, obstacle, draft } = recorderStore.use()
+  const { marks, activity, obstacle, draft, stopRehearsal } = recorderStore.use()
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new cluster must be compared with the marks
   useEffect(() => void beginRecording(page), [page, present])
   const isWaiting = activity !== undefined || isVisit
@@ -60,12 +60,18 @@ export default function RecordingBar() {
         </Button>
       )}
       {!obstacle && <Button {...unlessWaiting(finishRecording)}>Finish…</Button>}
-      <Button
-        variant="quiet"
-        {...(obstacle ? { onClick: () => cancel(page) } : unlessWaiting(cancel))}
-      >
-        Cancel
-      </Button>
+      {stopRehearsal ? (
+        <Button variant="quiet" onClick={stopRehearsal}>
+          Stop trying
+        </Button>
+      ) : (
+        <Button
+          variant="quiet"
+          {...(activity ? unlessWaiting(cancel) : { onClick: () => cancel(page) })}
+        >
+          Cancel
+        </Button>
+      )}
       {draft && <GoalsDialog draft={draft} />}
     </section>
   )

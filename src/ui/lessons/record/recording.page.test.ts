@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { playLesson } from '../../../testing/courses/play-lesson'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 
@@ -47,6 +47,23 @@ it('records three steps across a reload, and writes a lesson that the bot passes
   expect(text).toContain('- web has 3 ready replicas')
   expect(text).not.toContain('asks for 3')
   expect(await playLesson(text)).toEqual([])
+})
+
+it('stops a slow rehearsal, and keeps the recording', async () => {
+  const page = await renderPage({ spec: { masters: 1 } })
+  await page.choose('page-menu-toggle', 'record-lesson')
+  await untilBarHas(page, /step 1.*Do what/)
+  await page.apply(app(1))
+  const close = vi.fn()
+  const lab = new Proxy({}, { get: () => () => new Promise(() => {}) })
+  vi.spyOn(page.owner, 'startEngine').mockReturnValueOnce({ lab, close } as never)
+  await page.click(page.role('button', 'Finish…'))
+  await page.click(await page.shows(() => page.role('button', 'Stop trying')))
+  await untilBarHas(page, /step 1.*Do what/)
+  expect(close).toHaveBeenCalled()
+
+  await page.click(page.role('button', 'Finish…'))
+  await page.shows(() => expect(page.text('proposed-goals')).toContain('Deployment web exists'))
 })
 
 it('refuses a cluster that no preset has, and can be cancelled', async () => {
