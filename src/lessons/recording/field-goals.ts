@@ -139,10 +139,12 @@ function predicateOf(change: Change): string {
   const names = path.map((segment) => (typeof segment === 'object' ? segment.id : String(segment)))
   const field = names.join('.').replace(/^spec\.(template\.spec\.)?(containers\.[^.]+\.)?/, '')
   const value = literalOf(change)?.replace(/^'(.*)'$/, '$1')
-  if (field === 'replicas') return `asks for ${value} ${after === 1 ? 'replica' : 'replicas'}`
+  if (field === 'replicas' && value)
+    return `asks for ${value} ${after === 1 ? 'replica' : 'replicas'}`
   if (field === 'image' && value) return `uses the image ${value}`
   if (field === 'unschedulable') return after ? 'is cordoned' : 'is no longer cordoned'
-  if (field === 'paused' || field === 'suspend') return after ? 'is paused' : 'is no longer paused'
+  if (field === 'paused') return after ? 'is paused' : 'is no longer paused'
+  if (field === 'suspend') return after ? 'is suspended' : 'is no longer suspended'
   if (names[1] === 'taints' && names[3] === 'effect' && value) {
     return `has the taint ${names[2]} with the effect ${value}`
   }

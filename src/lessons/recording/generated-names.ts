@@ -1,4 +1,4 @@
-// Replaces what a new cluster would generate differently, such as a pod's name, with a look-up.
+// Replaces generated values in commands, such as pod names, with kubectl look-ups that work in any cluster.
 import type { Service } from '../../api/generated/core-v1'
 import type { PodSummary, Snapshot } from './recording'
 

@@ -48,7 +48,7 @@ function* findDesignators(line: string, earlierLines: string) {
   const [start = '', first] = (earlierLines === '' && eventAtStart.exec(line)) || []
   if (first) yield { designator: first, index: start.length - first.length }
   const text = earlierLines + line
-  /** The open double quotes and parentheses. Quoting starts anew within `$(…)`. */
+  /** A stack of the unclosed double quotes and parentheses. `$(…)` has its own quoting. */
   const open: string[] = []
   let skippedUntil = 0
   for (const { 0: token, index } of text.matchAll(tokenPattern)) {
