@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { zipSync } from 'fflate'
 import { parseLesson } from '../../lessons/format/parse-lesson'
-import { withoutReview, withoutSolutions } from '../../lessons/format/without-solutions'
+import { textForStudents } from '../../lessons/format/without-solutions'
 import { scormMetaName } from '../../lessons/packaged-lesson'
 import { CommandError } from './command-line'
 import type { Site } from './export-site'
@@ -40,8 +40,10 @@ export async function scormPackage(
   if (hidesReview && !parsed.lesson.exam) {
     throw new CommandError(`--no-review needs an exam. For ${name}, use --no-solutions.`)
   }
-  const hide = hidesReview ? withoutReview : hidesSolutions ? withoutSolutions : undefined
-  const lesson = JSON.stringify({ id, text: hide?.(text) ?? text })
+  const lesson = JSON.stringify({
+    id,
+    text: textForStudents(text, { hidesSolutions, hidesReview }),
+  })
   const stem = path.parse(name).name
   const files = {
     'imsmanifest.xml': Buffer.from(

@@ -20,6 +20,22 @@ export function withoutReview(text: string, fromStep = 0): string {
   return removeSecrets(text, { fromStep, removesWhy: true })
 }
 
+export interface Withholding {
+  readonly hidesSolutions: boolean
+  /** Also hides the solutions. */
+  readonly hidesReview?: boolean | undefined
+}
+
+/** Returns a lesson's text as a link or a package hands it to students. */
+export function textForStudents(
+  text: string,
+  { hidesSolutions, hidesReview }: Withholding,
+  fromStep = 0,
+): string {
+  if (hidesReview) return withoutReview(text, fromStep)
+  return hidesSolutions ? withoutSolutions(text, fromStep) : text
+}
+
 interface Removal {
   readonly fromStep: number
   readonly removesWhy: boolean

@@ -2,7 +2,7 @@ import { Code, Link } from 'lucide-react'
 import { useState } from 'react'
 import { findLesson } from '../../../lessons/catalog'
 import { hasReview } from '../../../lessons/exam/review'
-import { withoutReview, withoutSolutions } from '../../../lessons/format/without-solutions'
+import { textForStudents } from '../../../lessons/format/without-solutions'
 import { Button } from '../../base/button'
 import { copyLink } from '../../base/copy-link'
 import { DialogFrame } from '../../base/dialog-frame'
@@ -30,8 +30,7 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
   const isBuiltIn = findLesson(source.id) !== undefined
   const copy = async (form: 'link' | 'frame') => {
     const step = target === 'step' ? status.step : undefined
-    const hide = hidesReview ? withoutReview : hidesSolutions ? withoutSolutions : undefined
-    const text = hide?.(source.text, step) ?? source.text
+    const text = textForStudents(source.text, { hidesSolutions, hidesReview }, step)
     const hash = encodeLessonHash(
       isBuiltIn
         ? { lesson: { id: source.id }, step, hidesSolutions, hidesReview }

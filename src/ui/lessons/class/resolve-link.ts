@@ -1,5 +1,5 @@
 import { parseLesson } from '../../../lessons/format/parse-lesson'
-import { withoutReview, withoutSolutions } from '../../../lessons/format/without-solutions'
+import { textForStudents } from '../../../lessons/format/without-solutions'
 import { formatCount } from '../../base/words'
 import type { LessonSource } from '../open-lesson'
 import { loadBuiltInLesson, ownLesson } from '../sources'
@@ -14,7 +14,7 @@ export async function resolveLessonLink(
 ): Promise<{ readonly source: LessonSource; readonly step: number | undefined } | string> {
   const decoded = await decodeLessonHash(hash)
   if (!decoded.ok) return decoded.error
-  const { lesson, step, hidesSolutions, hidesReview } = decoded.link
+  const { lesson, step } = decoded.link
   const source = 'id' in lesson ? await loadBuiltInLesson(lesson.id) : ownLesson(lesson.text)
   if (!source) {
     const id = 'id' in lesson ? lesson.id.slice(0, ID_SHOWN_MAX) : ''
@@ -25,7 +25,6 @@ export async function resolveLessonLink(
     const { title, steps } = parsed.lesson
     return `It opens step ${step + 1}, but “${title}” has ${formatCount(steps.length, 'step')}.`
   }
-  const hide = hidesReview ? withoutReview : hidesSolutions ? withoutSolutions : undefined
-  const text = hide && parsed.ok ? hide(source.text, step) : source.text
+  const text = parsed.ok ? textForStudents(source.text, decoded.link, step) : source.text
   return { source: { ...source, text }, step }
 }
