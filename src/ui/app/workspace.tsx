@@ -156,7 +156,7 @@ interface MainProps {
 
 /** Holds the sizes that several panels share, for `workspace.css`. */
 function Main({ room, hasWideTerminal, children }: MainProps) {
-  const types = lessonTabStore.use((state) => state.isOpen && state.types)
+  const needsTyping = lessonTabStore.use((state) => state.isOpen && state.needsTyping)
   const height = terminalHeightStore.use((state) => state.terminalHeight)
   const sizes = {
     '--lesson-width': `${lessonWidthBesideEditor(room)}px`,
@@ -166,7 +166,7 @@ function Main({ room, hasWideTerminal, children }: MainProps) {
     <main
       className="workspace min-h-0 flex-1"
       style={sizes as CSSProperties}
-      data-types={types}
+      data-needs-typing={needsTyping}
       data-wide-terminal={hasWideTerminal}
     >
       {children}
@@ -178,9 +178,9 @@ function Main({ room, hasWideTerminal, children }: MainProps) {
 function useLeftWork(front: Panel | undefined, hasLesson: boolean, hasRoom: boolean): LeftWork {
   const isScript = scriptTabStore.use(({ isShown }) => isShown)
   const isReview = lessonTabStore.use(({ examView }) => examView === 'review')
-  const types = lessonTabStore.use((state) => state.types)
+  const needsTyping = lessonTabStore.use((state) => state.needsTyping)
   if (front === 'follow') return 'follow'
-  if (front === 'lesson' && types && !isReview) return 'typing'
+  if (front === 'lesson' && needsTyping && !isReview) return 'typing'
   if (front === 'lesson' && isReview) return 'review'
   if (front !== 'manifest' || !hasRoom) return hasLesson ? 'lesson' : 'manifest'
   if (hasLesson) return isScript ? 'scripting' : 'writing'

@@ -16,8 +16,12 @@ export function arrangeStep(open: OpenLesson): void {
   const { page } = session
   if (lesson.exam) return
   openStepFiles(open)
-  const { file, types, needsTerminal } = workOf(lesson, status.step, phaseOf(open) === 'question')
-  lessonTabStore(page).setState({ types })
+  const { file, needsTyping, needsTerminal } = workOf(
+    lesson,
+    status.step,
+    phaseOf(open) === 'question',
+  )
+  lessonTabStore(page).setState({ needsTyping })
   const hasFile = page.features.editor?.putFirst(lessonFileNames(lesson), file)
   if (file !== undefined && !hasFile) void openEarlierFile(open, file)
   // A slide and the bottom sheet have layouts of their own.

@@ -3,8 +3,8 @@ import { findLesson } from '../../lessons/catalog'
 import { parseLesson } from '../../lessons/format/parse-lesson'
 import { workOf } from './step-work'
 
-const watching = { file: undefined, types: false, needsTerminal: false }
-const typing = { file: undefined, types: true, needsTerminal: true }
+const watching = { file: undefined, needsTyping: false, needsTerminal: false }
+const typing = { file: undefined, needsTyping: true, needsTerminal: true }
 
 it.each([
   ['a Run button', 'quorum', 0, false, watching],

@@ -11,7 +11,7 @@ export interface StepWork {
   /** The file that the user has to read or write in the editor. Undefined if there is none. */
   readonly file?: string | undefined
   /** Whether the user has to think of commands, so that a terminal needs more rows. */
-  readonly types: boolean
+  readonly needsTyping: boolean
   /** Whether the step can't be solved by clicks, so that the terminal opens with it. */
   readonly needsTerminal: boolean
 }
@@ -52,8 +52,8 @@ export function workOf(lesson: Lesson, position: number, isQuestionOpen: boolean
   const isPicture = step.show?.view === 'machines' || step.show?.open !== undefined
   const file = [...toEdit, ...(isPicture && !isOwnWork ? [] : [...toRead, ...named])][0]?.name
 
-  const types = isOwnWork && file === undefined
+  const needsTyping = isOwnWork && file === undefined
   const namesCommand = words.some((word) => /^(kubectl|helm|ssh|kubeadm|etcdctl)$/.test(word))
   const isOwnTask = lesson.isChallenge || step.title.startsWith('Your turn')
-  return { file, types, needsTerminal: types && (isOwnTask || namesCommand) }
+  return { file, needsTyping, needsTerminal: needsTyping && (isOwnTask || namesCommand) }
 }

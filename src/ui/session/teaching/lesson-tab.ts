@@ -18,7 +18,7 @@ interface LessonTab {
   readonly isOpen: boolean
   readonly isChallenge?: boolean
   /** Whether the user has to think of commands in the open step. */
-  readonly types?: boolean
+  readonly needsTyping?: boolean
   /** Counts the steps that were done, so that the editor can drop the errors made on the way. */
   readonly stepsDone?: number
   /** An exam's `screen` replaces the page, and its `review` is in the tab. Undefined without an exam. */
