@@ -6,6 +6,7 @@ it.each([
   [{ paused: true }, {}, 'is no longer paused'],
   [{ replicas: 2 }, { replicas: 0 }, 'asks for 0 replicas'],
   [{ replicas: 2 }, {}, 'no longer has replicas'],
+  [{ image: 'nginx' }, {}, 'no longer has image'],
 ])('describes a change from %j to %j', (before, after, expected) => {
   const object = (spec: object) => ({ metadata: { name: 'a' }, spec })
   const goals = fieldGoals(object(before), object(after), 'a')

@@ -103,8 +103,9 @@ function exists(root: string, path: readonly Segment[]): string {
   return `${exists(root, path.slice(0, -1))} && ${parent}.${test}`
 }
 
-/** Undefined for a value that doesn't fit into a sentence. */
+/** Undefined for a removed value, and for one that doesn't fit into a sentence. */
 function literalOf({ after }: Change): string | undefined {
+  if (after === undefined) return undefined
   const items = [after].flat()
   const text = items
     .map((item) => (typeof item === 'string' ? celString(item) : String(item)))
