@@ -54,6 +54,6 @@ export function workOf(lesson: Lesson, position: number, isQuestionOpen: boolean
 
   const needsTyping = isOwnWork && file === undefined
   const namesCommand = words.some((word) => /^(kubectl|helm|ssh|kubeadm|etcdctl)$/.test(word))
-  const isOwnTask = lesson.isChallenge || position === lesson.steps.length - 1
+  const isOwnTask = lesson.isChallenge || step.title.startsWith('Your turn')
   return { file, needsTyping, needsTerminal: needsTyping && (isOwnTask || namesCommand) }
 }
