@@ -23,17 +23,23 @@ interface Entry<I, O> {
 
 const deadlineCheckInterval = 1 << 12
 
+/** Unlike wall time, this doesn't pass while other processes use the CPU. */
+function cpuTimeMs(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1000
+}
+
 /**
  * Checks whether the operations have an order that is consistent with their times and legal for the
  * model. Runs Wing and Gong's search with Lowe's memoization ("Testing for linearizability", 2017)
- * on each partition separately. `budgetMs` is the wall time allowed for the whole history.
+ * on each partition separately. `budgetMs` is the CPU time allowed for the whole history.
  */
 export function checkHistory<S, I, O>(
   model: Model<S, I, O>,
   history: readonly Operation<I, O>[],
   budgetMs: number,
 ): LinearizabilityVerdict {
-  const deadline = performance.now() + budgetMs
+  const deadline = cpuTimeMs() + budgetMs
   const parts = model.partition?.(history) ?? new Map([['', history]])
   let verdict: LinearizabilityVerdict = { result: 'linearizable' }
   for (const [name, part] of parts) {
@@ -66,7 +72,7 @@ class Search<S, I, O> {
     let state = this.#model.initial
     let entry = this.#head.next
     for (let steps = 1; this.#head.next; steps++) {
-      if (steps % deadlineCheckInterval === 0 && performance.now() > deadline) return 'unknown'
+      if (steps % deadlineCheckInterval === 0 && cpuTimeMs() > deadline) return 'unknown'
       if (entry?.match) {
         const { input, output } = entry.operation
         const next = this.#model.step(state, input, output)
