@@ -52,7 +52,7 @@ it.each(howTos.filter(({ title }) => !/^Adding (an action|a panel)$/.test(title)
 )
 
 it("Adding an action: a pod's menu has it, and Undo reverts it", async () => {
-  const { Engine, extras, openSession, kubectl, actionsFor, undoLatest, uiStore } = product
+  const { Engine, extras, openSession, kubectl, actionsFor, undoLatest, noticeStore } = product
   const lab = new Engine({ spec, speed: 0, loadExtras: async () => extras, onFailure: expect.fail })
   const engine = { lab, transport: lab.transport, onFailure: () => {}, close: () => lab.close() }
   const page = product.pageFixture()
@@ -68,7 +68,7 @@ it("Adding an action: a pod's menu has it, and Undo reverts it", async () => {
 
   const actions = actionsFor(session, { kind: 'pod', key })
   await actions.find(({ label }) => label === 'Mark as canary')?.run()
-  expect(uiStore(page.run).getState().notice?.text).toBe('Marked web as canary.')
+  expect(noticeStore(page).getState().notice?.text).toBe('Marked web as canary.')
   await until(() => expect(labels()?.track).toBe('canary'))
 
   undoLatest(session)

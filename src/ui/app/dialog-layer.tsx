@@ -6,7 +6,7 @@ import { supports } from '../session/capabilities'
 import { usePage, useRun, useSession } from '../session/owners/contexts'
 import type { RunStart } from '../session/runs/run-start'
 import { restartRun, switchRun } from '../session/runs/switch-run'
-import { uiStore } from '../session/view/ui-state'
+import { dialogStore, uiStore } from '../session/view/ui-state'
 import { SetUpDialog } from '../setup/set-up-dialog'
 import { applySharedPage } from './apply-shared-page'
 import { KeysDialog } from './keys-dialog'
@@ -17,7 +17,7 @@ import { SharedDialog } from './share/shared-dialog'
 /** The tooltips, the context menu and the common dialogs. They all need React Aria, which is large. */
 export default function DialogLayer() {
   const menu = uiStore.use((state) => state.menu)
-  const dialog = uiStore.use((state) => state.dialog)
+  const dialog = dialogStore.use((state) => state.dialog)
   const session = useSession()
   return (
     <>
@@ -34,7 +34,7 @@ export default function DialogLayer() {
 function RunDialogs() {
   const page = usePage()
   const run = useRun((run) => run)
-  const dialog = uiStore.use((state) => state.dialog)
+  const dialog = dialogStore.use((state) => state.dialog)
   const onSwitchRun = (next: RunStart) => switchRun(run, applySharedPage(page, next))
   return (
     <>

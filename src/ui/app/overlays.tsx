@@ -17,7 +17,7 @@ import { downloadPromptsStore } from '../session/downloads/prompts'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
-import { uiStore } from '../session/view/ui-state'
+import { dialogStore, uiStore } from '../session/view/ui-state'
 import { openDroppedDump } from '../transfer/copy/dropped-dump'
 import { TransferDialogs } from '../transfer/transfer-dialogs'
 import { closeWelcome, postponeWelcome } from '../welcome/welcome-state'
@@ -37,7 +37,7 @@ const DownloadDialog = lazyComponent(() => import('../commands/dialogs/download-
 export default function Overlays() {
   const page = usePage()
   const needsDialogs = useNeedsDialogs()
-  const dialog = uiStore.use((state) => state.dialog)
+  const dialog = dialogStore.use((state) => state.dialog)
   const palette = paletteStore.use((state) => state.open)
   const downloadPrompt = downloadPromptsStore.use((state) => state.prompts[0])
   const opening = openingStore.use((state) => state.opening)
@@ -93,7 +93,8 @@ export default function Overlays() {
 /** Whether the engine has loaded, or a menu, a dialog or a shared link was opened before that. */
 function useNeedsDialogs(): boolean {
   const isEngineLoaded = useIsEngineLoaded()
-  const isOpen = uiStore.use(({ menu, dialog }) => Boolean(menu ?? dialog))
+  const hasMenu = uiStore.use(({ menu }) => Boolean(menu))
+  const isOpen = dialogStore.use(({ dialog }) => Boolean(dialog)) || hasMenu
   const hasActionDialog = actionDialogStore.use(({ dialog }) => Boolean(dialog))
   const [hadRunLink] = useState(() => isRunLink(location.hash))
   return isEngineLoaded || isOpen || hasActionDialog || hadRunLink

@@ -3,7 +3,7 @@ import { lazyComponent } from '../base/lazy-component'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { openKubectlBridge } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'
-import { CLASS_DIALOGS, uiStore } from '../session/view/ui-state'
+import { CLASS_DIALOGS, dialogStore } from '../session/view/ui-state'
 import { NewVersion } from './offline/new-version'
 import { registerServiceWorker } from './offline/versions'
 import { useLessonLinks } from './share/lesson-inputs'
@@ -16,7 +16,7 @@ const CompareDialog = lazyComponent(() => import('../runs/compare/compare-dialog
 /** The dialogs, links and files that start, save or share a run, and the offline support. */
 export function RunOverlays() {
   const page = usePage()
-  const dialog = uiStore.use((state) => state.dialog)
+  const dialog = dialogStore.use((state) => state.dialog)
   const session = useSession()
   useEffect(() => openKubectlBridge(session), [session])
   const isEngineLoaded = useIsEngineLoaded()

@@ -4,7 +4,7 @@ import { TypingGuard } from '../base/typing-guard'
 import type { Page } from '../session/owners/page'
 import { perPage } from '../session/owners/stores'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
-import { notify, uiStore } from '../session/view/ui-state'
+import { noticeStore, notify } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 
 function typingHint(page: Page): string {
@@ -21,7 +21,7 @@ export const typingGuardOf = perPage((page) => {
     hasShortcuts: () => viewStore(page).getState().singleKeys,
     onDiscard() {
       const hint = typingHint(page)
-      if (uiStore(page.run).getState().notice?.text !== hint) notify(page, hint)
+      if (noticeStore(page).getState().notice?.text !== hint) notify(page, hint)
     },
   })
   // On `document`, so that the palette's listener on `window` gets its keys first.

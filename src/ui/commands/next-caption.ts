@@ -1,5 +1,5 @@
 import type { Session } from '../session/owners/session'
-import { notify, uiStore } from '../session/view/ui-state'
+import { noticeStore, notify } from '../session/view/ui-state'
 import { fastForward, stopClock, stoppedText } from './clock'
 
 /** Pauses the clock, then runs it to the next caption. Shows a notice if none comes. */
@@ -10,7 +10,7 @@ export async function runToNextCaption(session: Session): Promise<void> {
   const result = await fastForward(session, command, { label: 'Next caption' })
   if (!result) return
   // The new caption takes the place of an earlier notice.
-  if (result.ok) uiStore(page.run).setState({ notice: undefined })
+  if (result.ok) noticeStore(page).setState({ notice: undefined })
   else if (result.error === 'cancelled') notify(page, stoppedText(result.time))
   else
     notify(page, `The clock ran on, but ${result.error}. Apply a manifest or power off a machine.`)

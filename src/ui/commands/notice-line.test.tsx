@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { lab } from '../kinds/machine/lab-fixture'
 import { PageProvider } from '../session/owners/page-provider'
 import { sessionFixture } from '../session/owners/session-fixture'
-import { notify, uiStore } from '../session/view/ui-state'
+import { noticeStore, notify } from '../session/view/ui-state'
 import { NoticeLine } from './notice-line'
 import { undoHistoryStore } from './undo-history'
 
@@ -30,7 +30,7 @@ it('hides a notice after a fixed time, even if another component takes over show
     return { text: () => container.textContent, hide: () => act(async () => line.unmount()) }
   }
   notify(page, 'Powered on worker-3.')
-  const notice = uiStore(page.run).getState().notice!.id
+  const notice = noticeStore(page).getState().notice!.id
   undoHistoryStore(session).setState({
     actions: [{ notice, undoes: 'power it off', undo: async () => {} }],
   })

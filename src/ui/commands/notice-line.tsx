@@ -2,7 +2,7 @@ import { CircleCheck, CircleX, History, Info, ShieldX, Undo2 } from 'lucide-reac
 import { useEffect } from 'react'
 import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
-import { uiStore } from '../session/view/ui-state'
+import { noticeStore } from '../session/view/ui-state'
 import { isAccessDenied } from './access/forbidden-help'
 import { setDialog } from './dialog-state'
 import { goBackBefore } from './go-back'
@@ -20,7 +20,7 @@ const TONES = { plain: 'text-muted', good: 'text-green', bad: 'text-red' }
  */
 export function useShownNotice() {
   const page = usePage()
-  const notice = uiStore.use((state) => state.notice)
+  const notice = noticeStore.use((state) => state.notice)
   const undoable = undoHistoryStore.use(undoableOf(notice?.id))
   const past = undoHistoryStore.use(({ past }) => (past?.notice === notice?.id ? past : undefined))
   const hasButton = undoable || past || isAccessDenied(notice?.text ?? '')
@@ -29,8 +29,8 @@ export function useShownNotice() {
   useEffect(() => {
     if (!notice) return
     const hide = () => {
-      if (uiStore(page.run).getState().notice === notice)
-        uiStore(page.run).setState({ notice: undefined })
+      if (noticeStore(page).getState().notice === notice)
+        noticeStore(page).setState({ notice: undefined })
     }
     const timer = setTimeout(hide, notice.atMs + durationMs - performance.now())
     return () => clearTimeout(timer)

@@ -5,7 +5,7 @@ import { lab } from '../kinds/machine/lab-fixture'
 import type { Page } from '../session/owners/page'
 import { pageFixture, sessionFixture } from '../session/owners/session-fixture'
 import { goBack } from '../session/runs/visit'
-import { uiStore } from '../session/view/ui-state'
+import { noticeStore } from '../session/view/ui-state'
 import { notifyApiWrite } from './api-changes'
 import { goBackBefore } from './go-back'
 import { notifyDone, undoHistoryStore, undoLatest } from './undo-history'
@@ -49,7 +49,7 @@ it('undoes an Apply before an older power-on, and restores the object', async ()
   await expect.poll(() => sent.at(-1)?.method).toBe('PUT')
   expect(sent.at(-1)).toMatchObject({ path: expect.stringContaining('/web'), body: web(3, '9') })
   expect(isOff).toBe(false)
-  await expect.poll(() => uiStore(page.run).getState().notice?.text).toContain('web restored')
+  await expect.poll(() => noticeStore(page).getState().notice?.text).toContain('web restored')
 })
 
 it('reports that the latest action is irreversible, and undoes an older one only on a second Undo', () => {
@@ -62,8 +62,8 @@ it('reports that the latest action is irreversible, and undoes an older one only
   notifyDone(session, { text: 'Killed etcd.', final: { why: 'It restarts.', before: 5 } })
   undoLatest(session)
   expect(undone).toBe(0)
-  expect(uiStore(page.run).getState().notice?.text).toContain('Undo again to uncordon worker-1')
-  const notice = uiStore(page.run).getState().notice?.id
+  expect(noticeStore(page).getState().notice?.text).toContain('Undo again to uncordon worker-1')
+  const notice = noticeStore(page).getState().notice?.id
   expect(undoHistoryStore(session).getState().past).toEqual({ notice, before: 5 })
   undoLatest(session)
   expect(undone).toBe(1)

@@ -2,7 +2,7 @@ import { supports } from '../session/capabilities'
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import type { Subject } from '../session/subject'
-import { type Notice, notify, uiStore } from '../session/view/ui-state'
+import { type Notice, noticeStore, notify } from '../session/view/ui-state'
 
 /** A completed user action that can be undone. */
 export interface UndoableAction {
@@ -65,7 +65,7 @@ export function notifyDone(session: Session, done: DoneNotice): void {
   if (session.ended.aborted) return
   const { text, subject, tone = 'plain', undo, final } = done
   notify(session.page, final ? `${text} ${final.why}` : text, tone)
-  const notice = uiStore(session.page.run).getState().notice?.id
+  const notice = noticeStore(session.page).getState().notice?.id
   if (notice === undefined) return
   undoHistoryStore(session).setState({ past: undefined, done: { notice, subject } })
   if (!supports(session, 'directWrites')) return
@@ -77,7 +77,7 @@ export function notifyDone(session: Session, done: DoneNotice): void {
 
 /** Makes the current notice offer to go back to before an irreversible action. */
 function offerGoBack(session: Session, { before }: Irreversibility): void {
-  const notice = uiStore(session.page.run).getState().notice?.id
+  const notice = noticeStore(session.page).getState().notice?.id
   if (notice !== undefined) undoHistoryStore(session).setState({ past: { notice, before } })
 }
 

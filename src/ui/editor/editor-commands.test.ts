@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import type { Page } from '../session/owners/page'
 import { pageFixture } from '../session/owners/session-fixture'
-import { uiStore } from '../session/view/ui-state'
+import { noticeStore } from '../session/view/ui-state'
 import { openNewTab } from './editor-commands'
 import { TABS_MAX, tabsStore } from './tabs/tabs'
 
@@ -15,7 +15,7 @@ it('explains why New tab opens nothing at the limit of tabs', () => {
     tabsStore(page).getState().open(`${index}.yaml`, 'a: 1')
   openNewTab(page)
   expect(tabsStore(page).getState().tabs).toHaveLength(TABS_MAX)
-  expect(uiStore(page.run).getState().notice).toMatchObject({
+  expect(noticeStore(page).getState().notice).toMatchObject({
     tone: 'bad',
     text: '40 tabs are open. Close one of them, then open a new one.',
   })

@@ -10,7 +10,7 @@ import type { Page } from '../session/owners/page'
 import { PageProvider } from '../session/owners/page-provider'
 import { pageFixture, sessionFixture } from '../session/owners/session-fixture'
 import { storyStore } from '../session/teaching/story-state'
-import { notify, uiStore } from '../session/view/ui-state'
+import { noticeStore, notify } from '../session/view/ui-state'
 import Captions from './captions'
 
 let page: Page
@@ -83,7 +83,7 @@ it('shows an action once, as its caption with Undo, and without a green check', 
   await act(async () => notifyDone(session, { text: 'Powered off worker-2.', subject, undo }))
   expect(shownLines()).toEqual([ready.text, off.text])
   expect(textsOf('button:not(.caption)')).toEqual(['Follow', 'Undo'])
-  expect(uiStore(page.run).getState().notice?.tone).toBe('plain')
+  expect(noticeStore(page).getState().notice?.tone).toBe('plain')
 })
 
 it('keeps an error in sight when a caption arrives', async () => {

@@ -2,7 +2,7 @@ import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { useCapability } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
-import { uiStore } from '../session/view/ui-state'
+import { dialogStore } from '../session/view/ui-state'
 import { COPY_FRAGMENT_PREFIX, copyBuildStore } from './copy/copy-state'
 
 const ExportDialog = lazyComponent(() => import('./export/export-dialog'))
@@ -19,7 +19,7 @@ interface Props {
 /** The dialogs of Export and of Copy. Each is loaded when it opens. */
 export function TransferDialogs({ onCopy }: Props) {
   const session = useSession()
-  const dialog = uiStore.use((state) => state.dialog)
+  const dialog = dialogStore.use((state) => state.dialog)
   const request = copyBuildStore.use((state) => state.request)
   const isSimulator = useCapability('runs')
   useEffect(() => {

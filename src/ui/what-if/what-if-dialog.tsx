@@ -19,11 +19,8 @@ export default function WhatIfDialog() {
   const run = useRun((run) => run)
   const { report, refusal, previous } = reportStore.use()
   useEffect(() => {
-    // The report, and Apply, concern the present. Returning to it closes every dialog.
-    if (run.isVisit) {
-      endWatch(run)
-      openDialog(run.page, 'what-if')
-    }
+    // The report, and Apply, concern the present.
+    if (run.isVisit) endWatch(run)
     void refreshReport(run)
   }, [run])
   const hasRows = report?.rows.some(({ outcome }) => outcome)

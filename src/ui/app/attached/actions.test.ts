@@ -18,7 +18,7 @@ import { Session } from '../../session/owners/session'
 import { pageFixture } from '../../session/owners/session-fixture'
 import type { Store } from '../../session/owners/stores'
 import type { Subject } from '../../session/subject'
-import { CLASS_DIALOGS, uiStore } from '../../session/view/ui-state'
+import { CLASS_DIALOGS, dialogStore, uiStore } from '../../session/view/ui-state'
 import { xrayStore } from '../../session/view/xray-state'
 import { actingUserStore } from '../../session/work/acting-user'
 import { connectionTestStore } from '../../session/work/connection-test'
@@ -126,7 +126,7 @@ async function usesSimulation(session: Session, action: Action): Promise<boolean
   if (dialog?.kind === 'confirm') return usesSimulation(session, { ...action, run: dialog.run })
   return (
     [...labCalls, vi.mocked(openLesson)].some(({ mock }) => mock.calls.length > 0) ||
-    [dialog?.kind, uiStore(page.run).getState().dialog].some((name) =>
+    [dialog?.kind, dialogStore(page).getState().dialog].some((name) =>
       SIMULATOR_DIALOGS.includes(name),
     ) ||
     shellStore(session).getState().isOpen ||

@@ -9,7 +9,7 @@ import { returnToPresent } from '../../lessons/lesson-actions'
 import { usePage } from '../../session/owners/contexts'
 import { perPage } from '../../session/owners/stores'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
-import { openDialog, uiStore } from '../../session/view/ui-state'
+import { dialogStore, openDialog } from '../../session/view/ui-state'
 import { postponeWelcome } from '../../welcome/welcome-state'
 import { startAsking } from './asking'
 import { keepDamage, latestActionStore, startBreaking, stopBreaking, undoDamage } from './breaking'
@@ -34,7 +34,7 @@ const startTeaching = perPage((page) => {
 /** What the class shows above the teacher's page, and its dialog. */
 export default function TeacherLayer() {
   const page = usePage()
-  const isOpen = uiStore.use(({ dialog }) => dialog === 'class')
+  const isOpen = dialogStore.use(({ dialog }) => dialog === 'class')
   const isExam = lessonTabStore.use(({ examView }) => examView === 'screen')
   const isSmall = small.use()
   useEffect(() => startTeaching(page), [])

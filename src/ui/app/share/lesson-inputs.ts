@@ -5,7 +5,7 @@ import { readHead } from '../../base/text-file'
 import type { NamedFile } from '../../editor/files/open-files'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { notify, uiStore } from '../../session/view/ui-state'
+import { dialogStore, notify } from '../../session/view/ui-state'
 import { postponeWelcome } from '../../welcome/welcome-state'
 
 function reportFailure(page: Page, error: unknown): void {
@@ -53,7 +53,7 @@ async function kindOf(file: NamedFile): Promise<string | undefined> {
  */
 export async function openClassFiles(page: Page, files: readonly NamedFile[]): Promise<boolean> {
   const kinds = await Promise.all(files.map(kindOf))
-  const isTableOpen = uiStore(page.run).getState().dialog === 'results'
+  const isTableOpen = dialogStore(page).getState().dialog === 'results'
   const lesson = files[kinds.indexOf('lesson')]
   const others = files.filter((file) => file !== lesson)
   const hasResults = kinds.includes('result') || (isTableOpen && others.length > 0)

@@ -6,7 +6,7 @@ import type { Transport } from '../../../client/transport'
 import { lab } from '../../kinds/machine/lab-fixture'
 import type { Page } from '../../session/owners/page'
 import { pageFixture, sessionFixture } from '../../session/owners/session-fixture'
-import { uiStore } from '../../session/view/ui-state'
+import { noticeStore } from '../../session/view/ui-state'
 import { cancelDrain, drain, drainsStore } from './drain'
 
 let page: Page
@@ -59,7 +59,7 @@ it('runs kubectl drain and tracks its progress from the output', async () => {
     'kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data --force',
   ])
   print(1, 'node/worker-1 cordoned')
-  expect(uiStore(page.run).getState().notice?.text).toBe("Draining worker-1. It's cordoned.")
+  expect(noticeStore(page).getState().notice?.text).toBe("Draining worker-1. It's cordoned.")
   print(2, blockedLine)
   const why =
     'Cannot evict pod. The disruption budget careful needs 1 healthy pods and has 1 currently.'
@@ -95,5 +95,5 @@ it('ends with its session and shows no notice in the next', async () => {
   exit(0, 0)
   await drained
   expect(latest()).toBeUndefined()
-  expect(uiStore(page.run).getState().notice).toBeUndefined()
+  expect(noticeStore(page).getState().notice).toBeUndefined()
 })

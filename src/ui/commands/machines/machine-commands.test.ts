@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import { lab, machine } from '../../kinds/machine/lab-fixture'
 import type { Page } from '../../session/owners/page'
 import { pageFixture, sessionFixture } from '../../session/owners/session-fixture'
-import { uiStore } from '../../session/view/ui-state'
+import { noticeStore } from '../../session/view/ui-state'
 import { killProcess, removeWorker } from './machine-commands'
 
 let page: Page
@@ -19,7 +19,7 @@ it.each([
     const engine = { lab: { command: async () => [{ ok: true }] } }
     const state = lab([machine('x')], { provider: { instances } as never })
     await removeWorker(sessionFixture(state, { page, engine }).session, 'x')
-    expect(uiStore(page.run).getState().notice?.text).toContain(text)
+    expect(noticeStore(page).getState().notice?.text).toContain(text)
     await vi.dynamicImportSettled()
   },
 )
@@ -36,6 +36,6 @@ it.each([
   const processes = [process, ...others].map((name) => ({ name, state: 'running' as const }))
   const { session } = sessionFixture(lab([machine('x', { processes })]), { page, engine })
   await killProcess(session, 'x', process)
-  expect(uiStore(page.run).getState().notice?.text).toContain(`${restarter} restarts it`)
+  expect(noticeStore(page).getState().notice?.text).toContain(`${restarter} restarts it`)
   await vi.dynamicImportSettled()
 })

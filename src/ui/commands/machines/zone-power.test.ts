@@ -4,7 +4,7 @@ import { defaultSpec } from '../../../lab/spec/spec'
 import { lab, machine } from '../../kinds/machine/lab-fixture'
 import type { Page } from '../../session/owners/page'
 import { pageFixture, sessionFixture } from '../../session/owners/session-fixture'
-import { uiStore } from '../../session/view/ui-state'
+import { noticeStore } from '../../session/view/ui-state'
 import { latestUndoable } from '../undo-history'
 import { machinesToPower, setZonePower, zoneActions } from './zone-power'
 
@@ -47,7 +47,7 @@ it('has one undo, which leaves off a machine that was off before', async () => {
     'a',
     'off',
   )
-  expect(uiStore(page.run).getState().notice?.text).toContain('Powered off 5 machines in zone a.')
+  expect(noticeStore(page).getState().notice?.text).toContain('Powered off 5 machines in zone a.')
   await latestUndoable(page.shown)?.undo()
   expect(sent[1]).toEqual(['master-1', ...workers].map((id) => ({ type: 'powerOn', machine: id })))
   await vi.dynamicImportSettled()

@@ -12,7 +12,7 @@ import { withoutDirectWrites } from '../../session/attached/direct-writes'
 import { pathOf, subjectOf } from '../../session/objects/object-path'
 import type { Page } from '../../session/owners/page'
 import { pageFixture, sessionFixture } from '../../session/owners/session-fixture'
-import { uiStore } from '../../session/view/ui-state'
+import { noticeStore } from '../../session/view/ui-state'
 import { actionsFor } from '../actions'
 import { clusterActions } from '../cluster-actions'
 import { kubectl, startReviewed } from '../kubectl'
@@ -143,7 +143,7 @@ describe.each([
     cancel()
     await new Promise(setImmediate)
     expect([...writes, ...dryRuns, ...drainsStore(page.shown).getState().drains]).toEqual([])
-    expect(uiStore(page.run).getState().notice).toBeUndefined()
+    expect(noticeStore(page).getState().notice).toBeUndefined()
   })
 
   it('writes once, after Confirm, what the dry run has checked', async () => {

@@ -4,7 +4,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import type { LabCommand } from '../../../lab/commands/commands'
 import { lab } from '../../kinds/machine/lab-fixture'
 import { sessionFixture } from '../../session/owners/session-fixture'
-import { uiStore } from '../../session/view/ui-state'
+import { noticeStore } from '../../session/view/ui-state'
 import { openingStore } from '../app/opening'
 import { chartsStore } from '../chart/charts'
 import { findTab, tabsStore } from '../tabs/tabs'
@@ -25,7 +25,7 @@ const engine = {
 const { page, session } = sessionFixture(lab([]), { engine })
 const pod = (name: string) => `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}\n`
 const compose = 'services:\n  site:\n    image: nginx:1.27\n'
-const notice = () => uiStore(page.run).getState().notice?.text
+const notice = () => noticeStore(page).getState().notice?.text
 
 function file(name: string, content: string | Uint8Array): File {
   const bytes = typeof content === 'string' ? strToU8(content) : content

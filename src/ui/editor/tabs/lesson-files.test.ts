@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import type { Page } from '../../session/owners/page'
 import { pageFixture } from '../../session/owners/session-fixture'
-import { uiStore } from '../../session/view/ui-state'
+import { noticeStore } from '../../session/view/ui-state'
 import { closeStarter, provideFile, restoreStarter, withdrawFile } from './lesson-files'
 import { tabsStore } from './tabs'
 
@@ -31,7 +31,7 @@ it("renames the user's own tab, with a notice", () => {
   editActiveTab('mine')
   provideFile(page, 'web.yaml', 'provided')
   expect(texts()).toEqual({ 'my-web.yaml': 'mine', 'web.yaml': 'provided' })
-  expect(uiStore(page.run).getState().notice?.text).toContain('my-web.yaml')
+  expect(noticeStore(page).getState().notice?.text).toContain('my-web.yaml')
 })
 
 it('provides a file in a directory, also if its tab belonged to a chart', () => {

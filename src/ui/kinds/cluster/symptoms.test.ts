@@ -5,7 +5,7 @@ import type { Page } from '../../session/owners/page'
 import { pageFixture } from '../../session/owners/session-fixture'
 import { spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { storyStore } from '../../session/teaching/story-state'
-import { uiStore } from '../../session/view/ui-state'
+import { noticeStore } from '../../session/view/ui-state'
 import { xrayStore } from '../../session/view/xray-state'
 import { ActivityLog } from '../activity/activity-log'
 import { caption } from '../activity/caption-fixture'
@@ -59,7 +59,7 @@ describe.each(REASONS)('while %s', (reason) => {
       undefined,
       false,
     ])
-    expect(uiStore(page.run).getState().notice?.text).toContain('hidden')
+    expect(noticeStore(page).getState().notice?.text).toContain('hidden')
   })
 
   it('the number of masters comes without the failures that they tolerate', () => {

@@ -1,7 +1,7 @@
 import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { usePage } from '../../session/owners/contexts'
-import { openDialog, uiStore } from '../../session/view/ui-state'
+import { dialogStore, openDialog } from '../../session/view/ui-state'
 import { lessonStore } from '../open-lesson'
 import { classErrorStore, closeDialog } from './class-dialog'
 import { LinkDialog } from './link-dialog'
@@ -9,7 +9,7 @@ import { ResultsDialog } from './results-dialog'
 import { SaveResultDialog } from './save-result-dialog'
 
 export default function ClassDialogs() {
-  const dialog = uiStore.use((state) => state.dialog)
+  const dialog = dialogStore.use((state) => state.dialog)
   const open = lessonStore.use((state) => state.open)
   if (dialog === 'results') return <ResultsDialog />
   if (dialog === 'lesson-error') return <ErrorDialog />

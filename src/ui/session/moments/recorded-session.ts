@@ -3,7 +3,7 @@ import type { Moment } from '../../../lab/runs/moment'
 import { reflectOtherKinds } from '../objects/other-kinds'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'
-import { notify, uiStore } from '../view/ui-state'
+import { noticeStore, notify } from '../view/ui-state'
 import { openWaitingSession, trackLoading } from './waiting-session'
 
 /** Records a session's present. Rejects if its engine has stopped. */
@@ -27,7 +27,7 @@ export async function openMoment(page: Page, moment: Moment, startEngine = page.
 
 function notifyWhileReplaying(page: Page, replay: Promise<unknown>): void {
   notify(page, 'Replaying the run up to this moment…')
-  const ui = uiStore(page.run)
+  const ui = noticeStore(page)
   const { notice } = ui.getState()
   const clear = () => ui.getState().notice === notice && ui.setState({ notice: undefined })
   replay.then(clear, clear)

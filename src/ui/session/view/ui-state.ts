@@ -1,5 +1,5 @@
 import type { Page } from '../owners/page'
-import { runStore } from '../owners/stores'
+import { pageStore, runStore } from '../owners/stores'
 import type { Subject } from '../subject'
 import { raisePanel } from './panel-order'
 
@@ -34,40 +34,42 @@ export interface Notice {
 export const CLASS_DIALOGS = ['lesson-link', 'save-result', 'results', 'lesson-error'] as const
 type ClassDialog = (typeof CLASS_DIALOGS)[number]
 
-/** The current selection, menu, dialog and notice.  */
-export interface UiState {
-  readonly selection?: Subject
-  readonly menu?: OpenMenu
-  readonly dialog?:
-    | 'set-up'
-    | 'keys'
-    | 'settings'
-    | 'runs'
-    | 'share'
-    | 'compare'
-    | 'learn'
-    | 'open-url'
-    | 'export'
-    | 'copy'
-    | 'copy-report'
-    | 'what-if'
-    | 'class'
-    | ClassDialog
-  /** The notice that reports the outcome of the latest action. */
-  readonly notice?: Notice
-}
+export type Dialog =
+  | 'set-up'
+  | 'keys'
+  | 'settings'
+  | 'runs'
+  | 'share'
+  | 'compare'
+  | 'learn'
+  | 'open-url'
+  | 'export'
+  | 'copy'
+  | 'copy-report'
+  | 'what-if'
+  | 'class'
+  | ClassDialog
 
-export const uiStore = runStore<UiState>(
+/** The selection stays when the run shows another moment, and the menu closes. */
+export const uiStore = runStore<{ readonly selection?: Subject; readonly menu?: OpenMenu }>(
   () => ({}),
-  (store, run) => {
-    // Only the selection stays when the run shows another moment.
-    let { shown } = run
-    run.subscribe(() => {
-      if (run.shown !== shown) store.setState(({ selection }) => ({ selection }), true)
-      shown = run.shown
+  (store, run) => run.subscribe(() => store.setState({ menu: undefined })),
+)
+
+/** The open dialog. It stays when another moment is shown, and closes when another cluster starts. */
+export const dialogStore = pageStore<{ readonly dialog?: Dialog }>(
+  () => ({}),
+  (store, page) => {
+    let { run } = page
+    page.subscribe(() => {
+      if (page.run !== run) store.setState({ dialog: undefined })
+      run = page.run
     })
   },
 )
+
+/** The outcome of the latest action. */
+export const noticeStore = pageStore<{ readonly notice?: Notice }>(() => ({}))
 
 export function select(page: Page, selection: Subject | undefined): void {
   const store = uiStore(page.run)
@@ -81,13 +83,13 @@ export function openMenu(page: Page, menu: OpenMenu | undefined): void {
   else uiStore(page.run).setState({ menu })
 }
 
-export function openDialog(page: Page, dialog: UiState['dialog']): void {
-  uiStore(page.run).setState({ dialog })
+export function openDialog(page: Page, dialog: Dialog | undefined): void {
+  dialogStore(page).setState({ dialog })
 }
 
 let lastNoticeId = 0
 
 export function notify(page: Page, text: string, tone: Notice['tone'] = 'plain'): void {
   lastNoticeId += 1
-  uiStore(page.run).setState({ notice: { id: lastNoticeId, tone, text, atMs: performance.now() } })
+  noticeStore(page).setState({ notice: { id: lastNoticeId, tone, text, atMs: performance.now() } })
 }

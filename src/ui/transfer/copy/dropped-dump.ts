@@ -1,7 +1,7 @@
 // Recognizes a dump, the output of `kubectl get -o yaml` or `-o json`, among dropped files.
 import { readHead } from '../../base/text-file'
 import type { Page } from '../../session/owners/page'
-import { openDialog, uiStore } from '../../session/view/ui-state'
+import { dialogStore, openDialog } from '../../session/view/ui-state'
 import { chosenFilesStore, type SourceFile } from './copy-state'
 
 /** How much of a file is searched. A ConfigMap's metadata can follow a megabyte of its data. */
@@ -29,7 +29,7 @@ export async function openDroppedDump(
   dropped: readonly SourceFile[],
   openInEditor: () => void,
 ): Promise<boolean> {
-  const { dialog } = uiStore(page.run).getState()
+  const { dialog } = dialogStore(page).getState()
   const named = dropped.filter(({ name }) => /\.(ya?ml|json)$/i.test(name))
   const files = named.length > 0 ? named : dropped
   const headOf = (file: SourceFile) => readHead(file, HEAD_BYTES)
