@@ -18,6 +18,8 @@ interface StoryState {
   readonly arrow?: StoryArrow | undefined
   /** Whether the story's player has chosen the moment on the stage, and the user hasn't changed it since. */
   readonly ownsMoment?: boolean
+  /** Opens the panel on what led to `anchor`, and on what came of it. */
+  explain(anchor: StoryAnchor): void
   /** Opens the panel on what `anchor` caused. */
   follow(anchor: StoryAnchor): void
   /** Opens the panel on what led to `anchor`. */
@@ -33,6 +35,7 @@ export const storyStore = pageStore<StoryState>(
         raisePanel(page, 'follow')
       })
     return {
+      explain: (anchor) => ask({ question: 'why', anchor }),
       follow: (anchor) => ask({ question: 'follow', anchor }),
       askWhy: (anchor) => ask({ question: 'why', anchor }),
       close: () => set({ request: undefined, arrow: undefined, ownsMoment: false }),
