@@ -1,3 +1,4 @@
+export { countdownText } from '../../lab/explanations/caption'
 export { durationText } from '../../lab/explanations/words'
 
 /** One second in microseconds, the unit of virtual time. */

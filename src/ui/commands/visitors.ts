@@ -223,7 +223,7 @@ export function visitorsMenu(session: Session): MenuGroups {
       : [
           {
             id: 'details',
-            label: 'Details and other addresses…',
+            label: 'Test a connection…',
             run: () =>
               openConnectionTest(session, { from: visit.from, to: addressText(visit.url) }),
           },

@@ -1,12 +1,13 @@
 import './countdown.css'
 import type { ReactNode } from 'react'
-import { clockText, durationText } from '../base/time'
+import { clockText } from '../base/time'
 import type { LabTimer } from '../kinds/kind'
 import { timerEventText } from '../kinds/objects/object-timer'
 import type { Countdown, PodView } from '../kinds/pod/state'
 import { useSession } from '../session/owners/contexts'
-import { useLab, useValue } from '../session/sources/hooks'
+import { useLab } from '../session/sources/hooks'
 import { PodIcon } from './pod-icon'
+import { useCountdown } from './timer-hooks'
 
 interface Props {
   readonly countdown: Countdown
@@ -82,10 +83,7 @@ function Ring({ part }: { readonly part: number }) {
  * because the card shows it, and the time is never truncated.
  */
 export function TimerText({ timer }: { readonly timer: LabTimer }) {
-  const seconds = useLab(
-    (state) => Math.ceil((timer.endMicros - (state?.time ?? 0)) / 1e6),
-    [timer],
-  )
+  const left = useCountdown(timer.endMicros)
   const name = `${timer.subject.key} `
   const eventText = timerEventText(timer)
   const short = (eventText.startsWith(name) ? eventText.slice(name.length) : eventText).replace(
@@ -95,21 +93,19 @@ export function TimerText({ timer }: { readonly timer: LabTimer }) {
   return (
     <>
       <span className="truncate">{short}</span>
-      <span className="shrink-0">{seconds > 0 ? `in ${durationText(seconds * 1e6)}` : 'now'}</span>
+      <span className="shrink-0">{left ? `in ${left}` : 'now'}</span>
     </>
   )
 }
 
 /** Renders a countdown as a sentence, such as `Next try in 8 s, at 00:02:18.` */
 export function CountdownText({ countdown }: Props) {
-  const { lab } = useSession()
-  const state = useValue(lab)
-  if (!state) return null
-  const end = (countdown.endMs - state.epochMs) * 1000
-  if (end <= state.time) return <>{countdown.label} due now.</>
+  const end = (countdown.endMs - (useSession().lab.get()?.epochMs ?? 0)) * 1000
+  const left = useCountdown(end)
+  if (!left) return <>{countdown.label} due now.</>
   return (
     <span className="tabular-nums">
-      {countdown.label} in {durationText(end - state.time)}, at {clockText(end, 0)}.
+      {countdown.label} in {left}, at {clockText(end, 0)}.
     </span>
   )
 }

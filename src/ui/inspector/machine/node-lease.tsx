@@ -3,6 +3,7 @@ import { canWrite } from '../../kinds/machine/etcd'
 import { readyStatusOf } from '../../kinds/machine/state'
 import { Explanation } from '../../marks/explanation'
 import { TimeRing } from '../../marks/time-ring'
+import { useCountdown } from '../../marks/timer-hooks'
 import { useCapability } from '../../session/capabilities'
 import { subjectOfPath } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
@@ -27,6 +28,7 @@ export function NodeLease({ id, deadline }: Props) {
   const isReady = readyStatusOf(node) === 'True'
   const epochMs = useEpoch()
   const now = useNow()
+  const left = useCountdown(deadline)
   const isWriting = useLab((state) => {
     return !state || canWrite(state)
   }, [])
@@ -53,7 +55,7 @@ export function NodeLease({ id, deadline }: Props) {
                 "Without an etcd quorum, it can't be renewed and the Node's status can't change."}
               {isWriting && !isReady && 'The Node is NotReady. See its conditions.'}
               {isCountingDown &&
-                `Without a renewal, the Node becomes NotReady ${deadline > now ? `in ${durationText(deadline - now)}` : 'any moment now'}.`}
+                `Without a renewal, the Node becomes NotReady ${left ? `in ${left}` : 'any moment now'}.`}
             </Explanation>
           )}
         </span>

@@ -3,15 +3,15 @@ import type { Container, Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import type { PodInspection } from '../../../lab/inspections/inspection'
 import { IconButton } from '../../base/icon-button'
-import { durationText } from '../../base/time'
 import { shellStore } from '../../commands/shell/shell-state'
 import { openDescribeImageDialog } from '../../commands/workloads/describe-image'
 import { amountsText, type ContainerView, containerViews } from '../../kinds/pod/container-view'
+import { useCountdown } from '../../marks/timer-hooks'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'
 import { Breakable, type Fact, Facts, Section, timeText } from '../parts'
-import { useEpoch, useNow } from '../use-now'
+import { useEpoch } from '../use-now'
 import { Probes } from './probes'
 
 interface Props {
@@ -60,14 +60,11 @@ interface CardProps {
 function ContainerCard({ pod, view, inspection }: CardProps) {
   const session = useSession()
   const { container, role, tone, message } = view
-  const now = useNow()
   const [hasTerminal, hasXray] = [useCapability('terminal'), useCapability('xray')]
-  const backOff = inspection?.backOffUntil
+  const backOff = useCountdown(inspection?.backOffUntil)
   const facts: readonly Fact[] = [
     ...useRunFacts(view),
-    ...(backOff !== undefined && backOff > now
-      ? [['Next restart', `in ${durationText(backOff - now)}`] as const]
-      : []),
+    ...(backOff ? [['Next restart', `in ${backOff}`] as const] : []),
     ['Requests', amountsText(container.resources?.requests)],
     ['Limits', amountsText(container.resources?.limits)],
     ...portFact(container),

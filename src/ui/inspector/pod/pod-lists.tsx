@@ -1,9 +1,10 @@
 import type { Pod, Toleration, Volume } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
 import { keyOf } from '../../../api/object'
-import { durationText, microsOf, SECOND } from '../../base/time'
+import { microsOf, SECOND } from '../../base/time'
 import { Explanation } from '../../marks/explanation'
 import { TimeRing } from '../../marks/time-ring'
+import { useCountdown } from '../../marks/timer-hooks'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
 import { useObject, useValue } from '../../session/sources/hooks'
@@ -54,19 +55,19 @@ function TolerationLine({
   const isPublished = !isInferred && !pod.metadata.deletionTimestamp
   const since = taint && isPublished ? eviction?.since : microsOf(taint?.timeAdded, epochMs)
   const durationMicros = (seconds ?? 0) * SECOND
-  const remaining =
-    seconds !== undefined && since !== undefined ? since + durationMicros - now : undefined
+  const end = seconds !== undefined && since !== undefined ? since + durationMicros : undefined
+  const left = useCountdown(end)
   return (
     <li>
       <span className="wrap-anywhere">
         <Breakable text={tolerationText(toleration)} />
       </span>
       <span className="text-muted"> {seconds === undefined ? 'forever' : `for ${seconds} s`}</span>
-      {remaining !== undefined && (
+      {end !== undefined && (
         <Explanation>
           <span className="ml-1.5 inline-flex items-center gap-1 font-medium tabular-nums">
-            <TimeRing part={remaining / durationMicros} size={13} />
-            {remaining > 0 ? `${durationText(remaining)} left` : 'expired'}
+            <TimeRing part={(end - now) / durationMicros} size={13} />
+            {left ? `${left} left` : 'expired'}
           </span>
         </Explanation>
       )}

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { crashReasonOf } from '../../../explain/captions/crash-reasons'
 import type { PodInspection } from '../../../lab/inspections/inspection'
-import { clockText, durationText } from '../../base/time'
+import { clockText, countdownText } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'
 import { containerViews } from '../../kinds/pod/container-view'
 import { podMismatch } from '../../kinds/pod/mismatch'
@@ -130,7 +130,7 @@ function PodNext({
   readonly pod: Pod
   readonly inspection?: PodInspection
 }) {
-  const now = useNow()
+  const now = useNow(1)
   const crashed = new Set(
     containerViews(pod).flatMap(({ word, container }) =>
       word === 'CrashLoopBackOff' ? [container.name] : [],
@@ -139,7 +139,7 @@ function PodNext({
   const restartSteps = (inspection?.containers ?? []).flatMap(({ name, backOffUntil }) =>
     backOffUntil !== undefined && backOffUntil > now && crashed.has(name)
       ? [
-          `The kubelet restarts container ${name} in ${durationText(backOffUntil - now)}, at ${clockText(backOffUntil, 0)}.`,
+          `The kubelet restarts container ${name} in ${countdownText(backOffUntil - now)}, at ${clockText(backOffUntil, 0)}.`,
         ]
       : [],
   )

@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../../api/object'
-import { clockText, durationText } from '../../base/time'
+import { clockText, countdownText } from '../../base/time'
 import type { Session } from '../../session/owners/session'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
@@ -36,7 +36,7 @@ function timerText({ description, endMicros }: LabTimer, now: number): string {
     (word) => word[0]!.toUpperCase() + word.slice(1),
   )
   if (endMicros <= now) return `${text} any moment now.`
-  return `${text} in ${durationText(endMicros - now)}, at ${clockText(endMicros, 0)}.`
+  return `${text} in ${countdownText(endMicros - now)}, at ${clockText(endMicros, 0)}.`
 }
 
 /**
