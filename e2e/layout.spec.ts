@@ -47,7 +47,7 @@ test('a first visit shows at most 25 controls, and on a phone it shows the clust
   await page.goto('/')
   await playground.expectNodesReady(6)
   await expect(page.getByTestId('welcome')).toBeVisible()
-  await expect(page.getByTestId('apply-and-follow')).toBeVisible()
+  await expect(page.getByTestId('apply-menu')).toBeVisible()
   await expect(page.getByTestId('timeline')).toContainText('The cluster is ready')
   await expect(playground.clock).toHaveAttribute('data-speed', '1')
   const names = await controlNames(page)
@@ -80,7 +80,8 @@ test("in presenter mode, each panel opens beside the stage and leaves the machin
   const follow = async () => {
     await press('Manifest')()
     await playground.write(web(4, 'nginx:1.27'))
-    await page.getByTestId('apply-and-follow').click()
+    await page.getByTestId('apply-menu').click()
+    await page.getByRole('menuitem', { name: 'Apply step by step' }).click()
   }
   const panels: readonly (readonly [testId: string, open: () => Promise<unknown>])[] = [
     ['manifest', async () => undefined],

@@ -71,7 +71,8 @@ async function saveScreenshot(page: Page, name: string): Promise<void> {
 test('Follow, in light', async ({ browser }) => {
   const { page } = await open(browser, 'light')
   await page.locator('[data-testid="editor"][data-state="ready"]').waitFor()
-  await page.getByTestId('apply-and-follow').click()
+  await page.getByTestId('apply-menu').click()
+  await page.getByRole('menuitem', { name: 'Apply step by step' }).click()
   for (let position = 0; position <= 4; position++) {
     if (position > 0) await page.getByTestId('follow-next').click()
     await page

@@ -183,20 +183,22 @@ async function checkFollow(playground: Playground): Promise<void> {
     expect(
       page.locator(`[data-testid="follow"][data-position="${position}"][data-busy="false"]`),
     ).toBeVisible()
-  const close = () => page.getByRole('button', { name: 'Close Follow' }).click()
+  const close = () => page.getByRole('button', { name: 'Close Explain' }).click()
   await playground.write(web(-1, 'nginx:1.27').split('---')[0]!)
-  await page.getByTestId('apply-and-follow').click()
+  await page.getByTestId('apply-menu').click()
+  await page.getByRole('menuitem', { name: 'Apply step by step' }).click()
   await expectRow(0)
   await expect(page.getByTestId('request-stage').last()).toHaveText('etcd: not reached')
   await expectAccessible(page, 'follow')
   await close()
-  // Follow paused the clock before kubectl received the response.
+  // Explain paused the clock before kubectl received the response.
   await playground.advance('1s')
 
   // The marks must keep up with pods that are animated.
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await playground.write(web(3, 'nginx:1.27'))
-  await page.getByTestId('apply-and-follow').click()
+  await page.getByTestId('apply-menu').click()
+  await page.getByRole('menuitem', { name: 'Apply step by step' }).click()
   const actors = new Set<string>()
   for (let position = 0; position <= 12 && !actors.has('kube-proxy'); position += 1) {
     if (position > 0) await page.keyboard.press('Enter')

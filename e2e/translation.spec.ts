@@ -43,14 +43,14 @@ test('a translated page keeps changing, and leaves names and reasons', async ({ 
     await expectTranslated(page.getByTestId('timeline'), 'has sent no heartbeat')
   })
 
-  await test.step('the inspector, Why, a close-up, the App view, tables and the terminal', async () => {
+  await test.step('the inspector, Explain, a close-up, the App view, tables and the terminal', async () => {
     await playground.run(`kubectl apply -f - <<EOF\n${crashingPod}EOF`)
     await playground.advance('1m')
     const pod = playground.pods('[data-name="crash"]')
     await playground.act(pod, 'Inspect')
     await expect(page.getByTestId('inspector')).toContainText('Back-off restarting')
     await expectTranslated(page.getByTestId('inspector'), 'exit code 3')
-    await playground.act(pod, 'Why?')
+    await playground.act(pod, 'Explain this pod')
     await expectTranslated(page.getByTestId('follow'), 'What led to')
     await playground.act(pod, 'Open close-up')
     await expectTranslated(page.getByRole('main'), 'IP address')

@@ -23,6 +23,8 @@ export interface InferredSteps {
   readonly steps: readonly InferredStep[]
   /** What is known to be missing, in sentences. */
   readonly gaps: readonly string[]
+  /** The step between the causes and the effects. Undefined except for Explain. */
+  readonly anchor?: InferredStep
 }
 
 /** Returns the step that a request starts or ends at. Undefined if its object is unknown. */
@@ -38,7 +40,7 @@ export function findAnchor(
   if (!object) return undefined
   if (watched) return stepOfWatchEvent(graph, watched, object)
   if (anchor.type === 'objectState') return latestState(graph, object)
-  return question === 'why' ? graph.stepsOf(object)[0] : latestChange(graph, object)
+  return question === 'follow' ? latestChange(graph, object) : graph.stepsOf(object)[0]
 }
 
 function stepsInTree(graph: StepGraph, root: KubeObject): InferredStep[] {
@@ -156,6 +158,12 @@ export function stepsFollowing(graph: StepGraph, first: InferredStep): InferredS
   }
   const sorted = [...places].sort(([, a], [, b]) => a.time - b.time || a.rank - b.rank)
   return { steps: sorted.map(([step]) => step), gaps: [] }
+}
+
+/** Returns the chain of causes that ends at `anchor`, and then the steps that it led to. */
+export function stepsAround(graph: StepGraph, anchor: InferredStep): InferredSteps {
+  const { steps, gaps } = stepsLeadingTo(graph, anchor)
+  return { steps: [...new Set([...steps, ...stepsFollowing(graph, anchor).steps])], gaps, anchor }
 }
 
 /** Returns the objects on which a step can have had an effect: its own workload, or those on its Node. */

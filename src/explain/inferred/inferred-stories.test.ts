@@ -22,7 +22,7 @@ function ask(question: StoryRequest['question'], subject: KubeObject, cluster: C
   })
   const type = question === 'why' ? 'objectState' : 'object'
   const story = stories.story({ question, anchor: { type, object: referenceTo(subject) } })
-  return { rows: story?.rows.map(({ actor, text }) => `${actor} ${text}`), caveats: story?.caveats }
+  return { ...story, rows: story?.rows.map(({ actor, text }) => `${actor} ${text}`) }
 }
 
 const managedFields = [{ manager: 'helm', operation: 'Update', time: stamp(0) }]
@@ -46,6 +46,12 @@ it('orders the steps of one second by their causes, and leaves out a pod that no
     'Scheduler bound pod web-a to node-a.',
     'Kubelet on node-a reported pod web-a as ready.',
   ])
+})
+
+it("explains an object's creation with the steps before and after it", () => {
+  const { rows, anchorIndex } = ask('explain', set, old)
+  expect(rows).toEqual(ask('follow', web, old).rows)
+  expect(anchorIndex).toBe(1)
 })
 
 it('leads through the owners where the Events have expired, and reports the gap', () => {

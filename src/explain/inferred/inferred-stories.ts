@@ -2,7 +2,13 @@ import type { Pod } from '../../api/generated/core-v1'
 import type { StepDetails, StepSummary, Story, StoryRequest } from '../../lab/explanations/story'
 import type { CauseStep, StepId } from '../../sim/causes'
 import { type Micros, minutes } from '../../sim/time'
-import { findAnchor, type InferredSteps, stepsFollowing, stepsLeadingTo } from './infer-story'
+import {
+  findAnchor,
+  type InferredSteps,
+  stepsAround,
+  stepsFollowing,
+  stepsLeadingTo,
+} from './infer-story'
 import { type InferredStep, referenceTo } from './inferred-step'
 import { ObservationIndex, type Observations } from './observations'
 import { StepGraph } from './step-graph'
@@ -16,12 +22,13 @@ export interface StorySource {
   now(): Micros
 }
 
+const collectors = { why: stepsLeadingTo, follow: stepsFollowing, explain: stepsAround }
 const rowsMax = 100
 /** The default of kube-apiserver's `--event-ttl`. */
 const eventTtl: Micros = minutes(60)
 const expiryCaveat = 'Events expire, after an hour by default, so steps may be missing.'
 
-/** Answers Follow and Why for a real cluster, as `Stories` does from the simulator's record. */
+/** Answers Follow, Why and Explain for a real cluster, as `Stories` does from the simulator's record. */
 export class InferredStories {
   readonly #source: StorySource
   #graph: { readonly observations: Observations; readonly graph: StepGraph } | undefined
@@ -44,9 +51,11 @@ export class InferredStories {
     const idOf = ({ key, count }: InferredRow) => ids.get(`${key} ${count}`) ?? --this.#lastRowId
     this.#rows = new Map(folded.slice(0, rowsMax).map((row) => [idOf(row), row]))
     const isOld = this.#source.now() - first.time > eventTtl
+    const { anchor } = inferred
     return {
       title: `${subjectOf(first)} ${first.text}`,
       rows: [...this.#rows].map(([step, { steps: _, ...row }]) => ({ ...row, step })),
+      anchorIndex: anchor && folded.findIndex(({ steps }) => steps.includes(anchor)),
       origin: 'inferred',
       isFull: folded.length > rowsMax,
       caveats: [...inferred.gaps, ...(isOld ? [expiryCaveat] : [])],
@@ -75,7 +84,7 @@ export class InferredStories {
     const { question, anchor } = request
     const watched = anchor.type === 'step' ? this.#source.step(anchor.id) : undefined
     const step = findAnchor(graph, request, watched)
-    return step && (question === 'why' ? stepsLeadingTo : stepsFollowing)(graph, step)
+    return step && collectors[question](graph, step)
   }
 }
 

@@ -50,7 +50,7 @@ function setUp(capacity?: number) {
     return add({ actor, verb, machine, object: stepObject(after.kind ?? '', after), detail }, cause)
   }
   const idOf = ({ steps }: Cause) => steps[0] as number
-  const ask = (question: 'follow' | 'why', cause: Cause) =>
+  const ask = (question: 'follow' | 'why' | 'explain', cause: Cause) =>
     stories.story({ question, anchor: { type: 'step', id: idOf(cause) } }) as Story
   return { record, add, write, ask, details: (cause: Cause) => stories.details(idOf(cause)) }
 }
@@ -187,6 +187,17 @@ describe('Why', () => {
     expect(chainOf(3).origin).toBe('unknown')
     expect(chainOf(6, 4).origin).toBe('forgotten')
   })
+})
+
+it("explains a step with its causes and its effects, but without its cause's other effects", () => {
+  const { write, ask } = setUp()
+  const first = write('a-controller', unknownCause, object('Widget', 'first'))
+  write('b-controller', first, object('Widget', 'sibling'))
+  const anchor = write('c-controller', first, object('Widget', 'anchor'))
+  write('d-controller', anchor, object('Widget', 'effect'))
+  const { rows, anchorIndex } = ask('explain', anchor)
+  expect(rows.map(({ object }) => object?.name)).toEqual(['first', 'anchor', 'effect'])
+  expect(anchorIndex).toBe(1)
 })
 
 describe('the details of a write', () => {

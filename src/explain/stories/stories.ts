@@ -15,7 +15,7 @@ import { predicateOf } from './clause'
 import { type ComponentQuery, componentActions } from './component-actions'
 import { ControllerActions } from './controller-actions'
 import { fieldChanges } from './field-changes'
-import { FollowedStory } from './followed-story'
+import { FollowedStory, withOrderedMoments } from './followed-story'
 import { helmCommandOf } from './helm-steps'
 import { labelOf } from './names'
 import { requestText } from './refusal-clauses'
@@ -28,7 +28,7 @@ import { writeMessages } from './write-messages'
 /** The number of followed stories that are kept up to date. Any other is rebuilt from the record. */
 const followedMax = 4
 
-/** Answers Follow and Why from a cluster's cause record, which it only reads. */
+/** Answers Follow, Why and Explain from a cluster's cause record, which it only reads. */
 export class Stories {
   readonly controllerActions: ControllerActions
   readonly #record: CauseRecord
@@ -62,6 +62,7 @@ export class Stories {
   }
 
   story(request: StoryRequest): Story | undefined {
+    if (request.question === 'explain') return this.#explain(request.anchor)
     if (request.question === 'follow') {
       const story = this.follow(request.anchor)
       if (!story) return undefined
@@ -74,6 +75,19 @@ export class Stories {
     if (!last) return undefined
     const { steps, origin } = chainTo(this.#record, last)
     return { title: titleOf(steps[0] as CauseStep), rows: whyRows(steps, this.#topology), origin }
+  }
+
+  #explain(anchor: StoryAnchor): Story | undefined {
+    const id =
+      anchor.type === 'step' ? anchor.id : findAnchor(this.#record, { question: 'why', anchor })?.id
+    const effects = id === undefined ? undefined : this.follow({ type: 'step', id })
+    if (!effects) return undefined
+    const { root, isFull } = effects
+    const { steps, origin } = chainTo(this.#record, root)
+    const causes = whyRows(steps, this.#topology).filter(({ step }) => step !== root.id)
+    const rows = withOrderedMoments([...causes, ...effects.rows()])
+    const title = titleOf(steps[0] as CauseStep)
+    return { title, rows, anchorIndex: causes.length, origin, isFull }
   }
 
   /** Returns a story's steps. A typed line is omitted if a write of the user stands for it. */

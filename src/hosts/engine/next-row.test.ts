@@ -28,7 +28,7 @@ const nextInput = ({ cluster }: Engine): StoryAnchor => ({
   since: cluster.sim.now + 1,
 })
 
-/** Starts a program as "Apply and follow" does, and returns the anchor of its story. */
+/** Starts a program as "Apply step by step" does, and returns the anchor of its story. */
 async function start(session: Engine, command: readonly string[]): Promise<StoryAnchor> {
   const anchor = nextInput(session)
   const body = { files: { 'web.yaml': firstExample.yaml }, staysPaused: true }

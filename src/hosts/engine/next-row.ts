@@ -12,13 +12,15 @@ type Status = NextRowResult['status']
 /** Implements `LabChannel.nextRow`. The clock stops at the end of a microsecond, as a replay does. */
 export async function runToNextRow(
   driver: Driver,
-  { anchor, rowCount }: NextRowRequest,
+  { question = 'follow', anchor, rowCount: shownCount }: NextRowRequest,
   isCancelled: () => boolean,
 ): Promise<NextRowResult> {
   const { cluster, stories } = driver
   const { sim } = cluster
   if (!stories) return { status: 'cancelled', story: undefined, time: sim.now }
   let story = stories.follow(anchor)
+  // Explain lists the anchor's causes first, and their number doesn't grow.
+  const rowCount = Math.max(0, shownCount - (stories.story({ question, anchor })?.anchorIndex ?? 0))
   const runUntil = async (time: Micros, reached: () => boolean) => {
     if (!isCancelled() && !reached())
       await driver.runFor(time - sim.now, { reached, every: 'event' })
@@ -50,7 +52,7 @@ export async function runToNextRow(
   driver.guard(() => sim.runUntil(sim.now))
   return {
     status: isCancelled() ? 'cancelled' : result,
-    story: stories.story({ question: 'follow', anchor }),
+    story: stories.story({ question, anchor }),
     time: sim.now,
   }
 }

@@ -1,4 +1,5 @@
 // The questions "what did this cause?" (Follow) and "what led to this?" (Why), and their answers.
+// Explain joins both answers into one chain.
 import type { TracedUser } from '../../api/request-trace'
 import type { DecisionTable, StepId, StepObject } from '../../sim/causes'
 
@@ -13,7 +14,8 @@ export type StoryAnchor =
   | { readonly type: 'input'; readonly since: number }
 
 export interface StoryRequest {
-  readonly question: 'follow' | 'why'
+  /** `explain` finds its anchor as `why` does, and continues from there as `follow` does. */
+  readonly question: 'follow' | 'why' | 'explain'
   readonly anchor: StoryAnchor
 }
 
@@ -60,6 +62,8 @@ export interface Story {
   readonly title: string
   /** The rows so far, oldest first. */
   readonly rows: readonly StoryRow[]
+  /** The index of the anchor's row, after the rows that led to it. Undefined except for Explain. */
+  readonly anchorIndex?: number | undefined
   /**
    * What the first row goes back to. `forgotten` means that the cause is older than the record, and
    * `unknown` that none was recorded. A real cluster has no record, so its stories are `inferred`.
@@ -73,6 +77,8 @@ export interface Story {
 
 /** Asks the lab to run the clock until a followed story has another row. */
 export interface NextRowRequest {
+  /** Defaults to `follow`. For `explain`, the anchor must be a step. */
+  readonly question?: StoryRequest['question']
   readonly anchor: StoryAnchor
   /** The number of rows that the caller has shown. If the story has more, the clock doesn't move. */
   readonly rowCount: number

@@ -45,7 +45,8 @@ const places = {
   async follow(context: OpenPageOptions, by: string) {
     const page = await openPage(context)
     await runCommands(page, [{ type: 'advance', by }])
-    await page.getByTestId('apply-and-follow').click()
+    await page.getByTestId('apply-menu').click()
+    await page.getByRole('menuitem', { name: 'Apply step by step' }).click()
     for (let row = 0; row <= 7; row += 1) {
       if (row > 0) await page.getByTestId('follow-next').click()
       await page.waitForSelector(`[data-position="${row}"][data-busy="false"]`)

@@ -1,4 +1,4 @@
-// Follow, Why and going back.
+// Explain, Apply step by step and going back.
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
 import { engines } from '../../testing/page/lifecycle'
 import { renderPage, type TestPage } from '../../testing/page/page'
@@ -75,16 +75,21 @@ it('steps to each row and back without a replay, and returns to the present and 
   expect(page.session).toBe(present)
 })
 
-it('starts a past change at its first row, ends the story, and closes it with the run', async () => {
+it('explains a past change in the present, steps through it, ends the story, and closes it with the run', async () => {
   await page.session.engine.lab.command([
     { type: 'typeLine', session: 'test', line: CREATE.join(' ') },
     { type: 'settle' },
   ])
   const object = { kind: 'Deployment', namespace: 'default', name: 'web' }
-  storyStore(page.owner).getState().follow({ type: 'object', object })
+  const { shown } = directionStore(page.owner).getState()
+  storyStore(page.owner).getState().explain({ type: 'object', object })
+  await page.shows(() => expect(listedRows()).toBeGreaterThan(5))
+  expect([isVisit(), (await state()).speed]).toEqual([false, 0.1])
+  expect(directionStore(page.owner).getState().shown).toBe(shown)
+  expect(page.get('follow-next').getAttribute('aria-disabled')).toBe('false')
+  await page.click('follow-next')
   await page.shows(() => expect(storyStore(page.owner).getState().arrow?.number).toBe(1))
   expect(isVisit()).toBe(true)
-  await page.shows(() => expect(listedRows()).toBe(1))
 
   const stage = page.all('page')[0]
   const last = rows().length - 1
@@ -97,6 +102,7 @@ it('starts a past change at its first row, ends the story, and closes it with th
 
   await move(rows().length, rows().length)
   expect(isVisit()).toBe(false)
+  await move('next', rows().length)
   await page.shows(() =>
     expect(document.body.textContent).toContain('Nothing more follows for now.'),
   )

@@ -17,7 +17,7 @@ const shown = () =>
   (['manifest', 'follow', 'terminal', 'inspector'] as const).filter((panel) =>
     isPanelShown(page, panel),
   )
-const follow = () => storyStore(page).getState().follow({ type: 'step', id: 1 })
+const follow = () => storyStore(page).getState().explain({ type: 'step', id: 1 })
 const inspect = () => select(page, { kind: 'machine', key: 'worker-1' })
 
 beforeEach(() => {

@@ -105,6 +105,11 @@ it('opens App for the recent commands that opened Ownership and Traffic', () => 
   expect(recentIds()).toEqual(['arrange app'])
 })
 
+it('opens Explain for the recent commands that opened Why and Follow', () => {
+  localStorage.setItem('kubarium.palette.recent', '["do pod a/b follow","do pod a/b why"]')
+  expect(recentIds()).toEqual(['do pod a/b why'])
+})
+
 it('loads the editor tabs and recent commands saved by 9fb8431', () => {
   loadLocalStorageOf('9fb8431')
   const { tabs } = tabsStore(pageFixture()).getState()

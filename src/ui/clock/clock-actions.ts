@@ -17,7 +17,7 @@ export const SPEED_KEYS: ReadonlyMap<Speed, string> = new Map<Speed, string>([
 
 type TimeAction = Omit<PageAction, 'group'>
 
-/** The page actions that control virtual time, and those that step through Follow. */
+/** The page actions that control virtual time, and those that step through Explain. */
 export function clockActions(session: Session): readonly PageAction[] {
   const pause: TimeAction = {
     id: 'pause',
@@ -35,23 +35,23 @@ export function clockActions(session: Session): readonly PageAction[] {
   ])
 }
 
-/** The keys of a presentation remote. Without a clock, they only step through Follow. */
+/** The keys of a presentation remote. Without a clock, they only step through Explain. */
 function pagingActions(session: Session): readonly TimeAction[] {
   const { page } = session
   const next = { id: 'next', keys: 'Page Down', binding: 'PageDown' }
   const back = { id: 'back', keys: 'Page Up', binding: 'PageUp' }
   if (!supports(session, 'clock')) {
-    const disabled = storyStore(page).getState().request ? undefined : "Follow isn't open"
+    const disabled = storyStore(page).getState().request ? undefined : "Explain isn't open"
     return [
       {
         ...next,
-        label: 'Next step in Follow',
+        label: 'Next step in Explain',
         disabled,
         run: () => stepFollow(page, 'next'),
       },
       {
         ...back,
-        label: 'Previous step in Follow',
+        label: 'Previous step in Explain',
         disabled,
         run: () => stepFollow(page, 'back'),
       },
@@ -60,12 +60,12 @@ function pagingActions(session: Session): readonly TimeAction[] {
   return [
     {
       ...next,
-      label: 'Next: run to the next caption, or to the next step in Follow',
+      label: 'Next: run to the next caption, or to the next step in Explain',
       run: () => stepForward(session),
     },
     {
       ...back,
-      label: 'Back: go back to the previous caption, or to the previous step in Follow',
+      label: 'Back: go back to the previous caption, or to the previous step in Explain',
       run: () => stepBack(session),
     },
   ]

@@ -9,7 +9,6 @@ import { type MenuChoice, type OpenMenu, openMenu, select } from '../session/vie
 import type { ActionSection, ObjectAction } from './action'
 import { actionsFor } from './actions'
 import { foldMenu } from './fold-menu'
-import { useUserChanges } from './story-actions'
 
 function inspectChoice(page: Page, { subject, label }: MenuChoice): ObjectAction {
   const run = () => select(page, subject)
@@ -22,7 +21,6 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
   const session = useSession()
   const anchor = useRef<HTMLSpanElement>(null)
   const { subject, choices = [] } = menu
-  useUserChanges()
   const actions = subject
     ? foldMenu(actionsFor(session, subject))
     : choices.map((choice) => inspectChoice(page, choice))

@@ -58,7 +58,7 @@ export interface ObjectAction extends Action {
   readonly primary?: boolean
   /** Whether a long menu lists the action directly, rather than under More. Defaults to `primary`. */
   readonly common?: boolean
-  /** Whether the action needs the inspector, editor, terminal or Follow, which the player lacks. */
+  /** Whether the action needs the inspector, editor, terminal or Explain, which the player lacks. */
   readonly opensPanel?: boolean
   /** The items of a submenu. If set, `run` does nothing. */
   readonly children?: readonly ObjectAction[]

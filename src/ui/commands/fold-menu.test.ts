@@ -39,7 +39,7 @@ describe('a long menu', () => {
   it("lists a machine's common actions, then More", () => {
     expect(labels(menuOf(master))).toEqual([
       'Inspect',
-      'Why?',
+      'Explain this machine',
       'Power off',
       'Cut off from network',
       'Drain',
@@ -52,7 +52,7 @@ describe('a long menu', () => {
     expect(labels(menuOf(web))).toEqual([
       'Inspect',
       'Open close-up',
-      'Why?',
+      'Explain this Deployment',
       'Scale web to 4',
       'Scale web to 2',
       'Set image of web…',

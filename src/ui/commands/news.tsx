@@ -107,7 +107,7 @@ export function StoryButtons({ item: { step, text }, only }: StoryButtonsProps) 
           title="Show what led to this"
           aria-label={`Why? ${text}`}
           data-testid="caption-why"
-          onClick={() => storyStore(page).getState().askWhy(anchor)}
+          onClick={() => storyStore(page).getState().explain(anchor)}
         >
           Why?
         </button>
@@ -119,7 +119,7 @@ export function StoryButtons({ item: { step, text }, only }: StoryButtonsProps) 
           title="Show what this caused"
           aria-label={`Follow: ${text}`}
           data-testid="caption-follow"
-          onClick={() => storyStore(page).getState().follow(anchor)}
+          onClick={() => storyStore(page).getState().explain(anchor)}
         >
           Follow
         </button>

@@ -1,4 +1,4 @@
-// Opens and steps the story of the Follow panel, for the editor, the clock and the shortcuts.
+// Opens and steps the story of the Explain panel, for the editor, the clock and the shortcuts.
 import type { Speed } from '../session/engine/clock-mode'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
@@ -33,7 +33,7 @@ export async function pauseForStory(session: Session): Promise<number> {
   return (await session.engine.lab.state()).time
 }
 
-/** Pauses the clock, and opens the Follow panel on the user's next input. */
+/** Pauses the clock, and opens the Explain panel on the user's next input. */
 export async function followNextInput(session: Session): Promise<void> {
   // The engine performs an input in the next microsecond.
   const since = (await pauseForStory(session)) + 1

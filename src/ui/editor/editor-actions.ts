@@ -40,7 +40,7 @@ export function editorActions(page: Page): readonly PageAction[] {
     {
       id: 'apply-and-follow',
       needs: 'clock',
-      label: 'Apply and follow: step through what the manifest causes',
+      label: 'Apply step by step: watch what each component does',
       run: () => unlessHidden(page, () => requestEditorAction(page, 'apply-and-follow')),
     },
     {

@@ -1,14 +1,15 @@
-import { FlaskConical, Footprints, Package, Play } from 'lucide-react'
+import { ChevronDown, FlaskConical, Package, Play } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { HomeChart } from '../../lab/inspections/charts'
 import { Button } from '../base/button'
+import { MenuButton } from '../base/menu-button'
 import { Tip } from '../base/tip'
 import { reviewStore } from '../commands/review/review-state'
-import { Explanation } from '../marks/explanation'
-import { Needs, supports } from '../session/capabilities'
+import { supported, supports } from '../session/capabilities'
 import { clockModeOf } from '../session/engine/clock-mode'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
+import { hidesExplanations, spoilersOf } from '../session/teaching/spoilers'
 import type { EditorAction } from './requests'
 import type { Busy } from './run/use-exclusive-run'
 import { KIND_NEEDS, type TextKind } from './text/text-kind'
@@ -22,6 +23,8 @@ interface Props {
   readonly kind: TextKind
   /** The app that the buttons act on. Undefined if they act on the tab. */
   readonly app?: HomeChart | undefined
+  /** Whether the tab has the first example, unedited. The page then suggests other first steps. */
+  readonly isUntouched: boolean
   onStart(action: EditorAction): void
   onOpenLesson(): void
   onCancel(): void
@@ -35,6 +38,7 @@ export function EditorFooter({
   selected,
   kind: textKind,
   app,
+  isUntouched,
   onStart,
   onOpenLesson,
   onCancel,
@@ -59,7 +63,14 @@ export function EditorFooter({
         </p>
       )}
       <div className="flex h-12 items-center gap-1.5 px-2 translated:h-auto translated:flex-wrap translated:py-2">
-        {kind === 'manifest' && <ManifestButtons busy={busy !== undefined} onStart={onStart} />}
+        {kind === 'manifest' && (
+          <ManifestButtons
+            busy={busy !== undefined}
+            onStart={onStart}
+            app={app}
+            isUntouched={isUntouched}
+          />
+        )}
         {kind === 'dockerfile' && (
           <Button
             variant="primary"
@@ -112,11 +123,28 @@ interface ButtonsProps {
   onStart(action: EditorAction): void
 }
 
-function ManifestButtons({ busy, onStart }: ButtonsProps) {
+function ManifestButtons(props: ButtonsProps & Pick<Props, 'app' | 'isUntouched'>) {
+  const { busy, app, isUntouched, onStart } = props
+  const session = useSession()
+  const entry = (id: EditorAction, label: string) => ({
+    id,
+    label,
+    isDisabled: busy,
+    run: () => onStart(id),
+  })
+  const groups = () => [
+    supported(session, [
+      ...(hidesExplanations(spoilersOf(session.page))
+        ? []
+        : [{ ...entry('apply-and-follow', 'Apply step by step'), needs: 'clock' as const }]),
+      { ...entry('dry-run', 'Dry run'), needs: 'directWrites' },
+    ]),
+    [entry('delete', app ? "Delete the app's objects…" : 'Delete these objects…')],
+  ]
   return (
     <>
       <Button
-        variant="primary"
+        variant={isUntouched ? undefined : 'primary'}
         icon={Play}
         className="h-8"
         onClick={() => onStart('apply')}
@@ -125,21 +153,14 @@ function ManifestButtons({ busy, onStart }: ButtonsProps) {
       >
         Apply <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
       </Button>
-      <Needs capability="clock">
-        <Explanation>
-          <Tip text="Apply, then step through what each component does">
-            <Button
-              className="h-8"
-              onClick={() => onStart('apply-and-follow')}
-              disabled={busy}
-              data-testid="apply-and-follow"
-            >
-              <Footprints size={14} aria-hidden className="narrow-hidden" />
-              Apply and follow
-            </Button>
-          </Tip>
-        </Explanation>
-      </Needs>
+      <MenuButton
+        label="More ways to apply"
+        groups={groups}
+        className="btn h-8 px-2"
+        testId="apply-menu"
+      >
+        <ChevronDown size={14} aria-hidden />
+      </MenuButton>
     </>
   )
 }

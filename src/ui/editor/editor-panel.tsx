@@ -73,7 +73,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const publishCursor = () => cursorLine.set(editor.current?.cursor().line)
 
   const apply = useCallback(() => enqueue('apply'), [enqueue])
-  // Wait for the next frame, because the editor may still be behind Follow.
+  // Wait for the next frame, because the editor may still be behind another tab.
   const focusText = (line?: number) =>
     requestAnimationFrame(() => editor.current && focusLine(editor.current, line))
   const handleRequest = () => {
@@ -174,6 +174,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
           selected={selected}
           kind={app ? 'manifest' : kind}
           app={app}
+          isUntouched={isFirstExample}
           onStart={enqueue}
           onOpenLesson={runs.openLesson}
           onCancel={() => {

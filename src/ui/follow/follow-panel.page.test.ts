@@ -11,9 +11,15 @@ let page: TestPage
 const showsRow = (position: number) =>
   page.shows(() => page.get('follow', { position: String(position), busy: 'false' }))
 
-it('Apply and follow steps forward and back, and resumes the clock when it is closed', async () => {
+async function applyStepByStep(): Promise<void> {
+  await page.click(page.role('button', 'More ways to apply'))
+  await page.shows(() => page.role('menuitem', 'Apply step by step'))
+  await page.click(page.role('menuitem', 'Apply step by step'))
+}
+
+it('Apply step by step steps forward and back, and resumes the clock when it is closed', async () => {
   page = await renderPage({ spec, run: { speed: 1 } })
-  await page.click('apply-and-follow')
+  await applyStepByStep()
   await showsRow(0)
   expect(page.pods()).toHaveLength(0)
   for (const position of [1, 2, 3, 4]) {
@@ -32,28 +38,28 @@ it('Apply and follow steps forward and back, and resumes the clock when it is cl
   expect(page.pods()).toHaveLength(0)
   expect(page.all('follow-row')).toHaveLength(5)
 
-  await page.click(page.within('follow').role('button', 'Close Follow'))
+  await page.click(page.within('follow').role('button', 'Close Explain'))
   expect(page.has('visit')).toBe(false)
   expect(page.get('clock').dataset.speed).toBe('1')
   await page.untilReady('web-', 3)
 })
 
-it('moves the focus to Next for each story, not only for the first', async () => {
+it('moves the focus to Step forward for each story, not only for the first', async () => {
   page = await renderPage({ spec })
   for (const replicas of [1, 2]) {
     await page.write(web(replicas, 'nginx:1.27'))
-    await page.click('apply-and-follow')
+    await applyStepByStep()
     await showsRow(0)
     expect(document.activeElement?.getAttribute('data-testid')).toBe('follow-next')
-    await page.click(page.within('follow').role('button', 'Close Follow'))
+    await page.click(page.within('follow').role('button', 'Close Explain'))
     await page.settle()
   }
 })
 
-it('Apply and follow stops where the API server refused the manifest', async () => {
+it('Apply step by step stops where the API server refused the manifest', async () => {
   page = await renderPage({ spec })
   await page.write(web(-1, 'nginx'))
-  await page.click('apply-and-follow')
+  await applyStepByStep()
   await showsRow(0)
   expect(page.texts('request-stage')).toEqual([
     expect.stringMatching(/^Authentication.*kubernetes-admin/),
@@ -65,7 +71,7 @@ it('Apply and follow stops where the API server refused the manifest', async () 
   ])
 })
 
-it('Why leads from a replacement pod back to the power cut', async () => {
+it('Explain leads from a replacement pod back to the power cut', async () => {
   page = await renderPage({ spec })
   await page.apply(web(1, 'nginx:1.27'))
   await page.settle()
@@ -74,7 +80,7 @@ it('Why leads from a replacement pod back to the power cut', async () => {
   await page.act(page.machine(node), 'Power off')
   await page.advance('7m')
 
-  await page.act(replacements()[0]!, 'Why')
+  await page.act(replacements()[0]!, 'Explain this pod')
   expect(page.texts('follow-row')[0]).toContain(`cut the power of ${node}`)
   expect(page.texts('follow-row')).toContainEqual(expect.stringContaining('ReplicaSet controller'))
   await page.click(page.all('follow-row')[0]!)
@@ -83,4 +89,17 @@ it('Why leads from a replacement pod back to the power cut', async () => {
   expect(replacements()).toHaveLength(0)
   await page.click('follow-end')
   await page.shows(() => expect(replacements()).toHaveLength(1))
+})
+
+it('Explain on a machine lists what comes of its power cut, and steps on to the next effect', async () => {
+  page = await renderPage({ spec })
+  await page.act(page.machine('worker-1'), 'Power off')
+  await page.act(page.machine('worker-1'), 'Explain this machine')
+  await showsRow(1)
+  expect(page.texts('follow-row')).toEqual([expect.stringMatching(/You asked.*cut the power/)])
+  await page.click('follow-end')
+  await page.shows(() => expect(page.all('follow-row').length).toBeGreaterThan(1))
+  await page.advance('2m')
+  await page.click('follow-end')
+  await page.shows(() => expect(page.text('follow')).toContain('NotReady'))
 })

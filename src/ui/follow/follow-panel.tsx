@@ -1,9 +1,9 @@
 import './follow.css'
-import { ArrowLeft, ArrowRight, Play, Square, X } from 'lucide-react'
+import { ArrowLeft, ArrowRight, Play, Square } from 'lucide-react'
 import { useEffect } from 'react'
 import type { StoryRequest } from '../../lab/explanations/story'
 import { Button } from '../base/button'
-import { IconButton } from '../base/icon-button'
+import { CloseButton } from '../base/close-button'
 import { stepStory } from '../commands/story'
 import { useCapability } from '../session/capabilities'
 import { usePage } from '../session/owners/contexts'
@@ -14,7 +14,7 @@ import { hasLastRow, playbackStore } from './playback-state'
 import { StoryList } from './story-list'
 import { missingText, originText, questionText } from './story-text'
 
-/** The panel that shows what an action caused (Follow), or what led to an object (Why). */
+/** The Explain panel: one chain of steps, with what led to its anchor and what came of it. */
 export default function FollowPanel() {
   const page = usePage()
   const request = storyStore.use((state) => state.request)
@@ -23,12 +23,11 @@ export default function FollowPanel() {
   const hasRecord = useCapability('runs')
   if (!request) return null
   const { question, anchor } = request
-  const name = question === 'follow' ? 'Follow' : 'Why'
   const isMissing = isLoaded && !story && anchor.type !== 'input'
-  const origin = story && question === 'why' && originText(story.origin)
+  const origin = story && originText(story.origin)
   return (
     <section
-      aria-label={name}
+      aria-label="Explain"
       className="follow-panel"
       data-testid="follow"
       data-question={question}
@@ -42,16 +41,16 @@ export default function FollowPanel() {
             {story?.title}
           </span>
         </h2>
-        <IconButton icon={X} label={`Close ${name}`} onClick={storyStore(page).getState().close} />
+        <CloseButton label="Close Explain" onClick={storyStore(page).getState().close} />
       </header>
       {origin && <p className="follow-note">{origin}</p>}
       {story?.origin === 'inferred' && <InferenceNote story={story} />}
       {isMissing ? (
-        <p className="follow-note">{missingText(question, hasRecord)}</p>
+        <p className="follow-note">{missingText(hasRecord)}</p>
       ) : (
         isLoaded && (
           <>
-            <StoryList question={question} />
+            <StoryList />
             {hasRecord && <CloseUpToggle />}
             <Controls request={request} />
           </>
@@ -68,19 +67,21 @@ const focusedRequests = new WeakSet<StoryRequest>()
 function Controls({ request }: { readonly request: StoryRequest }) {
   const page = usePage()
   const { story, position, end, isPlaying, stop } = playbackStore.use()
-  const isLast = hasLastRow(request.question, end)
-  const isAtEnd = isLast && position >= (story?.rows.length ?? 0)
+  const hasStepped = storyStore.use((state) => state.ownsMoment)
+  const rowCount = story?.rows.length ?? 0
+  // Explain opens after its last row, from where the steps are played from the first.
+  const isUnstarted = !hasStepped && rowCount > 0 && position >= rowCount
+  const isAtEnd = !isUnstarted && hasLastRow(end) && position >= rowCount
   useEffect(() => {
     if (focusedRequests.has(request)) return
     focusedRequests.add(request)
-    const control = request.question === 'why' ? 'follow-row' : 'follow-next'
-    document.querySelector<HTMLElement>(`[data-testid="${control}"]`)?.focus()
+    document.querySelector<HTMLElement>('[data-testid="follow-next"]')?.focus()
   }, [request])
   const play = () => {
     playbackStore(page).setState({ isPlaying: true })
-    stepStory(page, isAtEnd ? 0 : 'next')
+    stepStory(page, isAtEnd || isUnstarted ? 0 : 'next')
   }
-  const playLabel = isAtEnd ? 'Play all' : 'Play the rest'
+  const playLabel = isAtEnd || isUnstarted ? 'Play all' : 'Play the rest'
   const PlayIcon = isPlaying ? Square : Play
   return (
     <footer className="follow-controls">
@@ -90,15 +91,15 @@ function Controls({ request }: { readonly request: StoryRequest }) {
         aria-disabled={position === 0}
         onClick={() => position > 0 && stepStory(page, 'back')}
       >
-        Back
+        Step back
       </Button>
       <Button
         variant="primary"
         data-testid="follow-next"
         aria-disabled={isAtEnd}
-        onClick={() => !isAtEnd && stepStory(page, 'next')}
+        onClick={() => !isAtEnd && stepStory(page, isUnstarted ? 0 : 'next')}
       >
-        Next <ArrowRight size={14} aria-hidden />
+        {isUnstarted ? 'Go to step 1' : 'Step forward'} <ArrowRight size={14} aria-hidden />
       </Button>
       <Button className="follow-play" data-testid="follow-play" onClick={isPlaying ? stop : play}>
         <PlayIcon size={13} aria-hidden /> {isPlaying ? 'Stop' : playLabel}

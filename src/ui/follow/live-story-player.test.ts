@@ -32,8 +32,8 @@ it('marks rows without a clock, and stays on the current row while the story gro
   const session = sessionWith({ engine: { lab: { story } } })
   const { page } = session
   const anchor = { type: 'step', id: 1 } as const
-  storyStore(page).getState().follow(anchor)
-  const player = new LiveStoryPlayer({ question: 'follow', anchor }, session)
+  storyStore(page).getState().explain(anchor)
+  const player = new LiveStoryPlayer({ question: 'explain', anchor }, session)
   await player.open()
   expect(playbackStore(page).getState()).toMatchObject({ position: 2, listedCount: 2, end: 'live' })
   stepStory(page, 'back')

@@ -12,7 +12,7 @@ const COOLDOWN_FACTOR = 10
 
 /**
  * Plays a story in a session without a clock. The stage always shows the present, and marks the current
- * row's actor and object. A followed story grows as the cluster changes.
+ * row's actor and object. The story grows as the cluster changes.
  */
 export class LiveStoryPlayer implements Player {
   readonly #request: StoryRequest
@@ -52,9 +52,8 @@ export class LiveStoryPlayer implements Player {
   }
 
   sync(): void {
-    const { isLoaded, story } = this.#playback.getState()
-    const isDue = isLoaded && performance.now() >= this.#nextLoadMs
-    if (isDue && (this.#request.question === 'follow' || !story)) void this.#load()
+    const { isLoaded } = this.#playback.getState()
+    if (isLoaded && performance.now() >= this.#nextLoadMs) void this.#load()
   }
 
   /** The current row stays current, even if a new row comes before it. */
@@ -97,7 +96,7 @@ export class LiveStoryPlayer implements Player {
     this.#story.setState({ ownsMoment: true })
     this.#markRow()
     if (row) announce(this.#session.page, `Step ${position + 1}. ${row.actor} ${row.text}`)
-    else announce(this.#session.page, endText(this.#request.question, end))
+    else announce(this.#session.page, endText(end))
   }
 
   #markRow(): void {

@@ -11,7 +11,7 @@ export interface Player {
   close(): void
 }
 
-/** What the story's player publishes for the Follow panel. It outlives a session, like the story. */
+/** What the story's player publishes for the Explain panel. It outlives a session, like the story. */
 export interface Playback {
   /** The player's request. It lags behind `useStory`'s by a render. Undefined before the first story. */
   readonly request?: StoryRequest
@@ -25,7 +25,7 @@ export interface Playback {
    * than those of `story`. Undefined while the stage shows the present.
    */
   readonly earlierRows?: readonly StoryRow[] | undefined
-  /** The number of rows that the panel lists. Follow hides the rows that the user hasn't reached. */
+  /** The number of rows that the panel lists. A followed input hides those that are still ahead. */
   readonly listedCount: number
   /**
    * Why the last wait for a row ended without one, or `live` if rows appear without a wait. Undefined
@@ -53,8 +53,8 @@ export const playbackStore = pageStore<Playback>(() => ({
 }))
 
 /** Whether Next can't lead beyond the known rows. */
-export function hasLastRow(question: StoryRequest['question'], end: Playback['end']): boolean {
-  return question === 'why' || end === 'settled' || end === 'full' || end === 'live'
+export function hasLastRow(end: Playback['end']): boolean {
+  return end === 'settled' || end === 'full' || end === 'live'
 }
 
 export function targetOf(move: StoryMove, position: number): number {

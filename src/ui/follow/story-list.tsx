@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { StoryRequest, StoryRow } from '../../lab/explanations/story'
+import type { StoryRow } from '../../lab/explanations/story'
 import { Button } from '../base/button'
 import { clockText, durationText } from '../base/time'
 import { Unbroken } from '../base/unbroken'
@@ -15,19 +15,17 @@ import { coarseGapText, endText, gapText } from './story-text'
 /** The delay before a wait for the next row shows its progress, so that a short wait doesn't flash it. */
 const PROGRESS_DELAY_MS = 400
 
-type Question = StoryRequest['question']
-
 /** The story's numbered rows, and after them an entry for the present. */
-export function StoryList({ question }: { readonly question: Question }) {
+export function StoryList() {
   const page = usePage()
-  const { story, earlierRows, position, listedCount, isMoving } = playbackStore.use()
+  const { request, story, earlierRows, position, listedCount, isMoving } = playbackStore.use()
   const all = story?.rows ?? []
   const rows = all.slice(0, listedCount).map((row, index) => earlierRows?.[index] ?? row)
   const list = useRef<HTMLOListElement>(null)
   // biome-ignore lint/correctness/useExhaustiveDependencies: these change which entry must be visible
   useLayoutEffect(() => {
-    // Why opens in the present, but is read from its first cause.
-    if (question === 'why' && !storyStore(page).getState().ownsMoment) return
+    // Explain opens in the present, but is read from its first cause.
+    if (request?.question === 'explain' && !storyStore(page).getState().ownsMoment) return
     const current = list.current?.querySelector('[data-current="true"]')
     current?.nextElementSibling?.scrollIntoView({ block: 'nearest' })
     current?.scrollIntoView({ block: 'nearest' })
@@ -37,7 +35,7 @@ export function StoryList({ question }: { readonly question: Question }) {
       {rows.map((row, index) => (
         <Row key={row.key} row={row} index={index} previous={rows[index - 1]} position={position} />
       ))}
-      <End question={question} index={rows.length} isPresent={rows.length === all.length} />
+      <End index={rows.length} isPresent={rows.length === all.length} />
     </ol>
   )
 }
@@ -54,10 +52,13 @@ function Row({ row, index, previous, position }: RowProps) {
   const page = usePage()
   const isCurrent = index === position
   const isInferred = playbackStore.use(({ story }) => story?.origin === 'inferred')
+  const isAnchor = playbackStore.use(({ story }) => story?.anchorIndex === index)
   const formatGap = isInferred ? coarseGapText : gapText
   return (
     <li
+      ref={isAnchor ? scrollIntoView : undefined}
       className="follow-row"
+      data-anchor={isAnchor}
       data-current={isCurrent}
       data-ahead={index > position}
       data-refused={row.isRefused}
@@ -74,6 +75,7 @@ function Row({ row, index, previous, position }: RowProps) {
           <span className="follow-gap" title={`At ${clockText(row.time, 3)}`}>
             {previous ? formatGap(row.time - previous.time) : clockText(row.time, 0)}
           </span>{' '}
+          {isAnchor && <span className="follow-anchor">You asked about this </span>}
           <b>{row.actor}</b> <Unbroken text={row.text} />
         </span>
       </button>
@@ -84,17 +86,16 @@ function Row({ row, index, previous, position }: RowProps) {
 }
 
 interface EndProps {
-  readonly question: Question
   readonly index: number
   /** Whether the entry stands for the present, rather than for a row that is known but not listed yet. */
   readonly isPresent: boolean
 }
 
-function End({ question, index, isPresent }: EndProps) {
+function End({ index, isPresent }: EndProps) {
   const page = usePage()
   const { position, end, waitingSince } = playbackStore.use()
   const isCurrent = position >= index
-  const isOver = isPresent && hasLastRow(question, end)
+  const isOver = isPresent && hasLastRow(end)
   const isPending = !isOver && waitingSince !== undefined
   return (
     <li className="follow-row" data-current={isCurrent} data-ahead={!isCurrent || !isOver}>
@@ -108,7 +109,7 @@ function End({ question, index, isPresent }: EndProps) {
         <span className="follow-number">
           {isOver ? <Check size={12} aria-hidden /> : index + 1}
         </span>
-        <span>{endText(question, isPresent && !isPending ? end : undefined)}</span>
+        <span>{endText(isPresent && !isPending ? end : undefined)}</span>
       </button>
       {isCurrent && <Wait />}
     </li>

@@ -27,7 +27,8 @@ export class StoryPlayer implements Player {
   readonly #run: Run
   readonly #playback: Store<Playback>
   readonly #control: ReturnType<typeof storyControlStore>
-  readonly #request: StoryRequest
+  /** Once the story is loaded, an object is replaced by its step, because its state can change. */
+  #request: StoryRequest
   readonly #closed = new AbortController()
   #source: Session
   #shown: Session
@@ -58,21 +59,27 @@ export class StoryPlayer implements Player {
     this.#shown = session
   }
 
-  /** Loads the story. Follow then goes to its first row, while Why stays in the present. */
+  /** Loads the story. A followed input then goes to its first row, while Explain stays in the present. */
   open(): Promise<void> {
     const initial = { ...this.#playback.getInitialState(), request: this.#request }
     this.#playback.setState({ ...initial, stop: () => this.stop() }, true)
-    this.#setSource(this.#source)
     this.#control.setState({ moves: [] })
     const unsubscribe = this.#control.subscribe(() => void this.#drainMoves())
     this.#closed.signal.addEventListener('abort', unsubscribe)
     return this.#drainMoves(async () => {
       const { question, anchor } = this.#request
-      if (question === 'follow') this.#time = await pauseForStory(this.#shown)
+      const isFollowed = question === 'follow'
+      if (isFollowed) {
+        this.#setSource(this.#source)
+        this.#time = await pauseForStory(this.#shown)
+      }
       const story = await this.#source.engine.lab.story(this.#request)
-      const count = question === 'why' ? (story?.rows.length ?? 0) : 0
+      const id = 'object' in anchor ? story?.rows[story.anchorIndex ?? 0]?.step : undefined
+      if (id) this.#request = { question, anchor: { type: 'step', id } }
+      const count = isFollowed ? 0 : (story?.rows.length ?? 0)
       this.#publish({ story, isLoaded: true, position: count, listedCount: count })
-      if (question === 'follow' && (story || anchor.type === 'input')) await this.#goTo(0)
+      if (isFollowed) await this.#goTo(0)
+      else if (!this.#closed.signal.aborted) this.#setSource(this.#source)
     })
   }
 
@@ -110,7 +117,6 @@ export class StoryPlayer implements Player {
     this.#time = time
     this.#history = undefined
     this.#publish({ position: this.#rows.length, listedCount: this.#rows.length })
-    if (this.#request.question === 'why') return
     this.#refreshTimer ??= setTimeout(() => {
       this.#refreshTimer = undefined
       void this.#drainMoves(() => this.#refresh())
@@ -179,7 +185,7 @@ export class StoryPlayer implements Player {
     this.#publishToStage({ arrow: row && { from: row.from, to: row.to, number: index + 1 } })
     const { end } = this.#playback.getState()
     if (row) announce(this.#page, `Step ${index + 1}. ${row.actor} ${row.text}`)
-    else announce(this.#page, endText(this.#request.question, end))
+    else announce(this.#page, endText(end))
   }
 
   /** Moves the cluster to a known row's moment. Returns false if the user cancelled the replay. */
@@ -219,11 +225,12 @@ export class StoryPlayer implements Player {
     return read(this.#archive)
   }
 
-  /** Moves the cluster to the present, where Follow waits for another row. */
+  /** Moves the cluster to the present, and waits for another row. Explain doesn't wait on its return. */
   async #showEnd(): Promise<boolean> {
+    const waits = this.#request.question === 'follow' || this.#shown === this.#source
     if (!(await this.#showSource())) return false
     const { end } = this.#playback.getState()
-    if (!hasLastRow(this.#request.question, end)) await this.#advance(this.#rows.length)
+    if (waits && !hasLastRow(end)) await this.#advance(this.#rows.length)
     if (this.#playback.getState().position >= this.#rows.length) this.stop()
     return true
   }
@@ -248,17 +255,10 @@ export class StoryPlayer implements Player {
   /** Runs the source's clock to a row. Returns false if it was cancelled on the way. */
   async #advance(index: number): Promise<boolean> {
     const { lab } = this.#shown.engine
-    const { question, anchor } = this.#request
     if (this.#isCancelled) return false
     this.#publishToStage({ arrow: undefined })
     this.#publish({ waitingSince: this.#time })
-    if (question === 'why') {
-      const [result] = await lab.command([{ type: 'advanceTo', time: this.#momentOf(index) }])
-      this.#time = result?.time
-      this.#publish({ waitingSince: undefined })
-      return result?.ok === true
-    }
-    const { status, story, time } = await lab.nextRow({ anchor, rowCount: index })
+    const { status, story, time } = await lab.nextRow({ ...this.#request, rowCount: index })
     this.#time = time
     this.#publish({ waitingSince: undefined })
     this.#publish({ story, end: status === 'row' ? undefined : status })
@@ -277,9 +277,8 @@ export class StoryPlayer implements Player {
   }
 
   #earlierRows(): Playback['earlierRows'] {
-    if (this.#shown === this.#source || this.#request.question === 'why') return undefined
+    if (this.#shown === this.#source || this.#request.question !== 'follow') return undefined
     const rows = this.#recordedRows
-    // Before the user's write is stored, an object's anchor still means the previous write.
     return rows?.every(({ step }, index) => step === this.#rows[index]?.step) ? rows : undefined
   }
 
@@ -300,8 +299,7 @@ export class StoryPlayer implements Player {
   }
 
   #setSource(source: Session): void {
-    const { question, anchor } = this.#request
-    if (question === 'follow') source.engine.lab.record({ anchor })
+    source.engine.lab.record({ anchor: this.#request.anchor })
     this.#source = source
     this.#publish({ source })
   }

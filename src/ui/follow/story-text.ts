@@ -1,14 +1,13 @@
-// The Follow panel's own sentences. Those of the rows come from the engine.
+// The Explain panel's own sentences. Those of the rows come from the engine.
 import type { Story, StoryRequest } from '../../lab/explanations/story'
 import { durationText } from '../base/time'
 import type { Playback } from './playback-state'
 
-/** The question above a story's title. The title is the first cause, so Why also names its subject. */
+/** The question above a story's title. The title is the first cause, so this names the subject. */
 export function questionText({ question, anchor }: StoryRequest): string {
-  if (question === 'follow') return 'What did this cause?'
-  return 'object' in anchor
-    ? `What led to ${anchor.object.kind} ${anchor.object.name}?`
-    : 'What led to this?'
+  if (question === 'follow') return 'What does this cause?'
+  const subject = 'object' in anchor ? `${anchor.object.kind} ${anchor.object.name}` : 'this'
+  return `What led to ${subject}, and what came of it?`
 }
 
 /** Formats the virtual microseconds between two rows: `+3 ms`, `+1.2 s`, `+5 min`. */
@@ -26,17 +25,16 @@ export function coarseGapText(micros: number): string {
 }
 
 /** The text of the entry after the last row. */
-export function endText(question: StoryRequest['question'], end: Playback['end']): string {
-  if (question === 'why') return 'Now'
+export function endText(end: Playback['end']): string {
   switch (end) {
     case 'settled':
       return 'Nothing more follows for now.'
     case 'live':
       return 'Now. Further steps appear as they happen.'
     case 'timedOut':
-      return 'Nothing followed for 10 min. Next waits again.'
+      return 'Nothing followed for 10 min. Step forward waits again.'
     case 'full':
-      return "The story goes on, but Follow can't list more steps."
+      return "The story goes on, but Explain can't list more steps."
     default:
       return 'What happens next?'
   }
@@ -51,9 +49,7 @@ export function originText(origin: Story['origin']): string | undefined {
 }
 
 /** The note in place of a story whose anchor is unknown. `hasRecord` is false for a real cluster. */
-export function missingText(question: StoryRequest['question'], hasRecord: boolean): string {
+export function missingText(hasRecord: boolean): string {
   if (!hasRecord) return "This page doesn't have the object, so it can't infer a story."
-  return question === 'follow'
-    ? "There's no record of a change that you made to this. It may be too old."
-    : "There's no record of what led to this. It may be too old."
+  return "There's no record of a change to this. Older changes aren't kept."
 }

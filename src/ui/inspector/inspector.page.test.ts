@@ -231,7 +231,7 @@ describe('machines', () => {
     await activate(inspector.role('button', /^Kill/))
     expect(inspector.text('verdict')).toContain('Containers keep running')
     expect(inspector.texts('component-action')[0]).toContain('was killed')
-    await activate(page.within(starts()[0]!).role('button', /^Why/))
+    await activate(page.within(starts()[0]!).role('button', /^Explain this/))
     expect(page.text('follow')).toContain('chose worker-1')
     await page.press('{Escape}')
   })

@@ -6,7 +6,7 @@ import { Button } from '../base/button'
 import { clockText, microsOf } from '../base/time'
 import { actionsFor, type ObjectAction } from '../commands/actions'
 import { closeUpActions } from '../commands/close-up-actions'
-import { storyActions, useUserChanges } from '../commands/story-actions'
+import { storyActions } from '../commands/story-actions'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Subject } from '../session/subject'
 import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
@@ -23,7 +23,7 @@ export function StatusSummary({
 }: {
   tone: string
   word?: ReactNode
-  /** The subject for the box's Why?, Follow and close-up buttons. Undefined for no buttons. */
+  /** The subject for the box's Explain and close-up buttons. Undefined for no buttons. */
   subject?: Subject
   /** Whether the sentence is a real client's output, which stays while explanations are hidden. */
   isObserved?: boolean
@@ -41,7 +41,6 @@ export function StatusSummary({
 
 function LookButtons({ subject }: { readonly subject: Subject }) {
   const session = useSession()
-  useUserChanges()
   const actions = [...storyActions(session, subject), ...closeUpActions(session, subject)]
   if (actions.length === 0) return null
   return (

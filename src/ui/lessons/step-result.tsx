@@ -77,7 +77,7 @@ function Outcome({ open }: Props) {
   )
 }
 
-/** The button that opens Follow. It is absent if the user's actions in the step caused nothing. */
+/** The button that opens Explain. It is absent if the user's actions in the step caused nothing. */
 export function FollowButton({ open }: Props) {
   const page = usePage()
   const [anchor, setAnchor] = useState<StoryAnchor>()
@@ -95,9 +95,9 @@ export function FollowButton({ open }: Props) {
       icon={Footprints}
       className="justify-self-start"
       data-testid="lesson-follow"
-      onClick={() => storyStore(page).getState().follow(anchor)}
+      onClick={() => storyStore(page).getState().explain(anchor)}
     >
-      Follow what happened
+      Explain what happened
     </Button>
   )
 }

@@ -36,7 +36,9 @@ const LEGACY_IDS: { readonly [id: string]: string } = {
 
 export function recentIds(): readonly string[] {
   const stored = readSetting('recentCommands')
-  return [...new Set(stored.map((id) => LEGACY_IDS[id] ?? id))]
+  // Explain has the id `why`, and has also replaced the object action `follow`.
+  const currentId = (id: string) => LEGACY_IDS[id] ?? id.replace(/^(do \S+ \S+) follow$/, '$1 why')
+  return [...new Set(stored.map(currentId))]
 }
 
 /** Moves a command to the front of the stored list of recently used commands. */

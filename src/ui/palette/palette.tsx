@@ -2,7 +2,6 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import { isExam } from '../../lab/spec/spec'
 import { ModalDialog } from '../base/modal-dialog'
 import type { PageAction } from '../commands/action'
-import { useUserChanges } from '../commands/story-actions'
 import { useCapability } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import { type PaletteResult, recentIds, recordRecentCommand, searchCommands } from './find'
@@ -68,7 +67,6 @@ function usePaletteSearch(props: Props) {
   const { actions } = props
   const commands = useMemo(() => [...actions(), ...more], [actions, more])
   const targets = useMemo(() => paletteTargets(session), [session])
-  useUserChanges()
   const [recent] = useState(recentIds)
   const found = useMemo(
     () => searchCommands(session, { commands, targets, query, recent }),

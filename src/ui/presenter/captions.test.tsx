@@ -70,7 +70,7 @@ it('shows the latest two captions, and asks Why about the step of the last', asy
   expect(textsOf('[data-latest="true"]')).toEqual(['They are NotReady.'])
   await click('[data-testid="caption-why"]')
   expect(storyStore(page).getState().request).toEqual({
-    question: 'why',
+    question: 'explain',
     anchor: { type: 'step', id: 3 },
   })
 })

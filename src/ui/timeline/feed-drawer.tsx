@@ -12,7 +12,7 @@ import { EVENTS } from '../../api/resources'
 import { Button } from '../base/button'
 import { clockText } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
-import { StoryButtons } from '../commands/news'
+import { StoryButton } from '../commands/story-button'
 import type { ActivityItem } from '../kinds/activity/item'
 import { useGap } from '../kinds/cluster/visibility'
 import { useCapability } from '../session/capabilities'
@@ -243,9 +243,7 @@ const Row = memo(function Row({ line, at, isHighlighted }: RowProps) {
         {line.text}
         {line.count > 1 && <b className="ml-1.5 font-semibold text-ink">×{line.count}</b>}
       </span>
-      <span className="flex shrink-0">
-        <StoryButtons item={line} />
-      </span>
+      <StoryButton step={line.step} text={line.text} />
     </div>
   )
 })

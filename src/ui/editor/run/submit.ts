@@ -27,7 +27,7 @@ export interface SubmitOptions extends Omit<Plan, 'sources'> {
   readonly action: ManifestAction
   /** The live objects that a delete will remove, by API path, so that Undo can recreate them. */
   readonly deleted?: ReadonlyMap<string, KubeObject>
-  /** Whether the user steps through the action in the Follow panel, so that the clock stays paused. */
+  /** Whether the user steps through the action in the Explain panel, so that the clock stays paused. */
   readonly isFollowed?: boolean
   readonly signal: AbortSignal
   /** Called after each object with the number of objects processed so far. */

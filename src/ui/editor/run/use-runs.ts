@@ -48,8 +48,7 @@ export interface Runs {
   /**
    * Starts an action on the active tab. For a Dockerfile, every action prompts for an image name
    * and builds the image. For a lesson, it runs the bot. A script runs as a controller.
-   * With `follow`, the clock pauses and the
-   * Follow panel opens on the action.
+   * With `follow`, the clock pauses and Explain opens on the action.
    */
   start(action: RunAction, options?: { readonly follow?: boolean }): void
   format(): void
@@ -235,7 +234,7 @@ function uncoverStage(page: Page): void {
 }
 
 /**
- * Reports the result of an apply while the Follow panel hides the editor's messages. Closes the panel
+ * Reports the result of an apply while the Explain panel hides the editor's messages. Closes the panel
  * if the story has no rows, because no write reached the API server.
  */
 async function reportFollowedApply(session: Session, messages: readonly Message[]): Promise<void> {
@@ -248,7 +247,7 @@ async function reportFollowedApply(session: Session, messages: readonly Message[
   if (error && !rows.some(({ isRefused }) => isRefused)) notify(page, error.text, 'bad')
   if (!request || rows.length > 0) return
   if (!error)
-    notify(page, "Nothing changed, so there's nothing to follow. Edit the manifest first.")
+    notify(page, "Nothing changed, so there's nothing to explain. Edit the manifest first.")
   close()
 }
 

@@ -1,21 +1,16 @@
 import type { ComponentInspection } from '../../../lab/inspections/inspection'
 import { clockText } from '../../base/time'
+import { StoryButton } from '../../commands/story-button'
 import type { ComponentRef } from '../../kinds/machine/component-catalog'
 import { useInspection } from '../../session/engine/use-inspection'
-import { usePage } from '../../session/owners/contexts'
-import { storyStore } from '../../session/teaching/story-state'
 import { viewStore } from '../../session/view/view-settings'
 import { Hint, Section } from '../parts'
 
-const LINK_CLASS = 'rounded py-0.5 font-medium text-accent underline-offset-2 hover:underline'
-
-/** A component's latest steps in the cause record, newest first, each with Why? and Follow. */
+/** A component's latest steps in the cause record, newest first, each with Explain. */
 export function LatestActions({ machine, component }: ComponentRef) {
-  const page = usePage()
   const showSystem = viewStore.use((state) => state.showSystem)
   const request = { kind: 'component', machine, component, showSystem } as const
   const actions = useInspection<ComponentInspection>(request)?.actions
-  const { askWhy, follow } = storyStore(page).getState()
   return (
     <Section title="Latest actions">
       {actions?.length === 0 && <Hint>No recent actions</Hint>}
@@ -25,22 +20,7 @@ export function LatestActions({ machine, component }: ComponentRef) {
             <p className="wrap-anywhere">{sentence}</p>
             <p className="flex items-baseline gap-3">
               <span className="text-xs text-muted tabular-nums">{clockText(time, 3)}</span>
-              <button
-                type="button"
-                className={LINK_CLASS}
-                aria-label={`Why? ${sentence}`}
-                onClick={() => askWhy({ type: 'step', id: step })}
-              >
-                Why?
-              </button>
-              <button
-                type="button"
-                className={LINK_CLASS}
-                aria-label={`Follow: ${sentence}`}
-                onClick={() => follow({ type: 'step', id: step })}
-              >
-                Follow
-              </button>
+              <StoryButton step={step} text={sentence} />
             </p>
           </li>
         ))}

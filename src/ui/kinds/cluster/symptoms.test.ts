@@ -48,12 +48,12 @@ describe.each(REASONS)('while %s', (reason) => {
     })
   })
 
-  it('Why, Follow and X-ray close, and report why they stay closed', () => {
+  it('Explain and X-ray close, and report why they stay closed', () => {
     const anchor = { type: 'step', id: 1 } as const
-    storyStore(page).getState().askWhy(anchor)
+    storyStore(page).getState().explain(anchor)
     xrayStore(page.shown).getState().toggle()
     hide()
-    storyStore(page).getState().follow(anchor)
+    storyStore(page).getState().explain(anchor)
     xrayStore(page.shown).getState().toggle()
     expect([storyStore(page).getState().request, xrayStore(page.shown).getState().on]).toEqual([
       undefined,

@@ -10,7 +10,7 @@ export interface StoryArrow {
   readonly number: number
 }
 
-/** The story that the Follow panel shows. It outlives a session, because Back shows another. */
+/** The story that the Explain panel shows. It outlives a session, because Back shows another. */
 interface StoryState {
   /** Undefined while the panel is closed. */
   readonly request?: StoryRequest | undefined
@@ -20,10 +20,8 @@ interface StoryState {
   readonly ownsMoment?: boolean
   /** Opens the panel on what led to `anchor`, and on what came of it. */
   explain(anchor: StoryAnchor): void
-  /** Opens the panel on what `anchor` caused. */
-  follow(anchor: StoryAnchor): void
-  /** Opens the panel on what led to `anchor`. */
-  askWhy(anchor: StoryAnchor): void
+  /** Opens the panel on a future input, and runs the clock from each of its effects to the next. */
+  follow(anchor: StoryAnchor & { readonly type: 'input' }): void
   close(): void
 }
 
@@ -31,13 +29,12 @@ export const storyStore = pageStore<StoryState>(
   (set, _get, page) => {
     const ask = (request: StoryRequest) =>
       unlessHidden(page, () => {
-        set({ request, arrow: undefined })
+        set({ request, arrow: undefined, ownsMoment: false })
         raisePanel(page, 'follow')
       })
     return {
-      explain: (anchor) => ask({ question: 'why', anchor }),
+      explain: (anchor) => ask({ question: 'explain', anchor }),
       follow: (anchor) => ask({ question: 'follow', anchor }),
-      askWhy: (anchor) => ask({ question: 'why', anchor }),
       close: () => set({ request: undefined, arrow: undefined, ownsMoment: false }),
     }
   },
