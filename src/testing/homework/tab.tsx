@@ -50,7 +50,7 @@ async function loadCode() {
     ...(await import('../../ui/lessons/exam/sitting')),
     ...(await import('../../ui/lessons/progress')),
     ...(await import('../../ui/lessons/menu-entries')),
-    ...(await import('../../ui/lessons/open-lesson')),
+    ...(await import('../../ui/session/teaching/open-lesson')),
     ...(await import('../../ui/lessons/opening')),
     ...(await import('../../ui/lessons/lesson-actions')),
     ...(await import('../../ui/lessons/track-lesson')),

@@ -6,25 +6,22 @@ import { select } from '../session/view/ui-state'
 const HISTORY_MAX = 30
 
 interface History {
-  readonly session: number
   /** The previously inspected subjects, most recent last. */
   readonly past: readonly Subject[]
   /** The selections that the inspector's Forward button returns to, with the next one last. */
   readonly future: readonly Subject[]
   readonly current?: Subject
-  /** Records the current selection. The history is cleared when the session changes. */
-  visit(session: number, subject: Subject): void
+  /** Records the current selection. */
+  visit(subject: Subject): void
   back(): void
   forward(): void
 }
 
 /** The inspector's back and forward history, which works like a browser's. */
 export const historyStore = sessionStore<History>((set, get, { page }) => ({
-  session: 0,
   past: [],
   future: [],
-  visit(session, subject) {
-    if (session !== get().session) set({ session, past: [], future: [], current: undefined })
+  visit(subject) {
     const { current, past } = get()
     if (sameSubject(current, subject)) return
     const before = current ? [...past, current].slice(-HISTORY_MAX) : past

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { crashingPod, web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { type Queries, textOf } from '../../testing/page/queries'
-import { spoilersStore } from '../session/teaching/spoilers'
+import { setExercise } from '../session/teaching/spoilers'
 
 const largePod = `apiVersion: v1
 kind: Pod
@@ -149,15 +149,15 @@ describe('objects', () => {
     expect(inspector.text('log')).toContain('cannot reach db:5432')
   })
 
-  it("gives a known crash's reason and fix, except in a challenge", async () => {
-    spoilersStore(page.owner).setState({ isDiagnosing: true })
+  it("gives a known crash's reason and fix, except in an exercise", async () => {
+    setExercise(page.owner, 0)
     await page.apply(postgresWithoutPassword)
     await inspect(await page.until(() => page.get('pod', { name: 'db', word: 'CrashLoopBackOff' })))
     await showTab('overview')
     const reason = 'because PostgreSQL has no password. Set POSTGRES_PASSWORD'
     await page.shows(() => expect(inspector.text('container')).toContain('Next restart'))
     expect(textOf(document.body)).not.toContain(reason)
-    spoilersStore(page.owner).setState({ isDiagnosing: false })
+    setExercise(page.owner, undefined)
     await page.shows(() => expect(inspector.text('verdict')).toContain(reason))
     await page.shows(() => expect(page.text('latest-caption')).toContain(reason))
     const [restartAt] = /at \d\d:\d\d:\d\d/.exec(inspector.text('next')) ?? []

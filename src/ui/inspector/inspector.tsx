@@ -3,7 +3,7 @@ import { Suspense, useEffect, useRef } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { callEdgeId } from '../kinds/graph/relation-subject'
 import { kindTitle } from '../session/objects/object-path'
-import { usePage, useSession } from '../session/owners/contexts'
+import { usePage } from '../session/owners/contexts'
 import type { Subject } from '../session/subject'
 import { select, uiStore } from '../session/view/ui-state'
 import { connectionTestStore } from '../session/work/connection-test'
@@ -24,13 +24,12 @@ const GraphPanel = lazyComponent(() => import('./graph-panel'))
  * shows the connection test if that is open.
  */
 export default function Inspector() {
-  const { id } = useSession()
   const selection = uiStore.use((state) => state.selection)
   const isTesting = connectionTestStore.use((state) => state.isOpen)
   const visit = historyStore.use((state) => state.visit)
   useEffect(() => {
-    if (selection) visit(id, selection)
-  }, [id, selection, visit])
+    if (selection) visit(selection)
+  }, [selection, visit])
   const aside = useRef<HTMLElement>(null)
   const previousSelection = useRef<Subject>(undefined)
   useEffect(() => {

@@ -1,6 +1,6 @@
 import { plainText } from '../../lessons/format/plain-text'
+import { type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesson'
 import { announce } from '../session/view/announce'
-import { type OpenLesson, phaseOf, stepOf } from './open-lesson'
 
 /** Announces the goals, mistakes and completion that changed within a step to screen readers. */
 export function announceChanges(open: OpenLesson, before: OpenLesson): void {

@@ -3,11 +3,15 @@
 import { belowThreeColumns, small } from '../base/window-width'
 import { findIdleShell } from '../commands/shell/shell-keyboard'
 import { shellStore } from '../commands/shell/shell-state'
-import { lessonTabStore } from '../session/teaching/lesson-tab'
+import {
+  lessonStore,
+  type OpenLesson,
+  phaseOf,
+  updateOpenLesson,
+} from '../session/teaching/open-lesson'
 import { raisePanel, showManifest } from '../session/view/panel-order'
 import { presenterStore } from '../session/view/presenter-mode'
 import { lessonFileNames, openStepFiles } from './lesson-files'
-import { lessonStore, type OpenLesson, phaseOf } from './open-lesson'
 import { workOf } from './step-work'
 
 /** Call it when a step opens, and again when its question is answered. */
@@ -21,8 +25,8 @@ export function arrangeStep(open: OpenLesson): void {
     status.step,
     phaseOf(open) === 'question',
   )
-  lessonTabStore(page).setState({ needsTyping })
-  const hasFile = page.features.editor?.putFirst(lessonFileNames(lesson), file)
+  updateOpenLesson(page, { needsTyping })
+  const hasFile = page.editor.putFirst(lessonFileNames(lesson), file)
   if (file !== undefined && !hasFile) void openEarlierFile(open, file)
   // A slide and the bottom sheet have layouts of their own.
   if (presenterStore(page).getState().on || small.matches() || phaseOf(open) === 'done') return
@@ -39,5 +43,5 @@ async function openEarlierFile({ session, status }: OpenLesson, name: string): P
   const { open } = lessonStore(page).getState()
   if (open?.session !== session || open.status.step !== status.step) return
   if (file?.kind !== 'fileText' || file.text === undefined) return
-  if (page.features.editor?.provideFile(name, file.text)) arrangeStep(open)
+  if (page.editor.provideFile(name, file.text)) arrangeStep(open)
 }

@@ -5,7 +5,7 @@ import {
   courses as catalog,
 } from '../../lessons/catalog'
 import type { Page } from '../session/owners/page'
-import { lessonStore } from './open-lesson'
+import { lessonStore } from '../session/teaching/open-lesson'
 import { openLesson } from './opening'
 import { progressStore } from './progress'
 import { challengesToDraw, isFinished } from './suggestions'

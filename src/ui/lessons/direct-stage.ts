@@ -1,11 +1,18 @@
-// Applies the open step's `Show` to the stage.
+// Computes the stage's direction from the open step's `Show`.
 import { directionOf } from '../../lessons/play/direction'
 import type { Page } from '../session/owners/page'
-import { direct, directionStore } from '../session/view/direction-state'
+import { computedStore } from '../session/owners/stores'
+import {
+  isDiagnosing,
+  lessonStore,
+  type OpenLesson,
+  phaseOf,
+  stepOf,
+} from '../session/teaching/open-lesson'
+import { direct } from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
-import { isDiagnosing, lessonStore, type OpenLesson, phaseOf, stepOf } from './open-lesson'
 import { slideRequestsStore } from './presenter/slide-requests'
-import { hidesWhy, verdictOf } from './verdict'
+import { comparisonsStore, hidesWhy, verdictOf } from './verdict'
 
 function directionIn(open: OpenLesson) {
   const { page } = open.session
@@ -19,11 +26,18 @@ function directionIn(open: OpenLesson) {
   return directionOf(recapped || stepOf(open), { showsWhy, isDiagnosing: isDiagnosing(open) })
 }
 
-/** Directs the stage. The user's changes stay until the direction changes, or the step restarts. */
-export function directStage(page: Page, isNewStep = false): void {
-  const { open } = lessonStore(page).getState()
-  const direction = open && !open.lesson.exam ? directionIn(open) : undefined
-  const isSame =
-    JSON.stringify(direction) === JSON.stringify(directionStore(page).getState().lesson)
-  if (isNewStep || !isSame) direct(page, 'lesson', direction && { ...direction })
+const stepDirectionStore = computedStore(
+  [lessonStore, comparisonsStore, presenterStore, slideRequestsStore],
+  (page) => {
+    const { open } = lessonStore(page).getState()
+    if (!open || open.lesson.exam) return undefined
+    return { step: `${open.session.id} ${open.status.step}`, direction: directionIn(open) }
+  },
+)
+
+/** Directs the stage from now on. The user's changes stay until the direction or the step changes. */
+export function directStage(page: Page): void {
+  stepDirectionStore(page).subscribe((step) => {
+    direct(page, 'lesson', step?.direction && { ...step.direction })
+  })
 }

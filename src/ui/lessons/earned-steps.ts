@@ -8,7 +8,7 @@ import { jsonEqual } from '../../std/json-equal'
 import { SECOND } from '../base/time'
 import type { Page } from '../session/owners/page'
 import { findProof, type Proof, proofsOf, putProof, readProofs } from '../session/runs/proofs'
-import type { OpenLesson } from './open-lesson'
+import type { OpenLesson } from '../session/teaching/open-lesson'
 import {
   progressIn,
   progressStore,

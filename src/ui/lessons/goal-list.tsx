@@ -1,7 +1,7 @@
 import './lesson-panel.css'
 import { Circle, CircleCheck, TriangleAlert } from 'lucide-react'
+import { type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesson'
 import { InlineText } from './lesson-text'
-import { type OpenLesson, phaseOf, stepOf } from './open-lesson'
 
 /** The mistakes that hold, and each goal with its state. It belongs inside `.lesson-goals`. */
 export function GoalList({ open }: { readonly open: OpenLesson }) {

@@ -7,8 +7,6 @@ import { isFastForwarding } from '../session/engine/clock-mode'
 import type { Page } from '../session/owners/page'
 import { type Session, timeOf } from '../session/owners/session'
 import { cancelReplay, endVisit } from '../session/runs/visit'
-import { storyStore } from '../session/teaching/story-state'
-import { arrangeStep } from './arrange-step'
 import {
   type Answer,
   hasSolution,
@@ -16,7 +14,9 @@ import {
   phaseOf,
   stepOf,
   updateOpenLesson,
-} from './open-lesson'
+} from '../session/teaching/open-lesson'
+import { storyStore } from '../session/teaching/story-state'
+import { arrangeStep } from './arrange-step'
 import { recordStep } from './progress'
 import { enqueueMoves } from './script-queue'
 import { prepareVerdict } from './verdict'

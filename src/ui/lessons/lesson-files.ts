@@ -4,8 +4,14 @@ import { filesOf, stepFiles } from '../../lessons/format/moves'
 import { readTabFiles } from '../commands/shell/tab-files'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
+import {
+  lessonStore,
+  type OpenLesson,
+  phaseOf,
+  stepOf,
+  updateOpenLesson,
+} from '../session/teaching/open-lesson'
 import { notify } from '../session/view/ui-state'
-import { lessonStore, type OpenLesson, phaseOf, stepOf, updateOpenLesson } from './open-lesson'
 
 /**
  * Opens a file block as a tab, once in each step, so that the user's edits stay. Returns false if the
@@ -15,9 +21,9 @@ export function openFile(page: Page, { name, text, line }: LessonFile): boolean 
   const { open } = lessonStore(page).getState()
   if (!open) return false
   const { openedFiles, lesson } = open
-  const hasTab = page.features.editor?.files().some((tab) => tab.name === name)
+  const hasTab = page.editor.files().some((tab) => tab.name === name)
   if (hasTab && openedFiles.includes(line)) return true
-  if (!page.features.editor?.provideFile(name, text)) {
+  if (!page.editor.provideFile(name, text)) {
     notify(page, `Too many tabs are open. Close one of them to open ${name}.`, 'bad')
     return false
   }
@@ -43,15 +49,15 @@ export function openStepFiles(open: OpenLesson): void {
  */
 export async function replaceShadowingTabs(session: Session): Promise<void> {
   const files = await readTabFiles(session)
-  const names = new Set(session.page.features.editor?.files().map(({ name }) => name))
+  const names = new Set(session.page.editor.files().map(({ name }) => name))
   for (const { name, text } of files) {
-    if (text !== undefined && names.has(name)) session.page.features.editor?.provideFile(name, text)
+    if (text !== undefined && names.has(name)) session.page.editor.provideFile(name, text)
   }
 }
 
 /** Closes the tabs of a lesson's files that the user hasn't edited. */
 export function closeFiles(page: Page, lesson: Lesson): void {
-  for (const { name, text } of allFiles(lesson)) page.features.editor?.withdrawFile(name, text)
+  for (const { name, text } of allFiles(lesson)) page.editor.withdrawFile(name, text)
 }
 
 function allFiles({ steps }: Lesson): readonly LessonFile[] {

@@ -1,8 +1,8 @@
 import { ChevronDown } from 'lucide-react'
 import { MenuButton } from '../base/menu-button'
+import type { OpenLesson } from '../session/teaching/open-lesson'
 import { coursePositionOf } from './courses'
 import { lessonMenu } from './menu-entries'
-import type { OpenLesson } from './open-lesson'
 
 /** The lesson's position in its course, its title, and its menu, which lists the steps. */
 export function LessonHeader({ open }: { readonly open: OpenLesson }) {

@@ -3,10 +3,10 @@ import type { LessonFile, Move, Script, Text } from '../../lessons/format/lesson
 import { Button } from '../base/button'
 import { small } from '../base/window-width'
 import { usePage } from '../session/owners/contexts'
+import { lessonStore } from '../session/teaching/open-lesson'
 import { runScript } from './lesson-actions'
 import { openFile } from './lesson-files'
 import { Listing } from './lesson-text'
-import { lessonStore } from './open-lesson'
 import { scriptQueueStore, stopScripts } from './script-queue'
 import { ScriptTranscript } from './script-transcript'
 import { LISTED_LINES_MAX, lineCountOf } from './step-work'
@@ -80,7 +80,7 @@ export function FileBlock({ file }: { readonly file: LessonFile }) {
         <Button
           aria-label={`Open ${file.name}`}
           data-testid="lesson-file"
-          onClick={() => openFile(page, file) && page.features.editor?.showFile(file.name)}
+          onClick={() => openFile(page, file) && page.editor.showFile(file.name)}
         >
           Open
         </Button>

@@ -1,6 +1,6 @@
 import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
-import { lessonStore, type Opening, type OpeningFailure } from './open-lesson'
+import { lessonStore, type Opening, type OpeningFailure } from '../session/teaching/open-lesson'
 import { Revealed } from './revealed'
 
 export function SetupProgress({ fraction }: Pick<Opening, 'fraction'>) {

@@ -18,14 +18,6 @@ import type { Session } from '../session/owners/session'
 import { perPage } from '../session/owners/stores'
 import { postponedRunStore } from '../session/runs/postponed-run'
 import { deleteProofs, findProof, proofsOf } from '../session/runs/proofs'
-import { presenterStore } from '../session/view/presenter-mode'
-import { notify } from '../session/view/ui-state'
-import { arrangeStep } from './arrange-step'
-import { clearEarnedSteps } from './attempt-runs'
-import { showError } from './class/class-dialog'
-import { loadProofs } from './earned-steps'
-import { pauseExamWhileOpening } from './exam/restoring'
-import { returnToPresent } from './lesson-actions'
 import {
   type LessonSource,
   lessonStore,
@@ -33,13 +25,21 @@ import {
   type OpenLesson,
   phaseOf,
   type StepView,
-} from './open-lesson'
+} from '../session/teaching/open-lesson'
+import { raisePanel } from '../session/view/panel-order'
+import { presenterStore } from '../session/view/presenter-mode'
+import { notify } from '../session/view/ui-state'
+import { clearEarnedSteps } from './attempt-runs'
+import { showError } from './class/class-dialog'
+import { loadProofs } from './earned-steps'
+import { pauseExamWhileOpening } from './exam/restoring'
+import { returnToPresent } from './lesson-actions'
 import { progressIn } from './progress'
 import { isRunOf, newCluster, resumedRun, rewoundRun, runAfterProof, waitUntilUp } from './setups'
 import { loadRunFile } from './stored-run-file'
 import { OpeningTask, type Subject, switchToLessonRun, type Target } from './switch-run'
 import { readTabLesson } from './tab-lesson'
-import { leaveLesson, showLessonTab, statusIn } from './track-lesson'
+import { leaveLesson, statusIn } from './track-lesson'
 import {
   conflictsWithPresenter,
   variantForNewAttempt,
@@ -60,7 +60,7 @@ export async function openLesson(page: Page, source: LessonSource, step?: number
   if (step === undefined && open?.source.id === source.id && open.source.text === source.text) {
     lessonStore(page).setState({ failure: undefined })
     opening?.cancel()
-    showLessonTab(page)
+    raisePanel(page, 'lesson')
     return
   }
   const task = new OpeningTask(page, lesson.title)
@@ -312,7 +312,6 @@ async function adoptCurrentRun(
   const open = { ...subject, session, status, ...viewOf(status.step) }
   lessonStore(session.page).setState({ open })
   task.finish()
-  arrangeStep(open)
   return true
 }
 

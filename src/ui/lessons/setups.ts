@@ -19,7 +19,7 @@ import type { Proof } from '../session/runs/proofs'
 import type { RunStart } from '../session/runs/run-start'
 import { claimNewRunId, claimStoredRun, ENGINE_VERSION } from '../session/runs/tab-run'
 import { waitFor } from '../session/sources/wait-for'
-import type { OpenLesson } from './open-lesson'
+import type { OpenLesson } from '../session/teaching/open-lesson'
 
 export interface Setup {
   readonly run: RunStart & { readonly past: RunHistory }

@@ -1,5 +1,5 @@
 import { findLesson } from '../../lessons/catalog'
-import type { LessonSource } from './open-lesson'
+import type { LessonSource } from '../session/teaching/open-lesson'
 
 /** Undefined if no built-in lesson has that id. */
 export async function loadBuiltInLesson(id: string): Promise<LessonSource | undefined> {

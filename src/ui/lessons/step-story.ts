@@ -4,7 +4,7 @@ import type { StoryAnchor } from '../../lab/explanations/story'
 import type { LabChannel } from '../../lab/lab'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
-import type { OpenLesson } from './open-lesson'
+import type { OpenLesson } from '../session/teaching/open-lesson'
 
 /** Returns a value that `select` derives from the user's actions in the open step, oldest first. */
 export function useStepActions<T extends string | number | undefined>(

@@ -8,15 +8,21 @@ import { findRun } from '../session/runs/storage'
 import { openRunSession, switchRun } from '../session/runs/switch-run'
 import { setTabRunId } from '../session/runs/tab-run'
 import { waitForReplay } from '../session/runs/wait-for-replay'
-import { arrangeStep } from './arrange-step'
+import {
+  isExamRunning,
+  lessonStore,
+  type OpenLesson,
+  phaseOf,
+  type StepView,
+} from '../session/teaching/open-lesson'
+import { raisePanel } from '../session/view/panel-order'
 import { deleteReplacedRun, recordRun } from './attempt-runs'
 import { clearSitting } from './exam/sitting'
 import { setSpeed } from './lesson-actions'
 import { replaceShadowingTabs } from './lesson-files'
-import { isExamRunning, lessonStore, type OpenLesson, phaseOf, type StepView } from './open-lesson'
 import { type Played, type Setup, waitUntilUp } from './setups'
 import { runFileOf, storeRunFile } from './stored-run-file'
-import { showLessonTab, trackLesson } from './track-lesson'
+import { trackLesson } from './track-lesson'
 
 export type Subject = Pick<OpenLesson, 'source' | 'lesson'>
 
@@ -36,7 +42,7 @@ export class OpeningTask {
     const previous = lessonStore(page).getState().opening
     this.setProgress(0)
     previous?.cancel()
-    showLessonTab(page)
+    raisePanel(page, 'lesson')
   }
 
   get signal(): AbortSignal {
@@ -64,6 +70,7 @@ export class OpeningTask {
     if (this.signal.aborted) return
     lessonStore(this.page).setState({
       opening: undefined,
+      restoring: undefined,
       failure: { title: this.#title, problems },
     })
     this.#cancelled.abort()
@@ -71,7 +78,7 @@ export class OpeningTask {
 
   finish(): void {
     if (lessonStore(this.page).getState().opening?.cancel === this.cancel) {
-      lessonStore(this.page).setState({ opening: undefined })
+      lessonStore(this.page).setState({ opening: undefined, restoring: undefined })
     }
   }
 }
@@ -121,13 +128,12 @@ export async function switchToLessonRun(
   const { spec, id } = setup.run
   if (lesson.exam && target.isNewAttempt) await clearSitting(page, source.id)
   const replacedId = await recordRun(open, id)
+  page.editor.closeStarter()
+  if (setup.play) await replaceShadowingTabs(session)
   lessonStore(page).setState({ open })
   await switchRun(page.run, { spec, id }, session)
   if (id !== undefined) setTabRunId(id)
   task.finish()
-  page.features.editor?.closeStarter()
-  if (setup.play) await replaceShadowingTabs(session)
-  arrangeStep(lessonStore(page).getState().open ?? open)
   // An exam's screen starts the clock itself.
   if (phaseOf(open) !== 'question' && !isExamRunning(open)) await setSpeed(session, 1)
   if (replacedId !== undefined && replacedId === previousId)

@@ -1,7 +1,12 @@
 // The open lesson in `sessionStorage`, from which a reloaded page continues it.
 import { variantOf } from '../../lessons/format/variant-number'
 import { storageKey } from '../base/saved-data'
-import { isExamRunning, type LessonSource, type OpenLesson, type StepView } from './open-lesson'
+import {
+  isExamRunning,
+  type LessonSource,
+  type OpenLesson,
+  type StepView,
+} from '../session/teaching/open-lesson'
 import { countOf, fieldsOf } from './progress-format'
 
 export interface TabLesson {

@@ -1,4 +1,4 @@
-// Keeps the open lesson in step with its run, and the rest of the page in step with the lesson.
+// Keeps the open lesson in step with its run, and runs the effects of its changes.
 
 import type { StepStatus } from '../../lab/lessons/lesson-step'
 import type { Page } from '../session/owners/page'
@@ -6,9 +6,13 @@ import type { Session } from '../session/owners/session'
 import { perPage } from '../session/owners/stores'
 import { readProofs } from '../session/runs/proofs'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
-import { spoilersOf, spoilersStore } from '../session/teaching/spoilers'
-import { raisePanel } from '../session/view/panel-order'
-import { presenterStore } from '../session/view/presenter-mode'
+import {
+  lessonStore,
+  newStepView,
+  type OpenLesson,
+  phaseOf,
+  updateOpenLesson,
+} from '../session/teaching/open-lesson'
 import { notify } from '../session/view/ui-state'
 import { announceChanges } from './announcements'
 import { arrangeStep } from './arrange-step'
@@ -18,31 +22,14 @@ import { recordEarnedSteps } from './earned-steps'
 import { recordExam } from './exam/sitting'
 import { setSpeed } from './lesson-actions'
 import { closeFiles } from './lesson-files'
-import {
-  isDiagnosing,
-  isExamRunning,
-  type LessonState,
-  lessonStore,
-  newStepView,
-  type OpenLesson,
-  phaseOf,
-  updateOpenLesson,
-} from './open-lesson'
-import { slideRequestsStore } from './presenter/slide-requests'
 import { cancelScripts, forgetScriptRuns } from './script-queue'
 import { writeTabLesson } from './tab-lesson'
-import { comparisonsStore } from './verdict'
-
-export function showLessonTab(page: Page): void {
-  lessonTabStore(page).setState({ isOpen: true })
-  raisePanel(page, 'lesson')
-}
 
 /** Closes the lesson. Its cluster stays on the stage. */
 export function leaveLesson(page: Page): void {
-  trackLesson(page)
   lessonStore(page).getState().opening?.cancel()
-  lessonStore(page).setState({ open: undefined, failure: undefined })
+  lessonStore(page).setState({}, true)
+  writeTabLesson(undefined)
 }
 
 /** Starts the effects of a page's lessons, when the first one opens. */
@@ -55,12 +42,10 @@ export const trackLesson = perPage((page) => {
       unsubscribeFromLab?.()
       unsubscribeFromLab = session?.lab.subscribe(() => readStatus(session))
     }
-    updateLessonTab(page, state)
-    if (state.open !== before.open) handleChange(page, state, before.open)
+    if (!lessonTabStore(page).getState().isOpen) writeTabLesson(undefined)
+    if (state.open !== before.open) handleChange(page, state.open, before.open)
   })
-  for (const source of [comparisonsStore, presenterStore, slideRequestsStore]) {
-    source(page).subscribe(() => directStage(page))
-  }
+  directStage(page)
   let { present, shown } = page.run
   page.subscribe(() => {
     const before = { present, shown }
@@ -76,31 +61,20 @@ export const trackLesson = perPage((page) => {
     addEventListener(type, reloadProofs, { signal: page.ended })
 })
 
-function updateLessonTab(page: Page, state: LessonState): void {
-  const { open, opening, failure } = state
-  if (!open && !opening && !failure) {
-    writeTabLesson(undefined)
-    lessonTabStore(page).setState({ isOpen: false })
-  }
-  // After a reload, the exam's screen stays while its run is replayed.
-  const examView = open?.lesson.exam && (isExamRunning(open) ? 'screen' : 'review')
-  if (open || !opening)
-    lessonTabStore(page).setState({ examView, isChallenge: open?.lesson.isChallenge })
-}
-
-function handleChange(page: Page, { open }: LessonState, before: OpenLesson | undefined): void {
+function handleChange(
+  page: Page,
+  open: OpenLesson | undefined,
+  before: OpenLesson | undefined,
+): void {
   writeTabLesson(open)
-  spoilersStore(page).setState(lessonSpoilers(page, open))
   if (open?.session !== before?.session) cancelScripts(page)
   if (before && before.source.id !== open?.source.id) closeFiles(page, before.lesson)
-  if (!open) page.features.editor?.restoreStarter()
+  if (!open) page.editor.restoreStarter()
   const isSameStep = open?.session === before?.session && open?.status.step === before?.status.step
   if (!isSameStep) forgetScriptRuns(page)
-  directStage(page, !isSameStep)
   if (!open) return
   if (isSameStep && before) announceChanges(open, before)
-  // A step in another run gets its files after the switch, which would clear a notice about them.
-  else if (!lessonStore(page).getState().opening) arrangeStep(open)
+  else arrangeStep(open)
   if (open.status === before?.status) return
   // If two tabs have a lesson open, the tab that the user works in holds the attempt.
   const { present, start } = page.run
@@ -108,31 +82,13 @@ function handleChange(page: Page, { open }: LessonState, before: OpenLesson | un
   if (open.lesson.exam) void recordExam(open)
   else if (!isSameStep) void recordEarnedSteps(open)
   else if (phaseOf(open) === 'done') void recordEarnedSteps(open, open.status.step)
-  if (phaseOf(open) !== 'done') return
-  slowDown(open)
-  lessonTabStore(page).setState(({ stepsDone = 0 }) => ({ stepsDone: stepsDone + 1 }))
+  if (phaseOf(open) === 'done') slowDown(open)
 }
 
 /** Slows a fast clock down, so that the stage stays as Why describes it. */
 function slowDown({ session }: OpenLesson): void {
   const speed = session.lab.get()?.speed ?? 1
   if (speed === 'max' || speed > 1) void setSpeed(session, 1)
-}
-
-function lessonSpoilers(page: Page, open: OpenLesson | undefined) {
-  if (!open) {
-    const { isExercise, startEndedAt } = spoilersOf(page)
-    return {
-      isQuestionOpen: false,
-      isDiagnosing: false,
-      startEndedAt: isExercise ? startEndedAt : 0,
-    }
-  }
-  return {
-    isQuestionOpen: phaseOf(open) === 'question',
-    isDiagnosing: isDiagnosing(open) || isExamRunning(open),
-    startEndedAt: open.session.lab.get()?.steps?.[0]?.beganAt ?? open.status.beganAt,
-  }
 }
 
 /** The status of the latest step that has begun in a session. Undefined if none has. */
@@ -155,11 +111,7 @@ function readStatus(session: Session): void {
 function handleRunSwitch(session: Session, shownBefore: Session): void {
   const { page } = session
   const { open } = lessonStore(page).getState()
-  if (session === open?.session) {
-    // The switch has ended any exercise, which shares these settings.
-    spoilersStore(page).setState(lessonSpoilers(page, open))
-    return
-  }
+  if (session === open?.session) return
   // An exam can't be continued from a moment before its end.
   if (open && !open.lesson.exam && session === shownBefore && statusIn(session)) {
     readStatus(session)

@@ -11,7 +11,7 @@ import {
   trueChoices,
 } from '../../lessons/predictions/solution'
 import { pageStore, perSession } from '../session/owners/stores'
-import type { OpenLesson } from './open-lesson'
+import type { OpenLesson } from '../session/teaching/open-lesson'
 
 export type Verdict =
   /** The step's solution is being played in another cluster. */

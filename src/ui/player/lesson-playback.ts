@@ -16,7 +16,6 @@ import { runLab } from '../commands/lab'
 import { undoHistoryStore } from '../commands/undo-history'
 import { visitorChoiceStore } from '../commands/visitors'
 import { commandOutputsStore } from '../lessons/command-output'
-import { isDiagnosing, newStepView, type OpenLesson, phaseOf, stepOf } from '../lessons/open-lesson'
 import { backwardMove, factsOf, forwardMove, type SlideMove } from '../lessons/presenter/slides'
 import { prepareVerdict } from '../lessons/verdict'
 import { openMoment, recordMoment } from '../session/moments/recorded-session'
@@ -27,7 +26,13 @@ import { type Session, timeOf } from '../session/owners/session'
 import type { Store } from '../session/owners/stores'
 import { pageStore } from '../session/owners/stores'
 import { waitForReplay } from '../session/runs/wait-for-replay'
-import { spoilersStore } from '../session/teaching/spoilers'
+import {
+  lessonStore,
+  newStepView,
+  type OpenLesson,
+  phaseOf,
+  stepOf,
+} from '../session/teaching/open-lesson'
 import { direct, restoreDirection } from '../session/view/direction-state'
 import { select } from '../session/view/ui-state'
 import { isStory, onlyWaits, type PlayedStep, shownOf, speedOf } from './playback-state'
@@ -156,10 +161,7 @@ export class LessonPlayback {
 
   #publish(open: PlayedStep): void {
     const before = this.#store.getState().open
-    spoilersStore(this.#page).setState({
-      isQuestionOpen: phaseOf(open) === 'question',
-      isDiagnosing: isDiagnosing(open),
-    })
+    lessonStore(this.#page).setState({ open })
     const { direction } = shownOf(open)
     if (!before || !jsonEqual(direction, shownOf(before).direction))
       direct(this.#page, 'lesson', direction)
@@ -281,9 +283,6 @@ export class LessonPlayback {
       ([line]) => Number(line) < step.line,
     )
     commandOutputsStore(page).setState(Object.fromEntries(earlier), true)
-    spoilersStore(page).setState({
-      startEndedAt: (session.lab.get()?.steps?.[0] ?? status).beganAt,
-    })
     this.#beginnings[index] = moment
     this.#begun = runLab(session, [{ type: 'beginStep', ...checksOf(step, index) }])
     const runsAtOnce = isStory(this.#subject.lesson)

@@ -2,8 +2,8 @@
 import type { Lesson, Step } from '../../lessons/format/lesson'
 import { solutionMoves } from '../../lessons/format/moves'
 import { directionOf } from '../../lessons/play/direction'
-import { isDiagnosing, type OpenLesson, phaseOf, stepOf } from '../lessons/open-lesson'
 import { factsOf, type SlideRequests, slideOf } from '../lessons/presenter/slides'
+import { isDiagnosing, type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesson'
 
 export interface PlayedStep extends OpenLesson {
   readonly requests: SlideRequests

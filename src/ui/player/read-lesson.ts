@@ -1,7 +1,7 @@
 import type { Lesson } from '../../lessons/format/lesson'
 import { parseLesson } from '../../lessons/format/parse-lesson'
 import { resolveLessonLink } from '../lessons/class/resolve-link'
-import type { LessonSource } from '../lessons/open-lesson'
+import type { LessonSource } from '../session/teaching/open-lesson'
 
 export interface LinkedLesson {
   readonly source: LessonSource

@@ -2,7 +2,12 @@ import { EyeOff } from 'lucide-react'
 import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
-import { hiddenReason, hidesMachineFaults, spoilersStore } from '../session/teaching/spoilers'
+import {
+  hiddenReason,
+  hidesMachineFaults,
+  setExercise,
+  spoilersStore,
+} from '../session/teaching/spoilers'
 import { announce } from '../session/view/announce'
 
 /** Appears above the stage while a challenge or an exercise hides explanations. */
@@ -27,6 +32,6 @@ export function ExerciseBar() {
 }
 
 function endExercise(page: Page): void {
-  spoilersStore(page).setState({ isExercise: false, startEndedAt: 0 })
+  setExercise(page, undefined)
   announce(page, 'Explanations are shown.')
 }

@@ -24,11 +24,13 @@ export class SharedFiles {
 
   /** Writes the changed tabs to their files. Undefined if there is nothing to write. */
   pushTabs(): Promise<unknown> | undefined {
-    const savedCharts = this.#session.page.features.editor?.saveChartTabs()
-    const changed = (this.#session.page.features.editor?.files() ?? []).filter(
-      ({ name, text, chart, app }) =>
-        !chart && !app && text !== '' && this.#synced.get(name) !== text,
-    )
+    const savedCharts = this.#session.page.editor.saveChartTabs()
+    const changed = this.#session.page.editor
+      .files()
+      .filter(
+        ({ name, text, chart, app }) =>
+          !chart && !app && text !== '' && this.#synced.get(name) !== text,
+      )
     if (changed.length === 0) return savedCharts
     for (const { name, text } of changed) this.#synced.set(name, text)
     const writes = changed.map(
@@ -64,7 +66,7 @@ export class SharedFiles {
       // A tab in a subdirectory is newer than its file until it is first written.
       if (name.includes('/') && !this.#synced.has(name)) continue
       this.#synced.set(name, text)
-      this.#session.page.features.editor?.writeFile(name, text)
+      this.#session.page.editor.writeFile(name, text)
     }
   }
 }

@@ -247,7 +247,7 @@ export class ShellView implements ShellKeyboard {
       this.focus()
     }
     // The editor calls `onEnd` synchronously if it has no room for another tab.
-    const cancel = this.#page.features.editor?.openAwaited({
+    const cancel = this.#page.editor.openAwaited({
       ...text,
       name,
       isFile: shared !== undefined,

@@ -1,7 +1,7 @@
 import { readSetting, writeSetting } from '../base/saved-data'
 import type { Page } from '../session/owners/page'
 import { pageStore, sessionStore } from '../session/owners/stores'
-import { hasStoredLesson } from '../session/teaching/lesson-tab'
+import { storedLessonType } from '../session/teaching/open-lesson'
 
 interface WelcomeState {
   /** Whether the bar offers the demo app and the first lesson. */
@@ -12,7 +12,7 @@ interface WelcomeState {
 
 /** The offer opens on its own until the user has answered or dismissed it. */
 export const welcomeStore = pageStore<WelcomeState>(() => ({
-  open: !readSetting('welcome')?.seen && !hasStoredLesson(),
+  open: !readSetting('welcome')?.seen && !storedLessonType(),
   isOpenedByUser: false,
 }))
 

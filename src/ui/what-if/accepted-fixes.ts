@@ -47,7 +47,7 @@ export async function acceptFix(run: Run, row: string, all: readonly Change[]): 
   const store = acceptedStore(run)
   const changes = openChanges(store.getState(), all)
   const { workloads = [] } = reportStore(run).getState().report ?? {}
-  const result = await run.page.features.editor?.editObjects(
+  const result = await run.page.editor.editObjects(
     changes.flatMap((change) => {
       const live = workloads.find(({ id }) => id === change.workload)?.object
       return live

@@ -105,7 +105,7 @@ function Footer() {
   const isOneApply = new Set(edits.flatMap((edit) => edit.units)).size === 1
   const apply = () => {
     openDialog(run.page, undefined)
-    run.page.features.editor?.apply()
+    run.page.editor.apply()
   }
   return (
     <div className="sticky bottom-0 -mx-5 mt-3 -mb-5 flex flex-wrap items-center gap-2 border-t border-line bg-surface px-5 py-3">

@@ -7,7 +7,7 @@ import { type AttachedSession, openAttachedSession } from '../../session/attache
 import { PageContext } from '../../session/owners/contexts'
 import { Page } from '../../session/owners/page'
 import { Run } from '../../session/owners/run'
-import { lessonTabStore } from '../../session/teaching/lesson-tab'
+import { lessonStore } from '../../session/teaching/open-lesson'
 import { notify } from '../../session/view/ui-state'
 import { commonFeatures } from '../common-features'
 import { AttachedApp } from './attached-app'
@@ -49,7 +49,7 @@ function createAttachedPage(): Page {
     }),
   })
   // This browser tab may have shown the simulator before, with a lesson open.
-  lessonTabStore(page).setState({ isOpen: false })
+  lessonStore(page).setState({ restoring: undefined })
   return page
 }
 

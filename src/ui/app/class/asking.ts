@@ -6,11 +6,11 @@ import { clip, type Poll } from '../../../class/state'
 import type { Prediction } from '../../../lessons/format/lesson'
 import { plainText } from '../../../lessons/format/plain-text'
 import { jsonEqual } from '../../../std/json-equal'
-import { lessonStore, phaseOf, stepOf } from '../../lessons/open-lesson'
 import { NO_VOTES, questionOf, totalOf, votesStore } from '../../lessons/presenter/votes'
 import type { Page } from '../../session/owners/page'
 import { perPage } from '../../session/owners/stores'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
+import { lessonStore, phaseOf, stepOf } from '../../session/teaching/open-lesson'
 import { presenterStore } from '../../session/view/presenter-mode'
 import { teacherOf } from './teacher'
 import { type Teaching, teachingStore } from './teaching'
@@ -20,14 +20,8 @@ type Asked = NonNullable<Teaching['asked']>
 export const startAsking = perPage((page) => {
   const { asked } = teachingStore(page).getState()
   if (asked) votesStore(page).setState({ [asked.question]: asked.votes })
-  let isSyncing = false
-  const sync = () => {
-    if (isSyncing) return
-    isSyncing = true
-    publish(page, nextAsked(page))
-    isSyncing = false
-  }
-  for (const store of [lessonStore, lessonTabStore, presenterStore, votesStore]) {
+  const sync = () => publish(page, nextAsked(page))
+  for (const store of [lessonStore, presenterStore, votesStore]) {
     store(page).subscribe(sync)
   }
   teacherOf(page).store.subscribe(sync)
@@ -74,6 +68,7 @@ function textOf({ question, choices }: Prediction): Pick<Poll, 'question' | 'cho
   }
 }
 
+/** Does nothing if `asked` is already published, as when its own writes lead back here. */
 function publish(page: Page, asked: Asked | undefined): void {
   if (!asked || jsonEqual(asked, teachingStore(page).getState().asked)) return
   teachingStore(page).setState({ asked })

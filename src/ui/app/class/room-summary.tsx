@@ -12,7 +12,7 @@ import {
 import type { LessonName } from '../../../class/state'
 import { Button } from '../../base/button'
 import { formatCount } from '../../base/words'
-import { lessonStore } from '../../lessons/open-lesson'
+import { lessonStore } from '../../session/teaching/open-lesson'
 
 const LESSONS_SHOWN_MAX = 2
 

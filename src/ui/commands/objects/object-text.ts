@@ -6,7 +6,7 @@ const ORIGIN_PREFIX = '# Read from the context '
 export function openObjectText({ page, attachment }: Session, name: string, yaml: string): void {
   const origin =
     attachment && `${attachment.context} (${attachment.server})`.replace(/[\r\n]/g, ' ')
-  page.features.editor?.open(name, origin ? `${ORIGIN_PREFIX}${origin}\n${yaml}` : yaml)
+  page.editor.open(name, origin ? `${ORIGIN_PREFIX}${origin}\n${yaml}` : yaml)
 }
 
 /** The context and server that a manifest was read from. Undefined if it has no such comment. */

@@ -1,9 +1,15 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { textAt } from '../../../lab/explanations/caption'
 import type { Page } from '../../session/owners/page'
 import { pageFixture } from '../../session/owners/session-fixture'
-import { spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
+import {
+  lessonStore,
+  newStepView,
+  type OpenLesson,
+  updateOpenLesson,
+} from '../../session/teaching/open-lesson'
+import { setExercise, spoilersOf } from '../../session/teaching/spoilers'
 import { storyStore } from '../../session/teaching/story-state'
 import { noticeStore } from '../../session/view/ui-state'
 import { xrayStore } from '../../session/view/xray-state'
@@ -19,13 +25,18 @@ beforeEach(() => {
   page = pageFixture()
 })
 
-afterEach(() => spoilersStore(page).setState(spoilersStore(page).getInitialState()))
+/** Opens a lesson of one unsolved step, which began at 10 µs. */
+function openLesson({ hasQuestion = false, isChallenge = false }): void {
+  const lesson = { isChallenge, steps: [{ goals: [{}], prediction: hasQuestion }] }
+  const open = { ...newStepView, lesson, session: page.shown, status: { step: 0, beganAt: 10 } }
+  lessonStore(page).setState({ open: open as unknown as OpenLesson })
+}
 
-const REASONS = ['isQuestionOpen', 'isDiagnosing', 'isExercise'] as const
-
-describe.each(REASONS)('while %s', (reason) => {
-  const hide = () => spoilersStore(page).setState({ [reason]: true })
-
+describe.each([
+  ['a question', () => openLesson({ hasQuestion: true })],
+  ['a challenge', () => openLesson({ isChallenge: true })],
+  ['an exercise', () => setExercise(page, 0)],
+])('during %s', (_, hide) => {
   it("a pod keeps kubectl's columns, and loses its explanation and countdown", () => {
     const status = {
       name: 'main',
@@ -79,12 +90,12 @@ describe('a cut link', () => {
   const view = () => shownMachineView(spoilersOf(page), machines[1]!, node, machines)
 
   it('stays on the stage during a question', () => {
-    spoilersStore(page).setState({ isQuestionOpen: true })
+    openLesson({ hasQuestion: true })
     expect(view().reach.kind).toBe('some')
   })
 
   it('is hidden in a challenge', () => {
-    spoilersStore(page).setState({ isDiagnosing: true })
+    openLesson({ isChallenge: true })
     expect(view().reach.kind).toBe('all')
     expect(view().sentence).toBe('worker-1 is on. Its Node is Ready.')
   })
@@ -118,21 +129,22 @@ describe('captions', () => {
   }
 
   it('are neither listed nor announced during a question, and return after it', () => {
-    spoilersStore(page).setState({ isQuestionOpen: true })
+    openLesson({ hasQuestion: true })
     const { log, announced } = show()
     expect(announced).toEqual([])
-    spoilersStore(page).setState({ isQuestionOpen: false })
+    updateOpenLesson(page, { answer: 'skipped' })
     log.setSpoilers(spoilersOf(page))
-    expect(log.captions()).toHaveLength(5)
+    expect(log.captions()).toHaveLength(4)
   })
 
   it("report symptoms and the user's actions in a challenge, without forecasts", () => {
-    spoilersStore(page).setState({ isDiagnosing: true, startEndedAt: 10 })
+    openLesson({ isChallenge: true })
     expect(show().announced).toEqual(['Requests started to fail.', 'worker-1 was powered off.'])
   })
 
   it("explain after the first hint, but still omit the Start's actions", () => {
-    spoilersStore(page).setState({ startEndedAt: 10 })
+    openLesson({ isChallenge: true })
+    updateOpenLesson(page, { hintsShown: 1 })
     expect(
       show()
         .log.captions()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import shop from '../../../testing/fixtures/shop.yaml?raw'
 import { renderPage } from '../../../testing/page/page'
-import { spoilersStore } from '../../session/teaching/spoilers'
+import { setExercise } from '../../session/teaching/spoilers'
 import { viewStore } from '../../session/view/view-settings'
 import { graphOf } from './source'
 
@@ -65,11 +65,11 @@ it('follows a manifest from the editor into the cluster', async () => {
   await page.shows(() => expect(page.text('table')).toContain('broken, not applied'))
   await page.click(page.within('table').role('gridcell', /^broken/))
   await page.shows(() => expect(page.text('inspector')).toContain('Did you mean root-password?'))
-  spoilersStore(page.owner).setState({ isDiagnosing: true })
+  setExercise(page.owner, 0)
   await page.wait()
   expect(page.text('table')).not.toContain('broken')
 
-  spoilersStore(page.owner).setState({ isDiagnosing: false })
+  setExercise(page.owner, undefined)
   viewStore(page.owner).setState({ editorOpen: false, showSystem: true })
   await page.wait()
   expect(idsOf('live')).toContain('Deployment kube-system/coredns')

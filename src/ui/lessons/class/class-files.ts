@@ -6,8 +6,8 @@ import { encodingWarning } from '../../../std/decode-text'
 import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
 import type { Page } from '../../session/owners/page'
 import { waitFor } from '../../session/sources/wait-for'
+import { lessonStore } from '../../session/teaching/open-lesson'
 import { notify } from '../../session/view/ui-state'
-import { lessonStore } from '../open-lesson'
 import { openLesson } from '../opening'
 import { ownLesson } from '../sources'
 import { closeDialog, showError } from './class-dialog'
@@ -31,7 +31,7 @@ export async function openLessonFile(page: Page, file: ChosenFile): Promise<void
   const text = await readLesson(page, file)
   if (text === undefined) return
   closeDialog(page)
-  page.features.editor?.open(file.name, text)
+  page.editor.open(file.name, text)
   await openLesson(page, ownLesson(text))
 }
 

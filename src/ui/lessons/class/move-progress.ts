@@ -9,9 +9,9 @@ import type { Page } from '../../session/owners/page'
 import { flushRun } from '../../session/runs/persist-run'
 import { setRunName } from '../../session/runs/storage'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
+import { lessonStore } from '../../session/teaching/open-lesson'
 import { notify } from '../../session/view/ui-state'
 import { addProofs, loadProofs, migratedProofs } from '../earned-steps'
-import { lessonStore } from '../open-lesson'
 import { progressIn, progressStore, updateLessonProgress, updateProgress } from '../progress'
 import {
   type AttemptRun,

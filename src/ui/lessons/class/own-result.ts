@@ -6,6 +6,7 @@ import { stepsBegunIn } from '../../../lessons/results/run-steps'
 import type { Page } from '../../session/owners/page'
 import { findProof, proofsOf } from '../../session/runs/proofs'
 import { THIS_BUILD } from '../../session/runs/this-build'
+import type { OpenLesson } from '../../session/teaching/open-lesson'
 import {
   canReplace,
   continues,
@@ -14,7 +15,6 @@ import {
   SHORT_RUN_TIME_MAX,
 } from '../earned-steps'
 import { collectExam, sittingReportOf } from '../exam/sitting'
-import type { OpenLesson } from '../open-lesson'
 import { progressIn } from '../progress'
 import { noStepProgress } from '../progress-format'
 import { loadRunFile } from '../stored-run-file'

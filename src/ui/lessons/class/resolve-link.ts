@@ -1,7 +1,7 @@
 import { parseLesson } from '../../../lessons/format/parse-lesson'
 import { textForStudents } from '../../../lessons/format/without-solutions'
 import { formatCount } from '../../base/words'
-import type { LessonSource } from '../open-lesson'
+import type { LessonSource } from '../../session/teaching/open-lesson'
 import { loadBuiltInLesson, ownLesson } from '../sources'
 import { decodeLessonHash } from './lesson-link'
 

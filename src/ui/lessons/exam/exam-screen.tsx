@@ -4,10 +4,10 @@ import { finishExam } from '../../../lessons/play/exam'
 import { setDialog } from '../../commands/dialog-state'
 import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
+import { lessonStore, type OpenLesson } from '../../session/teaching/open-lesson'
+import { raisePanel } from '../../session/view/panel-order'
 import { setSpeed } from '../lesson-actions'
-import { lessonStore, type OpenLesson } from '../open-lesson'
 import { OpeningFailureView, OpeningView } from '../opening-view'
-import { showLessonTab } from '../track-lesson'
 import { ExamDesk, type ExamPanels } from './exam-desk'
 import { ExamRules } from './exam-rules'
 import { pausedTimerStore } from './restoring'
@@ -53,7 +53,7 @@ function Judging({ open: { session } }: { readonly open: OpenLesson }) {
   useEffect(() => {
     shellStore(session).setState({ tabs: [], isOpen: false })
     setDialog(page, undefined)
-    showLessonTab(page)
+    raisePanel(page, 'lesson')
     setSpeed(session, 1)
       .then(() => finishExam(session.engine.lab))
       .catch((failure) => setError(`Couldn't judge the exam. Reload the page. ${failure}`))

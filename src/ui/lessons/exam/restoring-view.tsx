@@ -1,4 +1,4 @@
-import type { Opening } from '../open-lesson'
+import type { Opening } from '../../session/teaching/open-lesson'
 import { SetupProgress } from '../opening-view'
 import { timeLeftText } from './sitting'
 

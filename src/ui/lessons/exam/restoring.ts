@@ -1,7 +1,6 @@
 // The time in which the page restores the cluster of a running exam, after a reload or from Learn.
 import { pageStore } from '../../session/owners/stores'
-import { lessonTabStore } from '../../session/teaching/lesson-tab'
-import { lessonStore } from '../open-lesson'
+import { lessonStore } from '../../session/teaching/open-lesson'
 import { progressIn, updateLessonProgress } from '../progress'
 import type { OpeningTask, Subject } from '../switch-run'
 import { secondsLeft } from './sitting'
@@ -23,8 +22,7 @@ export function pauseExamWhileOpening(task: OpeningTask, { source, lesson }: Sub
     }))
   }
   pausedTimerStore(page).setState({ seconds: secondsLeft(lesson, paused) })
-  // Another open lesson stays on the page until this one replaces it.
-  if (!lessonStore(page).getState().open) lessonTabStore(page).setState({ examView: 'screen' })
+  lessonStore(page).setState({ restoring: 'exam' })
   addEventListener('pagehide', recordPause, { signal: page.ended })
   const unsubscribe = lessonStore(page).subscribe(({ opening }) => {
     if (opening?.cancel === task.cancel) return

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { solutionMoves } from '../../../lessons/format/moves'
 import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
-import { type OpenLesson, stepOf } from '../open-lesson'
+import { type OpenLesson, stepOf } from '../../session/teaching/open-lesson'
 import { scriptQueueStore } from '../script-queue'
 import { ScriptTranscript } from '../script-transcript'
 

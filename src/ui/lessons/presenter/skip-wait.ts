@@ -3,9 +3,9 @@ import { durationText } from '../../base/time'
 import { timeOf } from '../../session/owners/session'
 import { pageStore } from '../../session/owners/stores'
 import { waitFor } from '../../session/sources/wait-for'
+import { lessonStore, type OpenLesson, phaseOf } from '../../session/teaching/open-lesson'
 import { notify } from '../../session/view/ui-state'
 import { resumeClock, setSpeed } from '../lesson-actions'
-import { lessonStore, type OpenLesson, phaseOf } from '../open-lesson'
 
 /** The clock runs at 10× at first, so that the stage shows a short wait, and then at 60×. */
 const SHORT_WAIT_MICROS = 30_000_000

@@ -1,9 +1,9 @@
 // Performs the moves that `slides.ts` chooses.
 import { readingTime } from '../../../lessons/play/step'
 import { shellStore } from '../../commands/shell/shell-state'
+import type { OpenLesson } from '../../session/teaching/open-lesson'
 import { select } from '../../session/view/ui-state'
 import { answerQuestion, runSolution } from '../lesson-actions'
-import type { OpenLesson } from '../open-lesson'
 import { nextStep, openStep, retryStep } from '../opening'
 import { skipWait } from './skip-wait'
 import { slideRequestsStore } from './slide-requests'

@@ -1,7 +1,7 @@
 import { withoutMoves } from '../../../lessons/format/moves'
+import { type OpenLesson, stepOf } from '../../session/teaching/open-lesson'
 import { Goals } from '../goals'
 import { LessonText } from '../lesson-text'
-import { type OpenLesson, stepOf } from '../open-lesson'
 import { hidesWhy, useVerdict } from '../verdict'
 import { OpenChoices, ResultChoices } from './choices'
 import { Commands } from './commands'

@@ -1,5 +1,5 @@
 import { pageStore } from '../../session/owners/stores'
-import { lessonStore } from '../open-lesson'
+import { lessonStore } from '../../session/teaching/open-lesson'
 import { scriptQueueStore } from '../script-queue'
 import type { SlideRequests } from './slides'
 

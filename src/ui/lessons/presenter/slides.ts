@@ -1,6 +1,6 @@
 // The slides of one step in presenter mode, and where Page Down and Page Up lead from each.
 import { solutionMoves } from '../../../lessons/format/moves'
-import { type OpenLesson, phaseOf, stepOf } from '../open-lesson'
+import { type OpenLesson, phaseOf, stepOf } from '../../session/teaching/open-lesson'
 import { verdictOf } from '../verdict'
 
 /**

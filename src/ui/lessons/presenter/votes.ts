@@ -1,6 +1,6 @@
 // The votes on a question: a show of hands that the teacher types in, or those of a live class.
 import { pageStore } from '../../session/owners/stores'
-import type { OpenLesson } from '../open-lesson'
+import type { OpenLesson } from '../../session/teaching/open-lesson'
 
 /** The number of votes for each choice. Undefined for a choice whose field is empty. */
 export type Counts = readonly (number | undefined)[]

@@ -22,7 +22,7 @@ export function GoalsDialog({ draft }: { readonly draft: Draft }) {
   const lacksGoal = steps.some(({ goals }) => goals.length === 0)
   const close = () => recorderStore(page).setState({ draft: undefined })
   const write = () => {
-    if (page.features.editor?.open('lesson.md', writeDraft({ ...draft, steps }))) endRecording(page)
+    if (page.editor.open('lesson.md', writeDraft({ ...draft, steps }))) endRecording(page)
     else close()
   }
   return (

@@ -11,9 +11,9 @@ import {
 import { Button } from '../../base/button'
 import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
+import { lessonStore, type OpenLesson, phaseOf, stepOf } from '../../session/teaching/open-lesson'
 import LessonPanel from '../lesson-panel'
 import { InlineText } from '../lesson-text'
-import { lessonStore, type OpenLesson, phaseOf, stepOf } from '../open-lesson'
 import { useVerdict } from '../verdict'
 import { keepOnePanel, setSheetUp, useIsSheetUp } from './sheet-state'
 

@@ -7,7 +7,7 @@ import template from './template.md?raw'
 
 function openTemplate(page: Page): void {
   openDialog(page, undefined)
-  page.features.editor?.open('lesson.md', template)
+  page.editor.open('lesson.md', template)
 }
 
 /** Opens a tab with a short lesson that uses every section. */

@@ -1,5 +1,5 @@
 import type { StartEngine } from '../../../hosts/engine/client'
-import type { Features, StageCommands } from './features'
+import type { Editor, Features, StageCommands } from './features'
 import { Owner } from './owner'
 import type { Run } from './run'
 import type { Session } from './session'
@@ -48,6 +48,12 @@ export class Page extends Owner {
     this.#unsubscribe = run.subscribe(() => this.notify())
     this.#run = run
     this.notify()
+  }
+
+  /** Throws in the player. Code that also runs there reads `features.editor`. */
+  get editor(): Editor {
+    if (!this.features.editor) throw new Error('the page has no editor')
+    return this.features.editor
   }
 
   /** The session on the stage. */

@@ -1,9 +1,9 @@
 // Defines the state of a page, a run or a session. A definition holds nothing: it is a function that
 // returns its owner's own value.
-import { createStore, type StoreApi, useStore } from 'zustand'
+import { createStore, type ExtractState, type StoreApi, useStore } from 'zustand'
 import { jsonEqual } from '../../../std/json-equal'
 import { readSetting, type SettingName, type Settings, writeSetting } from '../../base/saved-data'
-import type { Source } from '../sources/derive'
+import { derive, type Source } from '../sources/derive'
 import { usePage, useRun, useSession } from './contexts'
 import type { Definition, Owner } from './owner'
 import type { Page } from './page'
@@ -12,6 +12,8 @@ import type { Session } from './session'
 
 /** A zustand store, which is also a source for `derive`. */
 export type Store<T> = StoreApi<T> & Source
+
+type ReadOnlyStore<T> = Omit<Store<T>, 'setState'>
 
 export interface StoreOf<O, T> {
   (owner: O): Store<T>
@@ -49,16 +51,45 @@ function defineStore<O extends Owner, T>(
     store.subscribe(() => store.version++)
     return store
   }
-  const storeOf = defineValue({ create, start })
+  return withHook(defineValue({ create, start }), useOwner)
+}
+
+function withHook<O, S extends ReadOnlyStore<unknown>>(
+  storeOf: (owner: O) => S,
+  useOwner: () => O,
+) {
   // biome-ignore lint/correctness/noComponentHookFactories: a store is defined once, at the top of its module
-  const useOwnStore = <U>(select = (state: T) => state as T | U) =>
-    useStore(storeOf(useOwner()), select)
-  return Object.assign(storeOf, { use: useOwnStore as StoreOf<O, T>['use'] })
+  const useOwnStore = (select = (state: unknown) => state) => useStore(storeOf(useOwner()), select)
+  return Object.assign(storeOf, { use: useOwnStore as StoreOf<O, ExtractState<S>>['use'] })
 }
 
 /** Defines state that lasts as long as the page. */
 export function pageStore<T>(init: Init<Page, T>, start?: Start<Page, T>): StoreOf<Page, T> {
   return defineStore(usePage, init, start)
+}
+
+/** Defines a read-only store that is derived from others of the page. It notifies only of changes. */
+export function computedStore<T>(sources: ((page: Page) => Source)[], compute: (page: Page) => T) {
+  const create = (page: Page): ReadOnlyStore<T> => {
+    const stores = sources.map((source) => source(page))
+    const value = derive(stores, () => compute(page))
+    return {
+      getState: value.get,
+      getInitialState: value.get,
+      subscribe(listener: (state: T, before: T) => void) {
+        let state = value.get()
+        return value.subscribe(() => {
+          const before = state
+          state = value.get()
+          if (state !== before) listener(state, before)
+        })
+      },
+      get version() {
+        return value.version
+      },
+    }
+  }
+  return withHook(perPage(create), usePage)
 }
 
 const useWholeRun = () => useRun((run) => run)

@@ -5,7 +5,7 @@ import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/
 import { isEmbedded } from '../../base/embedded'
 import { randomUuid } from '../../base/random-uuid'
 import { readSetting, storageKey } from '../../base/saved-data'
-import { hasStoredLesson } from '../teaching/lesson-tab'
+import { storedLessonType } from '../teaching/open-lesson'
 import { lockManager } from './locks'
 import type { RunStart } from './run-start'
 import {
@@ -75,7 +75,7 @@ async function resumeTabRun(spec: ClusterSpec): Promise<RunStart> {
   const hasLock = id !== null && (await claim(id, isReload() ? RELOAD_LOCK_TIMEOUT_MS : 0))
   const start = id ? await loadRunStart(id, hasLock) : undefined
   // A restore repairs objects, which no result may contain. The lesson replays its attempt itself.
-  const isOutdatedAttempt = start?.past?.restore && hasStoredLesson()
+  const isOutdatedAttempt = start?.past?.restore && storedLessonType()
   return start && !isOutdatedAttempt ? start : { spec, id: await claimNewRunId() }
 }
 

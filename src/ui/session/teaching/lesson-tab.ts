@@ -1,17 +1,5 @@
-import { isEmbedded } from '../../base/embedded'
-import { storageKey } from '../../base/saved-data'
-import { pageStore } from '../owners/stores'
-
-/** Null if the tab has no lesson, or its record is damaged. */
-function readStoredLesson(): { readonly isExamRunning?: unknown } | null {
-  try {
-    return isEmbedded ? null : JSON.parse(sessionStorage.getItem(storageKey('lesson')) ?? 'null')
-  } catch {
-    return null
-  }
-}
-
-export const hasStoredLesson = (): boolean => readStoredLesson() !== null
+import { computedStore } from '../owners/stores'
+import { isExamRunning, lessonStore, phaseOf } from './open-lesson'
 
 interface LessonTab {
   /** Whether the left panel has a Lesson tab. No code for lessons loads while it has none. */
@@ -19,13 +7,24 @@ interface LessonTab {
   readonly isChallenge?: boolean
   /** Whether the user has to think of commands in the open step. */
   readonly needsTyping?: boolean
-  /** Counts the steps that were done, so that the editor can drop the errors made on the way. */
+  /** Changes when a step is done, so that the editor can drop the errors made on the way. */
   readonly stepsDone?: number
   /** An exam's `screen` replaces the page, and its `review` is in the tab. Undefined without an exam. */
-  readonly examView: 'screen' | 'review' | undefined
+  readonly examView?: 'screen' | 'review'
 }
 
-export const lessonTabStore = pageStore<LessonTab>(() => ({
-  isOpen: hasStoredLesson(),
-  examView: readStoredLesson()?.isExamRunning ? 'screen' : undefined,
-}))
+export const lessonTabStore = computedStore([lessonStore], (page): LessonTab => {
+  const { open, opening, failure, restoring } = lessonStore(page).getState()
+  if (page.isPlayer) return { isOpen: false }
+  if (!open) {
+    const isOpen = Boolean(opening ?? failure ?? restoring)
+    return { isOpen, examView: restoring === 'exam' ? 'screen' : undefined }
+  }
+  return {
+    isOpen: true,
+    isChallenge: open.lesson.isChallenge,
+    needsTyping: open.needsTyping,
+    stepsDone: open.status.step + (phaseOf(open) === 'done' ? 1 : 0),
+    examView: open.lesson.exam && (isExamRunning(open) ? 'screen' : 'review'),
+  }
+})

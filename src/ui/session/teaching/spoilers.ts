@@ -2,14 +2,15 @@
 // views to what remains.
 
 import type { Page } from '../owners/page'
-import { pageStore } from '../owners/stores'
+import { computedStore, pageStore } from '../owners/stores'
 import { notify } from '../view/ui-state'
+import { isDiagnosing, isExamRunning, lessonStore, phaseOf } from './open-lesson'
 
 /** The reasons to hide something. They outlive a session, because Back opens another one. */
 export interface Spoilers {
   /** Whether a lesson waits for a prediction. */
   readonly isQuestionOpen: boolean
-  /** Whether a challenge is open and unsolved, and the user has taken no hint. */
+  /** Whether an exam is running, or a challenge is unsolved and the user has taken no hint. */
   readonly isDiagnosing: boolean
   /** Whether a link opened in exercise mode, and the user hasn't revealed the explanations. */
   readonly isExercise: boolean
@@ -20,19 +21,25 @@ export interface Spoilers {
   readonly startEndedAt: number
 }
 
-export const spoilersStore = pageStore<Spoilers>(() => ({
-  isQuestionOpen: false,
-  isDiagnosing: false,
-  isExercise: false,
-  startEndedAt: 0,
-}))
+const exerciseStore = pageStore<{ readonly from?: number | undefined }>(() => ({}))
+
+export const spoilersStore = computedStore([lessonStore, exerciseStore], (page): Spoilers => {
+  const { open } = lessonStore(page).getState()
+  const { from } = exerciseStore(page).getState()
+  const firstStep = open && (open.session.lab.get()?.steps?.[0] ?? open.status)
+  return {
+    isQuestionOpen: open !== undefined && phaseOf(open) === 'question',
+    isDiagnosing: open !== undefined && (isDiagnosing(open) || isExamRunning(open)),
+    isExercise: from !== undefined,
+    startEndedAt: firstStep?.beganAt ?? from ?? 0,
+  }
+})
 
 export const spoilersOf = (page: Page): Spoilers => spoilersStore(page).getState()
 
 /** Begins an exercise whose setup ended at `from`. Ends the exercise, if any, if it is undefined. */
 export function setExercise(page: Page, from: number | undefined): void {
-  if (from === undefined && !spoilersOf(page).isExercise) return
-  spoilersStore(page).setState({ isExercise: from !== undefined, startEndedAt: from ?? 0 })
+  exerciseStore(page).setState({ from })
 }
 
 /** Whether the page hides causes, advice and forecasts. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { renderPage } from '../../../testing/page/page'
-import { spoilersStore } from '../../session/teaching/spoilers'
+import { setExercise } from '../../session/teaching/spoilers'
 import { direct } from '../../session/view/direction-state'
 import { uiStore } from '../../session/view/ui-state'
 
@@ -69,10 +69,10 @@ it("draws the engine's state in the close-ups of a Service and a pod", async () 
   ])
   expect(page.text('close-up')).toContain('Failed requests: 1')
 
-  spoilersStore(page.owner).setState({ isDiagnosing: true })
+  setExercise(page.owner, 0)
   await page.wait()
   expect(page.text('close-up')).not.toMatch(/stale|kube-proxy|wbe/)
-  spoilersStore(page.owner).setState({ isDiagnosing: false })
+  setExercise(page.owner, undefined)
   await page.press('{Escape}')
   expect(page.has('close-up')).toBe(false)
   const card = page.get('service', { name: 'web' })

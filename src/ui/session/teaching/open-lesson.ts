@@ -1,9 +1,12 @@
-// The lesson that this browser tab shows. `opening.ts`, `lesson-actions.ts` and `track-lesson.ts` change it.
-import type { StepStatus } from '../../lab/lessons/lesson-step'
-import type { Lesson, Problem, Step } from '../../lessons/format/lesson'
-import type { Page } from '../session/owners/page'
-import type { Session } from '../session/owners/session'
-import { pageStore } from '../session/owners/stores'
+// The state of the page's lesson. The Lesson tab, the spoilers and the stage's direction are computed
+// from it. Only `ui/lessons` and the player change it.
+import type { StepStatus } from '../../../lab/lessons/lesson-step'
+import type { Lesson, Problem, Step } from '../../../lessons/format/lesson'
+import { isEmbedded } from '../../base/embedded'
+import { storageKey } from '../../base/saved-data'
+import type { Page } from '../owners/page'
+import type { Session } from '../owners/session'
+import { pageStore } from '../owners/stores'
 
 export interface LessonSource {
   /** A built-in lesson's id, or the id that `ownLesson` derives from the text. */
@@ -39,6 +42,8 @@ export interface OpenLesson extends StepView {
   readonly session: Session
   /** The step's status in the present, even while the user views an earlier moment. */
   readonly status: StepStatus
+  /** Whether the step's layout is for a user who has to think of commands. */
+  readonly needsTyping?: boolean
 }
 
 /** A step whose cluster is being set up in the background. */
@@ -61,9 +66,22 @@ export interface LessonState {
   readonly opening?: Opening | undefined
   /** Why the latest lesson or step didn't open. Undefined once the user has dismissed it. */
   readonly failure?: OpeningFailure | undefined
+  /** What is being continued, as after a reload. Undefined once its opening has ended. */
+  readonly restoring?: 'lesson' | 'exam' | undefined
 }
 
-export const lessonStore = pageStore<LessonState>(() => ({}))
+/** What the browser tab showed before a reload. Undefined if it has no record, or a damaged one. */
+export function storedLessonType(): LessonState['restoring'] {
+  try {
+    const stored = !isEmbedded && JSON.parse(sessionStorage.getItem(storageKey('lesson')) ?? 'null')
+    if (!stored) return undefined
+    return stored.isExamRunning ? 'exam' : 'lesson'
+  } catch {
+    return undefined
+  }
+}
+
+export const lessonStore = pageStore<LessonState>(() => ({ restoring: storedLessonType() }))
 
 export function updateOpenLesson(page: Page, changes: Partial<OpenLesson>): void {
   lessonStore(page).setState(({ open }) => ({ open: open && { ...open, ...changes } }))
