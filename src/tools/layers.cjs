@@ -294,7 +294,7 @@ const uiLayers = [
     'timeline',
     'clock',
     'filter',
-    'presenter',
+    'narrator',
     'setup',
     'welcome',
     'palette',

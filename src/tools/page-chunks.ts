@@ -15,11 +15,7 @@ const chunks: { readonly [name: string]: readonly string[] } = {
   /** The picture of the cluster. */
   stage: ['src/ui/stage/machines-stage.tsx'],
   /** The panels that load just after the first paint. */
-  parts: [
-    'src/ui/timeline/timeline.tsx',
-    'src/ui/editor/editor-panel.tsx',
-    'src/ui/app/overlays.tsx',
-  ],
+  parts: ['src/ui/app/bottom-bar.tsx', 'src/ui/editor/editor-panel.tsx', 'src/ui/app/overlays.tsx'],
   /** The menus and dialogs, which load after the engine or on first use. */
   dialogs: ['src/ui/app/dialog-layer.tsx'],
 }

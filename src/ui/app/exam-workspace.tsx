@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { awaitedStore } from '../editor/awaited/awaited'
 import ExamScreen from '../lessons/exam/exam-screen'
+import { MessageList } from '../narrator/message-row'
 import TerminalPanel from '../terminal/terminal-panel'
 import { loadExamReview } from './load-exam-review'
 import { Lazy } from './workspace'
@@ -26,6 +27,7 @@ export default function ExamWorkspace() {
   return (
     <div className="contents" data-review-loaded={isReviewLoaded}>
       <ExamScreen terminal={terminal} editor={editor} />
+      <MessageList />
     </div>
   )
 }

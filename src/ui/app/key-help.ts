@@ -22,7 +22,7 @@ const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
   ],
   View: [
     { keys: 'Ctrl/Cmd + K', description: 'Command palette' },
-    { keys: 'Esc', description: 'Close the inspector or close-up, exit presenter mode' },
+    { keys: 'Esc', description: 'Close what opened last' },
   ],
 }
 

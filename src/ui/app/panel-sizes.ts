@@ -1,14 +1,16 @@
-// The widths of the side panels. Each kind of work has its own, and keeps the one that the user sets.
+// The side panel's width. Each kind of work has its own, and keeps the one that the user sets.
+// Details, Explain and the connection test take the width that they find, so that the stage holds still.
 import { readSetting, writeSetting } from '../base/saved-data'
 import type { SidePanel } from '../base/split'
 
 export const PANEL_WIDTH_MIN = 240
-export const INSPECTOR_WIDTH = 300
-const MANIFEST_WIDTH = 340
 /** The width of a terminal with 80 columns, which the stage keeps beside a lesson. */
 const STAGE_WIDTH_MIN = 660
 
-/** What the left panel shows. In `writing` and `scripting`, a lesson stands beside the editor. */
+/**
+ * What the side panel is open for. In `writing` and `scripting`, a lesson stands beside the editor. In
+ * `details`, neither is open.
+ */
 export type LeftWork =
   | 'manifest'
   | 'script'
@@ -16,7 +18,7 @@ export type LeftWork =
   | 'typing'
   | 'writing'
   | 'scripting'
-  | 'follow'
+  | 'details'
   | 'review'
 
 type Sizes = Omit<SidePanel, 'content'>
@@ -27,9 +29,9 @@ const clamp = (min: number, value: number, max: number) =>
 /** The lesson's column beside the editor. */
 export const lessonWidthBesideEditor = (room: number): number => clamp(340, 0.32 * room, 540)
 
-/** `room` is the window's width without the inspector. */
+/** `room` is the window's width. */
 function defaultWidth(work: LeftWork, room: number): number {
-  const manifest = readSetting('manifestWidth') ?? MANIFEST_WIDTH
+  const manifest = readSetting('manifestWidth') ?? clamp(320, 0.28 * room, 640)
   const reading = (share: number, max: number) =>
     Math.max(manifest, clamp(0, Math.min(share * room, room - STAGE_WIDTH_MIN), max))
   const writing = lessonWidthBesideEditor(room) + clamp(400, 0.3 * room, 600)
@@ -40,8 +42,8 @@ function defaultWidth(work: LeftWork, room: number): number {
     typing: reading(0.41, 620),
     writing,
     scripting: writing + 80,
-    follow: reading(0.27, 560),
-    review: clamp(MANIFEST_WIDTH, room / 2, 900),
+    details: readSetting('inspectorWidth') ?? manifest,
+    review: clamp(340, room / 2, 900),
   }[work]
 }
 
@@ -59,16 +61,6 @@ export function leftPanel(work: LeftWork, room: number): Sizes {
     width: saved ?? defaultWidth(work, room),
     min: isTwoColumns ? lessonWidthBesideEditor(room) + PANEL_WIDTH_MIN : PANEL_WIDTH_MIN,
     onResizeEnd,
-  }
-}
-
-export function inspectorPanel(): Sizes {
-  return {
-    id: 'inspector-panel',
-    label: 'Inspector width',
-    width: readSetting('inspectorWidth') ?? INSPECTOR_WIDTH,
-    min: PANEL_WIDTH_MIN,
-    onResizeEnd: (width) => writeSetting('inspectorWidth', width),
   }
 }
 

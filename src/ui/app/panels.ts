@@ -1,10 +1,13 @@
 // Decides which panels are shown, and toggles those that have a button.
 
-import { small } from '../base/window-width'
-import { closeConnectionTest, openConnectionTest } from '../commands/connection-test'
+import { DETAILS_BELOW_WIDTH_MIN, small } from '../base/window-width'
+import { closeConnectionTest } from '../commands/connection-test'
 import { shellStore } from '../commands/shell/shell-state'
-import { usePage } from '../session/owners/contexts'
+import { useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
+import { perSession } from '../session/owners/stores'
+import { derive } from '../session/sources/derive'
+import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
 import {
@@ -19,59 +22,71 @@ import { select, uiStore } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { connectionTestStore } from '../session/work/connection-test'
 
-/**
- * Returns the open panels, the latest last. In presenter mode, the manifest counts only once the
- * user has opened it there.
- */
-function openPanels(page: Page): readonly Panel[] {
-  const { order } = panelOrderStore(page).getState()
-  const isPresenting = presenterStore(page).getState().on
-  const isManifestWanted = !isPresenting || order.includes('manifest')
-  const hasSlides = isPresenting && !lessonTabStore(page).getState().examView
-  const isOpen: { readonly [panel in Panel]: boolean } = {
-    manifest: viewStore(page).getState().editorOpen && isManifestWanted,
-    // Presenter mode and a small window show the lesson at the bottom of the page instead.
-    lesson: lessonTabStore(page).getState().isOpen && !hasSlides && !small.matches(),
-    follow: storyStore(page).getState().request !== undefined,
-    terminal: shellStore(page.shown).getState().isOpen,
-    inspector:
-      uiStore(page.run).getState().selection !== undefined ||
-      connectionTestStore(page.shown).getState().isOpen,
+/** The open panels, the latest last. */
+export const openPanelsOf = perSession((session) => {
+  const { page } = session
+  const stores = {
+    order: panelOrderStore(page),
+    presenter: presenterStore(page),
+    view: viewStore(page),
+    lesson: lessonTabStore(page),
+    story: storyStore(page),
+    ui: uiStore(page.run),
+    shell: shellStore(session),
+    connection: connectionTestStore(session),
   }
-  return (Object.keys(isOpen) as Panel[])
-    .filter((panel) => isOpen[panel])
-    .sort((a, b) => order.indexOf(a) - order.indexOf(b))
-}
+  return derive([...Object.values(stores), small], (): readonly Panel[] => {
+    const { order } = stores.order.getState()
+    const isPresenting = stores.presenter.getState().on
+    const lesson = stores.lesson.getState()
+    const { selection, wantsDetails } = stores.ui.getState()
+    const tabs = {
+      // In presenter mode, the manifest counts only once the user has opened it there.
+      manifest: stores.view.getState().editorOpen && (!isPresenting || order.includes('manifest')),
+      // Presenter mode and a small window show the lesson at the bottom of the page instead.
+      lesson: lesson.isOpen && !(isPresenting && !lesson.examView) && !small.matches(),
+      follow: stores.story.getState().request !== undefined,
+      connection: stores.connection.getState().isOpen,
+    }
+    // A selection alone never opens the side panel, because the stage would change its size.
+    const hasRoom = Object.values(tabs).includes(true) && !small.matches()
+    const isOpen: { readonly [panel in Panel]: boolean } = {
+      ...tabs,
+      inspector: selection !== undefined && (wantsDetails === true || hasRoom),
+      terminal: stores.shell.getState().isOpen,
+    }
+    return (Object.keys(isOpen) as Panel[])
+      .filter((panel) => isOpen[panel])
+      .sort((a, b) => order.indexOf(a) - order.indexOf(b))
+  })
+})
 
-/** Returns the open panels like `openPanels`, and renders the component again when they change. */
-export function useOpenPanels(): readonly Panel[] {
-  const page = usePage()
-  panelOrderStore.use((state) => state.order)
-  presenterStore.use((state) => state.on)
-  viewStore.use((state) => state.editorOpen)
-  lessonTabStore.use((state) => state.examView ?? state.isOpen)
-  small.use()
-  storyStore.use((state) => state.request !== undefined)
-  shellStore.use((state) => state.isOpen)
-  uiStore.use((state) => state.selection !== undefined)
-  connectionTestStore.use((state) => state.isOpen)
-  return openPanels(page)
-}
+export const useOpenPanels = (): readonly Panel[] => useValue(openPanelsOf(useSession()))
 
-/** The tab in front of the left panel: the lesson, the manifest or Follow. Undefined if none is open. */
-export function frontTab(open: readonly Panel[]): Panel | undefined {
-  return open.findLast((panel) => panel !== 'terminal' && panel !== 'inspector')
+/** The lesson or the manifest, whichever was in front last. It decides the side panel's width. */
+export const workTab = (open: readonly Panel[]) =>
+  open.findLast((panel) => panel === 'lesson' || panel === 'manifest')
+
+/** Whether Details stands below the lesson or the manifest, instead of being a tab. */
+export const hasDetailsBelow = (page: Page, open: readonly Panel[]): boolean =>
+  globalThis.innerWidth >= DETAILS_BELOW_WIDTH_MIN &&
+  workTab(open) !== undefined &&
+  !presenterStore(page).getState().on
+
+/** The tab in front of the side panel. Undefined if none is open. */
+export function frontTab(page: Page, open: readonly Panel[]): Panel | undefined {
+  const front = open.findLast((panel) => panel !== 'terminal')
+  return front === 'inspector' && hasDetailsBelow(page, open) ? workTab(open) : front
 }
 
 /** Whether a panel is open and in front. In presenter mode, all panels share one place. */
 export function isPanelShown(
   page: Page,
   panel: Panel,
-  open: readonly Panel[] = openPanels(page),
+  open = openPanelsOf(page.shown).get(),
 ): boolean {
   if (presenterStore(page).getState().on) return open.at(-1) === panel
-  if (panel === 'terminal' || panel === 'inspector') return open.includes(panel)
-  return frontTab(open) === panel
+  return panel === 'terminal' ? open.includes(panel) : frontTab(page, open) === panel
 }
 
 /** Gives the stage its full width back in presenter mode. An open story stays. */
@@ -93,16 +108,4 @@ export function toggleTerminal(page: Page): void {
   if (!isOpen || !presenterStore(page).getState().on) toggle()
   else if (isPanelShown(page, 'terminal')) closePresenterPanels(page)
   else raisePanel(page, 'terminal')
-}
-
-export function isConnectionTestShown(page: Page, open?: readonly Panel[]): boolean {
-  return (
-    isPanelShown(page, 'inspector', open) && uiStore(page.run).getState().selection === undefined
-  )
-}
-
-export function toggleConnectionTest(page: Page): void {
-  if (!isConnectionTestShown(page)) openConnectionTest(page.shown)
-  else if (presenterStore(page).getState().on) closePresenterPanels(page)
-  else closeConnectionTest(page.shown)
 }

@@ -25,8 +25,8 @@ const SWITCHES = [
   { name: 'editorOpen', label: 'Manifest', hint: 'The editor on the left (m)' },
   { name: 'vimKeys', label: 'Vim keys', hint: 'The editor works like Vim' },
   { name: 'singleKeys', label: 'Single-key shortcuts', hint: 'Such as Space to pause' },
-  { name: 'timelineOpen', label: 'Timeline', hint: 'The bar at the bottom' },
-  { name: 'feedOpen', label: 'Events', hint: 'The list above the timeline (e)' },
+  { name: 'timelineOpen', label: 'Timeline', hint: 'The marks beside the clock' },
+  { name: 'feedOpen', label: 'Events', hint: 'The list above the narrator (e)' },
   { name: 'showSystem', label: 'System objects', hint: 'Pods and Services of the control plane' },
   {
     name: 'announces',

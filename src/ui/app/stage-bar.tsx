@@ -1,17 +1,13 @@
 import './stage-bar.css'
 import '../filter/filter.css'
-import { Cable } from 'lucide-react'
 import { Suspense, useEffect, useMemo } from 'react'
-import { Button } from '../base/button'
 import { lazyComponent } from '../base/lazy-component'
-import { Tip } from '../base/tip'
 import { FilterButton } from '../filter/filter-button'
 import { SearchBox } from '../filter/search-box'
 import { searchToolsStore } from '../filter/search-tools'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { trackLinkFaults } from '../kinds/wire/link-history'
-import { Needs } from '../session/capabilities'
-import { usePage, useSession } from '../session/owners/contexts'
+import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
@@ -21,9 +17,8 @@ import { presenterStore } from '../session/view/presenter-mode'
 import { xrayStore } from '../session/view/xray-state'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { FocusButton } from '../stage/focus/focus-button'
-import { StatusLine } from '../stage/status-line'
 import { XrayButton } from '../stage/xray/xray-button'
-import { isConnectionTestShown, toggleConnectionTest, useOpenPanels } from './panels'
+import { DetailsButton } from './panel-buttons'
 
 const FilterChips = lazyComponent(() => import('../filter/filter-chips'))
 
@@ -31,9 +26,9 @@ const FilterChips = lazyComponent(() => import('../filter/filter-chips'))
 const SMALL_CLUSTER_ITEMS_MAX = 30
 
 /**
- * The toolbar above the stage: the arrangements, the status and Test a connection. X-ray appears
+ * The toolbar above the stage: the switch between the views. X-ray appears
  * while it is on, and Search and Filter once the user has requested them or the cluster is large.
- * Presenter mode has the permanent buttons in its top bar.
+ * Presenter mode has the permanent buttons in the bottom bar.
  */
 export function StageBar() {
   const session = useSession()
@@ -49,18 +44,15 @@ export function StageBar() {
   useEffect(() => trackLinkFaults(session.lab), [session])
   return (
     <>
-      {isPresenting && !hasSearch ? (
-        <StatusLine />
-      ) : (
+      {(!isPresenting || hasSearch) && (
         <search className="stage-bar" aria-label="What the stage shows">
           {!isPresenting && <ArrangementSwitch hasTables={isLarge} />}
+          {!isPresenting && <DetailsButton />}
           {showsMachines && isXrayOn && <XrayButton />}
-          <StatusLine />
-          <span className="stage-bar-space" />
+          <span className="flex-1" />
           {!isPresenting && <FocusButton />}
           {hasSearch && <SearchBox />}
           {hasSearch && <FilterButton />}
-          <Needs capability="traffic">{!isPresenting && <ConnectionButton />}</Needs>
         </search>
       )}
       <Suspense>{hasFilter && <FilterChips />}</Suspense>
@@ -79,24 +71,4 @@ function isLargeCluster({ cluster: { nodes, pods } }: Session) {
       })
     )
   })
-}
-
-function ConnectionButton() {
-  const page = usePage()
-  const isShown = isConnectionTestShown(page, useOpenPanels())
-  return (
-    <Tip text="Send a request and see its path" keys="c">
-      <Button
-        variant="quiet"
-        icon={Cable}
-        className="connection-button"
-        aria-label="Test a connection"
-        aria-pressed={isShown}
-        data-testid="connection-toggle"
-        onClick={() => toggleConnectionTest(page)}
-      >
-        <span>Test a connection</span>
-      </Button>
-    </Tip>
-  )
 }

@@ -1,115 +1,113 @@
-import { Cable, FileCode, type LucideIcon, SquareTerminal, X } from 'lucide-react'
+import { BookOpen, ChevronDown, GraduationCap, Menu, Presentation, Share2 } from 'lucide-react'
 import { Button } from '../base/button'
-import { IconButton } from '../base/icon-button'
+import { MenuButton } from '../base/menu-button'
 import { Tip } from '../base/tip'
-import { ClockControls } from '../clock/clock-controls'
+import { small } from '../base/window-width'
+import { formatCount } from '../base/words'
 import { Needs } from '../session/capabilities'
-import { usePage } from '../session/owners/contexts'
+import { usePage, useSession } from '../session/owners/contexts'
+import { useLab } from '../session/sources/hooks'
 import { presenterStore } from '../session/view/presenter-mode'
-import { ArrangementSwitch } from '../stage/arrangement-switch'
-import { FocusButton } from '../stage/focus/focus-button'
+import { useTheme } from '../session/view/theme'
+import { openDialog } from '../session/view/ui-state'
 import { ClassButton } from './class-slots'
-import { Logo } from './logo'
-import {
-  isConnectionTestShown,
-  isPanelShown,
-  toggleConnectionTest,
-  toggleManifest,
-  toggleTerminal,
-  useOpenPanels,
-} from './panels'
-import { TopActions } from './top-actions'
-import './top-bar.css'
+import { clusterMenu, mainMenu, shareMenu } from './menus'
+import { ManifestButton } from './panel-buttons'
+import { useOpenPanels } from './panels'
 
-/** The top bar: the cluster, the clock and the menu. In a narrow window the clock has its own line. */
+const LABEL = 'max-[819px]:sr-only'
+
+/**
+ * The top bar. Manifest is there while the editor is closed, and always in a small window, where it
+ * switches between editor and stage.
+ */
 export function TopBar() {
-  const isPresenting = presenterStore.use((state) => state.on)
-  if (isPresenting) return <PresenterBar />
-  return (
-    <header className="top-bar">
-      <Logo />
-      <Needs capability="clock">
-        <ClockControls />
-      </Needs>
-      <TopActions />
-    </header>
-  )
-}
-
-/** The top bar of presenter mode: the arrangements, the clock, and a button for each panel. */
-function PresenterBar() {
   const page = usePage()
-  const open = useOpenPanels()
+  const session = useSession()
+  const theme = useTheme()
+  const isSmall = small.use()
+  const hasEditor = useOpenPanels().includes('manifest')
+  const openExamples = async () => (await import('../editor/editor-commands')).openGallery(page)
   return (
-    <header className="presenter-bar enlarged">
-      <h1 className="sr-only">Kubarium, presenter mode</h1>
-      <ArrangementSwitch />
-      <FocusButton />
-      <Needs capability="clock">
-        <ClockControls />
+    <header className="flex min-h-11 flex-none flex-wrap items-center gap-x-1 border-b border-line bg-surface px-3 max-[479px]:gap-0 max-[479px]:px-1 max-[479px]:*:px-2">
+      <img src="./kubarium.svg" alt="" width={22} height={22} className="max-[479px]:hidden" />
+      <h1 className="mx-1.5 text-[15px] font-semibold tracking-tight max-[719px]:sr-only">
+        Kubarium
+      </h1>
+      <Needs capability="setup">
+        <ClusterMenu />
       </Needs>
-      <fieldset className="flex items-center gap-1" aria-label="Panels">
-        <ClassButton />
-        <PanelButton
-          icon={FileCode}
-          label="Manifest"
-          keys="m"
-          isShown={isPanelShown(page, 'manifest', open)}
-          onClick={() => toggleManifest(page)}
-        />
-        <Needs capability="terminal">
-          <PanelButton
-            icon={SquareTerminal}
-            label="Terminal"
-            keys="`"
-            isShown={isPanelShown(page, 'terminal', open)}
-            onClick={() => toggleTerminal(page)}
-          />
-        </Needs>
-        <Needs capability="traffic">
-          <PanelButton
-            icon={Cable}
-            label="Test a connection"
-            keys="c"
-            isShown={isConnectionTestShown(page, open)}
-            onClick={() => toggleConnectionTest(page)}
-          />
-        </Needs>
-        <IconButton
-          icon={X}
-          label="Exit presenter mode"
-          keys="Esc"
-          className="btn-quiet"
-          data-testid="leave-presenter"
+      <Needs capability="lessons">
+        <Button
+          variant="quiet"
+          icon={GraduationCap}
+          onClick={() => openDialog(page, 'learn')}
+          data-testid="learn"
+        >
+          Learn
+        </Button>
+        <Button variant="quiet" icon={BookOpen} onClick={openExamples} data-testid="examples">
+          <span className={LABEL}>Examples</span>
+        </Button>
+      </Needs>
+      <span className="flex-1 p-0!" />
+      <ClassButton />
+      {(isSmall || !hasEditor) && <ManifestButton />}
+      <MenuButton
+        label="Share"
+        groups={() => shareMenu(session)}
+        className="btn btn-quiet"
+        testId="share-menu"
+      >
+        <Share2 size={14} aria-hidden /> <span className={LABEL}>Share</span>
+      </MenuButton>
+      <Tip text="Presenter mode: large type for a projector" keys="p">
+        <Button
+          variant="quiet"
+          icon={Presentation}
+          className="max-[719px]:hidden"
+          data-testid="presenter-toggle"
           onClick={presenterStore(page).getState().toggle}
-        />
-      </fieldset>
+        >
+          <span className={LABEL}>Present</span>
+        </Button>
+      </Tip>
+      <MenuButton
+        label="Menu"
+        groups={() => mainMenu(session, theme)}
+        className="btn btn-quiet"
+        testId="page-menu-toggle"
+      >
+        <Menu size={15} aria-hidden /> <span className={LABEL}>Menu</span>
+      </MenuButton>
     </header>
   )
 }
 
-interface PanelButtonProps {
-  readonly icon: LucideIcon
-  readonly label: string
-  readonly keys: string
-  readonly isShown: boolean
-  onClick(): void
-}
-
-/** A toggle that shows its label if the bar has room, and otherwise its icon. */
-function PanelButton({ icon: Icon, label, keys, isShown, onClick }: PanelButtonProps) {
+/** Its button shows the cluster's size, with the machines that were added after the start. */
+function ClusterMenu() {
+  const session = useSession()
+  const size = useLab(
+    (lab) => {
+      const { spec } = session
+      if (spec.nodes) return `Copy · ${formatCount(spec.nodes.length, 'node')}`
+      const count = (role: 'master' | 'worker') =>
+        formatCount(
+          lab?.machines.filter((one) => one.role === role).length ?? spec[`${role}s`],
+          role,
+        )
+      return `${count('master')} · ${count('worker')}`
+    },
+    [session],
+  )
   return (
-    <Tip text={label} keys={keys}>
-      <Button
-        variant="quiet"
-        className="panel-button"
-        aria-label={label}
-        aria-pressed={isShown}
-        onClick={onClick}
-      >
-        <Icon size={15} aria-hidden />
-        <span>{label}</span>
-      </Button>
-    </Tip>
+    <MenuButton
+      label={`Cluster: ${size}`}
+      groups={() => clusterMenu(session)}
+      className="btn btn-quiet gap-1 pr-1.5"
+      testId="cluster-chip"
+    >
+      {small.use() ? 'Cluster' : size} <ChevronDown size={14} aria-hidden />
+    </MenuButton>
   )
 }

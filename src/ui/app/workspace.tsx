@@ -4,10 +4,8 @@ import { ErrorBoundary } from '../base/error-boundary'
 import { lazyComponent } from '../base/lazy-component'
 import { readSetting } from '../base/saved-data'
 import { type SidePanel, Split } from '../base/split'
-import { narrow, small, THREE_COLUMNS_WIDTH_MIN, useWindowWidth } from '../base/window-width'
+import { small, THREE_COLUMNS_WIDTH_MIN, useWindowWidth } from '../base/window-width'
 import { shellStore } from '../commands/shell/shell-state'
-import { Remedies } from '../remedies/remedies'
-import { Needs } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
@@ -18,10 +16,7 @@ import { viewStore } from '../session/view/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
 import { EntryCards } from '../stage/cards/lazy-entry-cards'
 import { STAGE_HEIGHT_MIN, terminalHeightStore } from '../terminal/terminal-height'
-import { AccessBar } from './access-bar'
 import {
-  INSPECTOR_WIDTH,
-  inspectorPanel,
   type LeftWork,
   leftPanel,
   lessonWidthBesideEditor,
@@ -29,7 +24,7 @@ import {
   presenterPanelWidth,
   presenterTerminalWidth,
 } from './panel-sizes'
-import { frontTab, isPanelShown, useOpenPanels } from './panels'
+import { frontTab, hasDetailsBelow, isPanelShown, useOpenPanels, workTab } from './panels'
 import { StageBar } from './stage-bar'
 
 const TablesView = lazyComponent(() => import('../tables/tables-view'))
@@ -37,26 +32,25 @@ export const EditorTabs = lazyComponent(() => import('../editor/editor-tabs'))
 const FollowPanel = lazyComponent(() => import('../follow/follow-panel'))
 const LessonPanel = lazyComponent(() => import('../lessons/lesson-panel'))
 const Inspector = lazyComponent(() => import('../inspector/inspector'))
+const ConnectionPanel = lazyComponent(() => import('../inspector/connection/connection-panel'))
 const TerminalPanel = lazyComponent(() => import('../terminal/terminal-panel'))
 
-/** The delay before the inspector is preloaded, which lets the editor load first. */
+/** The delay before Details is preloaded, which lets the editor load first. */
 const preloadAfterMs = 1_000
 
 export const preloadLessonPanels = () => Promise.all([EditorTabs.preload(), LessonPanel.preload()])
 
 /**
- * The stage and the panels around it: lesson, manifest and Follow on the left, the inspector on the right,
- * the terminal below. A narrow window has no room on the right, so the inspector joins the left
- * column. In a small window that column covers the stage, but goes below it for Follow and
- * during a lesson. Presenter mode shows one panel at a time, on the left.
+ * The stage, the side panel on its left, and the terminal below. In a small window the side panel
+ * covers the stage, but goes below it for Explain and during a lesson. In presenter mode the terminal
+ * takes the side panel's place.
  */
 export function Workspace() {
   const page = usePage()
   const open = useOpenPanels()
   const isSmall = small.use()
-  const isNarrow = narrow.use()
   const isPresenting = presenterStore.use((state) => state.on) && !isSmall
-  const windowWidth = useWindowWidth()
+  const room = useWindowWidth()
   const hasLesson = lessonTabStore.use((state) => state.isOpen)
   useEffect(() => {
     viewStore(page).setState({ editorOpen: !isSmall && readSetting('editorOpen') })
@@ -72,46 +66,27 @@ export function Workspace() {
     return () => clearTimeout(timer)
   }, [isEngineLoaded])
 
-  const tab = frontTab(open)
-  const hasTabs = tab !== undefined
-  const isInspecting = open.includes('inspector')
-  const isInspectorLeft = isInspecting && (isPresenting || isSmall || (isNarrow && hasTabs))
-  const front = open.at(-1)
-  const isOneAtATime = isPresenting || isSmall
-  const showsTabs = isOneAtATime ? front === tab : !isInspectorLeft || tab !== 'manifest'
-  const room = windowWidth - (isInspecting && !isInspectorLeft ? INSPECTOR_WIDTH : 0)
-  const work = useLeftWork(tab, open.includes('lesson'), room >= THREE_COLUMNS_WIDTH_MIN)
+  const tab = frontTab(page, open)
+  const isTerminalFront = open.at(-1) === 'terminal'
+  const work = useLeftWork(workTab(open), open.includes('lesson'), room >= THREE_COLUMNS_WIDTH_MIN)
   const isLessonBeside = work === 'writing' || work === 'scripting'
-  const column = (hasTabs || isInspectorLeft) && (
-    <div className="enlarged flex h-full flex-col divide-y divide-line">
-      {hasTabs && (
-        <div className="min-h-0 flex-1" hidden={!showsTabs}>
-          <Tabs open={open} front={tab} isLessonBeside={isLessonBeside} />
-        </div>
-      )}
-      {isInspectorLeft && (
-        <div className="min-h-0 flex-1" hidden={isOneAtATime && front !== 'inspector'}>
-          <InspectorView />
-        </div>
-      )}
+  const column = tab && (
+    <div className="enlarged h-full">
+      <Tabs open={open} front={tab} isLessonBeside={isLessonBeside} />
     </div>
   )
+  const presenterWidth = open.includes('terminal') ? presenterTerminalWidth : presenterPanelWidth
   const left: SidePanel = isPresenting
     ? {
         id: 'presenter-panel',
         label: 'Panel width',
-        width: presenterPanelWidth(windowWidth),
+        width: presenterWidth(room),
         min: PANEL_WIDTH_MIN,
-        hidden: front === 'terminal',
+        hidden: isTerminalFront,
         content: column,
       }
     : { ...leftPanel(work, room), content: column }
-  const right = isInspecting &&
-    !isInspectorLeft && {
-      ...inspectorPanel(),
-      content: <InspectorView />,
-    }
-  const isStageCovered = isSmall && !hasLesson && (front === 'manifest' || front === 'inspector')
+  const isStageCovered = isSmall && !hasLesson && !!tab && tab !== 'follow' && !isTerminalFront
   // A lesson needs the height, so the terminal is then below the stage only.
   const isFullHeight = open.includes('lesson')
   const isTerminalShown = isPanelShown(page, 'terminal', open)
@@ -121,7 +96,7 @@ export function Workspace() {
         <div className={`flex h-full ${isPresenting ? 'flex-row-reverse' : 'flex-col'}`}>
           <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
             <div className="min-h-0 flex-1">
-              <Split left={!isSmall && !isFullHeight && column && left} right={right}>
+              <Split left={!isSmall && !isFullHeight && !!column && left}>
                 <StagePanel covered={isStageCovered} />
               </Split>
             </div>
@@ -132,7 +107,7 @@ export function Workspace() {
                     ? 'absolute inset-0 z-20'
                     : `border-t border-line ${hasLesson ? 'h-[55%]' : 'h-[45%]'}`
                 }
-                hidden={front === 'terminal'}
+                hidden={isTerminalFront}
               >
                 {column}
               </div>
@@ -140,7 +115,7 @@ export function Workspace() {
           </div>
           <Terminal
             isShown={isTerminalShown}
-            width={isPresenting ? presenterTerminalWidth(windowWidth) : undefined}
+            width={isPresenting ? presenterWidth(room) : undefined}
           />
         </div>
       </Split>
@@ -174,23 +149,19 @@ function Main({ room, hasWideTerminal, children }: MainProps) {
   )
 }
 
-/** `front` is the tab in front. A script's lines are longer than a manifest's. */
-function useLeftWork(front: Panel | undefined, hasLesson: boolean, hasRoom: boolean): LeftWork {
+/** A script's lines are longer than a manifest's. */
+function useLeftWork(tab: Panel | undefined, hasLesson: boolean, hasRoom: boolean): LeftWork {
   const isScript = scriptTabStore.use(({ isShown }) => isShown)
   const isReview = lessonTabStore.use(({ examView }) => examView === 'review')
   const needsTyping = lessonTabStore.use((state) => state.needsTyping)
-  if (front === 'follow') return 'follow'
-  if (front === 'lesson' && needsTyping && !isReview) return 'typing'
-  if (front === 'lesson' && isReview) return 'review'
-  if (front !== 'manifest' || !hasRoom) return hasLesson ? 'lesson' : 'manifest'
+  if (tab === undefined) return 'details'
+  if (tab === 'lesson') return isReview ? 'review' : needsTyping ? 'typing' : 'lesson'
+  if (!hasRoom) return hasLesson ? 'lesson' : 'manifest'
   if (hasLesson) return isScript ? 'scripting' : 'writing'
   return isScript ? 'script' : 'manifest'
 }
 
-/**
- * The center panel: the toolbar and status line, and below them either the stage or the tree and
- * tables.
- */
+/** The center panel: the toolbar, and below it either the stage or the tree and tables. */
 function StagePanel({ covered }: { readonly covered: boolean }) {
   const tables = useStageView() === 'tables'
   return (
@@ -198,10 +169,6 @@ function StagePanel({ covered }: { readonly covered: boolean }) {
       <div className="stage-head enlarged">
         <StageBar />
       </div>
-      <Needs capability="impersonation">
-        <AccessBar />
-      </Needs>
-      <Remedies />
       {tables ? (
         <Lazy key="tables" what="The tree" fallback={<div className="flex-1 bg-surface" />}>
           <TablesView />
@@ -221,38 +188,32 @@ interface TabsProps {
   readonly isLessonBeside: boolean
 }
 
-/** The lesson, the manifests and Follow, as tabs. */
 function Tabs({ open, front, isLessonBeside }: TabsProps) {
+  const page = usePage()
+  const { id } = useSession()
   const isPresenting = presenterStore.use((state) => state.on)
-  const follow = open.includes('follow') && (
-    <Lazy what="Follow" fallback={<div className="h-full bg-surface" />}>
-      <FollowPanel />
-    </Lazy>
-  )
-  const lesson = open.includes('lesson') && (
-    <Lazy what="The lesson" fallback={null}>
-      <LessonPanel showsGoalsOnly={front !== 'lesson' && !isLessonBeside} />
-    </Lazy>
-  )
+  const content = (panel: Panel, what: string, children: ReactNode) =>
+    open.includes(panel) && (
+      <Lazy what={what} fallback={null}>
+        {children}
+      </Lazy>
+    )
+  const showsGoalsOnly = front !== 'lesson' && !isLessonBeside
   return (
     <Lazy what="The editor" fallback={<EditorSkeleton />}>
       <EditorTabs
         hasEditor={open.includes('manifest')}
         isCovered={isPresenting && open.at(-1) === 'terminal'}
-        lesson={lesson}
+        lesson={content('lesson', 'The lesson', <LessonPanel showsGoalsOnly={showsGoalsOnly} />)}
         isLessonBeside={isLessonBeside}
-        follow={follow}
+        hasDetailsBelow={hasDetailsBelow(page, open)}
+        tools={{
+          inspector: content('inspector', 'Details', <Inspector key={id} />),
+          follow: content('follow', 'Explain', <FollowPanel />),
+          connection: content('connection', 'The connection test', <ConnectionPanel key={id} />),
+        }}
         front={front}
       />
-    </Lazy>
-  )
-}
-
-function InspectorView() {
-  const { id } = useSession()
-  return (
-    <Lazy what="The inspector" fallback={<div className="h-full bg-surface" />}>
-      <Inspector key={id} />
     </Lazy>
   )
 }

@@ -1,7 +1,6 @@
-import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Heading } from 'react-aria-components/Heading'
-import { Button } from './button'
+import { CloseButton } from './close-button'
 import { ModalDialog } from './modal-dialog'
 
 interface Props {
@@ -34,9 +33,7 @@ export function DialogFrame(props: Props) {
         <Heading slot="title" className="text-lg font-semibold">
           {title}
         </Heading>
-        <Button className="px-1.5" aria-label="Close" onClick={onClose}>
-          <X size={15} aria-hidden />
-        </Button>
+        <CloseButton label="Close" keys="Esc" onClick={onClose} />
       </div>
       {children}
     </ModalDialog>

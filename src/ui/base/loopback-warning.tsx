@@ -17,7 +17,7 @@ export function LoopbackWarning() {
         <p>
           For a class, serve the page with <code>kubarium --host 0.0.0.0</code>, or publish the
           files from <code>kubarium export DIR</code>. Then replace everything before the # in your
-          link with the new address. See <code>docs/teach/hosting.md</code>.
+          link with the new address.
         </p>
       </div>
     </div>

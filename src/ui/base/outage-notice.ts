@@ -1,6 +1,7 @@
 // Shows why the page is waiting. It is plain DOM with its own styles, because the files that it
 // waits for may be React's or the page's styles.
 import { currentOutage, type Outage, subscribeToOutage } from '../../site/outage'
+import { packagedLesson } from './scorm-mode'
 
 const WAITING = 'Waiting for the network. Kubarium continues when the connection is back.'
 const GONE = {
@@ -15,8 +16,21 @@ const noticeStyle = `position:relative;z-index:2147483647;flex:none;display:flex
   border-bottom:1px solid var(--amber,GrayText);background:var(--amber-soft,Canvas);
   color:var(--ink,CanvasText);font:500 14px/1.4 var(--font-sans,system-ui)`
 
-/** Shows each outage in a line above the page, for as long as it lasts. */
-export function showOutages(host: keyof typeof GONE): void {
+type Host = keyof typeof GONE
+
+export const outageText = (
+  outage: Outage,
+  host: Host = packagedLesson() ? 'package' : 'page',
+): string => (outage === 'gone' ? GONE[host] : WAITING)
+
+/** Whether the page's narrator has loaded, and no dialog keeps the user from it. */
+function hasNarrator(): boolean {
+  const narrator = document.querySelector('.narrator')
+  return narrator !== null && narrator.closest('[inert], [aria-hidden="true"]') === null
+}
+
+/** Shows each outage that the narrator can't in a line above the page, for as long as it lasts. */
+export function showOutages(host: Host): void {
   const notice = document.createElement('div')
   notice.setAttribute('role', 'alert')
   notice.className = 'enlarged'
@@ -30,8 +44,8 @@ export function showOutages(host: keyof typeof GONE): void {
     onclick: () => location.reload(),
   })
   const show = (outage: Outage | undefined) => {
-    if (!outage) return notice.remove()
-    notice.replaceChildren(...(outage === 'gone' ? [GONE[host], reload] : [WAITING]))
+    if (!outage || hasNarrator()) return notice.remove()
+    notice.replaceChildren(outageText(outage, host), outage === 'gone' ? reload : '')
     document.body.classList.add('flex', 'flex-col')
     document.body.prepend(notice)
   }

@@ -18,7 +18,7 @@ const SAVED = {
   showSystem: setting(false),
   editorOpen: setting(true),
   feedOpen: setting(false),
-  /** Whether the timeline, with its latest captions, is shown at the bottom. */
+  /** Whether the timeline is shown beside the clock. */
   timelineOpen: setting(true),
   /** Whether the tree and tables replace the stage. */
   tablesOpen: setting(false, 'twinOpen'),

@@ -17,15 +17,14 @@ export interface SidePanel {
   readonly width: number
   readonly min: number
   readonly content: ReactNode
-  /** Whether the panel takes no room. Its content stays mounted. Only for the left panel. */
+  /** Whether the panel takes no room. Its content stays mounted. */
   readonly hidden?: boolean
   /** Called when the user has finished resizing the panel, so that the width can be saved. */
   onResizeEnd?(width: number): unknown
 }
 
 interface Props {
-  readonly left?: SidePanel | false
-  readonly right?: SidePanel | false
+  readonly left: SidePanel | false
   /** The center content, which takes the remaining width. */
   readonly children: ReactNode
 }
@@ -35,52 +34,31 @@ const CENTER_WIDTH_MIN = 320
 const ARROW_KEY_STEP = 16
 
 /**
- * Center content between two optional side panels. The panels keep their widths when the window is
- * resized, as long as the center keeps its minimum. Separators move by dragging or with the arrow
- * keys.
+ * Center content beside an optional side panel. The panel keeps its width when the window is resized,
+ * as long as the center keeps its minimum. The separator moves by dragging or with the arrow keys.
  */
-export function Split({ left, right, children }: Props) {
+export function Split({ left, children }: Props) {
   const [userWidths, setUserWidths] = useState<{ readonly [id: string]: number }>({})
-  const widthOf = (panel: SidePanel) => userWidths[panel.sizeKey ?? panel.id] ?? panel.width
-  const resize = (panel: SidePanel, width: number) => {
-    setUserWidths((old) => ({ ...old, [panel.sizeKey ?? panel.id]: width }))
+  const key = left ? (left.sizeKey ?? left.id) : ''
+  const width = left ? (userWidths[key] ?? left.width) : 0
+  const isShown = left && !left.hidden
+  const column = (full: string) =>
+    isShown ? `clamp(${left.min}px, ${width}px, ${full} - ${CENTER_WIDTH_MIN + 2}px)` : undefined
+  const style = {
+    gridTemplateColumns: `${isShown ? `${column('100%')} 1px` : ''} minmax(${CENTER_WIDTH_MIN}px, 1fr)`,
+    // For content that reaches below the left panel. It is right if the split fills the window.
+    '--left-width': column('100vw'),
   }
-  const columns = [`minmax(${CENTER_WIDTH_MIN}px, 1fr)`]
-  const available = `100% - ${CENTER_WIDTH_MIN + 2}px`
-  if (left && !left.hidden) {
-    const other = right ? widthOf(right) : 0
-    columns.unshift(`clamp(${left.min}px, ${widthOf(left)}px, ${available} - ${other}px)`, '1px')
-  }
-  // For content that reaches below the left panel. It is right if the split fills the window.
-  const leftWidth = left ? columns[0]?.replace('100%', '100vw') : undefined
-  if (right) {
-    const other = left ? left.min : 0
-    columns.push('1px', `clamp(${right.min}px, ${widthOf(right)}px, ${available} - ${other}px)`)
-  }
+  const resize = (next: number) => setUserWidths((old) => ({ ...old, [key]: next }))
   return (
-    <div
-      className="split"
-      style={{ gridTemplateColumns: columns.join(' '), '--left-width': leftWidth } as CSSProperties}
-    >
+    <div className="split" style={style as CSSProperties}>
       {left && (
-        <>
-          <div id={left.id} className="relative min-w-0 overflow-hidden" hidden={left.hidden}>
-            {left.content}
-          </div>
-          {!left.hidden && (
-            <Separator panel={left} width={widthOf(left)} sign={1} onResize={resize} />
-          )}
-        </>
+        <div id={left.id} className="relative min-w-0 overflow-hidden" hidden={left.hidden}>
+          {left.content}
+        </div>
       )}
+      {isShown && <Separator panel={left} width={width} onResize={resize} />}
       <div className="split-center">{children}</div>
-      {right && (
-        <>
-          <Separator panel={right} width={widthOf(right)} sign={-1} onResize={resize} />
-          <div id={right.id} className="relative min-w-0 overflow-hidden">
-            {right.content}
-          </div>
-        </>
-      )}
     </div>
   )
 }
@@ -88,35 +66,28 @@ export function Split({ left, right, children }: Props) {
 interface SeparatorProps {
   readonly panel: SidePanel
   readonly width: number
-  /**
-   * 1 if the panel grows when the separator moves right, -1 if it grows when the separator moves
-   * left.
-   */
-  readonly sign: 1 | -1
-  onResize(panel: SidePanel, width: number): void
+  onResize(width: number): void
 }
 
 const WIDTH_MAX = 4000
 
-function Separator({ panel, width, sign, onResize }: SeparatorProps) {
+function Separator({ panel, width, onResize }: SeparatorProps) {
   const drag = useRef<{ readonly x: number; readonly width: number }>(undefined)
   const { label, min, onResizeEnd } = panel
   const resize = (next: number) => {
     const clamped = Math.round(Math.max(min, Math.min(next, WIDTH_MAX)))
-    onResize(panel, clamped)
+    onResize(clamped)
     return clamped
   }
-  const renderedWidth = (element: Element) => {
-    const side = sign > 0 ? element.previousElementSibling : element.nextElementSibling
-    return side?.getBoundingClientRect().width ?? width
-  }
+  const renderedWidth = (element: Element) =>
+    element.previousElementSibling?.getBoundingClientRect().width ?? width
   const onPointerDown = (event: PointerEvent<HTMLElement>) => {
     event.currentTarget.setPointerCapture(event.pointerId)
     drag.current = { x: event.clientX, width: renderedWidth(event.currentTarget) }
   }
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
     const from = drag.current
-    if (from) resize(from.width + sign * (event.clientX - from.x))
+    if (from) resize(from.width + event.clientX - from.x)
   }
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     const step =
@@ -124,7 +95,7 @@ function Separator({ panel, width, sign, onResize }: SeparatorProps) {
     if (step === 0) return
     event.preventDefault()
     event.stopPropagation()
-    const resized = resize(renderedWidth(event.currentTarget) + sign * step)
+    const resized = resize(renderedWidth(event.currentTarget) + step)
     onResizeEnd?.(resized)
   }
   const endDrag = () => {

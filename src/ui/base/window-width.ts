@@ -6,19 +6,23 @@ import { useSyncExternalStore } from 'react'
  */
 function belowWidth(pixels: number) {
   const query = globalThis.matchMedia?.(`(max-width: ${pixels - 1}px)`)
+  let [version, matched] = [0, false]
   const subscribe = (listener: () => void) => {
     query?.addEventListener('change', listener)
     return () => query?.removeEventListener('change', listener)
   }
   const matches = () => query?.matches ?? false
-  return { matches, use: () => useSyncExternalStore(subscribe, matches) }
+  return {
+    matches,
+    subscribe,
+    use: () => useSyncExternalStore(subscribe, matches),
+    /** Makes the query a source for `derive`. */
+    get version() {
+      if (matched !== matches()) [version, matched] = [version + 1, !matched]
+      return version
+    },
+  }
 }
-
-/**
- * Matches a window in which editor, stage and inspector side by side would make the stage
- * unreadable.
- */
-export const narrow = belowWidth(1100)
 
 /** Matches a window that fits only the stage: a phone, or a page at high zoom. */
 export const small = belowWidth(720)
@@ -26,6 +30,9 @@ export const small = belowWidth(720)
 /** The width that a lesson, the editor and a readable stage need side by side. */
 export const THREE_COLUMNS_WIDTH_MIN = 1_200
 export const belowThreeColumns = belowWidth(THREE_COLUMNS_WIDTH_MIN)
+
+/** From this width, the side panel has room for Details below the editor. */
+export const DETAILS_BELOW_WIDTH_MIN = 1_600
 
 /** Calls `listener` whenever the window is resized. Returns a function that unsubscribes. */
 export function onResize(listener: () => void): () => void {

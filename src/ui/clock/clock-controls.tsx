@@ -1,36 +1,23 @@
-import { ChevronDown, Pause, Play, Square, StepForward } from 'lucide-react'
+import { ChevronUp, Pause, Play, Square, StepForward } from 'lucide-react'
 import { memo, useEffect, useState } from 'react'
 import { Button } from '../base/button'
 import { IconButton } from '../base/icon-button'
-import { MenuButton, type MenuGroups } from '../base/menu-button'
+import { MenuButton } from '../base/menu-button'
 import { clockText, durationText } from '../base/time'
 import { Tip } from '../base/tip'
-import { FAST_SPEED, fastForwardStore } from '../commands/clock'
-import { allSpeeds, type ClockMode, clockModeOf, type Speed } from '../session/engine/clock-mode'
+import { fastForwardStore, resumeSpeedStore } from '../commands/clock'
+import { allSpeeds, type ClockMode, clockModeOf } from '../session/engine/clock-mode'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { useValue } from '../session/sources/hooks'
 import { storyStore } from '../session/teaching/story-state'
-import { clockActions, SPEED_KEYS } from './clock-actions'
+import { SPEED_KEYS } from './clock-actions'
 import { cancelFastForward } from './fast-forward'
 import { stepForward } from './next'
 import { setSpeed, speedText, togglePause } from './speed'
 
-/** The speeds that have a button. The menu has all speeds. */
-const SPEED_BUTTONS: readonly { speed: Speed; label: string; tip: string }[] = [
-  { speed: 0.1, label: 'Slow', tip: '10 times slower' },
-  { speed: 1, label: '1×', tip: 'Real time' },
-  { speed: FAST_SPEED, label: 'Fast', tip: `${FAST_SPEED} times as fast` },
-]
-
-/** The ids of the clock's actions that its menu lists below the speeds. */
-const MENU_ACTIONS = ['step-event', 'step-write', 'next-timer', 'settle']
-
-const GROUP_BUTTON_CLASS =
-  'btn clock-button relative -ml-px rounded-none first:ml-0 first:rounded-l-lg focus-visible:z-10 aria-pressed:z-10'
-
-/** The clock in the top bar: pause, three speeds, a menu, Next and the virtual time. */
-export function ClockControls() {
+/** Pause, the menu of speeds, Next and the virtual time. `isBrief` leaves out the menu and Next. */
+export function ClockControls({ isBrief }: { readonly isBrief: boolean }) {
   const session = useSession()
   const lab = useValue(session.lab)
   const mode = clockModeOf(lab)
@@ -39,7 +26,7 @@ export function ClockControls() {
   const showsTenths = mode === 'paused' || (typeof mode === 'number' && mode < 1)
   return (
     <fieldset
-      className="clock flex items-center gap-1.5"
+      className="clock flex shrink-0 items-center gap-1.5"
       aria-label="Clock"
       data-testid="clock"
       data-time={time}
@@ -47,9 +34,9 @@ export function ClockControls() {
       data-activity={lab?.activity ?? 'booting'}
       data-settled={lab?.settled ?? false}
     >
-      <ClockButtons session={session} mode={mode} />
+      <ClockButtons session={session} mode={mode} isBrief={isBrief} />
       <time
-        className="min-w-[10ch] shrink-0 font-mono text-[13px] font-semibold tabular-nums presenter:text-[12px]"
+        className="shrink-0 min-[720px]:min-w-[10ch] font-mono text-[13px] font-semibold tabular-nums presenter:text-[12px]"
         title="Virtual time since the cluster started"
       >
         {clockText(time, showsTenths ? 1 : 0)}
@@ -61,10 +48,20 @@ export function ClockControls() {
 interface ButtonsProps {
   readonly session: Session
   readonly mode: ClockMode
+  readonly isBrief: boolean
 }
 
-const ClockButtons = memo(function ClockButtons({ session, mode }: ButtonsProps) {
+const ClockButtons = memo(function ClockButtons({ session, mode, isBrief }: ButtonsProps) {
   const paused = mode === 'paused'
+  const resumeSpeed = resumeSpeedStore.use((state) => state.speed)
+  const current = allSpeeds.find((speed) => speed === mode) ?? resumeSpeed
+  const speeds = allSpeeds.map((speed) => ({
+    id: `speed ${speedText(speed)}`,
+    label: `Speed: ${speedText(speed)}`,
+    keys: SPEED_KEYS.get(speed),
+    pressed: speed === current,
+    run: () => setSpeed(session, speed),
+  }))
   return (
     <>
       <IconButton
@@ -74,66 +71,20 @@ const ClockButtons = memo(function ClockButtons({ session, mode }: ButtonsProps)
         pressed={paused}
         onClick={() => togglePause(session)}
       />
-      <SpeedButtons session={session} mode={mode} />
-      <NextButton session={session} />
+      {!isBrief && (
+        <MenuButton
+          label={`Speed: ${speedText(current)}`}
+          groups={() => [speeds]}
+          className="btn gap-0.5 pr-1.5 min-[720px]:min-w-16"
+          testId="clock-menu"
+        >
+          {speedText(current)} <ChevronUp size={14} aria-hidden />
+        </MenuButton>
+      )}
+      {!isBrief && <NextButton session={session} />}
     </>
   )
 })
-
-/** The speed buttons and the menu. The menu's button shows a speed that has no button. */
-function SpeedButtons({ session, mode }: ButtonsProps) {
-  const otherSpeed = allSpeeds.find(
-    (speed) => speed === mode && !SPEED_BUTTONS.some((button) => button.speed === speed),
-  )
-  return (
-    <fieldset className="flex" aria-label="Speed">
-      {SPEED_BUTTONS.map(({ speed, label, tip }) => (
-        <Tip key={speed} text={tip} keys={SPEED_KEYS.get(speed)}>
-          <button
-            type="button"
-            className={GROUP_BUTTON_CLASS}
-            aria-pressed={mode === speed}
-            onClick={() => setSpeed(session, speed)}
-          >
-            {label}
-          </button>
-        </Tip>
-      ))}
-      <MenuButton
-        label={
-          otherSpeed ? `${speedText(otherSpeed)}. More speeds and steps` : 'More speeds and steps'
-        }
-        groups={() => clockMenu(session, mode)}
-        className={`btn -ml-px gap-0.5 rounded-l-none px-1 ${otherSpeed ? 'border-accent bg-accent-soft pl-1.5 text-accent' : ''}`}
-        testId="clock-menu"
-      >
-        {otherSpeed && speedText(otherSpeed)}
-        <ChevronDown size={14} aria-hidden />
-      </MenuButton>
-    </fieldset>
-  )
-}
-
-function clockMenu(session: Session, mode: ClockMode): MenuGroups {
-  const speeds = allSpeeds.map((speed) => ({
-    id: `speed ${speedText(speed)}`,
-    label: `Speed: ${speedText(speed)}`,
-    keys: SPEED_KEYS.get(speed),
-    pressed: speed === mode,
-    run: () => setSpeed(session, speed),
-  }))
-  const actions = clockActions(session)
-  const steps = MENU_ACTIONS.flatMap((id) => actions.filter((action) => action.id === id)).map(
-    ({ id, label, help = label, keys, disabled, run }) => ({
-      id,
-      label: help,
-      keys,
-      isDisabled: disabled !== undefined,
-      run,
-    }),
-  )
-  return [speeds, steps]
-}
 
 /** The Next button. During a long fast-forward, a Stop button with a progress bar covers it. */
 function NextButton({ session }: { readonly session: Session }) {
@@ -141,14 +92,14 @@ function NextButton({ session }: { readonly session: Session }) {
   const isFollowing = storyStore.use((state) => state.request !== undefined)
   return (
     <div className="relative flex shrink-0">
-      <Tip text={isFollowing ? 'Next step in Follow' : 'Run to the next caption'} keys="Page Down">
+      <Tip text={isFollowing ? 'Next step in Explain' : 'Run to the next caption'} keys="Page Down">
         <Button
           icon={StepForward}
-          className="clock-button gap-1"
+          className="gap-1"
           data-testid="next-step"
           onClick={() => stepForward(session)}
         >
-          Next
+          <span className="bar-label">Next</span>
         </Button>
       </Tip>
       {isLong && <StopButton session={session} />}
@@ -195,7 +146,7 @@ function StopButton({ session }: { readonly session: Session }) {
         style={{ width: `${(fraction ?? 1) * 100}%` }}
       />
       <Square size={13} aria-hidden className="relative shrink-0" />
-      <span className="relative">Stop</span>
+      <span className="bar-label relative">Stop</span>
     </Button>
   )
 }

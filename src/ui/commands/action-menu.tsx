@@ -5,13 +5,13 @@ import { Popover } from 'react-aria-components/Popover'
 import { kindTitle } from '../session/objects/object-path'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
-import { type MenuChoice, type OpenMenu, openMenu, select } from '../session/view/ui-state'
+import { type MenuChoice, type OpenMenu, openMenu, showDetails } from '../session/view/ui-state'
 import type { ActionSection, ObjectAction } from './action'
 import { actionsFor } from './actions'
 import { foldMenu } from './fold-menu'
 
 function inspectChoice(page: Page, { subject, label }: MenuChoice): ObjectAction {
-  const run = () => select(page, subject)
+  const run = () => showDetails(page, subject)
   return { id: subject.key, label, icon: Search, section: 'look', run }
 }
 

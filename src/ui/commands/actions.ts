@@ -22,7 +22,7 @@ import { needing, supported } from '../session/capabilities'
 import { kindTitle, pathOfSubject } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
-import { select } from '../session/view/ui-state'
+import { showDetails } from '../session/view/ui-state'
 import { serviceAccountActions } from './access/access-actions'
 import { type ObjectAction, submenu } from './action'
 import { closeUpActions } from './close-up-actions'
@@ -51,10 +51,10 @@ export function actionsFor(session: Session, subject: Subject): readonly ObjectA
   const inspect: ObjectAction = {
     id: 'inspect',
     opensPanel: true,
-    label: 'Inspect',
+    label: 'Show details',
     icon: Search,
     section: 'look',
-    run: () => select(session.page, subject),
+    run: () => showDetails(session.page, subject),
   }
   const actions = [
     inspect,

@@ -53,7 +53,7 @@ export async function stopClock(session: Session): Promise<void> {
   await engine.lab.command([{ type: 'speed', speed: 0 }]).catch(() => [])
 }
 
-/** The speed of the Fast button. */
+/** The speed at which the page shortens a wait. */
 export const FAST_SPEED = 10
 const POLL_MICROS = 500_000
 const POLLS_MAX = 240

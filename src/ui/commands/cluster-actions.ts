@@ -33,6 +33,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
       id: 'reset',
       needs: 'setup',
       label: 'Reset cluster…',
+      keywords: 'start over',
       keys: 'r',
       binding: 'r',
       run: () => setDialog(page, { kind: 'reset' }),
@@ -67,6 +68,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
       id: 'add-worker',
       needs: 'setup',
       label: 'Add worker…',
+      keywords: 'node machine',
       run: () => setDialog(page, { kind: 'add-worker' }),
     },
     {

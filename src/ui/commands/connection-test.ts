@@ -7,7 +7,6 @@ import { defaultSource } from '../kinds/traffic/request-source'
 import { stopsOf } from '../kinds/traffic/stops'
 import type { Session } from '../session/owners/session'
 import { raisePanel } from '../session/view/panel-order'
-import { select } from '../session/view/ui-state'
 import { connectionTestStore } from '../session/work/connection-test'
 import { leaveFocusFor } from './go-to'
 import { runLab } from './lab'
@@ -17,11 +16,10 @@ export function openConnectionTest(
   session: Session,
   prefill: { readonly from?: string; readonly to?: string } = {},
 ) {
-  select(session.page, undefined)
   connectionTestStore(session)
     .getState()
     .change({ ...prefill, isOpen: true, isFolded: false })
-  raisePanel(session.page, 'inspector')
+  raisePanel(session.page, 'connection')
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Page } from '../session/owners/page'
 import type { Subject } from '../session/subject'
 import type { Arrangement } from '../session/view/arrangement-state'
 import { chooseView, showEverything, stageView } from '../session/view/direction-state'
-import { select } from '../session/view/ui-state'
+import { showDetails } from '../session/view/ui-state'
 
 /**
  * Returns the stage layout that can show a selected item: `machines` for a machine or a component,
@@ -15,7 +15,7 @@ function arrangementFor(subject: Subject): Arrangement | undefined {
 
 /** Selects a subject and pans the stage to it. */
 export function goTo(page: Page, subject: Subject): void {
-  select(page, subject)
+  showDetails(page, subject)
   showOnStage(page, subject)
 }
 

@@ -1,56 +1,51 @@
-import { CircleCheck, CircleX, History, Info, ShieldX, Undo2 } from 'lucide-react'
-import { useEffect } from 'react'
+import { CircleCheck, CircleX, History, Info, Undo2 } from 'lucide-react'
+import { useEffect, useSyncExternalStore } from 'react'
+import { Button } from '../base/button'
+import { SECOND } from '../base/time'
+import { activityOf } from '../kinds/activity/activity-of'
 import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
-import { noticeStore } from '../session/view/ui-state'
+import { sameSubject } from '../session/subject'
+import { type Notice, noticeStore } from '../session/view/ui-state'
 import { isAccessDenied } from './access/forbidden-help'
-import { setDialog } from './dialog-state'
 import { goBackBefore } from './go-back'
 import { undoAction, undoableOf, undoHistoryStore } from './undo-history'
 
 const SHOWN_MS = 8000
 /** How long a notice stays visible if it has a button. */
-const SHOWN_WITH_UNDO_MS = 20_000
+const SHOWN_WITH_BUTTON_MS = 20_000
 const ICONS = { plain: Info, good: CircleCheck, bad: CircleX }
 const TONES = { plain: 'text-muted', good: 'text-green', bad: 'text-red' }
 
 /**
- * Returns the latest notice until it expires, with its undo. The time counts from when the notice
- * was posted, so a component that mounts later does not show it again.
+ * Returns the latest notice until it expires, unless it reports an action in another moment. The time
+ * counts from when the notice was posted, so a component that mounts later does not show it again.
  */
-export function useShownNotice() {
+export function useShownNotice(): Notice | undefined {
   const page = usePage()
+  const { id } = useSession()
   const notice = noticeStore.use((state) => state.notice)
-  const undoable = undoHistoryStore.use(undoableOf(notice?.id))
-  const past = undoHistoryStore.use(({ past }) => (past?.notice === notice?.id ? past : undefined))
-  const hasButton = undoable || past || isAccessDenied(notice?.text ?? '')
-  const durationMs = hasButton ? SHOWN_WITH_UNDO_MS : SHOWN_MS
-  const remainingMs = notice ? notice.atMs + durationMs - performance.now() : 0
+  const durationMs = isAccessDenied(notice?.text ?? '') ? SHOWN_WITH_BUTTON_MS : SHOWN_MS
+  const endMs = notice ? notice.atMs + durationMs : 0
   useEffect(() => {
     if (!notice) return
-    const hide = () => {
-      if (noticeStore(page).getState().notice === notice)
-        noticeStore(page).setState({ notice: undefined })
-    }
-    const timer = setTimeout(hide, notice.atMs + durationMs - performance.now())
+    const hide = () =>
+      noticeStore(page).setState((now) => (now.notice === notice ? { notice: undefined } : now))
+    const timer = setTimeout(hide, endMs - performance.now())
     return () => clearTimeout(timer)
-  }, [notice, durationMs])
-  return { shown: remainingMs > 0 ? notice : undefined, undoable, past }
+  }, [notice, endMs])
+  return endMs > performance.now() && (notice?.sessionId ?? id) === id ? notice : undefined
 }
 
-/** Shows the latest notice with its Undo button. */
-export function NoticeLine() {
-  return (
-    <div className="flex max-w-[70%] items-center gap-1.5 text-[13px]">
-      <NoticeText isHidden={false} />
-      <UndoButton />
-    </div>
-  )
+interface NoticeProps {
+  readonly isHidden: boolean
+  /** Set if the surroundings already show the notice's tone. */
+  readonly isPlain?: boolean
 }
 
 /** The latest notice. Screen readers announce it when it appears, even if `isHidden`. */
-export function NoticeText({ isHidden }: { readonly isHidden: boolean }) {
-  const { shown } = useShownNotice()
+export function NoticeText({ isHidden, isPlain }: NoticeProps) {
+  const shown = useShownNotice()
   const Icon = shown && ICONS[shown.tone]
   return (
     <div
@@ -61,7 +56,9 @@ export function NoticeText({ isHidden }: { readonly isHidden: boolean }) {
     >
       {shown && Icon && (
         <p className="flex gap-1.5 font-semibold presenter:gap-2.5">
-          <Icon aria-hidden className={`h-[1lh] w-[1em] shrink-0 ${TONES[shown.tone]}`} />
+          {!isPlain && (
+            <Icon aria-hidden className={`h-[1lh] w-[1em] shrink-0 ${TONES[shown.tone]}`} />
+          )}
           <span className={`min-w-0 wrap-anywhere ${shown.tone === 'bad' ? 'text-red' : ''}`}>
             {shown.text}
           </span>
@@ -71,51 +68,45 @@ export function NoticeText({ isHidden }: { readonly isHidden: boolean }) {
   )
 }
 
-/** The button that undoes the latest notice's action, goes back to before it, or explains a 403. */
+/** Undoes the latest action, or goes back to before it. It stays until the user's next action. */
 export function UndoButton() {
-  const page = usePage()
   const session = useSession()
-  const { shown, undoable, past } = useShownNotice()
-  const className = 'btn h-[1.85em] shrink-0 px-2 text-[length:inherit]'
-  if (shown && undoable) {
+  const { past, done } = undoHistoryStore.use()
+  const undoable = undoHistoryStore.use(undoableOf(done?.notice))
+  const log = activityOf(session)
+  const input = useSyncExternalStore(log.subscribe, () =>
+    log.captions().findLast(({ source }) => source === 'you'),
+  )
+  // An Apply or a typed command has no place in the history, but its caption shows that it came later.
+  const isOutdated =
+    done &&
+    input &&
+    input.time > done.time + SECOND &&
+    !input.subjects.some((subject) => sameSubject(done.subject, subject))
+  if (isOutdated) return null
+  if (past && !session.page.isPlayer && supports(session, 'runs')) {
     return (
-      <button
-        type="button"
-        className={className}
-        title={`Undo: ${undoable.undoes} (Ctrl/Cmd + Z)`}
-        aria-label={`Undo: ${undoable.undoes}`}
-        data-testid="undo"
-        onClick={() => undoAction(session, undoable)}
+      <Button
+        icon={History}
+        title="Go back to before your last action (Shift + B)"
+        aria-label="Go back to before it"
+        data-testid="go-back-before"
+        onClick={() => goBackBefore(session, past.before)}
       >
-        <Undo2 size="1em" aria-hidden />
-        Undo
-      </button>
+        <span className="bar-label">Go back</span>
+      </Button>
     )
   }
-  if (shown && isAccessDenied(shown.text)) {
-    return (
-      <button
-        type="button"
-        className={className}
-        data-testid="why-forbidden"
-        onClick={() => setDialog(page, { kind: 'forbidden', message: shown.text })}
-      >
-        <ShieldX size="1em" aria-hidden />
-        Show missing rule
-      </button>
-    )
-  }
-  if (!shown || !past || session.page.isPlayer || !supports(session, 'runs')) return null
+  if (!undoable) return null
   return (
-    <button
-      type="button"
-      className={className}
-      title={`${shown.text} Go back to before it (Shift + B)`}
-      data-testid="go-back-before"
-      onClick={() => goBackBefore(session, past.before)}
+    <Button
+      icon={Undo2}
+      title={`Undo: ${undoable.undoes} (Ctrl/Cmd + Z)`}
+      aria-label={`Undo: ${undoable.undoes}`}
+      data-testid="undo"
+      onClick={() => undoAction(session, undoable)}
     >
-      <History size="1em" aria-hidden />
-      Go back to before it
-    </button>
+      <span className="bar-label">Undo</span>
+    </Button>
   )
 }

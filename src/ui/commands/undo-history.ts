@@ -1,5 +1,5 @@
 import { supports } from '../session/capabilities'
-import type { Session } from '../session/owners/session'
+import { type Session, timeOf } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import type { Subject } from '../session/subject'
 import { type Notice, noticeStore, notify } from '../session/view/ui-state'
@@ -34,13 +34,10 @@ type DoneAction = UndoableAction | IrreversibleAction
 interface UndoState {
   /** The undo history: the user's completed actions, oldest first. */
   readonly actions: readonly DoneAction[]
-  /**
-   * Set if the latest action is irreversible: the notice with this id offers to go back to the time
-   * `before`.
-   */
-  readonly past?: { readonly notice: number; readonly before: number }
-  /** The notice of the latest action, and the action's subject if it has one. */
-  readonly done?: { readonly notice: number; readonly subject: Subject | undefined }
+  /** Set if the latest action is irreversible, so that the page offers to go back to before it. */
+  readonly past?: Irreversibility
+  /** The latest action: its notice, its virtual time, and its subject if it has one. */
+  readonly done?: { readonly notice: number; readonly time: number; readonly subject?: Subject }
 }
 
 const ACTIONS_MAX = 50
@@ -65,20 +62,16 @@ export function notifyDone(session: Session, done: DoneNotice): void {
   if (session.ended.aborted) return
   const { text, subject, tone = 'plain', undo, final } = done
   notify(session.page, final ? `${text} ${final.why}` : text, tone)
-  const notice = noticeStore(session.page).getState().notice?.id
-  if (notice === undefined) return
-  undoHistoryStore(session).setState({ past: undefined, done: { notice, subject } })
+  const posted = { ...noticeStore(session.page).getState().notice!, sessionId: session.id }
+  noticeStore(session.page).setState({ notice: posted })
+  const notice = posted.id
+  const time = timeOf(session)
+  undoHistoryStore(session).setState({ past: undefined, done: { notice, time, subject } })
   if (!supports(session, 'directWrites')) return
   if (final) {
     pushAction(session, { notice, final })
-    offerGoBack(session, final)
+    undoHistoryStore(session).setState({ past: final })
   } else if (undo) pushAction(session, { notice, ...undo })
-}
-
-/** Makes the current notice offer to go back to before an irreversible action. */
-function offerGoBack(session: Session, { before }: Irreversibility): void {
-  const notice = noticeStore(session.page).getState().notice?.id
-  if (notice !== undefined) undoHistoryStore(session).setState({ past: { notice, before } })
 }
 
 function pushAction(session: Session, action: DoneAction): void {
@@ -121,7 +114,7 @@ export function undoLatest(session: Session): void {
   const older = undoHistoryStore(session).getState().actions.at(-1)
   const next = isUndoable(older) ? ` Undo again to ${older.undoes}.` : ''
   notify(session.page, `${latest.final.why}${next}`)
-  offerGoBack(session, latest.final)
+  undoHistoryStore(session).setState({ past: latest.final, done: undefined })
 }
 
 /** A store selector for the undoable action that the given notice reported, if any. */

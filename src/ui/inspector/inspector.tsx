@@ -1,14 +1,13 @@
-import { ArrowLeft, ArrowRight, X } from 'lucide-react'
+import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { Suspense, useEffect, useRef } from 'react'
+import { CloseButton } from '../base/close-button'
 import { lazyComponent } from '../base/lazy-component'
 import { callEdgeId } from '../kinds/graph/relation-subject'
 import { kindTitle } from '../session/objects/object-path'
 import { usePage } from '../session/owners/contexts'
 import type { Subject } from '../session/subject'
 import { select, uiStore } from '../session/view/ui-state'
-import { connectionTestStore } from '../session/work/connection-test'
 import { ComponentPanel } from './component/component-panel'
-import { ConnectionPanel } from './connection/connection-panel'
 import { historyStore } from './history'
 import { MachinePanel } from './machine/machine-panel'
 import { ObjectPanel } from './object-panel'
@@ -19,13 +18,9 @@ import { WireDetails } from './wire/wire-details'
 const CallPanel = lazyComponent(() => import('./calls/call-panel'))
 const GraphPanel = lazyComponent(() => import('./graph-panel'))
 
-/**
- * The inspector, which shows a summary and details of the selected subject. With no selection, it
- * shows the connection test if that is open.
- */
+/** The tab Details, which shows a summary and the details of the selected subject. */
 export default function Inspector() {
   const selection = uiStore.use((state) => state.selection)
-  const isTesting = connectionTestStore.use((state) => state.isOpen)
   const visit = historyStore.use((state) => state.visit)
   useEffect(() => {
     if (selection) visit(selection)
@@ -36,14 +31,14 @@ export default function Inspector() {
     if (previousSelection.current) focusIfLost(aside.current)
     previousSelection.current = selection
   }, [selection])
-  if (!selection) return isTesting ? <ConnectionPanel /> : null
+  if (!selection) return null
   const { kind, key } = selection
   return (
     <aside
       ref={aside}
       tabIndex={-1}
       className="relative flex h-full flex-col bg-surface outline-none"
-      aria-label="Inspector"
+      aria-label="Details"
       data-testid="inspector"
       data-kind={kind}
       data-key={key}
@@ -106,15 +101,7 @@ function Navigation() {
           </button>
         </>
       )}
-      <button
-        type="button"
-        className={NAV_BUTTON_CLASS}
-        aria-label="Close inspector"
-        title="Close (Esc)"
-        onClick={() => select(page, undefined)}
-      >
-        <X size={15} aria-hidden />
-      </button>
+      <CloseButton label="Close Details" keys="Esc" onClick={() => select(page, undefined)} />
     </div>
   )
 }

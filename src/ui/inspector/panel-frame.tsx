@@ -49,7 +49,7 @@ export function PanelFrame({ kind, name, subtitle, banner, tabs: all }: Props) {
         <p className="mt-0.5 text-[13px] wrap-anywhere text-muted">{subtitle}</p>
         {banner}
         <TabList
-          aria-label="Details"
+          aria-label="Parts of Details"
           className={`mt-2 gap-x-3.5 overflow-x-auto overflow-y-hidden border-b border-line in-data-translated:flex-wrap ${tabs.length > 1 ? 'flex' : 'hidden'}`}
         >
           {tabs.map(({ id, label, marked }) => (

@@ -18,7 +18,7 @@ import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
 import { areMastersHidden } from '../session/view/curtain-state'
 import { OPENED_COMPONENTS } from '../session/view/direction-state'
-import { select } from '../session/view/ui-state'
+import { showDetails } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { fuzzyScore } from './fuzzy'
 
@@ -101,7 +101,7 @@ export function paletteTargets(session: Session): readonly PaletteTarget[] {
 }
 
 function go(page: Page, subject: Subject): void {
-  select(page, subject)
+  showDetails(page, subject)
   leaveFocusFor(page, subject)
   page.stage?.reveal(subject)
 }

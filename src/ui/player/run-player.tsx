@@ -7,6 +7,8 @@ import { setSpeed, togglePause } from '../clock/speed'
 import { bindKeys, shortcutHandler } from '../commands/keys'
 import { UndoButton } from '../commands/notice-line'
 import { undoLatest } from '../commands/undo-history'
+import { statusOf } from '../kinds/cluster/current-status'
+import { MessageList } from '../narrator/message-row'
 import { EngineFailure, type StoppedEngine } from '../runs/engine-failure'
 import { ExerciseBar } from '../runs/exercise-bar'
 import { isRunLink } from '../runs/link'
@@ -36,7 +38,6 @@ import {
 } from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { ArrangedStage, preloadMachinesStage } from '../stage/arranged-stage'
-import { StatusLine } from '../stage/status-line'
 import { Controls } from './controls'
 import { isInView, subscribeToView } from './in-view'
 import { PlayerStage } from './player-stage'
@@ -134,6 +135,7 @@ function RunPlayer({ first, hash }: { readonly first: RunStart; readonly hash: s
     <>
       <ExerciseBar />
       <RestoreProblems />
+      <MessageList />
       <PlayerStage key={stageKeyOf(run)}>
         {view === 'tables' ? <TablesView /> : <ArrangedStage />}
       </PlayerStage>
@@ -151,6 +153,17 @@ function RunPlayer({ first, hash }: { readonly first: RunStart; readonly hash: s
       </footer>
       {failure && <EngineFailure {...failure} onRestart={actions.restart} />}
     </>
+  )
+}
+
+function StatusLine() {
+  const session = useSession()
+  const { state } = useValue(session.api)
+  const { tone, sentence } = useValue(statusOf(session))
+  return (
+    <p className="text-xs text-muted" data-testid="api" data-state={state} data-tone={tone}>
+      {sentence}
+    </p>
   )
 }
 

@@ -2,7 +2,9 @@ import type { ReactNode } from 'react'
 import { type Caption, textAt } from '../../lab/explanations/caption'
 import { useNews } from '../commands/news'
 import { NoticeText } from '../commands/notice-line'
-import { ActivityAnnouncer } from '../presenter/activity-announcer'
+import { ActivityAnnouncer } from '../narrator/activity-announcer'
+import { useSession } from '../session/owners/contexts'
+import { useValue } from '../session/sources/hooks'
 
 /** The text below the stage. Its height is fixed, so that the stage keeps its size. */
 export function TextBox({ children }: { readonly children: ReactNode }) {
@@ -22,8 +24,9 @@ export function TextBox({ children }: { readonly children: ReactNode }) {
 
 /** The latest notice or caption. `caption` is one that the user has stepped back to. */
 export function LatestNews({ caption }: { readonly caption?: Caption | undefined }) {
-  const { latest, showsNotice, now } = useNews()
-  const shown = caption ?? (showsNotice ? undefined : latest)
+  const { latest, notice } = useNews()
+  const now = useValue(useSession().lab)?.time ?? 0
+  const shown = caption ?? (notice ? undefined : latest)
   return (
     <div className="player-sentence" aria-live="off">
       {shown && <p data-testid="caption">{textAt(shown, now)}</p>}

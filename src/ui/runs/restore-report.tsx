@@ -1,10 +1,9 @@
-import { TriangleAlert, X } from 'lucide-react'
 import type { Outcome, RestoreProblem, RestoreReport } from '../../lab/runs/outcome'
-import { IconButton } from '../base/icon-button'
 import { formatCount } from '../base/words'
 import { useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { sessionStore } from '../session/owners/stores'
+import { Offer } from '../session/view/offer'
 import { notify } from '../session/view/ui-state'
 
 const problemsStore = sessionStore<Pick<RestoreReport, 'problems'>>(() => ({ problems: [] }))
@@ -46,57 +45,37 @@ export function showRestoreReport(page: Page, { report, skippedTo, unopenedTabs 
   notify(page, text)
 }
 
-/** A banner that lists what could not be restored from a run. It stays until the user hides it. */
+/** Tells what could not be restored from a run. The message stays until the user hides it. */
 export function RestoreProblems() {
   const session = useSession()
   const problems = problemsStore.use((state) => state.problems)
   if (problems.length === 0) return null
-  const lost = problems.filter(({ mayBeOld }) => !mayBeOld)
-  const unsure = problems.filter(({ mayBeOld }) => mayBeOld)
-  return (
-    <section
-      aria-label="Problems while restoring"
-      data-testid="restore-problems"
-      className="enlarged flex shrink-0 items-start gap-2.5 border-b border-line bg-amber-soft px-3 py-1.5 text-sm text-amber"
-    >
-      <TriangleAlert size={16} aria-hidden className="mt-1.5 shrink-0" />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list must scroll by keyboard */}
-      <div tabIndex={0} role="status" className="max-h-32 min-w-0 flex-1 overflow-auto py-1">
-        <ProblemList
-          title={`${formatCount(lost.length, 'thing')} couldn't be restored. The original run is unchanged.`}
-          problems={lost}
-        />
-        <ProblemList
-          title={`${formatCount(unsure.length, 'command')} failed here, and may have failed in the original run too.`}
-          problems={unsure}
-        />
-      </div>
-      <IconButton
-        icon={X}
-        label="Hide problems"
-        onClick={() => problemsStore(session).setState({ problems: [] })}
-      />
-    </section>
+  const unsure = problems.filter(({ mayBeOld }) => mayBeOld).length
+  const lost = problems.length - unsure
+  const sentences = [
+    lost > 0 &&
+      `${formatCount(lost, 'thing')} couldn't be restored. The original run is unchanged.`,
+    unsure > 0 &&
+      `${formatCount(unsure, 'command')} failed here, and may have failed in the original run too.`,
+  ]
+  const content = (
+    <ul className="mt-1 list-disc pl-11" data-testid="restore-list">
+      {problems.map(({ what, why, mayBeOld }) => (
+        <li key={`${what} ${why}`}>
+          <span className="font-mono">{what}</span>
+          {mayBeOld && lost > 0 && ' (may have failed before)'}: {why}
+        </li>
+      ))}
+    </ul>
   )
-}
-
-interface ListProps {
-  readonly title: string
-  readonly problems: readonly RestoreProblem[]
-}
-
-function ProblemList({ title, problems }: ListProps) {
-  if (problems.length === 0) return null
   return (
-    <>
-      <p className="font-semibold">{title}</p>
-      <ul className="mb-1 list-disc pl-5 wrap-anywhere last:mb-0">
-        {problems.map(({ what, why }) => (
-          <li key={`${what} ${why}`}>
-            <span className="font-mono text-[13px]">{what}</span>: {why}
-          </li>
-        ))}
-      </ul>
-    </>
+    <Offer
+      id="restore-problems"
+      rank="task"
+      tone="warn"
+      text={sentences.filter(Boolean).join(' ')}
+      rows={{ count: problems.length, content }}
+      onClose={() => problemsStore(session).setState({ problems: [] })}
+    />
   )
 }

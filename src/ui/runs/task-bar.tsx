@@ -1,6 +1,6 @@
-import { Target, X } from 'lucide-react'
+import { Target } from 'lucide-react'
 import { Button } from '../base/button'
-import { IconButton } from '../base/icon-button'
+import { CloseButton } from '../base/close-button'
 import { usePage } from '../session/owners/contexts'
 import { taskStore } from '../session/runs/task'
 
@@ -20,11 +20,7 @@ export function TaskBar() {
         {note}
       </p>
       {action && <Button onClick={action.run}>{action.label}</Button>}
-      <IconButton
-        icon={X}
-        label="Hide task"
-        onClick={() => taskStore(page.run).setState({ note: '' })}
-      />
+      <CloseButton label="Hide task" onClick={() => taskStore(page.run).setState({ note: '' })} />
     </section>
   )
 }

@@ -1,4 +1,4 @@
-import { ArrowDownToLine, Copy, X } from 'lucide-react'
+import { ArrowDownToLine, Copy } from 'lucide-react'
 import {
   memo,
   useDeferredValue,
@@ -10,6 +10,7 @@ import {
 } from 'react'
 import { EVENTS } from '../../api/resources'
 import { Button } from '../base/button'
+import { CloseButton } from '../base/close-button'
 import { clockText } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
 import { StoryButton } from '../commands/story-button'
@@ -17,10 +18,10 @@ import type { ActivityItem } from '../kinds/activity/item'
 import { useGap } from '../kinds/cluster/visibility'
 import { useCapability } from '../session/capabilities'
 import { usePage } from '../session/owners/contexts'
-import { select } from '../session/view/ui-state'
+import { showDetails } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { MARK_STYLES, markKinds } from './mark-styles'
-import { matchesFeedFilter, timelineStore } from './timeline-state'
+import { matchesFeedFilter, timelineStore, useVisibleLines } from './timeline-state'
 import { copyTranscript } from './transcript'
 
 const TONES: { readonly [tone in ActivityItem['tone']]: string } = {
@@ -36,7 +37,8 @@ const HEIGHT_PX = 168
 const OVERSCAN_ROWS = 8
 
 /** The searchable list of all activity. It follows the newest item until the user scrolls up. */
-export default function FeedDrawer({ lines }: { readonly lines: readonly ActivityItem[] }) {
+export default function FeedDrawer() {
+  const lines = useVisibleLines()
   const page = usePage()
   const text = timelineStore.use((state) => state.text)
   const kind = timelineStore.use((state) => state.kind)
@@ -114,14 +116,7 @@ function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
       >
         Latest
       </Button>
-      <Button
-        className="h-7 px-1.5"
-        aria-label="Hide events"
-        title="Hide events (E)"
-        onClick={() => set({ feedOpen: false })}
-      >
-        <X size={14} aria-hidden />
-      </Button>
+      <CloseButton label="Hide events" keys="e" onClick={() => set({ feedOpen: false })} />
     </div>
   )
 }
@@ -231,7 +226,7 @@ const Row = memo(function Row({ line, at, isHighlighted }: RowProps) {
           className="w-52 shrink-0 truncate rounded text-left underline-offset-2 hover:underline"
           title={line.about}
           tabIndex={-1}
-          onClick={() => select(page, subject)}
+          onClick={() => showDetails(page, subject)}
         >
           {line.about}
         </button>

@@ -54,7 +54,7 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
       aria-valuenow={Math.min(to, Math.max(from, selectedTime ?? to))}
       aria-valuetext={selected?.title ?? moment}
       title={`${clockText(from, 0)} to ${clockText(to, 0)}. Scroll or press + and - to zoom, and 0 to show all.`}
-      className="relative h-6 w-[clamp(120px,19vw,460px)] shrink-0 cursor-pointer touch-none overflow-hidden rounded-full border border-line bg-stage"
+      className="relative h-7 min-w-0 flex-1 cursor-pointer touch-none overflow-hidden rounded-lg border border-line bg-stage"
       data-testid="strip"
       onKeyDown={(event) => handleKey(session, event, marks, range)}
       onDoubleClick={() => timelineStore(session).getState().setRange({})}
@@ -284,8 +284,8 @@ function SelectedTimeMarker({
 }
 
 /**
- * A tick for each upcoming timer. Hidden from screen readers, since `NextTimer` describes the next
- * one.
+ * A tick for each upcoming timer. Hidden from screen readers, since the narrator describes the
+ * next one.
  */
 function UpcomingTimers({
   session,

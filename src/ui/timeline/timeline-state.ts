@@ -1,6 +1,11 @@
+import { useSyncExternalStore } from 'react'
 import type { MarkKind } from '../../lab/explanations/caption'
+import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
+import { isSystemNamespace } from '../kinds/objects/system-namespaces'
+import { useSession } from '../session/owners/contexts'
 import { sessionStore } from '../session/owners/stores'
+import { viewStore } from '../session/view/view-settings'
 
 interface TimelineState {
   /** The length of the visible range, in microseconds. Undefined to show the run from its start. */
@@ -44,4 +49,12 @@ export function matchesFeedFilter(
   const searchable =
     `${line.reason} ${line.about} ${line.text} ${line.namespace ?? ''}`.toLowerCase()
   return query.split(/\s+/).every((word) => searchable.includes(word))
+}
+
+/** Returns all activity items. Those of system namespaces count only if the user shows them. */
+export function useVisibleLines(): readonly ActivityItem[] {
+  const log = activityOf(useSession())
+  const lines = useSyncExternalStore(log.subscribe, log.all)
+  const showSystem = viewStore.use(({ showSystem }) => showSystem)
+  return showSystem ? lines : lines.filter((line) => !isSystemNamespace(line.namespace))
 }

@@ -1,4 +1,4 @@
-// Decides what the welcome's bar shows while the demo app runs.
+// Decides what the guide says while the demo app runs.
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import type { MachineState } from '../../lab/state'

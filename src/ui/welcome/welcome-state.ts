@@ -4,9 +4,9 @@ import { pageStore, sessionStore } from '../session/owners/stores'
 import { storedLessonType } from '../session/teaching/open-lesson'
 
 interface WelcomeState {
-  /** Whether the bar offers the demo app and the first lesson. */
+  /** Whether the guide offers the demo app. */
   readonly open: boolean
-  /** Whether the user opened the offer. Only then may it take the focus. */
+  /** Whether the user opened the offer. It then speaks before any news. */
   readonly isOpenedByUser: boolean
 }
 
@@ -16,7 +16,7 @@ export const welcomeStore = pageStore<WelcomeState>(() => ({
   isOpenedByUser: false,
 }))
 
-/** The progress of the demo app. `phase` is undefined unless the bar guides the user through it. */
+/** The progress of the demo app. `phase` is undefined unless the guide leads the user through it. */
 export const demoStore = sessionStore<{ readonly phase?: 'deploying' | 'running' }>(() => ({}))
 
 export function closeWelcome(page: Page): void {

@@ -1,7 +1,4 @@
-import './welcome.css'
-import { FastForward, GraduationCap, Play, X } from 'lucide-react'
-import { useEffect, useMemo, useRef } from 'react'
-import { Button } from '../base/button'
+import { useEffect, useMemo } from 'react'
 import { runFastUntil } from '../commands/clock'
 import { shellStore } from '../commands/shell/shell-state'
 import { undoHistoryStore } from '../commands/undo-history'
@@ -12,8 +9,7 @@ import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
-import { announce } from '../session/view/announce'
-import { presenterStore } from '../session/view/presenter-mode'
+import { type Message, Offer } from '../session/view/offer'
 import { notify } from '../session/view/ui-state'
 import { connectionTestStore } from '../session/work/connection-test'
 import { type DemoStep, demoFacts, demoStep } from './demo-step'
@@ -28,7 +24,7 @@ interface Props {
 const OFFER: DemoStep = {
   id: 'offer',
   title: 'A Kubernetes cluster is simulated in this tab.',
-  text: 'Give it an app, then try to break it.',
+  text: 'Give it an app, then try to break it. For lessons, press Learn.',
 }
 const DEPLOYING: DemoStep = {
   id: 'deploying',
@@ -38,12 +34,11 @@ const DEPLOYING: DemoStep = {
 
 const isHealing = (step?: DemoStep) => step?.id === 'unnoticed' || step?.id === 'replacing'
 
-/** The welcome's bar. It takes its own place in the page's layout, so it covers nothing. */
+/** The guide of a first visit, which speaks when the narrator has no news. */
 export function Welcome(props: Props) {
   const session = useSession()
   const isOpen = welcomeStore.use((state) => state.open)
   const phase = demoStore.use((state) => state.phase)
-  const isPresenting = presenterStore.use((state) => state.on)
   const source = useMemo(() => {
     if (isOpen || phase !== 'running')
       return derive([], () => (isOpen ? OFFER : phase && DEPLOYING))
@@ -51,74 +46,41 @@ export function Welcome(props: Props) {
     return derive([lab, api, cluster.pods, cluster.deployments], () => demoStep(demoFacts(session)))
   }, [session, isOpen, phase])
   const step = useValue(source)
-  return step && !isPresenting ? <WelcomeBar step={step} {...props} /> : null
+  return step ? <WelcomeOffer step={step} {...props} /> : null
 }
 
-function WelcomeBar({ step, onStartLesson, onDeploy }: Props & { readonly step: DemoStep }) {
+function WelcomeOffer({ step, onStartLesson, onDeploy }: Props & { readonly step: DemoStep }) {
   const page = usePage()
   const session = useSession()
-  const heading = useRef<HTMLHeadingElement>(null)
-  const opener = useRef(document.activeElement)
   const isOffer = step === OFFER
+  const isAskedFor = welcomeStore.use((state) => state.isOpenedByUser) && isOffer
   useEffect(() => closeOnOtherWork(page, isOffer), [isOffer])
-  useEffect(() => announce(page, `${step.title} ${step.text}`), [step])
-  useEffect(() => {
-    if (isOffer && welcomeStore(page).getState().isOpenedByUser) heading.current?.focus()
-  }, [isOffer])
-  const close = () => {
-    closeWelcome(page)
-    if (opener.current instanceof HTMLElement) opener.current.focus()
+  const speedUp = {
+    label: 'Speed up',
+    run: () => runFastUntil(session, () => !isHealing(demoStep(demoFacts(session)))),
   }
-  // These two buttons disappear, so the heading takes their focus.
-  const deploy = () => {
-    heading.current?.focus()
-    void runDemo(session, onDeploy)
+  const actions: { readonly [id in DemoStep['id']]?: Message['action'] } = {
+    offer: { label: 'Deploy an app', run: () => runDemo(session, onDeploy) },
+    unnoticed: speedUp,
+    replacing: speedUp,
+    healed: { label: 'Start the first lesson', run: onStartLesson },
   }
-  const speedUp = () => {
-    heading.current?.focus()
-    void runFastUntil(session, () => !isHealing(demoStep(demoFacts(session))))
-  }
+  const action = actions[step.id]
   return (
-    <section
-      aria-label="Welcome"
-      className="welcome"
-      data-testid="welcome"
-      data-step={step.id}
-      onKeyDown={(event) => {
-        if (event.key === 'Escape') close()
-      }}
-    >
-      <div className="min-w-44 flex-1">
-        <h2 ref={heading} tabIndex={-1} className="inline font-semibold outline-none">
-          {step.title}
-        </h2>{' '}
-        {step.text}
-      </div>
-      <div className="ml-auto flex flex-wrap items-center justify-end gap-1.5">
-        {isOffer && (
-          <Button variant="primary" icon={Play} onClick={deploy}>
-            Deploy an app
-          </Button>
-        )}
-        {isHealing(step) && (
-          <Button variant="primary" icon={FastForward} onClick={speedUp}>
-            Speed up
-          </Button>
-        )}
-        {(isOffer || step.id === 'healed') && (
-          <button
-            type="button"
-            className={isOffer ? 'btn' : 'btn btn-primary'}
-            onClick={onStartLesson}
-          >
-            <GraduationCap size={14} aria-hidden /> Start the first lesson
-          </button>
-        )}
-        <Button variant="quiet" className="px-1.5" aria-label="Hide the welcome" onClick={close}>
-          <X size={15} aria-hidden />
-        </Button>
-      </div>
-    </section>
+    <>
+      <span hidden data-testid="welcome-step" data-step={step.id} />
+      <Offer
+        id="welcome"
+        rank={isAskedFor || step === DEPLOYING ? 'reply' : 'guide'}
+        tone={step === DEPLOYING ? 'busy' : 'plain'}
+        text={step.title}
+        detail={step.text}
+        action={action && { ...action, isPrimary: true }}
+        // The captions tell of the fault and its healing.
+        isSilent={!isOffer && step.id !== 'invite'}
+        onClose={() => closeWelcome(page)}
+      />
+    </>
   )
 }
 
@@ -137,7 +99,7 @@ async function runDemo(session: Session, deploy: Props['onDeploy']): Promise<voi
 }
 
 /**
- * Closes the bar when a lesson opens, and the offer also when the user starts to work without it.
+ * Closes the guide when a lesson opens, and the offer also when the user starts to work without it.
  * Returns the function that stops this.
  */
 function closeOnOtherWork(page: Page, isOffer: boolean): () => void {

@@ -1,14 +1,14 @@
-import { Eye, Play, RotateCcw, Undo2 } from 'lucide-react'
+import { Play, RotateCcw, Undo2 } from 'lucide-react'
 import { titleClause, visitorsText } from '../../what-if/report-text'
 import { Button } from '../base/button'
+import { CloseButton } from '../base/close-button'
 import { useRun } from '../session/owners/contexts'
 import { useLab } from '../session/sources/hooks'
-import { storyStore } from '../session/teaching/story-state'
 import { openDialog } from '../session/view/ui-state'
 import { reportStore } from './report-state'
 import { endWatch, playFault } from './watch'
 
-/** The banner of an experiment on the stage. */
+/** The controls of an experiment on the stage. */
 export default function WatchBar({ id }: { readonly id: string }) {
   const run = useRun((run) => run)
   const report = reportStore.use((state) => state.report)
@@ -16,12 +16,7 @@ export default function WatchBar({ id }: { readonly id: string }) {
   const since = report?.start.time ?? 0
   const hasBegun = useLab((state) => (state?.time ?? 0) > since, [since])
   return (
-    <section
-      aria-label="Experiment"
-      data-testid="watch-bar"
-      className="enlarged flex flex-wrap items-center gap-x-3 gap-y-1.5 border-t border-line bg-accent-soft px-3 py-1.5 text-sm text-accent"
-    >
-      <Eye size={15} aria-hidden className="shrink-0" />
+    <section aria-label="Experiment" data-testid="watch-bar" className="moment-bar flex-1000">
       <p role="status" className="min-w-60 flex-1">
         {row && <b>What if {titleClause(row.experiment.title)}? </b>}
         {row && hasBegun
@@ -38,21 +33,10 @@ export default function WatchBar({ id }: { readonly id: string }) {
           {hasBegun ? 'Start again' : 'Start the failure'}
         </Button>
       )}
-      {hasBegun && (
-        <Button
-          onClick={() =>
-            storyStore(run.page)
-              .getState()
-              .follow({ type: 'input', since: since + 1 })
-          }
-        >
-          Follow
-        </Button>
-      )}
       <Button icon={Undo2} onClick={() => openDialog(run.page, 'what-if')}>
         Back to the report
       </Button>
-      <Button onClick={() => endWatch(run)}>Close</Button>
+      <CloseButton label="Close the copy" onClick={() => endWatch(run)} />
     </section>
   )
 }

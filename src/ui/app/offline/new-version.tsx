@@ -1,8 +1,6 @@
-import { RefreshCw, X } from 'lucide-react'
-import { Button } from '../../base/button'
-import { IconButton } from '../../base/icon-button'
 import { usePage } from '../../session/owners/contexts'
 import { persistenceStatusStore } from '../../session/runs/persist-run'
+import { Offer } from '../../session/view/offer'
 import { presenterStore } from '../../session/view/presenter-mode'
 import { newVersionStore } from './versions'
 
@@ -17,20 +15,14 @@ export function NewVersion() {
   const isPresenting = presenterStore.use((state) => state.on)
   if (!isReady || isPresenting) return null
   return (
-    <div
-      role="status"
-      data-testid="new-version"
-      className="flex shrink-0 items-center justify-end gap-2 border-t border-line bg-surface px-3 py-1 text-[13px] text-muted"
-    >
-      <span>A new version is ready. {isRunPersisted && 'Reloading keeps your objects.'}</span>
-      <Button icon={RefreshCw} onClick={() => location.reload()}>
-        Reload
-      </Button>
-      <IconButton
-        icon={X}
-        label="Hide"
-        onClick={() => newVersionStore(page).setState({ isReady: false })}
-      />
-    </div>
+    <Offer
+      id="new-version"
+      rank="guide"
+      tone="plain"
+      text="A new version is ready."
+      detail={isRunPersisted ? 'Reloading keeps your objects.' : undefined}
+      action={{ label: 'Reload', run: () => location.reload() }}
+      onClose={() => newVersionStore(page).setState({ isReady: false })}
+    />
   )
 }

@@ -8,7 +8,7 @@ import { subjectOf } from '../../session/objects/object-path'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
 import { useAll } from '../../session/sources/hooks'
-import { select } from '../../session/view/ui-state'
+import { showDetails } from '../../session/view/ui-state'
 import { actingUserStore } from '../../session/work/acting-user'
 import { setDialog } from '../dialog-state'
 import type { ForbiddenHelpProps } from './forbidden-help'
@@ -76,7 +76,7 @@ function ObjectLink({ object }: { readonly object: KubeObject }) {
   const page = usePage()
   const inspect = () => {
     setDialog(page, undefined)
-    select(page, subjectOf(object))
+    showDetails(page, subjectOf(object))
   }
   return (
     <button

@@ -16,7 +16,7 @@ import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { useAll, useObject } from '../../session/sources/hooks'
 import { inspectorTabStore } from '../../session/view/inspector-tab'
-import { select } from '../../session/view/ui-state'
+import { showDetails } from '../../session/view/ui-state'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { ControllerProblem, type ProblemProps } from './controller-problem'
 import { CONTROLLER_NAMESPACE, controllerNames } from './names'
@@ -114,5 +114,5 @@ function describeState({ spec }: Deployment, pod?: Pod, report?: ScriptReport): 
 
 function showLogs(page: Page, pod: Pod): void {
   inspectorTabStore(page.shown).getState().show('logs')
-  select(page, { kind: 'pod', key: keyOf(pod) })
+  showDetails(page, { kind: 'pod', key: keyOf(pod) })
 }

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import { Button } from '../../base/button'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { usePage } from '../../session/owners/contexts'
-import { select } from '../../session/view/ui-state'
+import { showDetails } from '../../session/view/ui-state'
 import { type FileRange, type Message, needsAttention } from './message'
 
 interface Props {
@@ -123,7 +123,7 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
             type="button"
             className="rounded text-left wrap-anywhere underline-offset-2 hover:underline"
             title="Open in the inspector"
-            onClick={() => select(page, subject)}
+            onClick={() => showDetails(page, subject)}
           >
             {text}
           </button>

@@ -1,16 +1,15 @@
-import { BookOpen, Footprints, X } from 'lucide-react'
+import { X } from 'lucide-react'
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
-import { Button } from '../../base/button'
 import { lazyComponent } from '../../base/lazy-component'
-import { Needs } from '../../session/capabilities'
+import { closeConnectionTest } from '../../commands/connection-test'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { storyStore } from '../../session/teaching/story-state'
 import { type Panel, raisePanel, showManifest } from '../../session/view/panel-order'
-import { notify } from '../../session/view/ui-state'
+import { notify, select } from '../../session/view/ui-state'
 import { saveChartTabs } from '../chart/charts'
-import { openGallery, requestEditorAction } from '../editor-commands'
+import { requestEditorAction } from '../editor-commands'
 import { TabMenu } from './tab-menu'
 import { directoryOf, type Tab } from './tab-storage'
 import { findTab, isEdited, tabElementId, tabsStore } from './tabs'
@@ -21,44 +20,49 @@ const RenameDialog = lazyComponent(() => import('./rename-dialog'))
 /** The DOM id of the tab panel that shows the active tab's text. */
 export const TAB_PANEL_ID = 'manifest-text'
 
-export const FOLLOW_TAB_ID = 'follow-tab'
-export const FOLLOW_PANEL_ID = 'follow-content'
+const LABELS = {
+  lesson: 'Lesson',
+  inspector: 'Details',
+  follow: 'Explain',
+  connection: 'Connection',
+} as const
 
-export const LESSON_TAB_ID = 'lesson-tab'
-export const LESSON_PANEL_ID = 'lesson-content'
+/** A tab that follows the manifests' while it is open. */
+export type Tool = Exclude<keyof typeof LABELS, 'lesson'>
 
 interface Props {
   readonly hasLesson: boolean
-  readonly hasFollow: boolean
+  readonly tools: readonly Tool[]
   readonly front: Panel
 }
 
 /**
- * The left panel's tab bar: the lesson, the manifests, then Follow. Arrow keys switch tabs, F2 renames, Delete
- * closes, and Enter focuses the text.
+ * The side panel's tab bar: the lesson, the manifests, then the tools. Arrow keys switch tabs, F2 renames,
+ * Delete closes, and Enter focuses the text.
  */
-export function TabStrip({ hasLesson, hasFollow, front }: Props) {
+export function TabStrip({ hasLesson, tools, front }: Props) {
   const page = usePage()
   const ids = tabsStore.use(useShallow((state) => state.tabs.map(({ id }) => id)))
   const active = tabsStore.use((state) => state.active)
   const session = useSession()
   const list = useRef<HTMLDivElement>(null)
+  const files = useRef<HTMLDivElement>(null)
   const [renaming, setRenaming] = useState<string>()
   const [closing, setClosing] = useState<Tab>()
   const { close } = tabsStore(page).getState()
   const showsManifest = front === 'manifest'
-  const current = showsManifest ? active : front === 'follow' ? FOLLOW_TAB_ID : LESSON_TAB_ID
+  const current = showsManifest ? active : front
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: other tabs move the selected one
   useEffect(() => {
     const reveal = () =>
       document
-        .getElementById(showsManifest ? tabElementId(current) : current)
+        .getElementById(tabElementId(active))
         ?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
     const observer = new ResizeObserver(reveal)
-    observer.observe(list.current!)
+    observer.observe(files.current!)
     return () => observer.disconnect()
-  }, [current, showsManifest, ids])
+  }, [active, ids])
 
   const focusActive = () => {
     requestAnimationFrame(() =>
@@ -77,11 +81,7 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
     else setRenaming(id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const all = [
-      ...(hasLesson ? [LESSON_TAB_ID] : []),
-      ...ids,
-      ...(hasFollow ? [FOLLOW_TAB_ID] : []),
-    ]
+    const all = [...(hasLesson ? ['lesson'] : []), ...ids, ...tools]
     const index = all.indexOf(current)
     const to = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key]
     if (to !== undefined) {
@@ -89,6 +89,8 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
       focusActive()
     } else if (event.key === 'Delete') {
       if (front === 'follow') storyStore(page).getState().close()
+      else if (front === 'inspector') select(page, undefined)
+      else if (front === 'connection') closeConnectionTest(session)
       else if (showsManifest) void requestClose(active)
       focusActive()
     } else if (event.key === 'F2' && showsManifest) requestRename(active)
@@ -102,38 +104,29 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
       <div
         ref={list}
         role="tablist"
-        aria-label={hasFollow ? 'Manifests and Follow' : 'Manifests'}
-        className="tab-strip flex min-w-0 flex-1 overflow-x-auto"
+        aria-label="Side panel"
+        className="tab-strip flex min-w-0 flex-1"
         onKeyDown={onKeyDown}
         data-testid="tabs"
       >
-        {hasLesson && <LessonTab selected={front === 'lesson'} />}
-        {ids.map((id) => (
-          <TabButton
-            key={id}
-            id={id}
-            selected={id === current}
-            onShow={() => showTab(page, id)}
-            onRename={() => requestRename(id)}
-            onClose={() => requestClose(id)}
-          />
+        {hasLesson && <PanelTab panel="lesson" selected={front === 'lesson'} />}
+        <div ref={files} role="none" className="file-tabs">
+          {ids.map((id) => (
+            <TabButton
+              key={id}
+              id={id}
+              selected={id === current}
+              onShow={() => showTab(page, id)}
+              onRename={() => requestRename(id)}
+              onClose={() => requestClose(id)}
+            />
+          ))}
+        </div>
+        {tools.map((tool) => (
+          <PanelTab key={tool} panel={tool} selected={front === tool} />
         ))}
-        {hasFollow && <FollowTab selected={front === 'follow'} />}
       </div>
-      <div className="flex shrink-0 items-center px-1" hidden={front === 'lesson'}>
-        <Needs capability="lessons">
-          <Button
-            variant="quiet"
-            icon={BookOpen}
-            className="px-1.5"
-            aria-label="Examples"
-            title="Browse example manifests"
-            onClick={() => openGallery(page)}
-            data-testid="examples"
-          >
-            <span className="examples-label">Examples</span>
-          </Button>
-        </Needs>
+      <div className="flex shrink-0 items-center px-1" hidden={!showsManifest}>
         <TabMenu onRename={() => requestRename(active)} onClose={() => requestClose(active)} />
       </div>
       <Suspense>
@@ -167,8 +160,7 @@ const tabOf = (page: Page, id: string) =>
     .tabs.find((tab) => tab.id === id)
 
 function showTab(page: Page, id: string): void {
-  if (id === FOLLOW_TAB_ID) raisePanel(page, 'follow')
-  else if (id === LESSON_TAB_ID) raisePanel(page, 'lesson')
+  if (id in LABELS) raisePanel(page, id as Panel)
   else {
     tabsStore(page).getState().show(id)
     showManifest(page)
@@ -176,47 +168,32 @@ function showTab(page: Page, id: string): void {
 }
 
 const tabClass = (selected: boolean) =>
-  `group flex max-w-44 shrink-0 items-center gap-1 border-r border-line pl-3 text-[13px] outline-offset-[-3px] ${
+  `group flex max-w-44 items-center gap-1 border-r border-line pl-3 text-[13px] outline-offset-[-3px] ${
     selected ? 'tab-selected bg-surface font-medium' : 'bg-page text-muted hover:bg-hover'
   }`
 
-/** The Lesson tab. It is pinned: it stays in view, and only the lesson's own menu closes it. */
-function LessonTab({ selected }: { readonly selected: boolean }) {
+/** The tab of the lesson or a tool. It stays in view when the manifests' tabs scroll. */
+function PanelTab({
+  panel,
+  selected,
+}: {
+  readonly panel: keyof typeof LABELS
+  readonly selected: boolean
+}) {
   const page = usePage()
   return (
     <button
       type="button"
       role="tab"
-      id={LESSON_TAB_ID}
+      id={`${panel}-tab`}
       aria-selected={selected}
-      aria-controls={LESSON_PANEL_ID}
+      aria-controls={`${panel}-content`}
       tabIndex={selected ? 0 : -1}
-      className={`sticky left-0 pr-3 ${tabClass(selected)}`}
-      onClick={() => showTab(page, LESSON_TAB_ID)}
-      data-testid="lesson-tab"
+      className={`shrink-0 pr-3 ${tabClass(selected)}`}
+      onClick={() => raisePanel(page, panel)}
+      data-testid={`${panel}-tab`}
     >
-      Lesson
-    </button>
-  )
-}
-
-/** The Follow tab. It stays in view when the manifests' tabs scroll. */
-function FollowTab({ selected }: { readonly selected: boolean }) {
-  const page = usePage()
-  const isWhy = storyStore.use((state) => state.request?.question === 'why')
-  return (
-    <button
-      type="button"
-      role="tab"
-      id={FOLLOW_TAB_ID}
-      aria-selected={selected}
-      aria-controls={FOLLOW_PANEL_ID}
-      tabIndex={selected ? 0 : -1}
-      className={`sticky right-0 pr-3 ${tabClass(selected)}`}
-      onClick={() => showTab(page, FOLLOW_TAB_ID)}
-      data-testid="follow-tab"
-    >
-      <Footprints size={14} aria-hidden className="narrow-hidden" /> {isWhy ? 'Why?' : 'Follow'}
+      {LABELS[panel]}
     </button>
   )
 }

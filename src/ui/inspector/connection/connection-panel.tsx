@@ -1,6 +1,7 @@
-import { ArrowRight, Pencil, X } from 'lucide-react'
+import { ArrowRight, Pencil } from 'lucide-react'
 import { type FormEvent, useEffect, useId, useRef } from 'react'
 import { Button } from '../../base/button'
+import { CloseButton } from '../../base/close-button'
 import { closeConnectionTest, startTraffic, testConnection } from '../../commands/connection-test'
 import { defaultSource, sourceLabel } from '../../kinds/traffic/request-source'
 import { TRAFFIC_RATES } from '../../kinds/traffic/traffic'
@@ -11,15 +12,13 @@ import { useSourceOptions, useTargetOptions } from './address-options'
 import { ResponseView } from './response-view'
 import { TrafficView } from './traffic-view'
 
-const ICON_BUTTON_CLASS =
-  'grid size-7 place-items-center rounded-lg text-muted hover:bg-hover hover:text-ink'
 const FIELD_CLASS = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised px-2.5 text-[13px]'
 
 /**
  * The "Test a connection" panel. It sends a request from a pod, a machine or outside the cluster,
  * and shows each hop.
  */
-export function ConnectionPanel() {
+export default function ConnectionPanel() {
   const session = useSession()
   const { isFolded, result } = connectionTestStore.use()
   const opener = useRef(document.activeElement)
@@ -40,15 +39,11 @@ export function ConnectionPanel() {
           Test a connection
         </h2>
         {isFolded && <RepeatButtons />}
-        <button
-          type="button"
-          className={ICON_BUTTON_CLASS}
-          aria-label="Close connection test"
-          title="Close (Esc)"
+        <CloseButton
+          label="Close connection test"
+          keys="Esc"
           onClick={() => closeConnectionTest(session)}
-        >
-          <X size={15} aria-hidden />
-        </button>
+        />
       </div>
       {isFolded ? <FoldedForm /> : <Form />}
       <TrafficView />

@@ -1,11 +1,10 @@
 import '../lesson-panel.css'
 import './presented-lesson.css'
 import { ChevronLeft } from 'lucide-react'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import { Button } from '../../base/button'
 import { IconButton } from '../../base/icon-button'
 import { isInOverlay } from '../../base/shortcut-handler'
-import { NoticeText } from '../../commands/notice-line'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { lessonStore, type OpenLesson, stepOf } from '../../session/teaching/open-lesson'
@@ -33,15 +32,11 @@ const SLIDE_NAMES: { readonly [slide in Slide]: string } = {
   why: 'Why',
 }
 
-/**
- * The open lesson in presenter mode, below the stage. `captions` stay while the step runs and while
- * Follow is open, and the other slides replace them.
- */
-export default function PresentedLesson({ captions }: { readonly captions: ReactNode }) {
+/** The open lesson in presenter mode, below the stage. */
+export default function PresentedLesson() {
   const page = usePage()
   const { open, opening, failure } = lessonStore.use()
   const requests = slideRequestsStore.use()
-  const isFollowing = storyStore.use((state) => state.request !== undefined)
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => handlePageKey(page, event)
     addEventListener('keydown', onKeyDown, { capture: true })
@@ -55,18 +50,13 @@ export default function PresentedLesson({ captions }: { readonly captions: React
       </section>
     )
   }
-  if (!open || isFollowing) return captions
+  if (!open) return null
   const slide = slideOf(factsOf(open), requests)
-  const hasCaptions = slide === 'task' || slide === 'run'
   return (
-    <>
-      <section className="slide" aria-label="Lesson" data-testid="slide" data-slide={slide}>
-        <SlideHeader open={open} slide={slide} />
-        <SlideBody key={`${open.status.step} ${slide}`} open={open} slide={slide} />
-        {!hasCaptions && <NoticeText isHidden={false} />}
-      </section>
-      {hasCaptions && captions}
-    </>
+    <section className="slide" aria-label="Lesson" data-testid="slide" data-slide={slide}>
+      <SlideHeader open={open} slide={slide} />
+      <SlideBody key={`${open.status.step} ${slide}`} open={open} slide={slide} />
+    </section>
   )
 }
 

@@ -32,8 +32,6 @@ function closePanelsExcept(page: Page, front: Panel | undefined): void {
   if (front !== 'terminal') shellStore(page.shown).getState().hide()
   if (front !== 'manifest') viewStore(page).setState({ editorOpen: false })
   if (front !== 'follow') storyStore(page).getState().close()
-  if (front !== 'inspector') {
-    select(page, undefined)
-    closeConnectionTest(page.shown)
-  }
+  if (front !== 'inspector') select(page, undefined)
+  if (front !== 'connection') closeConnectionTest(page.shown)
 }

@@ -3,8 +3,8 @@ import { pageStore } from '../owners/stores'
 import { presenterStore } from './presenter-mode'
 import { viewStore } from './view-settings'
 
-/** A panel next to the stage. The connection test counts as the inspector, whose place it takes. */
-export type Panel = 'lesson' | 'manifest' | 'follow' | 'terminal' | 'inspector'
+/** The terminal, or a tab of the side panel. The page calls `follow` Explain, and `inspector` Details. */
+export type Panel = 'lesson' | 'manifest' | 'follow' | 'inspector' | 'connection' | 'terminal'
 
 /**
  * The panels in the order in which the user opened them, the latest last. Where several open panels

@@ -1,3 +1,4 @@
+import { small } from '../../base/window-width'
 import type { Page } from '../owners/page'
 import { pageStore, runStore } from '../owners/stores'
 import type { Subject } from '../subject'
@@ -12,7 +13,7 @@ export interface MenuChoice {
 export interface OpenMenu {
   /**
    * The machine or object whose actions the menu lists. If undefined, the menu lists `choices`,
-   * which the user can open in the inspector.
+   * which the user can open in Details.
    */
   readonly subject?: Subject
   readonly choices?: readonly MenuChoice[]
@@ -29,6 +30,8 @@ export interface Notice {
   readonly text: string
   /** When the notice was posted, as `performance.now()`. */
   readonly atMs: number
+  /** The session in which the reported action happened. Undefined if the notice reports none. */
+  readonly sessionId?: number
 }
 
 export const CLASS_DIALOGS = ['lesson-link', 'save-result', 'results', 'lesson-error'] as const
@@ -50,8 +53,15 @@ export type Dialog =
   | 'class'
   | ClassDialog
 
+interface UiState {
+  readonly selection?: Subject
+  /** Whether the user has asked for Details, which then opens the side panel. */
+  readonly wantsDetails?: boolean
+  readonly menu?: OpenMenu
+}
+
 /** The selection stays when the run shows another moment, and the menu closes. */
-export const uiStore = runStore<{ readonly selection?: Subject; readonly menu?: OpenMenu }>(
+export const uiStore = runStore<UiState>(
   () => ({}),
   (store, run) => run.subscribe(() => store.setState({ menu: undefined })),
 )
@@ -71,15 +81,21 @@ export const dialogStore = pageStore<{ readonly dialog?: Dialog }>(
 /** The outcome of the latest action. */
 export const noticeStore = pageStore<{ readonly notice?: Notice }>(() => ({}))
 
+/** Highlights a subject. Details shows it too, if the side panel is open. */
 export function select(page: Page, selection: Subject | undefined): void {
-  const store = uiStore(page.run)
-  if (selection && selection !== store.getState().selection) raisePanel(page, 'inspector')
-  store.setState({ selection })
+  if (selection && !small.matches()) raisePanel(page, 'inspector')
+  uiStore(page.run).setState(selection ? { selection } : { selection, wantsDetails: false })
+}
+
+/** Selects a subject, and opens the side panel on its Details. */
+export function showDetails(page: Page, selection: Subject): void {
+  raisePanel(page, 'inspector')
+  uiStore(page.run).setState({ selection, wantsDetails: true })
 }
 
 export function openMenu(page: Page, menu: OpenMenu | undefined): void {
-  // A draft or a loose end has no actions, so it opens in the inspector instead.
-  if (menu?.subject?.kind === 'graph') select(page, menu.subject)
+  // A draft or a loose end has no actions, so it opens in Details instead.
+  if (menu?.subject?.kind === 'graph') showDetails(page, menu.subject)
   else uiStore(page.run).setState({ menu })
 }
 

@@ -5,7 +5,7 @@ import { centre, type Rect } from '../../base/rect'
 import { providerSubject } from '../../kinds/cluster/provider'
 import { useProvider } from '../../marks/provider-hooks'
 import { usePage } from '../../session/owners/contexts'
-import { select } from '../../session/view/ui-state'
+import { showDetails } from '../../session/view/ui-state'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import { VisitorsCard } from '../requests/visitors-card'
 import { useStageContext } from '../stage-context'
@@ -35,7 +35,7 @@ export default function EntryCards() {
               id={balancerKey(service)}
               className="service-pill entry-point-pill"
               title={`Cloud load balancer ${ip} for Service ${service}. ${healthy} pass its health check.`}
-              onClick={() => select(page, providerSubject)}
+              onClick={() => showDetails(page, providerSubject)}
               data-testid="cloud-balancer"
             >
               <Cloud size={14} aria-hidden />

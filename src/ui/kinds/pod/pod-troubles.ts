@@ -1,11 +1,11 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
-import type { PodTroubleCounts } from '../../kinds/cluster/status'
-import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
-import { podView } from '../../kinds/pod/state'
-import { workloadKeyOf } from '../../kinds/workloads/hues'
 import type { ObjectTable } from '../../session/objects/table'
 import { type Derived, derive } from '../../session/sources/derive'
+import type { PodTroubleCounts } from '../cluster/status'
+import { isSystemNamespace } from '../objects/system-namespaces'
+import { workloadKeyOf } from '../workloads/hues'
+import { podView } from './state'
 
 export type Trouble = keyof PodTroubleCounts
 

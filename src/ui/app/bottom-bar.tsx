@@ -1,0 +1,160 @@
+import { Footprints, SquareTerminal } from 'lucide-react'
+import { Suspense } from 'react'
+import { Button } from '../base/button'
+import { CloseButton } from '../base/close-button'
+import { lazyComponent } from '../base/lazy-component'
+import { Tip } from '../base/tip'
+import { ClockControls } from '../clock/clock-controls'
+import { useNews } from '../commands/news'
+import { UndoButton } from '../commands/notice-line'
+import { UnsavedTabsOffer } from '../editor/tabs/unsaved-tabs-offer'
+import { statusOf } from '../kinds/cluster/current-status'
+import { startFirstLesson } from '../lessons/learn-actions'
+import { DrainOffers } from '../narrator/drain-offers'
+import { Narrator } from '../narrator/narrator'
+import { ApplyFailureOffer, ClusterOffers, OutageOffer } from '../narrator/offers'
+import { Remedies } from '../remedies/remedies'
+import { VisitBar } from '../runs/visit-bar'
+import { Needs } from '../session/capabilities'
+import { usePage, useSession } from '../session/owners/contexts'
+import type { Session } from '../session/owners/session'
+import { visitStore } from '../session/runs/visit'
+import { useValue } from '../session/sources/hooks'
+import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
+import { storyStore } from '../session/teaching/story-state'
+import { presenterStore } from '../session/view/presenter-mode'
+import { viewStore } from '../session/view/view-settings'
+import { whatIfStore } from '../session/work/what-if'
+import { ArrangementSwitch } from '../stage/arrangement-switch'
+import { FocusButton } from '../stage/focus/focus-button'
+import { Timeline } from '../timeline/timeline'
+import { Welcome } from '../welcome/welcome'
+import { AccessOffer } from './access-offer'
+import { ClassButton } from './class-slots'
+import { DetailsButton, ManifestButton } from './panel-buttons'
+import { isPanelShown, toggleTerminal, useOpenPanels } from './panels'
+
+const FeedDrawer = lazyComponent(() => import('../timeline/feed-drawer'))
+const WatchBar = lazyComponent(() => import('../what-if/watch-bar'))
+
+const deployDemo = async (session: Session) => (await import('./deploy-demo')).deployDemo(session)
+
+/** The narrator, and below it the clock and the timeline. Presenter mode has its few buttons here too. */
+export default function BottomBar() {
+  const page = usePage()
+  const session = useSession()
+  const { state } = useValue(session.api)
+  const { tone } = useValue(statusOf(session))
+  const isPresenting = presenterStore.use((state) => state.on)
+  const feedOpen = viewStore.use((state) => state.feedOpen) && !isPresenting
+  return (
+    <footer className="shrink-0 border-t border-line bg-surface" data-testid="bottom-bar">
+      <Suspense fallback={<div className="h-40" />}>{feedOpen && <FeedDrawer />}</Suspense>
+      <div className="bottom-bar enlarged" data-testid="api" data-state={state} data-tone={tone}>
+        <Narrator />
+        <div className="bar-story">
+          <span className="undo-slot">
+            <UndoButton />
+          </span>
+          <ExplainButton />
+        </div>
+        <div className="bar-time">
+          <Time />
+          {isPresenting && (
+            <div className="presenter-tools">
+              <ArrangementSwitch />
+              <FocusButton />
+              <DetailsButton />
+              <ClassButton />
+              <ManifestButton />
+            </div>
+          )}
+          <Needs capability="terminal">
+            <TerminalButton />
+          </Needs>
+          {isPresenting && (
+            <CloseButton
+              label="Exit presenter mode"
+              keys="Esc"
+              data-testid="leave-presenter"
+              onClick={presenterStore(page).getState().toggle}
+            />
+          )}
+        </div>
+      </div>
+      <ClusterOffers />
+      <DrainOffers />
+      <Remedies />
+      <ApplyFailureOffer />
+      <UnsavedTabsOffer />
+      <OutageOffer />
+      <Needs capability="impersonation">
+        <AccessOffer />
+      </Needs>
+      <Needs capability="lessons">
+        {!isPresenting && (
+          <Welcome onDeploy={deployDemo} onStartLesson={() => startFirstLesson(page)} />
+        )}
+      </Needs>
+    </footer>
+  )
+}
+
+/** The clock and the timeline. While the past or a copy is shown, its controls replace most of them. */
+function Time() {
+  const page = usePage()
+  const watchedId = whatIfStore.use((state) => state.watchedId)
+  const moment = visitStore.use((state) => (state.isForeign ? undefined : state.moment))
+  // Explain's own buttons lead to the past and back to the present.
+  const isExplainShown = isPanelShown(page, 'follow', useOpenPanels())
+  const isStepping = storyStore.use((state) => state.ownsMoment) && isExplainShown
+  const isPast = moment !== undefined && !isStepping
+  const isPresenting = presenterStore.use((state) => state.on)
+  const hasTimeline = viewStore.use((state) => state.timelineOpen) && !isPresenting
+  return (
+    <>
+      <Needs capability="clock">
+        <ClockControls isBrief={isPast || watchedId !== undefined} />
+      </Needs>
+      {!watchedId && isPast && <VisitBar moment={moment} />}
+      <Suspense>{watchedId && <WatchBar id={watchedId} />}</Suspense>
+      <div className="bar-timeline">{hasTimeline && !watchedId && <Timeline />}</div>
+    </>
+  )
+}
+
+/** Opens the chain of causes around the latest caption. */
+function ExplainButton() {
+  const page = usePage()
+  const step = useNews().latest?.step
+  const isHidden = spoilersStore.use(hidesExplanations)
+  return (
+    <Tip text="Show what led to this, and what came of it">
+      <Button
+        icon={Footprints}
+        className={step === undefined || isHidden ? 'invisible' : ''}
+        data-testid="explain"
+        onClick={() => storyStore(page).getState().explain({ type: 'step', id: step! })}
+      >
+        Explain
+      </Button>
+    </Tip>
+  )
+}
+
+function TerminalButton() {
+  const page = usePage()
+  return (
+    <Tip text="Type kubectl commands" keys="`">
+      <Button
+        variant="quiet"
+        icon={SquareTerminal}
+        aria-expanded={isPanelShown(page, 'terminal', useOpenPanels())}
+        onClick={() => toggleTerminal(page)}
+        data-testid="terminal-toggle"
+      >
+        <span className="bar-label">Terminal</span>
+      </Button>
+    </Tip>
+  )
+}

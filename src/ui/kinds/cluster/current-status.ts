@@ -1,0 +1,77 @@
+// Gathers the facts about a session's cluster, and summarizes its health.
+import type { Pod } from '../../../api/generated/core-v1'
+import { selectorMatches } from '../../../api/machinery/selectors'
+import { keyOf } from '../../../api/object'
+import { NODES, PODS } from '../../../api/resources'
+import { supports } from '../../session/capabilities'
+import type { Session } from '../../session/owners/session'
+import { perSession } from '../../session/owners/stores'
+import { derive } from '../../session/sources/derive'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
+import { pressureOf } from '../load/pressure'
+import { isSystemNamespace } from '../objects/system-namespaces'
+import { podTroubles } from '../pod/pod-troubles'
+import { reportedStatus } from './reported-status'
+import { type ClusterStatus, clusterStatus, clusterSymptoms, withPodTroubles } from './status'
+import { nextEviction, timersOf } from './timers'
+import { viewsOf } from './views'
+import { gapOf } from './visibility'
+
+export interface CurrentStatus extends ClusterStatus {
+  /** Whether a pod, a Service or a visit is failing, whatever the machines do. */
+  readonly isAppBroken?: boolean
+}
+
+const CALM: ClusterStatus = { tone: 'calm', sentence: '' }
+
+/** The cluster's health, without what the page hides from a learner. */
+export const statusOf = perSession((session) => {
+  const { page, api, lab, cluster, loadingStatus } = session
+  const { nodeReady } = viewsOf(session)
+  const pods = podTroubles(cluster.pods)
+  const service = serviceWithoutPods(session)
+  const pressured = derive([cluster.nodes], () =>
+    cluster.nodes.all().flatMap((node) => (pressureOf(node) ? [node.metadata.name] : [])),
+  )
+  const sources = [api, lab, nodeReady, pressured, pods, service, timersOf(session), cluster.access]
+  return derive([...sources, spoilersStore(page), loadingStatus ?? lab], (): CurrentStatus => {
+    const loading = loadingStatus?.get()
+    if (loading) return { tone: 'starting', sentence: loading }
+    const explains = !hidesExplanations(spoilersOf(page))
+    const simulated = explains ? clusterStatus : clusterSymptoms
+    const machines = (supports(session, 'xray') ? simulated : reportedStatus)({
+      health: api.get(),
+      lab: lab.get(),
+      nodeReady: nodeReady.get(),
+      eviction: nextEviction(session),
+      pressured: pressured.get(),
+    })
+    if (machines.tone === 'silent' || machines.tone === 'starting') return machines
+    const visitsFail = lab.get()?.traffic?.some(({ recent }) => recent.failed > 0)
+    const app =
+      withPodTroubles(CALM, pods.get().counts, explains).sentence ||
+      (explains && (service.get() || (visitsFail && 'Requests to the app fail.')))
+    const gaps = [gapOf(session, NODES), gapOf(session, PODS)]
+    const parts = [!(app && machines.tone === 'calm') && machines.sentence, app, ...gaps]
+    const sentence = parts.filter(Boolean).join(' ')
+    return { tone: app ? 'degraded' : machines.tone, sentence, isAppBroken: Boolean(app) }
+  })
+})
+
+/** Names the first of the user's Services whose selector matches no pod. Undefined if there is none. */
+function serviceWithoutPods(session: Session) {
+  const { services, pods, access } = session.cluster
+  const { endpoints } = viewsOf(session)
+  return derive([services, endpoints, pods, access], () => {
+    const found = services.all().find((service) => {
+      const { namespace } = service.metadata
+      const matchLabels = service.spec?.selector
+      const isSelected = ({ metadata }: Pod) =>
+        metadata.namespace === namespace && selectorMatches({ matchLabels }, metadata.labels)
+      const isEmpty = endpoints.get().get(keyOf(service))?.length === 0
+      return isEmpty && !isSystemNamespace(namespace) && !pods.all().some(isSelected)
+    })
+    if (!found || gapOf(session, PODS)) return undefined
+    return `Service ${found.metadata.name} selects no pods, so requests to it fail.`
+  })
+}

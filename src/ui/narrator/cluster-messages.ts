@@ -1,0 +1,42 @@
+// Decides how the cluster's status and its latest caption share the narrator's line.
+import type { Caption } from '../../lab/explanations/caption'
+import type { CurrentStatus } from '../kinds/cluster/current-status'
+import type { Message } from '../session/view/offer'
+
+export interface ClusterNews {
+  readonly status: CurrentStatus
+  /** Undefined while there is no caption, or a notice reports the same. */
+  readonly latest?: Pick<Caption, 'tone' | 'mark' | 'text'> & Pick<Message, 'subjects'>
+  /** Whether the user has had time to read the caption. */
+  readonly isRead: boolean
+  /** What the cluster's next timer will do. Undefined if there is none, or the caption counts down. */
+  readonly forecast?: string | undefined
+}
+
+const STATUS_TONES = { calm: 'plain', starting: 'busy', degraded: 'warn', silent: 'bad' } as const
+
+/** A present fault speaks through its latest caption. Other news only follows the fault's sentence. */
+export function clusterMessages({ status, latest, isRead, forecast }: ClusterNews): Message[] {
+  const tone = STATUS_TONES[status.tone]
+  const state: Message = { id: 'status', rank: 'fault', tone, text: status.sentence }
+  const news: Message | undefined = latest && {
+    id: 'caption',
+    rank: isRead ? 'idle' : 'news',
+    tone: latest.tone,
+    text: latest.text,
+    subjects: latest.subjects,
+    detail: forecast,
+  }
+  if (status.tone === 'calm') return [news ?? { ...state, rank: 'idle', detail: forecast }]
+  if (!latest || !news || status.tone === 'starting') return [{ ...state, detail: forecast }]
+  if (status.tone === 'silent') return [state, news]
+  const isAboutFault =
+    latest.mark === 'recovery' || latest.tone === 'good'
+      ? latest.mark === 'recovery' && !status.isAppBroken
+      : latest.mark === 'fault' || latest.tone !== 'plain'
+  if (!isAboutFault) return [{ ...state, detail: latest.text }]
+  return [
+    { ...news, rank: 'fault', tone: latest.tone === 'bad' ? 'bad' : 'warn' },
+    { ...state, rank: 'news' },
+  ]
+}

@@ -1,0 +1,64 @@
+import { formatCount, pluralize } from '../base/words'
+import { cancelDrain, type Drain, dismissDrain, drainsStore } from '../commands/machines/drain'
+import { useSession } from '../session/owners/contexts'
+import { useObject } from '../session/sources/hooks'
+import { Offer } from '../session/view/offer'
+
+const PHASES = {
+  running: { text: 'is being drained', rank: 'task', tone: 'busy' },
+  done: { text: 'is drained', rank: 'guide', tone: 'good' },
+  cancelled: { text: 'is no longer being drained', rank: 'guide', tone: 'plain' },
+  failed: { text: "couldn't be drained", rank: 'task', tone: 'bad' },
+} as const
+
+/** Offers a message for each drain, with its progress and any rejected evictions. */
+export function DrainOffers() {
+  const drains = drainsStore.use((state) => state.drains)
+  return drains.map((drain) => {
+    const isOver = drain.phase === 'done' || drain.phase === 'cancelled'
+    const One = isOver ? CordonedOffer : DrainOffer
+    return <One key={drain.id} drain={drain} />
+  })
+}
+
+/** A finished or canceled drain has a message only while the node is still cordoned. */
+function CordonedOffer({ drain }: { readonly drain: Drain }) {
+  const { cluster } = useSession()
+  const node = useObject(cluster.nodes, drain.node)
+  return node?.spec?.unschedulable ? <DrainOffer drain={drain} /> : null
+}
+
+function DrainOffer({ drain }: { readonly drain: Drain }) {
+  const session = useSession()
+  const { id, node, phase, total, evicted } = drain
+  const isRunning = phase === 'running'
+  return (
+    <Offer
+      id="drain"
+      {...PHASES[phase]}
+      text={`${node} ${PHASES[phase].text}: ${evicted} of ${formatCount(total, 'pod')} gone.`}
+      detail={detailOf(drain)}
+      action={
+        isRunning ? { label: 'Cancel drain', run: () => cancelDrain(session, id) } : undefined
+      }
+      onClose={isRunning ? undefined : () => dismissDrain(session, id)}
+    />
+  )
+}
+
+function detailOf({ phase, blocked, terminating, skipped, error }: Drain): string {
+  if (error) return error
+  const daemonSetNote =
+    skipped === 0
+      ? ''
+      : ` ${formatCount(skipped, 'DaemonSet pod')} ${pluralize(skipped, 'was')} left in place.`
+  if (phase === 'cancelled') return `The node is still cordoned.${daemonSetNote}`
+  if (phase === 'done') return `No new pods start there until you uncordon it.${daemonSetNote}`
+  const [first] = blocked
+  if (first) {
+    const more = blocked.length > 1 ? ` ${blocked.length - 1} more can't be evicted yet.` : ''
+    return `${first.pod}: ${first.why} Retrying every 5 s.${more}`
+  }
+  if (terminating.length > 0) return `Stopping: ${terminating.join(', ')}.${daemonSetNote}`
+  return daemonSetNote.trim()
+}

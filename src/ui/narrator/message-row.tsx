@@ -1,0 +1,88 @@
+import './narrator.css'
+import { ArrowRight, Check, Crown, LoaderCircle, TriangleAlert, X } from 'lucide-react'
+import { Button } from '../base/button'
+import { CloseButton } from '../base/close-button'
+import { Unbroken } from '../base/unbroken'
+import { byUrgency, type Message, offersStore } from '../session/view/offer'
+
+const SIGNS = {
+  plain: { Icon: ArrowRight, color: 'tone-grey' },
+  good: { Icon: Check, color: 'tone-green' },
+  warn: { Icon: TriangleAlert, color: 'tone-amber' },
+  bad: { Icon: X, color: 'tone-red' },
+  leader: { Icon: Crown, color: 'tone-amber' },
+  busy: { Icon: LoaderCircle, color: 'tone-blue' },
+}
+
+interface Props {
+  readonly message: Message
+}
+
+export function MessageSign({ message }: Props) {
+  const { Icon, color } = SIGNS[message.tone]
+  return (
+    <span className={`message-sign ${color}`}>
+      <Icon size={13} strokeWidth={2.5} aria-hidden />
+    </span>
+  )
+}
+
+export function MessageText({ message: { id, tone, text, detail } }: Props) {
+  return (
+    <span data-testid={id} data-tone={tone}>
+      <b className="font-semibold">
+        <Unbroken text={text} />
+      </b>
+      {detail && (
+        <span className="text-muted">
+          {' '}
+          <Unbroken text={detail} />
+        </span>
+      )}
+    </span>
+  )
+}
+
+export function MessageButtons({ message: { text, action, onClose } }: Props) {
+  return (
+    <>
+      {action && (
+        <Button variant={action.isPrimary ? 'primary' : undefined} onClick={() => action.run()}>
+          {action.label}
+        </Button>
+      )}
+      {onClose && <CloseButton label={`Hide: ${text}`} tip="Hide" onClick={onClose} />}
+    </>
+  )
+}
+
+/** A message in full, with its rows. `hasButtons` is false if the narrator's line already has them. */
+export function MessageRow({
+  message,
+  hasButtons = true,
+}: Props & { readonly hasButtons?: boolean }) {
+  return (
+    <li className="message-row">
+      <div className="flex items-center gap-2">
+        <MessageSign message={message} />
+        <p className="min-w-0 flex-1">
+          <MessageText message={{ ...message, id: hasButtons ? message.id : 'full-text' }} />
+        </p>
+        {hasButtons && <MessageButtons message={message} />}
+      </div>
+      {message.rows?.content}
+    </li>
+  )
+}
+
+/** All offered messages, for the exam and the player, whose frames have no narrator. */
+export function MessageList() {
+  const messages = byUrgency(offersStore.use().values())
+  return (
+    <ul className="enlarged max-h-40 shrink-0 overflow-auto border-y border-line bg-surface empty:hidden">
+      {messages.map((message) => (
+        <MessageRow key={`${message.id} ${message.text}`} message={message} />
+      ))}
+    </ul>
+  )
+}

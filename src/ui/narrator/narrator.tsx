@@ -1,0 +1,93 @@
+import { ChevronDown, ChevronUp } from 'lucide-react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { Button } from '../base/button'
+import { useWindowWidth } from '../base/window-width'
+import { showOnStage } from '../commands/go-to'
+import { NoticeText } from '../commands/notice-line'
+import { usePage } from '../session/owners/contexts'
+import { byUrgency, type Message, offersStore } from '../session/view/offer'
+import { presenterStore } from '../session/view/presenter-mode'
+import { messageListStore } from './message-list-state'
+import { MessageButtons, MessageRow, MessageSign, MessageText } from './message-row'
+import { Spotlight } from './spotlight'
+
+/** The page's one voice: the most urgent message, and a button that lists the rest. Its height is fixed. */
+export function Narrator() {
+  const page = usePage()
+  const [first, ...rest] = byUrgency(offersStore.use().values())
+  // The guide's button doesn't wait for its sentence, because the news tells the same story.
+  const guide = first?.action ? undefined : rest.find(({ id }) => id === 'welcome')
+  const action = first?.action ?? guide?.action
+  const others = rest.filter((message) => message !== guide)
+  const count = others.length + (first?.rows?.count ?? 0)
+  const { text, isCut } = useIsCut(first)
+  const hasList = count > 0 || isCut
+  const isOpen = messageListStore.use((state) => state.isOpen) && hasList
+  useEffect(() => void (hasList || messageListStore(page).setState({ isOpen: false })), [hasList])
+  const Chevron = isOpen ? ChevronDown : ChevronUp
+  return (
+    <section className="narrator" aria-label="Narrator" data-testid="narrator">
+      {first && <MessageSign message={first} />}
+      <div ref={text} className="narrator-text">
+        <NoticeText isHidden={first?.id !== 'notice'} isPlain />
+        {first && first.id !== 'notice' && <Sentence message={first} />}
+      </div>
+      {first && <MessageButtons message={{ ...first, action }} />}
+      {hasList && (
+        <Button
+          variant="quiet"
+          className="gap-0.5 px-1.5 text-muted"
+          aria-expanded={isOpen}
+          data-testid="more-messages"
+          onClick={() => messageListStore(page).setState({ isOpen: !isOpen })}
+        >
+          {count > 0 ? `${count} more` : 'More'} <Chevron size={14} aria-hidden />
+        </Button>
+      )}
+      {isOpen && first && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list must scroll by keyboard
+        <ul tabIndex={0} className="message-list" aria-label="Messages" data-testid="message-list">
+          {(isCut || first.rows) && <MessageRow message={first} hasButtons={false} />}
+          {others.map((message, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: two drains have the same id
+            <MessageRow key={`${message.id} ${index}`} message={message} />
+          ))}
+        </ul>
+      )}
+    </section>
+  )
+}
+
+/** Whether the line is too short for its message. */
+function useIsCut(message: Message | undefined) {
+  const text = useRef<HTMLDivElement>(null)
+  const [isCut, setCut] = useState(false)
+  const windowWidth = useWindowWidth()
+  // Measuring forces a layout, so a countdown's new digits don't repeat it.
+  const length = (message?.text.length ?? 0) + (message?.detail?.length ?? 0)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these decide whether the text fits
+  useLayoutEffect(() => {
+    setCut(text.current!.scrollHeight > text.current!.clientHeight + 2)
+  }, [length, windowWidth])
+  return { text, isCut }
+}
+
+/** In presenter mode, a click highlights the message's subjects on the stage, until the next click. */
+function Sentence({ message }: { readonly message: Message }) {
+  const page = usePage()
+  const { subjects = [] } = message
+  const [lit, setLit] = useState<Message['subjects']>()
+  const isPresenting = presenterStore.use((state) => state.on)
+  if (!isPresenting || !subjects[0]) return <MessageText message={message} />
+  const isLit = lit === subjects
+  const toggle = () => {
+    setLit(isLit ? undefined : subjects)
+    if (!isLit) showOnStage(page, subjects[0]!)
+  }
+  return (
+    <button type="button" title="Show on the stage" aria-pressed={isLit} onClick={toggle}>
+      <MessageText message={message} />
+      {isLit && <Spotlight subjects={subjects} />}
+    </button>
+  )
+}

@@ -1,0 +1,97 @@
+// The messages that every page with a narrator has: the cluster's, the latest notice and an outage.
+import { useEffect, useState, useSyncExternalStore } from 'react'
+import { textAt } from '../../lab/explanations/caption'
+import { currentOutage, subscribeToOutage } from '../../site/outage'
+import { outageText } from '../base/outage-notice'
+import { countdownText } from '../base/time'
+import { isAccessDenied } from '../commands/access/forbidden-help'
+import { setDialog } from '../commands/dialog-state'
+import { useNews } from '../commands/news'
+import { statusOf } from '../kinds/cluster/current-status'
+import { timersOf } from '../kinds/cluster/timers'
+import { useSession } from '../session/owners/contexts'
+import { useLab, useValue } from '../session/sources/hooks'
+import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
+import { Offer } from '../session/view/offer'
+import type { Notice } from '../session/view/ui-state'
+import { applyFailureStore } from '../session/work/apply-failure'
+import { clusterMessages } from './cluster-messages'
+
+/** After this long, the latest caption makes way for the guide. */
+const READING_TIME_MS = 5000
+
+export function ClusterOffers() {
+  const session = useSession()
+  const { latest, notice } = useNews()
+  const status = useValue(statusOf(session))
+  const spoilers = spoilersStore.use()
+  const isPaused = useLab((lab) => lab?.speed === 0, [])
+  const text = useLab((lab) => latest && textAt(latest, lab?.time ?? 0), [latest])
+  const countsDown = useLab((lab) => (latest?.ahead?.endMicros ?? 0) > (lab?.time ?? 0), [latest])
+  const forecast = useForecast()
+  const isRead = useIsRead(latest?.id)
+  const reply = notice && <NoticeOffer notice={notice} />
+  // Even a symptom, such as an API server that doesn't respond, can be a question's answer.
+  if (spoilers.isQuestionOpen) {
+    const waits = isPaused ? 'The clock waits for your prediction.' : hiddenReason(spoilers)!
+    return [
+      reply,
+      <Offer key="question" id="status" rank="guide" tone="plain" text={waits} isSilent />,
+    ]
+  }
+  const isHidden = spoilers.isDiagnosing && status.tone === 'calm'
+  const messages = clusterMessages({
+    // Ready nodes must not read as "all is well" above a challenge's broken app.
+    status: isHidden ? { tone: 'calm', sentence: hiddenReason(spoilers)! } : status,
+    latest: latest && text && notice?.sessionId === undefined ? { ...latest, text } : undefined,
+    isRead: isRead || (latest?.reason === 'Ready' && latest.subjects.length === 0),
+    forecast: countsDown ? undefined : forecast,
+  })
+  // `ActivityAnnouncer` reads the captions out, at a pace that a screen reader can follow.
+  return [reply, ...messages.map((message) => <Offer key={message.id} {...message} isSilent />)]
+}
+
+/** Says what the cluster's next timer will do. Undefined if none is pending. */
+function useForecast(): string | undefined {
+  const timers = useValue(timersOf(useSession()))
+  return useLab(
+    (lab) => {
+      const now = lab?.time ?? 0
+      const next = timers.find(({ endMicros }) => endMicros > now)
+      return next && `In ${countdownText(next.endMicros - now)}, ${next.description}.`
+    },
+    [timers],
+  )
+}
+
+function useIsRead(captionId: string | undefined): boolean {
+  const [readId, setReadId] = useState<string>()
+  useEffect(() => {
+    const timer = setTimeout(() => setReadId(captionId), READING_TIME_MS)
+    return () => clearTimeout(timer)
+  }, [captionId])
+  return readId === captionId
+}
+
+/** `NoticeText` shows and announces the notice. This only competes for the line. */
+function NoticeOffer({ notice: { text, tone } }: { readonly notice: Notice }) {
+  const { page } = useSession()
+  const explain = () => setDialog(page, { kind: 'forbidden', message: text })
+  const action = isAccessDenied(text) ? { label: 'Show missing rule', run: explain } : undefined
+  return <Offer id="notice" rank="reply" tone={tone} text={text} action={action} isSilent />
+}
+
+export function ApplyFailureOffer() {
+  const failure = applyFailureStore.use((state) => state.failure)
+  if (!failure) return null
+  const action = { label: 'Show error', run: failure.show }
+  return <Offer id="apply-failure" rank="task" tone="bad" text={failure.sentence} action={action} />
+}
+
+export function OutageOffer() {
+  const outage = useSyncExternalStore(subscribeToOutage, currentOutage)
+  if (!outage) return null
+  const reload = { label: 'Reload', run: () => location.reload() }
+  const [text, action] = [outageText(outage), outage === 'gone' ? reload : undefined]
+  return <Offer id="outage" rank="page" tone="warn" text={text} action={action} />
+}

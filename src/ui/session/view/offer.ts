@@ -1,0 +1,70 @@
+// What features offer to the narrator. It shows the most urgent message, and lists the others.
+import { type ReactNode, useEffect, useId, useLayoutEffect } from 'react'
+import type { CaptionTone } from '../../../lab/explanations/caption'
+import { usePage } from '../owners/contexts'
+import { pageStore } from '../owners/stores'
+import type { Subject } from '../subject'
+import { announce } from './announce'
+
+/**
+ * The most urgent first. `page` means that the page itself can't go on, `reply` answers what the user
+ * just did, and `task` waits for the user. `idle` is shown only if there is nothing else.
+ */
+const RANKS = ['page', 'reply', 'task', 'fault', 'news', 'guide', 'idle'] as const
+
+export interface Message {
+  /** The test id of the message's text. */
+  readonly id: string
+  readonly rank: (typeof RANKS)[number]
+  readonly tone: CaptionTone | 'busy'
+  readonly text: string
+  /** Follows the text, in lighter type. */
+  readonly detail?: string | undefined
+  readonly action?: MessageAction | undefined
+  /** Rows that only the list of messages has room for. */
+  readonly rows?: { readonly count: number; readonly content: ReactNode } | undefined
+  /** What a click on the text highlights on the stage. */
+  readonly subjects?: readonly Subject[] | undefined
+  /** Set if screen readers get the same news in another way. */
+  readonly isSilent?: boolean
+  /** Undefined if the message can't be dismissed. */
+  readonly onClose?: (() => void) | undefined
+}
+
+interface MessageAction {
+  readonly label: string
+  readonly isPrimary?: boolean
+  run(): unknown
+}
+
+/** The messages of the mounted `Offer`s, in the order in which they appeared. */
+export const offersStore = pageStore<ReadonlyMap<string, Message>>(() => new Map())
+
+/** Offers a message for as long as it is mounted. Screen readers hear it once, even if another speaks. */
+export function Offer(message: Message): null {
+  const page = usePage()
+  const key = useId()
+  useLayoutEffect(() => offersStore(page).setState((old) => new Map(old).set(key, message), true))
+  useLayoutEffect(
+    () => () =>
+      offersStore(page).setState((old) => new Map([...old].filter(([id]) => id !== key)), true),
+    [key],
+  )
+  const heard = message.isSilent ? '' : [message.text, message.detail].filter(Boolean).join(' ')
+  useEffect(() => void (heard && announce(page, heard)), [heard])
+  return null
+}
+
+const TONE_ORDER: readonly Message['tone'][] = ['warn', 'busy', 'bad']
+
+/** Sorts messages by rank, then by how bad they are, the newest first. An idle one is kept only alone. */
+export function byUrgency(messages: Iterable<Message>): readonly Message[] {
+  return [...messages]
+    .reverse()
+    .sort(
+      (a, b) =>
+        RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank) ||
+        TONE_ORDER.indexOf(b.tone) - TONE_ORDER.indexOf(a.tone),
+    )
+    .filter(({ rank }, index) => index === 0 || rank !== 'idle')
+}
