@@ -103,17 +103,19 @@ function explainPods(
   const pods = podsOf(service, objects).filter(
     (pod) => isLost(pod) || !pod.metadata.deletionTimestamp,
   )
-  const lost = pods.filter(isLost)
+  // A machine that boots again still has the fault of its power.
+  const down = pods.filter((pod) => isLost(pod) && sim.machine(machineOf(pod))?.power !== 'on')
+  const isOff = down.length > 0
+  const lost = isOff ? down : pods.filter(isLost)
   const machines = [...new Set(lost.map(machineOf))]
   const isServed = pods.some((pod) => isReady(pod) && !isLost(pod))
   if (isServed && !isLinkFault) return undefined
   if (machines[0] !== undefined) {
-    const isOff = machines.every((name) => !sim.machine(name)?.alive)
-    const [one, many] = isOff ? ['was', 'were'] : ['is', 'are']
-    const all = pods.length === 1 ? 'whose only pod' : `whose ${pods.length} pods`
-    const which = lost.length === pods.length ? all : `${lost.length} of ${all}`
+    const [one, many, has] = isOff ? ['was', 'were', 'had'] : ['is', 'are', 'has']
+    const all = pods.length === 1 ? `whose only pod ${one}` : `whose ${pods.length} pods ${many}`
+    const some = `which ${has} ${lost.length} of its ${pods.length} pods`
     const state = isOff ? '' : ', behind a network fault'
-    const text = `${which} ${lost.length === 1 ? one : many} on ${machines.join(' and ')}${state}`
+    const text = `${lost.length === pods.length ? all : some} on ${machines.join(' and ')}${state}`
     return { text, cause: faultCause(sim.causes, machines[0], []) }
   }
   if (isServed || !service.spec.selector) return undefined

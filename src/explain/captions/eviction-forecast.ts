@@ -1,8 +1,9 @@
 // Predicts when the taint eviction controller deletes the pods of NotReady Nodes.
+import type { Job } from '../../api/generated/batch-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { isPodActive } from '../../api/machinery/pod-phase'
+import { isReplacedWhileTerminating } from '../../api/machinery/replacement'
 import { noExecuteTaints, toleratedSeconds } from '../../api/machinery/toleration'
-import { controllerOf } from '../../api/object'
 import type { Forecast } from '../../lab/explanations/caption'
 import { capitalize, formatCount } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
@@ -11,15 +12,16 @@ import type { Context } from './context'
 import { itsPods, namesOrCount } from './narrator'
 import { hasQuorum } from './quorum'
 
-/** A StatefulSet waits until the old pod has stopped, and a DaemonSet's pod is tied to its node. */
-const replacingKinds = ['ReplicaSet', 'Job', 'ReplicationController']
+function userPodsOn({ index }: Context, node: string): readonly Pod[] {
+  return index
+    .podsOn(node)
+    .filter((pod) => isPodActive(pod) && !isSystemNamespace(pod.metadata.namespace))
+}
 
 /** Returns the user's pods on a node that their controllers would replace after an eviction. */
-export function replaceablePods({ index }: Context, node: string): readonly Pod[] {
-  return index.podsOn(node).filter((pod) => {
-    const isReplaced = replacingKinds.includes(controllerOf(pod)?.kind ?? '')
-    return isReplaced && isPodActive(pod) && !isSystemNamespace(pod.metadata.namespace)
-  })
+export function replaceablePods(context: Context, node: string): readonly Pod[] {
+  const findJob = (key: string) => context.index.get<Job>(`Job ${key}`)
+  return userPodsOn(context, node).filter((pod) => isReplacedWhileTerminating(pod, findJob))
 }
 
 /**
@@ -36,9 +38,11 @@ export function evictionForecast(
   const affected = evictions.filter(({ times }) => times.length > 0).map(({ node }) => node)
   if (affected.length === 0 || (context.facts && !hasQuorum(context.facts))) return undefined
   const times = evictions.flatMap((eviction) => eviction.times)
+  const all = affected.flatMap((node) => userPodsOn(context, node)).length
+  const share = times.length < all ? `${times.length} of ` : ''
   const pods =
     affected.length === named.length
-      ? capitalize(itsPods(times.length, named.length))
+      ? capitalize(share + itsPods(all, named.length))
       : `${formatCount(times.length, 'pod')} on ${namesOrCount(affected, 'node')}`
   const endMicros = times.reduce((a, b) => Math.min(a, b))
   const isStaggered = times.some((time) => time - endMicros > seconds(1))

@@ -135,7 +135,10 @@ class NodeLifecycleController {
   *deadlines(disconnected: readonly string[]): Iterable<Deadline> {
     for (const name of new Set([...disconnected, ...this.#silences.nodes])) {
       const deadline = this.heartbeatDeadline(name)
-      if (deadline) yield deadline
+      if (!deadline) continue
+      // A silent node has resumed its heartbeats if the next pass is going to observe one.
+      const hasResumed = deadline.since > this.#context.env.clock.monotonic()
+      if (!hasResumed || disconnected.includes(name)) yield deadline
     }
     for (const { tainter } of this.#zones.values()) yield* tainter.deadlines()
   }

@@ -40,7 +40,7 @@ export async function evictPod(session: Session, key: string): Promise<void> {
   const before = timeOf(session)
   if (!(await sendApiRequest(session, { method: 'POST', path, body }))) return
   const why = owner
-    ? `${owner.kind} ${owner.name} replaces it.`
+    ? `${owner.kind} ${owner.name} ${owner.kind === 'ReplicaSet' ? 'replaces it' : 'decides when to replace it'}.`
     : "It has no controller, so it won't be replaced."
   const subject = { kind: 'pod', key } as const
   notifyDone(session, { text: `pod/${name} evicted`, subject, final: { why, before } })

@@ -171,23 +171,27 @@ describe('clusterStatus', () => {
   })
 })
 
-it('reports when the pods of a lost worker will be replaced', () => {
-  const health = { state: 'answering' } as const
-  const state = lab([machine('master-1'), machine('worker-1', { power: 'off' })])
-  const facts = { health, lab: state, nodeReady: { 'worker-1': 'Unknown' } }
-  expect(clusterStatus({ ...facts, eviction: 402_000_000 }).sentence).toBe(
-    'worker-1 is off. Its pods will be replaced on other workers starting at 00:06:42.',
-  )
-})
-
-it('reports the same for several lost workers', () => {
-  const workers = ['worker-1', 'worker-2'].map((id) => machine(id, { power: 'off' }))
-  const nodeReady = { 'worker-1': 'Unknown', 'worker-2': 'Unknown' }
-  const facts = { lab: lab([machine('master-1'), ...workers]), nodeReady, eviction: 402_000_000 }
-  expect(clusterStatus({ ...facts, health: { state: 'answering' } }).sentence).toContain(
-    'Their pods will be replaced on other workers starting at 00:06:42.',
-  )
-})
+it.each([
+  [1, 'all', 'worker-1 is off. Its pods will be replaced on other workers'],
+  [1, 'some', 'worker-1 is off. Some of its pods will be replaced on other workers'],
+  [1, 'none', 'worker-1 is off. Its pods will be evicted'],
+  [2, 'all', 'are off. Their pods will be replaced on other workers'],
+  [3, 'all', 'are off. Their pods will be evicted'],
+] as const)(
+  'forecasts for %i of 3 workers off, with %s pods replaceable',
+  (off, replaced, text) => {
+    const workers = [1, 2, 3].map((n) => machine(`worker-${n}`, n <= off ? { power: 'off' } : {}))
+    const { sentence } = clusterStatus({
+      health: { state: 'answering' },
+      lab: lab([machine('master-1'), ...workers]),
+      nodeReady: Object.fromEntries(
+        workers.map(({ id, power }) => [id, power === 'on' ? 'True' : 'Unknown']),
+      ),
+      eviction: { at: 402_000_000, replaced },
+    })
+    expect(sentence).toContain(`${text} starting at 00:06:42.`)
+  },
+)
 
 describe('withPodTroubles', () => {
   const calm = { tone: 'calm', sentence: 'All is in order.' } as const

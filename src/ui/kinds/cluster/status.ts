@@ -31,6 +31,14 @@ export interface ClusterStatus {
   readonly sentence: string
 }
 
+/** The pending evictions from lost nodes. */
+export interface Eviction {
+  /** When the first pod is evicted, or the first that is replaced, in virtual microseconds. */
+  readonly at: number
+  /** Which of the pods on those nodes their controllers will replace. */
+  readonly replaced: 'all' | 'some' | 'none'
+}
+
 /** The inputs from which the cluster's status is computed. */
 export interface ClusterFacts {
   readonly health: ApiHealth
@@ -40,11 +48,8 @@ export interface ClusterFacts {
    * never been Ready, or `NoNetwork` if it lacks a pod network.
    */
   readonly nodeReady: { readonly [node: string]: string }
-  /**
-   * When the first pod of a lost node will be evicted, in virtual microseconds. Undefined if no
-   * eviction is pending.
-   */
-  readonly eviction?: number
+  /** Undefined if no eviction is pending. */
+  readonly eviction?: Eviction
   /** The names of the Nodes that have a pressure condition. */
   readonly pressured?: readonly string[]
 }
@@ -188,8 +193,11 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
     const still = lostStillReady.length === 1 ? 'its Node is' : 'their Nodes are'
     faults.push(`${lostText(lostStillReady)}, but ${still} still Ready.`)
   }
-  if (lostNotReady.length > 0)
-    faults.push(`${lostText(lostNotReady)}. ${replacementText(lostNotReady.length, eviction)}`)
+  if (lostNotReady.length > 0) {
+    const hasWorker = workers.some((m) => nodeReady[m.id] === 'True' && !lostWorkers.includes(m))
+    const next = evictionText(lostNotReady.length, eviction, hasWorker)
+    faults.push(`${lostText(lostNotReady)}. ${next}`)
+  }
   const reported = new Set([
     ...lostWorkers,
     ...starting,
@@ -267,12 +275,14 @@ function stoppedFaults(lab: LabState): string[] {
   })
 }
 
-function replacementText(nodes: number, eviction: number | undefined): string {
+function evictionText(nodes: number, eviction: Eviction | undefined, hasWorker: boolean): string {
   const [its, node] = nodes === 1 ? ['Its', 'Node is'] : ['Their', 'Nodes are']
+  if (!eviction) return `${its} ${node} NotReady.`
   // Other pods may follow later: tolerations differ, and a zone's Nodes are tainted one at a time.
-  return eviction === undefined
-    ? `${its} ${node} NotReady.`
-    : `${its} pods will be replaced on other workers starting at ${clockText(eviction, 0)}.`
+  const when = `starting at ${clockText(eviction.at, 0)}`
+  if (eviction.replaced === 'none' || !hasWorker) return `${its} pods will be evicted ${when}.`
+  const which = eviction.replaced === 'all' ? its : `Some of ${its.toLowerCase()}`
+  return `${which} pods will be replaced on other workers ${when}.`
 }
 
 /** Returns whether a machine is booting, is joining, or is a master whose Node isn't Ready yet. */

@@ -1,5 +1,7 @@
 import type { Deadline } from '../../../api/deadline'
 import type { Node } from '../../../api/generated/core-v1'
+import { isPodActive } from '../../../api/machinery/pod-phase'
+import { isReplacedWhileTerminating } from '../../../api/machinery/replacement'
 import type { KubeObject } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
 import { SECOND } from '../../base/time'
@@ -19,6 +21,7 @@ import { podTimers, pullTimers } from '../pod/timers'
 import { deadlineTimer, declaredEvictions } from './deadlines'
 import { lazyKinds } from './lazy-kinds'
 import { lazyStorage } from './lazy-storage'
+import type { Eviction } from './status'
 import { viewsOf } from './views'
 
 function postpone(timer: LabTimer, to: number): LabTimer {
@@ -38,13 +41,24 @@ function isHidden(page: Page, { subject }: LabTimer): boolean {
 /** The session's pending timers, earliest first. Empty while the page hides explanations. */
 export const timersOf = perSession(openTimers)
 
-/**
- * Returns when the first pod of a lost node will be evicted, in virtual microseconds. Undefined if
- * no eviction is pending.
- */
-export function nextEviction(session: Session): number | undefined {
-  const isEviction = ({ id }: LabTimer) => id.startsWith('toleration ')
-  return timersOf(session).get().find(isEviction)?.endMicros
+/** Undefined if no eviction is pending. */
+export function nextEviction(session: Session): Eviction | undefined {
+  const { pods, jobs } = session.cluster
+  const evictions = timersOf(session)
+    .get()
+    .flatMap(({ id, subject, endMicros }) => {
+      const pod = id.startsWith('toleration ') && pods.get(subject.key)
+      return pod ? { pod, at: endMicros } : []
+    })
+  const replaced = evictions.filter(({ pod }) =>
+    isReplacedWhileTerminating(pod, (key) => jobs.get(key)),
+  )
+  if (!replaced[0]) return evictions[0] && { at: evictions[0].at, replaced: 'none' }
+  const podsByNode = viewsOf(session).podsByNode.get()
+  const all = [...new Set(evictions.map(({ pod }) => pod.spec?.nodeName ?? ''))]
+    .flatMap((node) => podsByNode.get(node) ?? [])
+    .filter((pod) => isPodActive(pod) && !isSystemNamespace(pod.metadata.namespace))
+  return { at: replaced[0].at, replaced: all.length > replaced.length ? 'some' : 'all' }
 }
 
 /** Collects the timers that each object's Kind defines. Empty until the kinds have loaded. */
