@@ -1,6 +1,6 @@
 // What the rules of this directory read, and what they return.
 import type { Node, Pod } from '../../api/generated/core-v1'
-import { isReady } from '../../api/machinery/conditions'
+import { isReady, readyCondition } from '../../api/machinery/conditions'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { formatList } from '../../lab/explanations/words'
@@ -133,8 +133,10 @@ export function workloadOf(pod: Pod): { readonly kind: string; readonly name: st
 export const listWorkloads = (pods: readonly Pod[]): string =>
   listNames(pods.map((pod) => workloadOf(pod).name))
 
-export const hasCrashed = (pod: Pod, container: string): boolean =>
-  containerStatusesOf(pod).some(
-    ({ name, state, lastState }) =>
-      name === container && (state?.terminated ?? lastState?.terminated)?.exitCode,
-  )
+/** Whether a container's latest exit was a failure, and its pod hasn't been ready since the restart. */
+export function hasCrashed(pod: Pod, container: string): boolean {
+  const { state, lastState } = containerStatusesOf(pod).find(({ name }) => name === container) ?? {}
+  const startedAt = state?.running?.startedAt
+  if (startedAt && (readyCondition(pod)?.lastTransitionTime ?? '') > startedAt) return false
+  return Boolean((state?.terminated ?? lastState?.terminated)?.exitCode)
+}

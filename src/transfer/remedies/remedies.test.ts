@@ -178,6 +178,14 @@ describe('an app that was written for other clusters', () => {
     // The user's next apply keeps the class.
     workstationAt(lab).type(line)
     expect(lab.get(INGRESSES, 'shop/by-annotation')?.spec?.ingressClassName).toBe('gce')
+
+    // A crash that a remedy has ended isn't why the pod is down after a power cut.
+    const db = lab.list(PODS, 'shop').find(({ metadata }) => metadata.labels?.app === 'db')
+    lab.machine(db?.spec.nodeName ?? '').powerOff()
+    lab.advance(seconds(60))
+    const state = { ...appStateOf(lab, lastApply), crashLog: () => 'it contains lost+found' }
+    const titles = findObstacles(state).map(({ title }) => title)
+    expect(titles.join()).not.toContain('lost+found')
   })
 })
 
