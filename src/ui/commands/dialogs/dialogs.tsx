@@ -81,7 +81,7 @@ function ResetDialog({ onReset }: { onReset(): void }) {
     <PromptDialog title="Reset cluster?" submitLabel="Reset cluster" danger onSubmit={onReset}>
       <p className="text-sm text-muted">
         A new cluster with {successor} takes its place. Your manifests are kept. To return to this
-        cluster later, choose Menu, Runs….
+        cluster later, choose Menu, Runs.
       </p>
     </PromptDialog>
   )

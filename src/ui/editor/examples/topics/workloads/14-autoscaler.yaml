@@ -1,6 +1,6 @@
 # HorizontalPodAutoscaler: more pods for more traffic
 #
-# Click the autoscaler, then Send traffic…. About 3 pods serve 5 requests per second, and about 10
+# Click the autoscaler, then Send traffic. About 3 pods serve 5 requests per second, and about 10
 # serve 20. At 50 the workers are full, and a cloud adds one. Five minutes after you stop, 1 pod is
 # left.
 
