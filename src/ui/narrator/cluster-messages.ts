@@ -36,7 +36,7 @@ export function clusterMessages({ status, latest, isRead, forecast }: ClusterNew
       : latest.mark === 'fault' || latest.tone !== 'plain'
   if (!isAboutFault) return [{ ...state, detail: latest.text }]
   return [
-    { ...news, rank: 'fault', tone: latest.tone === 'bad' ? 'bad' : 'warn' },
+    { ...news, rank: 'fault', tone: latest.tone === 'plain' ? 'warn' : latest.tone },
     { ...state, rank: 'news' },
   ]
 }

@@ -56,19 +56,16 @@ export function MessageButtons({ message: { text, action, onClose } }: Props) {
   )
 }
 
-/** A message in full, with its rows. `hasButtons` is false if the narrator's line already has them. */
-export function MessageRow({
-  message,
-  hasButtons = true,
-}: Props & { readonly hasButtons?: boolean }) {
+/** A message in full, with its rows. */
+export function MessageRow({ message }: Props) {
   return (
     <li className="message-row">
       <div className="flex items-center gap-2">
         <MessageSign message={message} />
         <p className="min-w-0 flex-1">
-          <MessageText message={{ ...message, id: hasButtons ? message.id : 'full-text' }} />
+          <MessageText message={message} />
         </p>
-        {hasButtons && <MessageButtons message={message} />}
+        <MessageButtons message={message} />
       </div>
       {message.rows?.content}
     </li>

@@ -15,9 +15,9 @@ import { Spotlight } from './spotlight'
 export function Narrator() {
   const page = usePage()
   const [first, ...rest] = byUrgency(offersStore.use().values())
-  // The guide's button doesn't wait for its sentence, because the news tells the same story.
-  const guide = first?.action ? undefined : rest.find(({ id }) => id === 'welcome')
-  const action = first?.action ?? guide?.action
+  // The guide's buttons don't wait for its sentence, because the news tells the same story.
+  const hasButtons = first?.action ?? first?.onClose
+  const guide = hasButtons ? undefined : rest.find(({ id }) => id === 'welcome')
   const others = rest.filter((message) => message !== guide)
   const count = others.length + (first?.rows?.count ?? 0)
   const { text, isCut } = useIsCut(first)
@@ -32,22 +32,29 @@ export function Narrator() {
         <NoticeText isHidden={first?.id !== 'notice'} isPlain />
         {first && first.id !== 'notice' && <Sentence message={first} />}
       </div>
-      {first && <MessageButtons message={{ ...first, action }} />}
-      {hasList && (
-        <Button
-          variant="quiet"
-          className="gap-0.5 px-1.5 text-muted"
-          aria-expanded={isOpen}
-          data-testid="more-messages"
-          onClick={() => messageListStore(page).setState({ isOpen: !isOpen })}
-        >
-          {count > 0 ? `${count} more` : 'More'} <Chevron size={14} aria-hidden />
-        </Button>
-      )}
+      <div className="narrator-buttons">
+        {first && <MessageButtons message={guide?.action ? guide : first} />}
+        {hasList && (
+          <Button
+            variant="quiet"
+            className="gap-0.5 px-1.5 text-muted"
+            aria-expanded={isOpen}
+            data-testid="more-messages"
+            onClick={() => messageListStore(page).setState({ isOpen: !isOpen })}
+          >
+            {count > 0 ? `${count} more` : 'More'} <Chevron size={14} aria-hidden />
+          </Button>
+        )}
+      </div>
       {isOpen && first && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list must scroll by keyboard
         <ul tabIndex={0} className="message-list" aria-label="Messages" data-testid="message-list">
-          {(isCut || first.rows) && <MessageRow message={first} hasButtons={false} />}
+          {(isCut || first.rows) && (
+            <li className="message-row">
+              {isCut && <MessageText message={{ ...first, id: 'full-text' }} />}
+              {first.rows?.content}
+            </li>
+          )}
           {others.map((message, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: two drains have the same id
             <MessageRow key={`${message.id} ${index}`} message={message} />

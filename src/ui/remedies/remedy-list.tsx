@@ -33,7 +33,7 @@ export default function RemedyList() {
   const fixAll = canFix ? { label: 'Fix all', isPrimary: true, run: () => fix(session) } : undefined
   const isMinor = obstacles.every(({ isMinor }) => isMinor)
   const content = (
-    <ul className="mt-1 divide-y divide-line pl-7">
+    <ul className="divide-y divide-line">
       {obstacles.map((obstacle) => (
         <Row key={obstacle.id} obstacle={obstacle} state={wasRun(obstacle) ? 'waiting' : 'open'} />
       ))}

@@ -59,7 +59,7 @@ export function RestoreProblems() {
       `${formatCount(unsure, 'command')} failed here, and may have failed in the original run too.`,
   ]
   const content = (
-    <ul className="mt-1 list-disc pl-11" data-testid="restore-list">
+    <ul className="my-1 list-disc pl-5" data-testid="restore-list">
       {problems.map(({ what, why, mayBeOld }) => (
         <li key={`${what} ${why}`}>
           <span className="font-mono">{what}</span>

@@ -63,7 +63,7 @@ function WelcomeOffer({ step, onStartLesson, onDeploy }: Props & { readonly step
     offer: { label: 'Deploy an app', run: () => runDemo(session, onDeploy) },
     unnoticed: speedUp,
     replacing: speedUp,
-    healed: { label: 'Start the first lesson', run: onStartLesson },
+    healed: { label: 'Start lesson 1', run: onStartLesson },
   }
   const action = actions[step.id]
   return (

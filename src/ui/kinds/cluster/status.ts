@@ -63,7 +63,7 @@ export function clusterStatus(facts: ClusterFacts): ClusterStatus {
   }
   if (health.state === 'silent') {
     const since = silenceText(health.since)
-    return { tone: 'silent', sentence: `${since} ${outageCause(lab, health.message)}` }
+    return { tone: 'silent', sentence: `${outageCause(lab, health.message)} ${since}` }
   }
   if (health.state === 'forbidden') {
     const sentence =
