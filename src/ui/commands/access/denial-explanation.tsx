@@ -82,7 +82,7 @@ function ObjectLink({ object }: { readonly object: KubeObject }) {
     <button
       type="button"
       className="rounded text-left font-medium text-accent underline-offset-2 hover:underline"
-      title="Open in the inspector"
+      title="Show details"
       onClick={inspect}
     >
       {object.kind} {object.metadata.name}

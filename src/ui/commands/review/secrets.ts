@@ -19,7 +19,7 @@ const valuesOf = ({ data, stringData }: Secret): NonNullable<Values> => ({ ...da
 /** Returns why a Secret of a manifest can't be applied as it is written. Undefined if it can. */
 export function placeholderProblem(written: Secret): string | undefined {
   if (!JSON.stringify(written).includes(redactedValue)) return undefined
-  return `Secret ${written.metadata?.name} still contains ${redactedValue}, which would replace its hidden values. Give each key a new value, or use Edit in the inspector's YAML tab.`
+  return `Secret ${written.metadata?.name} still contains ${redactedValue}, which would replace its hidden values. Give each key a new value, or use Edit in the YAML tab of Details.`
 }
 
 /**

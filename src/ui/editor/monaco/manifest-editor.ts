@@ -69,7 +69,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
   // A touch screen can't hover, but a long press opens the context menu.
   editor.addAction({
     id: 'explain',
-    label: 'Explain',
+    label: 'Show help',
     contextMenuGroupId: 'navigation',
     run: () => editor.trigger('menu', 'editor.action.showHover', undefined),
   })

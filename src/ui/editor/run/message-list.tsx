@@ -122,7 +122,7 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
           <button
             type="button"
             className="rounded text-left wrap-anywhere underline-offset-2 hover:underline"
-            title="Open in the inspector"
+            title="Show details"
             onClick={() => showDetails(page, subject)}
           >
             {text}

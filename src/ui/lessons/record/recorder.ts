@@ -24,7 +24,7 @@ interface RecorderState {
 }
 
 const noPreset =
-  'A lesson starts from a preset, but this cluster has other settings. Choose a preset in the top bar, and set it up again.'
+  'A lesson starts from a preset, but this cluster has other settings. Choose a preset under New cluster, and set it up again.'
 const otherRun =
   "This isn't the cluster that you were recording. Go back to it in Menu, Runs, or cancel the recording."
 const settling = 'Letting the cluster settle…'
