@@ -87,7 +87,7 @@ test('applying manifests and examples', async ({ page }) => {
     await editor.settle()
     await editor.expectReady('web-', 1)
     await editor.write(web(2, 'nginx:1.27'))
-    await choose(page, 'tab-menu', 'dry-run')
+    await choose(page, 'apply-menu', 'dry-run')
     const diff = page.getByTestId('diff')
     await expect(
       diff.locator('[data-line="removed"]').filter({ hasText: 'replicas: 1' }),
@@ -108,13 +108,13 @@ test('applying manifests and examples', async ({ page }) => {
     await editor.apply(web(2, 'nginx:1.27'))
     await editor.settle()
     await editor.expectReady('web-', 2)
-    await choose(page, 'tab-menu', 'delete')
+    await choose(page, 'apply-menu', 'delete')
     await expect(page.getByTestId('delete-preview')).toContainText('1 ReplicaSet, 2 Pods')
     await editor.expectAxeClean()
     await page.getByRole('button', { name: 'Cancel' }).click()
     await editor.settle()
     await editor.expectReady('web-', 2)
-    await choose(page, 'tab-menu', 'delete')
+    await choose(page, 'apply-menu', 'delete')
     await page.getByTestId('confirm-delete').click()
     await expect(editor.messages.filter({ hasText: 'deployment.apps/web deleted' })).toBeVisible()
     await editor.settle()
@@ -267,15 +267,15 @@ test('working with tabs', async ({ page }) => {
         await keyboard.press('Tab')
       expect(await hasFocus()).toBe(true)
     }
-    const chooseByKeys = async (name: string) => {
-      await tabTo(page.getByTestId('tab-menu'))
+    const chooseByKeys = async (name: string, menu = 'apply-menu') => {
+      await tabTo(page.getByTestId(menu))
       await keyboard.press('Enter')
       await expect(page.getByRole('menuitem').first()).toBeFocused()
       await keyboard.type(name)
       await expect(page.getByRole('menuitem', { name }).first()).toBeFocused()
       await keyboard.press('Enter')
     }
-    await chooseByKeys('New')
+    await chooseByKeys('New', 'tab-menu')
     await expect(editor.tabs).toHaveCount(2)
     await expect(page.locator('.monaco-editor.focused')).toBeVisible()
     await keyboard.insertText('{apiVersion:   v1, kind: ConfigMap,\n  metadata: {name: keys}}')

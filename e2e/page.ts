@@ -38,7 +38,7 @@ const SPEED_BUTTONS: { readonly [speed: string]: string } = {
 /** Opens the menu of the top bar, the clock or the editor, and clicks the item with that id. */
 export async function choose(
   page: Page,
-  menu: 'page-menu-toggle' | 'clock-menu' | 'tab-menu',
+  menu: 'page-menu-toggle' | 'clock-menu' | 'tab-menu' | 'apply-menu',
   entry: string,
 ): Promise<void> {
   await page.getByTestId(menu).click()

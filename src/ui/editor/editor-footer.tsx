@@ -1,9 +1,9 @@
 import { ChevronDown, FlaskConical, Package, Play } from 'lucide-react'
-import { useEffect, useState } from 'react'
 import type { HomeChart } from '../../lab/inspections/charts'
 import { Button } from '../base/button'
 import { MenuButton } from '../base/menu-button'
 import { Tip } from '../base/tip'
+import { useIsSlow } from '../base/use-is-slow'
 import { reviewStore } from '../commands/review/review-state'
 import { supported, supports } from '../session/capabilities'
 import { clockModeOf } from '../session/engine/clock-mode'
@@ -15,6 +15,19 @@ import type { Busy } from './run/use-exclusive-run'
 import { KIND_NEEDS, type TextKind } from './text/text-kind'
 
 export const APPLY_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘⏎' : 'Ctrl ⏎'
+
+/** The main button of each kind of text that can run. */
+const BUTTONS = {
+  manifest: { icon: Play, label: 'Apply', testId: 'apply' },
+  dockerfile: { icon: Package, label: 'Build image…', testId: 'build-image' },
+  script: { icon: Play, label: 'Run as controller', testId: undefined },
+}
+
+const HINTS: { readonly [kind in TextKind]?: string } = {
+  values: "Pass these values to helm with -f and the file's name.",
+  kustomization: "Pass this file's directory to kubectl apply -k.",
+  file: 'A Dockerfile can copy this file by its name.',
+}
 
 interface Props {
   readonly busy?: Busy
@@ -44,6 +57,9 @@ export function EditorFooter({
   onCancel,
 }: Props) {
   const kind = supports(useSession(), KIND_NEEDS[textKind]) ? textKind : undefined
+  const button =
+    (kind === 'manifest' || kind === 'dockerfile' || kind === 'script') && BUTTONS[kind]
+  const hint = kind ? HINTS[kind] : 'Only manifests can be applied to a real cluster.'
   return (
     <div className="shrink-0 border-t border-line">
       {busy ? (
@@ -63,56 +79,23 @@ export function EditorFooter({
         </p>
       )}
       <div className="flex h-12 items-center gap-1.5 px-2 translated:h-auto translated:flex-wrap translated:py-2">
-        {kind === 'manifest' && (
-          <ManifestButtons
-            busy={busy !== undefined}
-            onStart={onStart}
-            app={app}
-            isUntouched={isUntouched}
-          />
-        )}
-        {kind === 'dockerfile' && (
+        {button && (
           <Button
-            variant="primary"
-            icon={Package}
+            variant={isUntouched ? undefined : 'primary'}
+            icon={button.icon}
             className="h-8"
             onClick={() => onStart('apply')}
             disabled={busy !== undefined}
-            data-testid="build-image"
+            data-testid={button.testId}
           >
-            Build image… <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
+            {button.label} <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
           </Button>
         )}
-        {kind === 'script' && (
-          <Button
-            variant="primary"
-            icon={Play}
-            className="h-8"
-            onClick={() => onStart('apply')}
-            disabled={busy !== undefined}
-          >
-            Run as controller <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
-          </Button>
-        )}
+        {kind === 'manifest' && <ApplyMenu busy={busy !== undefined} onStart={onStart} app={app} />}
         {kind === 'lesson' && (
           <LessonButtons busy={busy !== undefined} onStart={onStart} onOpen={onOpenLesson} />
         )}
-        {kind === undefined && (
-          <p className="px-1 text-xs text-muted">
-            Only manifests can be applied to a real cluster.
-          </p>
-        )}
-        {kind === 'values' && (
-          <p className="px-1 text-xs text-muted">
-            Pass these values to helm with -f and the file's name.
-          </p>
-        )}
-        {kind === 'kustomization' && (
-          <p className="px-1 text-xs text-muted">Pass this file's directory to kubectl apply -k.</p>
-        )}
-        {kind === 'file' && (
-          <p className="px-1 text-xs text-muted">A Dockerfile can copy this file by its name.</p>
-        )}
+        {hint && <p className="px-1 text-xs text-muted">{hint}</p>}
       </div>
     </div>
   )
@@ -123,8 +106,7 @@ interface ButtonsProps {
   onStart(action: EditorAction): void
 }
 
-function ManifestButtons(props: ButtonsProps & Pick<Props, 'app' | 'isUntouched'>) {
-  const { busy, app, isUntouched, onStart } = props
+function ApplyMenu({ busy, app, onStart }: ButtonsProps & Pick<Props, 'app'>) {
   const session = useSession()
   const entry = (id: EditorAction, label: string) => ({
     id,
@@ -142,26 +124,14 @@ function ManifestButtons(props: ButtonsProps & Pick<Props, 'app' | 'isUntouched'
     [entry('delete', app ? "Delete the app's objects…" : 'Delete these objects…')],
   ]
   return (
-    <>
-      <Button
-        variant={isUntouched ? undefined : 'primary'}
-        icon={Play}
-        className="h-8"
-        onClick={() => onStart('apply')}
-        disabled={busy}
-        data-testid="apply"
-      >
-        Apply <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
-      </Button>
-      <MenuButton
-        label="More ways to apply"
-        groups={groups}
-        className="btn h-8 px-2"
-        testId="apply-menu"
-      >
-        <ChevronDown size={14} aria-hidden />
-      </MenuButton>
-    </>
+    <MenuButton
+      label="More ways to apply"
+      groups={groups}
+      className="btn h-8 px-2"
+      testId="apply-menu"
+    >
+      <ChevronDown size={14} aria-hidden />
+    </MenuButton>
   )
 }
 
@@ -187,18 +157,11 @@ function LessonButtons({ busy, onStart, onOpen }: ButtonsProps & { onOpen(): voi
   )
 }
 
-/** Progress appears only after this delay, so that fast actions don't make it flicker. */
-const SHOW_AFTER_MS = 400
-
 function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void }) {
   const { lab } = useSession()
   const paused = clockModeOf(useValue(lab)) === 'paused'
   const isInReview = reviewStore.use((state) => state.review !== undefined)
-  const [isSlow, setIsSlow] = useState(false)
-  useEffect(() => {
-    const timer = setTimeout(() => setIsSlow(true), SHOW_AFTER_MS)
-    return () => clearTimeout(timer)
-  }, [])
+  const isSlow = useIsSlow(true)
   const { action, done, total } = busy
   let text = 'Waiting for the API server…'
   if (action === 'build') text = 'Building the image…'
@@ -216,7 +179,7 @@ function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void })
       </span>
       {isSlow && total > 1 && (
         <progress
-          className="h-2 w-16 shrink-0 accent-accent"
+          className="w-16 shrink-0"
           value={done}
           max={total}
           aria-label={action === 'test-lesson' ? 'Plays done' : 'Objects done'}

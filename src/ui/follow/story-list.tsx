@@ -1,9 +1,10 @@
 import { Check } from 'lucide-react'
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useLayoutEffect, useRef } from 'react'
 import type { StoryRow } from '../../lab/explanations/story'
 import { Button } from '../base/button'
 import { clockText, durationText } from '../base/time'
 import { Unbroken } from '../base/unbroken'
+import { useIsSlow } from '../base/use-is-slow'
 import { stepStory } from '../commands/story'
 import { usePage, useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
@@ -11,9 +12,6 @@ import { storyStore } from '../session/teaching/story-state'
 import { hasLastRow, playbackStore } from './playback-state'
 import { RowDetails } from './row-details'
 import { coarseGapText, endText, gapText } from './story-text'
-
-/** The delay before a wait for the next row shows its progress, so that a short wait doesn't flash it. */
-const PROGRESS_DELAY_MS = 400
 
 /** The story's numbered rows, and after them an entry for the present. */
 export function StoryList() {
@@ -132,15 +130,4 @@ function Wait() {
 
 function scrollIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' })
-}
-
-/** Returns whether `isWaiting` has been true for longer than `PROGRESS_DELAY_MS`. */
-function useIsSlow(isWaiting: boolean): boolean {
-  const [isSlow, setSlow] = useState(false)
-  useEffect(() => {
-    if (!isWaiting) return setSlow(false)
-    const timer = setTimeout(() => setSlow(true), PROGRESS_DELAY_MS)
-    return () => clearTimeout(timer)
-  }, [isWaiting])
-  return isSlow
 }

@@ -4,17 +4,7 @@ import { lessonStore, type Opening, type OpeningFailure } from '../session/teach
 import { Revealed } from './revealed'
 
 export function SetupProgress({ fraction }: Pick<Opening, 'fraction'>) {
-  const percent = Math.round(fraction * 100)
-  return (
-    <div
-      role="progressbar"
-      aria-label="Setup"
-      aria-valuenow={percent}
-      className="h-1.5 overflow-hidden rounded-full bg-grey-soft"
-    >
-      <div className="h-full bg-accent transition-[width]" style={{ width: `${percent}%` }} />
-    </div>
-  )
+  return <progress className="block w-full" aria-label="Setup" value={fraction} />
 }
 
 /** The progress of a cluster that is being set up for a step. */

@@ -1,6 +1,6 @@
-import { useEffect, useState } from 'react'
 import { Button } from '../base/button'
 import { clockText } from '../base/time'
+import { useIsSlow } from '../base/use-is-slow'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
 
@@ -29,34 +29,24 @@ export function Restoring({ until, isVisit, onStop, onSkip }: Props) {
   const { lab } = useSession()
   const state = useValue(lab)
   const isReplaying = !state || state.activity === 'replaying'
-  const [hasDelayPassed, setDelayPassed] = useState(false)
-  useEffect(() => {
-    if (!isReplaying) return
-    const timer = setTimeout(
-      () => setDelayPassed(true),
-      isVisit ? VISIT_SHOWN_AFTER_MS : SHOWN_AFTER_MS,
-    )
-    return () => clearTimeout(timer)
-  }, [isReplaying, isVisit])
-  if (!isReplaying || !hasDelayPassed) return null
+  if (!useIsSlow(isReplaying, isVisit ? VISIT_SHOWN_AFTER_MS : SHOWN_AFTER_MS)) return null
   const time = Math.min(state?.time ?? 0, until)
+  // A visit's progress keeps to a corner of the stage, because the side panel may have started it.
+  const place = isVisit ? 'top-24 right-3 w-72 p-3' : 'inset-x-0 top-1/3 mx-auto w-120 p-5'
   return (
     <div
       role="status"
       data-testid="restoring"
-      className="fixed inset-x-0 top-1/3 z-30 mx-auto w-[min(480px,92vw)] rounded-xl border border-line bg-surface p-5 shadow-xl"
+      className={`fixed z-30 max-w-[92vw] rounded-xl border border-line bg-surface shadow-lg ${place}`}
     >
-      <p className="mb-3 font-semibold">{isVisit ? 'Going back' : 'Restoring your cluster'}</p>
-      <div
-        role="progressbar"
+      <p className="font-semibold">{isVisit ? 'Replaying the run' : 'Restoring your cluster'}</p>
+      <progress
+        className="w-full"
         aria-label={isVisit ? 'Replayed' : 'Restored'}
-        aria-valuemax={until}
-        aria-valuenow={time}
-        className="h-1.5 overflow-hidden rounded-full bg-grey-soft"
-      >
-        <div className="h-full bg-accent" style={{ width: `${(time / (until || 1)) * 100}%` }} />
-      </div>
-      <div className="mt-3 flex flex-wrap items-center gap-2 text-sm text-muted">
+        max={until || 1}
+        value={time}
+      />
+      <div className="mt-2 flex flex-wrap items-center gap-2 text-sm text-muted">
         <span className="flex-1 font-mono whitespace-nowrap">
           {clockText(time)} of {clockText(until)}
         </span>

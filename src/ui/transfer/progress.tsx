@@ -6,22 +6,10 @@ export interface ProgressState {
 }
 
 export function Progress({ label, fraction }: ProgressState) {
-  const percent = fraction === undefined ? undefined : Math.round(Math.min(1, fraction) * 100)
   return (
     <div className="grid gap-2" data-testid="copy-progress">
       <p className="tabular-nums wrap-anywhere">{label}</p>
-      <div
-        role="progressbar"
-        aria-label="Progress"
-        aria-valuenow={percent}
-        aria-valuetext={label}
-        className="h-1.5 overflow-hidden rounded-full bg-grey-soft"
-      >
-        <div
-          className={`h-full bg-accent ${percent === undefined ? 'opacity-40 motion-safe:animate-pulse' : ''}`}
-          style={{ width: `${percent ?? 100}%` }}
-        />
-      </div>
+      <progress className="w-full" aria-label="Progress" aria-valuetext={label} value={fraction} />
     </div>
   )
 }

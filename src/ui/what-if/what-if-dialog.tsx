@@ -73,7 +73,9 @@ function ReportTable({
             <th scope="col">What if</th>
             <th scope="col">Visitors</th>
             <th scope="col">Because</th>
-            <th scope="col" aria-label="Watch" />
+            <th scope="col">
+              <span className="sr-only">Watch</span>
+            </th>
           </tr>
         </thead>
         <tbody>
@@ -154,11 +156,7 @@ function Progress({ report }: { readonly report: Report | undefined }) {
       : 'Copying the cluster…'
   return (
     <label className="flex items-center gap-2">
-      <progress
-        className="w-24 accent-accent"
-        max={rows.length || 1}
-        value={isCounted ? done : undefined}
-      />
+      <progress className="w-24" max={rows.length || 1} value={isCounted ? done : undefined} />
       {text}
     </label>
   )

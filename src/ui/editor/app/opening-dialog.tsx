@@ -25,11 +25,7 @@ export default function OpeningDialog({ text, share, choice, cancel }: Opening) 
         {choice ? (
           <Candidates {...choice} />
         ) : (
-          <progress
-            className="h-2 w-full appearance-none overflow-hidden rounded-full bg-line [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-line [&::-webkit-progress-value]:bg-accent"
-            value={share ?? 0}
-            aria-label="Progress"
-          />
+          <progress className="w-full" value={share ?? 0} aria-label="Progress" />
         )}
         <Button className="h-9 justify-self-end px-4" onClick={cancel}>
           Cancel

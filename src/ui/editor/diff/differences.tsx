@@ -1,7 +1,8 @@
-import { CircleDot, CirclePlus, Minus, X } from 'lucide-react'
+import { CircleDot, CirclePlus, Minus } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Heading } from 'react-aria-components/Heading'
 import { Button } from '../../base/button'
+import { CloseButton } from '../../base/close-button'
 import { ModalDialog } from '../../base/modal-dialog'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { DiffView } from '../../marks/diff/diff-view'
@@ -42,9 +43,7 @@ export default function Differences({ previews, client, onApply, onDone }: Props
         <Heading slot="title" className="text-lg font-semibold">
           What Apply would change
         </Heading>
-        <button type="button" className="icon-btn" aria-label="Close" onClick={onDone}>
-          <X size={15} aria-hidden />
-        </button>
+        <CloseButton label="Close" onClick={onDone} />
       </div>
       <p className="mb-3 text-[13px] text-muted">
         Dry run: {changes} of {previews.length} {previews.length === 1 ? 'object' : 'objects'} would

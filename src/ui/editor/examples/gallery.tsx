@@ -1,7 +1,8 @@
-import { Eye, Search, X } from 'lucide-react'
+import { Eye, Search } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { Heading } from 'react-aria-components/Heading'
 import { Button } from '../../base/button'
+import { CloseButton } from '../../base/close-button'
 import { ModalDialog } from '../../base/modal-dialog'
 import { YamlText } from '../../marks/yaml-text'
 import { usePage, useSession } from '../../session/owners/contexts'
@@ -87,9 +88,7 @@ export default function Gallery({ onDone }: Props) {
             data-testid="gallery-search"
           />
         </label>
-        <button type="button" className="icon-btn" aria-label="Close" onClick={onDone}>
-          <X size={15} aria-hidden />
-        </button>
+        <CloseButton label="Close" onClick={onDone} />
       </div>
       <div className="flex min-h-0 flex-1 border-t border-line">
         <div

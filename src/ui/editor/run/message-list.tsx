@@ -1,6 +1,7 @@
-import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus, X } from 'lucide-react'
+import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus } from 'lucide-react'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { Button } from '../../base/button'
+import { CloseButton } from '../../base/close-button'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { usePage } from '../../session/owners/contexts'
 import { showDetails } from '../../session/view/ui-state'
@@ -76,15 +77,7 @@ export function MessageList({ messages, onDismiss, onDifferences, ...actions }: 
           >
             <ChevronDown size={14} aria-hidden className={open ? '' : 'rotate-180'} />
           </button>
-          <button
-            type="button"
-            className="icon-btn size-6"
-            aria-label="Clear messages"
-            title="Clear messages"
-            onClick={onDismiss}
-          >
-            <X size={14} aria-hidden />
-          </button>
+          <CloseButton label="Clear messages" onClick={onDismiss} />
         </span>
       </div>
       <ul

@@ -74,15 +74,7 @@ function ReplayProgress({ done, left }: { readonly done: number; readonly left: 
   return (
     <>
       <span className="text-muted tabular-nums">Replaying, {formatCount(left, 'file')} left</span>
-      <div
-        role="progressbar"
-        aria-label="Results checked"
-        aria-valuemax={done + left}
-        aria-valuenow={done}
-        className="h-1.5 w-32 overflow-hidden rounded-full bg-grey-soft"
-      >
-        <div className="h-full bg-accent" style={{ width: `${(done / (done + left)) * 100}%` }} />
-      </div>
+      <progress className="w-32" aria-label="Results checked" max={done + left} value={done} />
       <Button onClick={() => cancelReplays(page)}>Cancel</Button>
     </>
   )
