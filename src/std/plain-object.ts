@@ -26,3 +26,9 @@ export function withField(
     return parent.toSpliced(+step, 1, withField(parent[+step], rest, value))
   return { ...(parent as object), [step]: withField(fieldOf(parent, `${step}`), rest, value) }
 }
+
+/** Takes one step of a path through parsed data. Undefined if there is no such field or item. */
+export function childAt(value: unknown, step: string | number): unknown {
+  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, step)) return undefined
+  return (value as Fields)[step]
+}

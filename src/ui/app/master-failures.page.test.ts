@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
+import { applyFailureStore } from '../session/work/apply-failure'
 
 it("keeps working after the etcd leader's master is powered off", async () => {
   const page = await renderPage()
@@ -28,17 +29,20 @@ it('serves requests but refuses writes with two of three masters off, until one 
   expect(page.get('graph').dataset.stale).toBe('true')
   expect(page.pods()).toHaveLength(2)
 
-  await page.act(page.get('service', { name: 'web' }), 'Inspect')
+  await page.act(page.get('service', { name: 'web' }), 'Show details')
   await page.click('send-request')
   expect(page.get('answer').dataset.status).toBe('200')
   await page.apply(web(3, 'nginx:1.27'))
   await page.until(() => expect(page.text('messages')).toContain("didn't respond"), {
     every: '10s',
   })
+  const failure = () => applyFailureStore(page.session).getState().failure?.sentence
+  expect(failure()).toMatch(/^Apply failed for .*web.yaml.$/)
 
   await page.act(page.machine('master-2'), 'Power on')
   await page.settle()
   await page.until(() => expect(page.get('graph').dataset.stale).toBe('false'))
+  expect([failure(), page.has('messages')]).toEqual([undefined, false])
   expect(page.get('api').dataset.state).toBe('answering')
   expect(page.readyPods('web-')).toHaveLength(2)
   await page.click('apply')

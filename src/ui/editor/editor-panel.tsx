@@ -6,8 +6,10 @@ import { useCapability } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
-import { scriptTabStore } from '../session/view/panel-order'
+import { panelOrderStore, scriptTabStore } from '../session/view/panel-order'
+import { uiStore } from '../session/view/ui-state'
 import { editorLinkOf } from '../session/work/editor-link'
 import { useHasRemedies } from '../session/work/has-remedies'
 import { awaitedIn, awaitedStore, saveAwaited } from './awaited/awaited'
@@ -21,6 +23,7 @@ import { yamlWorkerStatusStore } from './monaco/checks'
 import { DriftNote } from './notes/drift-note'
 import { useNotes } from './notes/use-notes'
 import { type EditorAction, editorRequestsStore } from './requests'
+import { useApplyFailure } from './run/apply-failure'
 import type { FileRange } from './run/message'
 import { MessageList } from './run/message-list'
 import type { Preview } from './run/submit'
@@ -67,8 +70,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const { selected, updateSelection } = useSelection(editor)
   const objects = useNotes(editor, runs.client)
   const session = useSession()
-  const { viewers, cursorLine } = editorLinkOf(session)
-  const isGraphShown = useValue(viewers) > 0 && !isController
+  const { cursorLine } = editorLinkOf(session)
   const [isReady, setIsReady] = useState(false)
   const publishCursor = () => cursorLine.set(editor.current?.cursor().line)
 
@@ -88,6 +90,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   useEffect(() => editorRequestsStore(page).subscribe(handleRequest))
   // The first example has no errors to mark, so its Apply doesn't wait for Monaco's download.
   const isFirstExample = tabsStore.use((state) => activeTab(state).text === firstExample.yaml)
+  const isLinked = useIsLinked(isInFront, isFirstExample)
   const appliesEarly = useIsEngineLoaded() && isFirstExample && !isReady && !awaited
   useEffect(() => {
     if (appliesEarly && request === 'apply' && take()) runs.start('apply')
@@ -100,6 +103,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
     if (await openChartFile(session, charts, range.file))
       requestAnimationFrame(() => editor.current?.goTo(range))
   }
+  useApplyFailure(runs, editor, goTo)
 
   const hasRemedies = useHasRemedies()
   const createNamespace = async (name: string) => {
@@ -107,8 +111,8 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
     if (exists || (await kubectl(session, ['create', 'namespace', name]))) runs.start('apply')
   }
 
-  const outcome = runs.outcomes[outcomeKey]
-  const hasDifferences = outcome?.previews.some(
+  const outcome = runs.outcomes.get(outcomeKey)
+  const hasDifferences = outcome?.previews?.some(
     ({ verb, result }) => result && verb !== 'unchanged',
   )
   return (
@@ -129,10 +133,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
         {/* Only the first note shows, which is the most urgent. */}
         <div className="flex-none *:not-first:hidden">
           {awaited && <AwaitedNote key={awaited.tab} awaited={awaited} />}
-          <TabWarnings
-            id={active}
-            checked={checked || kind !== 'manifest' || editor.current?.plain === true}
-          />
+          <TabWarnings checked={checked || kind !== 'manifest' || editor.current?.plain === true} />
           {app?.app?.kind !== 'kustomization' && <DriftNote objects={objects} />}
           <ExampleHint />
         </div>
@@ -192,7 +193,11 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
           />
         )}
       </Suspense>
-      <Suspense>{isReady && isInFront && isGraphShown && <GraphLink editor={editor} />}</Suspense>
+      <Suspense>
+        {isReady && isLinked && !isController && (
+          <GraphLink editor={editor} isInFront={isInFront} />
+        )}
+      </Suspense>
       <Suspense>
         {galleryOpen && <Gallery onDone={() => setGallery(false)} />}
         {previews && (
@@ -209,6 +214,21 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
       </Suspense>
     </section>
   )
+}
+
+/**
+ * Whether the editor shares its drafts with the graph. Details and Explain cover the editor without
+ * changing the picture. The first example has no mistakes to mark, and so needs no graph.
+ */
+function useIsLinked(isInFront: boolean, isFirstExample: boolean): boolean {
+  const viewers = useValue(editorLinkOf(useSession()).viewers)
+  const hasSelection = uiStore.use((state) => state.selection !== undefined)
+  const hasLesson = lessonTabStore.use((state) => state.isOpen)
+  const isAboveLesson = panelOrderStore.use(
+    ({ order }) => order.indexOf('manifest') > order.indexOf('lesson'),
+  )
+  const isNeeded = viewers > 0 || hasSelection || !isFirstExample
+  return isNeeded && (isInFront || !hasLesson || isAboveLesson)
 }
 
 function focusLine(editor: TextEditor, line: number | undefined): void {
@@ -268,21 +288,11 @@ function ExampleHint() {
   )
 }
 
-/** The warnings that a tab is not persisted or not validated, the most serious first. */
-function TabWarnings({ id, checked }: { readonly id: string; readonly checked: boolean }) {
-  const unkept = tabsStore.use((state) => state.unpersisted.includes(id))
+/** The warnings that a tab is not validated, the most serious first. */
+function TabWarnings({ checked }: { readonly checked: boolean }) {
   const failed = yamlWorkerStatusStore.use((state) => state.failed)
   return (
     <>
-      {unkept && (
-        <p
-          role="status"
-          className="shrink-0 border-b border-line bg-amber-soft px-3 py-1.5 text-xs text-amber"
-        >
-          This tab won't survive a reload because browser storage is full or blocked. Close some
-          tabs or save the text elsewhere.
-        </p>
-      )}
       {failed && (
         <p
           role="status"

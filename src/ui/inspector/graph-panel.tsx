@@ -15,7 +15,7 @@ import { PanelFrame } from './panel-frame'
 import { Breakable, type Fact, Facts, StatusSummary, SubjectLink } from './parts'
 
 const SENTENCES: { readonly [presence in Presence]?: string } = {
-  draft: 'This object is only in the editor. Apply the manifest to create it.',
+  draft: 'This object is only in the editor. An Apply without errors creates it.',
   optional: "This object doesn't exist, and nothing requires it.",
   unchecked: "The page hasn't loaded this object, so it may exist.",
 }

@@ -21,6 +21,7 @@ import { DeletionHolds } from './deletion-holds'
 import { Folded } from './folded'
 import { KindDetails } from './kind-details'
 import { Annotations, FilterChip, Labels } from './labels'
+import { ManifestQuote } from './manifest-quote'
 import { NextList } from './next-list'
 import { ObjectEvents } from './object-events'
 import { Actions, Section, StatusSummary } from './parts'
@@ -68,6 +69,7 @@ export function ObjectOverview({ subject, object, isDeleted }: Props) {
         {status.sentence}
       </StatusSummary>
       <ApiMismatch mismatch={mismatch} />
+      <ManifestQuote object={object} />
       {!isDeleted && isAutoscaler(object) && <AutoscalerDetails autoscaler={object} />}
       {!isDeleted && (
         <Actions subject={subject} except={object.kind === 'Service' ? 'request' : undefined} />

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../api/object'
+import { controllerOf, type KubeObject } from '../../api/object'
 import { customKindFor, groupKindOf } from '../session/objects/object-path'
 import { generationRow, hasUnobservedGeneration } from './cluster/comparison'
 import type { Comparison, Kind, RelatedObjects, Status } from './kind'
@@ -14,6 +14,7 @@ import { genericKind } from './others/generic-kind'
 import { lease } from './others/lease'
 import { namespace } from './others/namespace'
 import { pod } from './pod/pod'
+import { isFailing } from './pod/troubles'
 import { endpointSlice } from './service/endpoint-slice'
 import { gateway, gatewayClass, route } from './service/gateway'
 import { ingress, ingressClass } from './service/ingress'
@@ -85,10 +86,13 @@ export function kindOf(object: Pick<KubeObject, 'apiVersion' | 'kind'>): Kind {
 /** Returns the status summary of an object of any kind. */
 export function statusOf(object: KubeObject, related: RelatedObjects): Status {
   const reportsOwnDeletion = /^\/(Pod|Namespace)$/.test(groupKindOf(object))
-  return (
-    (reportsOwnDeletion ? undefined : commonStatus(object)) ??
-    kindOf(object).status(object, related)
-  )
+  const kind = kindOf(object)
+  const status =
+    (reportsOwnDeletion ? undefined : commonStatus(object)) ?? kind.status(object, related)
+  // A workload's failing pods come first, as on its card.
+  const hasCard = kind.progress && !controllerOf(object)
+  const failing = hasCard && status.tone !== 'red' ? related.pods.filter(isFailing).length : 0
+  return failing > 0 ? { ...status, tone: 'red', word: `${failing} failing` } : status
 }
 
 /**

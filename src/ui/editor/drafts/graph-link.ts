@@ -6,6 +6,8 @@ import { problemText } from '../../kinds/graph/graph'
 import { idOf } from '../../kinds/graph/node-id'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { graphOf } from '../../kinds/graph/source'
+import { imageProblems, unpulledOf } from '../../kinds/graph/unpulled'
+import { reflectOtherKinds } from '../../session/objects/other-kinds'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
 import { useValue } from '../../session/sources/hooks'
@@ -28,11 +30,13 @@ const DEBOUNCE_MS = 300
 /** The tabs of a chart or an app share their drafts. */
 const subjectOf = (tab: Tab): string => directoryOf(tab) ?? tab.id
 
-/** Publishes the active tab's drafts, and marks the graph's loose ends and selection in the text. */
+/** Publishes the active tab's drafts, and marks their mistakes and the selection in the text. */
 export default function GraphLink({
   editor,
+  isInFront,
 }: {
   readonly editor: RefObject<TextEditor | undefined>
+  readonly isInFront: boolean
 }) {
   const page = usePage()
   const session = useSession()
@@ -40,10 +44,13 @@ export default function GraphLink({
   const selection = uiStore.use((state) => state.selection)
   const graph = useValue(graphOf(session).declared)
   const drafts = useValue(editorLinkOf(session).drafts)
+  const unpulled = useValue(unpulledOf(session))
   useEffect(() => publishDrafts(session, subject), [session, subject])
   useEffect(() => {
     const current = editor.current
     if (!current || drafts.length === 0) return
+    // A reference counts as broken only once its target's kind is listed.
+    reflectOtherKinds(session)
     const looseEnds = graph.edges.flatMap(({ problem }) =>
       problem?.line ? { line: problem.line, message: problemText(problem) } : [],
     )
@@ -51,14 +58,19 @@ export default function GraphLink({
       const line = fieldLines?.[annotationPath(object).join('.')]
       const [message] = line && !hidesExplanations(spoilersOf(page)) ? annotationErrors(object) : []
       if (line && message) looseEnds.push({ line, message })
+      for (const { path, message } of imageProblems(object, unpulled)) {
+        const line = fieldLines?.[path.join('.')]
+        if (line) looseEnds.push({ line, message })
+      }
     }
     current.markLines({ looseEnds, selected: selection && linesOf(session, selection) })
     return () => editor.current?.markLines({ looseEnds: [] })
-  }, [session, editor, graph, drafts, selection])
+  }, [session, editor, graph, drafts, unpulled, selection])
+  const canReveal = isInFront && drafts.length > 0
   useEffect(() => {
-    const lines = selection && linesOf(session, selection)
+    const lines = canReveal && selection && linesOf(session, selection)
     if (lines) editor.current?.reveal(lines)
-  }, [session, editor, selection])
+  }, [session, editor, selection, canReveal])
   return null
 }
 

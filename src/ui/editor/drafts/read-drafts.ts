@@ -14,6 +14,7 @@ import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { originPaths } from '../../kinds/graph/calls'
 import { idOf, typeOf } from '../../kinds/graph/node-id'
 import { referencesOf } from '../../kinds/graph/references'
+import { imageFields } from '../../kinds/graph/unpulled'
 import { customKindFor } from '../../session/objects/object-path'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
 import type { Draft } from '../../session/work/editor-link'
@@ -57,7 +58,10 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
     if (!object) return []
     const paths = [...referencesOf(object)]
       .flatMap(({ path, parts = [] }) => [path, ...parts.map((part) => part.path)])
-      .concat(originPaths(object))
+      .concat(
+        originPaths(object),
+        imageFields(object).map(({ path }) => path),
+      )
     const [first = item.lines.first, ...lines] = await linesOf(item, [[], ...paths])
     const next = items[index + 1]
     const [end = item.lines.last + 1] =

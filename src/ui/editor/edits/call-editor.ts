@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../api/object'
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import { setDialog } from '../../commands/dialog-state'
+import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { notifyDone } from '../../commands/undo-history'
 import { annotationAfter } from '../../kinds/graph/call-edit'
 import { annotationPath, standInsOf } from '../../kinds/graph/calls'
@@ -25,8 +26,23 @@ export function findOrigin(session: Session, { id, path }: CallOrigin) {
     const { file, draft } = (await findManifest(session, client, id)) ?? {}
     if (!file || !draft?.place) return undefined
     const [range] = await client.locate([{ ...draft.place, path: [...draft.place.path, ...path] }])
-    return range && (async () => (await showFile(session, file.path))?.goTo(range))
+    if (!range) return undefined
+    const show = async () => {
+      const editor = await showFile(session, file.path)
+      // The editor is hidden until the next frame.
+      requestAnimationFrame(() => editor?.goTo(range))
+    }
+    return { file: file.path, line: range.startLine, text: quote(file.text, range), show }
   })
+}
+
+const QUOTED_LINES_MAX = 3
+
+function quote(text: string, { startLine }: TextRange): string {
+  const lines = text.split(/\r?\n/).slice(startLine - 1, startLine - 1 + QUOTED_LINES_MAX)
+  const indent = lines[0]!.search(/[^\s-]/)
+  const end = lines.findIndex((line, at) => at > 0 && line.search(/\S/) <= indent)
+  return (end < 0 ? lines : lines.slice(0, end)).map((line) => line.slice(indent)).join('\n')
 }
 
 async function writeCall(session: Session, edit: CallEdit): Promise<void> {

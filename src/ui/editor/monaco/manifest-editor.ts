@@ -4,7 +4,14 @@ import type { Theme } from '../../session/view/theme'
 import type { Tab } from '../tabs/tab-storage'
 import type { TextEditor, TextEditorOptions } from '../text/text-editor'
 import { followVimSetting } from '../vim/vim-setting'
-import { currentRange, dropErrors, lineDecorations, markErrors, markNotes } from './marks'
+import {
+  currentRange,
+  dropErrors,
+  lineDecorations,
+  markErrors,
+  markNotes,
+  trackedError,
+} from './marks'
 import { existingModel, modelOf, replaceText } from './models'
 import { languageFor, monaco, TEMPLATE } from './monaco'
 import { pasteRepaired, textAround } from './paste'
@@ -108,6 +115,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
       const model = existingModel(id)
       if (model) markErrors(model, marks)
     },
+    marksError: (range) => trackedError(editor.getModel()!, range) !== undefined,
     markNotes(id, marks) {
       const model = existingModel(id)
       if (model) markNotes(model, marks)

@@ -85,9 +85,12 @@ export function markNotes(model: Model, notes: readonly TextMark[]): void {
   marksOf.set(model, { ...before, notes: ids })
 }
 
+export const trackedError = (model: Model, range: TextRange) =>
+  marksOf.get(model)?.errors.find(({ mark }) => mark.range === range)
+
 /** Returns where an error's range is after the edits made since it was marked. */
 export function currentRange(model: Model, range: TextRange): monaco.IRange {
-  const tracked = marksOf.get(model)?.errors.find(({ mark }) => mark.range === range)
+  const tracked = trackedError(model, range)
   return (
     (tracked && model.getDecorationRange(tracked.id)) ?? model.validateRange(monacoRange(range))
   )

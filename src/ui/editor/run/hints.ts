@@ -1,4 +1,5 @@
 import { closestWord } from '../../../std/closest-word'
+import { childAt } from '../../../std/plain-object'
 import type { FieldPath, FieldProblem } from '../../commands/manifest/field-path'
 import { CURLY_QUOTES } from '../../commands/manifest/find-notes'
 import {
@@ -44,6 +45,8 @@ function hintFor(
   schema: SchemaData,
 ): string | undefined {
   if (/unknown field/.test(message)) {
+    const owner = ownerNear(path, object, schema)
+    if (owner) return `Check its indentation, because ${path.at(-1)} is a field of ${owner}.`
     const suggestion = closestWord(String(path.at(-1)), siblingFields(path, object, schema))
     return suggestion && `Did you mean ${suggestion}?`
   }
@@ -55,6 +58,29 @@ function hintFor(
   if (/[“”„‘’‚]/.test(value)) return `This text has curly quotes. ${CURLY_QUOTES}`
   const isQuoted = /cannot unmarshal string .* of type (u?int\d*|float\d*|bool)/.test(message)
   return isQuoted && /^(-?[\d.]+|true|false)$/.test(value) ? 'Remove the quotes.' : undefined
+}
+
+/** Names the field that would own an unknown field if that were indented differently, if any. */
+function ownerNear(path: FieldPath, object: unknown, schema: SchemaData): string | undefined {
+  const name = String(path.at(-1))
+  const parent = path.slice(0, -1)
+  const keysAt = (at: FieldPath) => Object.keys(Object(at.reduce<unknown>(childAt, object)))
+  // The line above ends the previous field, and also the last field of each level within that.
+  const deeper: FieldPath[] = []
+  let key = keysAt(parent)[keysAt(parent).indexOf(name) - 1]
+  for (let at = parent; key !== undefined; key = keysAt(at).at(-1)) {
+    at = [...at, /^\d+$/.test(key) ? Number(key) : key]
+    if (typeof at.reduce<unknown>(childAt, object) !== 'object') break
+    deeper.push(at)
+  }
+  const outer = parent.map((_, depth) => parent.slice(0, depth)).reverse()
+  const owner = [...deeper, ...outer].find(
+    (at) =>
+      siblingFields([...at, name], object, schema).includes(name) && !keysAt(at).includes(name),
+  )
+  return (
+    owner && (owner.filter((step) => typeof step === 'string').join('.') || 'the object itself')
+  )
 }
 
 /** Returns the field names that the schema allows next to the field at `path`. */
@@ -70,11 +96,6 @@ function siblingFields(path: FieldPath, object: unknown, schema: SchemaData): re
     )
   }, root)
   return Object.keys(resolveNode(schema, parent)?.properties ?? {})
-}
-
-function childAt(value: unknown, step: string | number): unknown {
-  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, step)) return undefined
-  return (value as { readonly [field: string]: unknown })[step]
 }
 
 /** Returns the names of all kinds in the schema. */

@@ -185,6 +185,11 @@ describe('a rejected object is reported at its line, with a suggested fix', () =
       web(`${pods}          imagePullPolcy: Always\n`),
       /^13: .*unknown field "spec.template.spec.containers\[0\].imagePullPolcy". Did you mean imagePullPolicy\?$/,
     ],
+    [
+      web(`${pods}  volumes: []\n`),
+      /unknown field "spec.volumes". Check its indentation, because volumes is a field of spec.template.spec.$/,
+    ],
+    [web(`${pods}          replicas: 2\n`), /because replicas is a field of spec.$/],
     [web(`  wheels: 4\n${pods}`), /^7: deployment.apps\/web: unknown field "spec.wheels"$/],
     [
       web(`  replicas: '2'\n${pods}`),

@@ -13,36 +13,39 @@ import type { Preview } from './submit'
 /** All tabs of an app share their results. */
 export const outcomeKeyOf = ({ id, app }: Tab): string => (app ? `${app}/` : id)
 
-/** The results of the latest editor action in each tab, by `outcomeKeyOf`. */
-export interface Outcomes {
-  readonly [tab: string]: {
-    readonly messages: readonly Message[]
-    readonly previews: readonly Preview[]
-  }
+export interface Outcome {
+  readonly messages: readonly Message[]
+  readonly previews?: readonly Preview[]
+  /** The narrator's sentence. Undefined unless the action was an Apply, and it failed. */
+  readonly failure?: string | undefined
 }
+
+/** The results of the latest editor action in each tab, by `outcomeKeyOf`. The latest is last. */
+export type Outcomes = ReadonlyMap<string, Outcome>
 
 export type SetOutcome = (
   tab: string,
   messages: readonly Message[],
-  previews?: readonly Preview[],
+  details?: Omit<Outcome, 'messages'>,
 ) => void
 
 /**
  * Stores each tab's latest results, marks the lines with errors, and announces the results to
- * screen readers.
+ * screen readers. The narrator announces a failed Apply.
  */
 export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcomes, SetOutcome] {
   const page = usePage()
-  const [outcomes, setOutcomes] = useState<Outcomes>({})
+  const [outcomes, setOutcomes] = useState<Outcomes>(new Map())
   /** The shell's history at the time of each tab's error. */
   const historyAtError = useRef(new Map<string, readonly string[]>())
   const setOutcome = useCallback<SetOutcome>(
-    (tab, messages, previews = []) => {
-      setOutcomes((all) => ({ ...all, [tab]: { messages, previews } }))
+    (tab, messages, details) => {
+      const own = messages.length > 0 ? [[tab, { messages, ...details }] as const] : []
+      setOutcomes((all) => new Map([...[...all].filter(([key]) => key !== tab), ...own]))
       editor.current?.markErrors(tab, errorMarks(messages))
       if (!messages.some(({ tone }) => tone === 'bad')) historyAtError.current.delete(tab)
       else historyAtError.current.set(tab, shellHistoryStore(page).getState().typedLines)
-      if (messages.length > 0) announce(page, formatAnnouncement(messages))
+      if (messages.length > 0 && !details?.failure) announce(page, formatAnnouncement(messages))
     },
     [editor],
   )
@@ -55,14 +58,14 @@ export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcome
     for (const [tab, lines] of historyAtError.current) if (lines !== typedLines) setOutcome(tab, [])
   }, [stepsDone, setOutcome])
   // An app's file gets its marks when its tab is shown, and only once, because edits clear them.
-  const marked = useRef(new Map<string, readonly Message[]>())
+  const marked = useRef(new Map<string, readonly Message[] | undefined>())
   const active = tabsStore.use((state) => state.active)
   useEffect(() => {
     const tab = activeTab(tabsStore(page).getState())
-    const messages = outcomes[outcomeKeyOf(tab)]?.messages
-    if (!tab.app || !messages || marked.current.get(active) === messages) return
+    const messages = outcomes.get(outcomeKeyOf(tab))?.messages
+    if (!tab.app || marked.current.get(active) === messages) return
     marked.current.set(active, messages)
-    const own = messages.filter(({ range }) => (range?.file ?? tab.name) === tab.name)
+    const own = (messages ?? []).filter(({ range }) => (range?.file ?? tab.name) === tab.name)
     editor.current?.markErrors(active, errorMarks(own))
   }, [editor, outcomes, active])
   return [outcomes, setOutcome]

@@ -33,6 +33,8 @@ import { type Outcomes, outcomeKeyOf, type SetOutcome, useOutcomes } from './use
 interface ActionInput extends Plan, Pick<SubmitOptions, 'deleted' | 'isFollowed'> {
   /** The key of the action's outcome. */
   readonly tab: string
+  /** The name of the tab, or the directory of its app. */
+  readonly name: string
 }
 
 interface PendingDeletion extends ActionInput {
@@ -85,12 +87,13 @@ export function useRuns(
     const run = { ...work, action, signal, onProgress }
     const { messages, previews, accepted } = await submit(session, run)
     const notes = action === 'apply' ? noteMessages(await notesOn(work, accepted)) : []
-    setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? previews : [])
+    const failure = action === 'apply' ? failureText(messages, work) : undefined
+    setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? { previews } : { failure })
     if (action === 'apply' && accepted.length > 0 && !needsAttention([...messages, ...notes]))
       uncoverStage(page)
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')
     if (action === 'dry-run' && changes.length > 0) onPreview(previews)
-    if (work.isFollowed) await reportFollowedApply(session, messages)
+    if (work.isFollowed) await closeEmptyStory(session, failure !== undefined)
   }
 
   /** A repeated key may be why its object was refused. Other notes are about stored fields. */
@@ -194,8 +197,12 @@ export function useRuns(
       const tab = outcomeKeyOf(currentTab)
       setOutcome(tab, [])
       const plan = await planOf(currentTab)
-      if ('messages' in plan) return setOutcome(tab, plan.messages)
-      const input = { ...plan, tab, isFollowed: follow }
+      const name = currentTab.app ?? currentTab.name
+      if ('messages' in plan) {
+        const failure = action === 'apply' ? failureText(plan.messages, { name }) : undefined
+        return setOutcome(tab, plan.messages, { failure })
+      }
+      const input = { ...plan, tab, name, isFollowed: follow }
       if (follow) await followNextInput(session)
       const asksFirst = action === 'delete' && supports(session, 'directWrites')
       await (asksFirst ? previewDelete(input, signal) : send(action, input, signal))
@@ -233,20 +240,25 @@ function uncoverStage(page: Page): void {
   if (small.matches()) viewStore(page).getState().set({ editorOpen: false })
 }
 
-/**
- * Reports the result of an apply while the Explain panel hides the editor's messages. Closes the panel
- * if the story has no rows, because no write reached the API server.
- */
-async function reportFollowedApply(session: Session, messages: readonly Message[]): Promise<void> {
+/** Sums up an Apply for the narrator. Undefined if it had no error. */
+function failureText(
+  messages: readonly Message[],
+  { name, objects = [] }: Pick<ActionInput, 'name'> & Partial<Plan>,
+): string | undefined {
+  const errors = messages.filter(({ tone }) => tone === 'bad')
+  if (errors.length === 0) return undefined
+  const failed = errors.reduce((sum, { outcome, count = 1 }) => sum + (outcome ? count : 0), 0)
+  const share = failed > 0 && objects.length > 1 ? `${failed} of ${objects.length} objects in ` : ''
+  return `Apply failed for ${share}${name}.`
+}
+
+/** Closes Explain if its story has no rows, because no write reached the API server. */
+async function closeEmptyStory(session: Session, hasFailed: boolean): Promise<void> {
   const { page } = session
   const { request, close } = storyStore(page).getState()
   const story = request && (await session.engine.lab.story(request).catch(() => undefined))
-  if (session.ended.aborted) return
-  const rows = story?.rows ?? []
-  const error = messages.find(({ tone }) => tone === 'bad')
-  if (error && !rows.some(({ isRefused }) => isRefused)) notify(page, error.text, 'bad')
-  if (!request || rows.length > 0) return
-  if (!error)
+  if (session.ended.aborted || !request || story?.rows.length) return
+  if (!hasFailed)
     notify(page, "Nothing changed, so there's nothing to explain. Edit the manifest first.")
   close()
 }

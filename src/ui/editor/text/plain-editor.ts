@@ -60,6 +60,7 @@ export function createPlainEditor({
       document.execCommand('insertText', false, repaired)
     },
     markErrors() {},
+    marksError: () => false,
     markNotes() {},
     markLines() {},
     reveal({ first }) {

@@ -56,6 +56,8 @@ export interface TextEditor {
   paste(text: string, repaired: string): void
   /** Marks API server and parser errors in a tab. Editing a line clears its errors. */
   markErrors(tab: string, marks: readonly TextMark[]): void
+  /** Whether the shown tab still marks an error, because the user hasn't edited its line. */
+  marksError(range: TextRange): boolean
   /** Underlines fields that have a note, such as those that are stored but not simulated. */
   markNotes(tab: string, marks: readonly TextMark[]): void
   /** Replaces the graph's marks in the active tab. */

@@ -1,16 +1,14 @@
 import { FileCode2 } from 'lucide-react'
-import { useEffect, useState } from 'react'
 import { callsAnnotation, formatCalls } from '../../../lab/calls/annotation'
 import type { Call } from '../../../lab/calls/call'
 import { Button } from '../../base/button'
 import type { GraphEdge } from '../../kinds/graph/graph'
-import { usePage } from '../../session/owners/contexts'
-import type { CallOrigin } from '../../session/owners/features'
+import { useField } from '../manifest-quote'
 import { Hint } from '../parts'
 
 /** Shows the line that a call came from. Of a Secret, it shows only the name and the key. */
 export function CallSource({ edge: { call, origin } }: { readonly edge: GraphEdge }) {
-  const jump = useJump(origin)
+  const jump = useField(origin)?.show
   if (!call) return null
   const { source } = call
   const line = lineOf(call)
@@ -48,21 +46,4 @@ function lineOf(call: Call): string | undefined {
   const { source } = call
   if (source.type === 'annotation') return `${callsAnnotation}: ${formatCalls([call])}`
   return source.type === 'demo' ? undefined : source.line
-}
-
-/** Returns a function that moves the editor's cursor to a field. Undefined if no open file has it. */
-function useJump(origin: CallOrigin | undefined): (() => void) | undefined {
-  const { editor } = usePage().features
-  const [isOpen, setIsOpen] = useState(false)
-  useEffect(() => {
-    if (!origin) return
-    let isCurrent = true
-    void editor?.findOrigin(origin).then((show) => isCurrent && setIsOpen(show !== undefined))
-    return () => {
-      isCurrent = false
-    }
-  }, [editor, origin])
-  if (!origin || !isOpen) return undefined
-  // The text may have changed since the search.
-  return async () => (await editor?.findOrigin(origin))?.()
 }

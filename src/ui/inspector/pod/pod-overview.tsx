@@ -22,6 +22,7 @@ import { ComparisonTable } from '../comparison-table'
 import { DeletionHolds } from '../deletion-holds'
 import { DiskList } from '../disk-details'
 import { Folded } from '../folded'
+import { ManifestQuote } from '../manifest-quote'
 import { NextList } from '../next-list'
 import { ConditionsAndMetadata, EventsAndOwners } from '../object-overview'
 import { Actions, StatusSummary } from '../parts'
@@ -80,6 +81,7 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
         {!isDeleted && <CrashReasons inspection={inspection} />}
       </StatusSummary>
       <ApiMismatch mismatch={mismatch} />
+      <ManifestQuote object={pod} />
       {!isDeleted && <Actions subject={subject} />}
       {!isDeleted && pod.metadata.deletionTimestamp && (
         <Explanation>

@@ -216,6 +216,13 @@ describe('drafts', () => {
     expect(ends([user], { drafts: [{ object: token }] })).toEqual(['token, Not applied'])
   })
 
+  it("don't blame a selector for a workload that isn't applied, unless it was edited", () => {
+    const drafts = [{ object: service }, { object: web }]
+    expect(ends([service], { drafts })[0]).toBe('app=web, Deployment not applied')
+    const misspelled = make('Service web', 'spec: {selector: {app: wbe}}')
+    expect(ends([misspelled], { drafts })[0]).toBe('app=wbe, Matches no pods')
+  })
+
   it('remove only the keys that Apply would remove', () => {
     const drafts = [{ object: make('Secret token', 'data: {}') }]
     const applied = make('Secret token', 'data: {user: a}', {

@@ -6,6 +6,7 @@ import type { KubeObject } from '../../../api/object'
 import { storedRevision } from '../../../lab/inspections/helm-release'
 import { compareText } from '../../../std/go-text'
 import { groupBy } from '../../../std/group-by'
+import { childAt } from '../../../std/plain-object'
 import type { CallOrigin } from '../../session/owners/features'
 import type { Draft } from '../../session/work/editor-link'
 import { isSystemNamespace } from '../objects/system-namespaces'
@@ -173,6 +174,7 @@ function edgesOf(
 ): GraphEdge[] {
   let searches = 0
   const lineOf = ({ id, path }: CallOrigin) => drafts.get(id)?.fieldLines?.[path.join('.')]
+  const fromSource = groupBy([...planned.values()], ({ source, relation }) => source.id + relation)
   const callFields = ({ call, origin }: Link, written: Link | undefined) =>
     call && {
       call,
@@ -197,13 +199,22 @@ function edgesOf(
     // A route names its Gateway, but requests pass the other way.
     if (!mistake) return target.type === 'Gateway' ? { ...edge, from: to, to: from } : edge
     const { brief, text, path } = mistake
+    // A selector isn't at fault if it is the same in the editor, and matches a workload there.
+    const selectorOf = (one: Link) =>
+      JSON.stringify(path.reduce<unknown>(childAt, one.source.object))
+    const match = (target.type === '' ? fromSource.get(from + relation) : undefined)?.find(
+      (one) => drafts.has(nodeId(one.target)) && selectorOf(one) === selectorOf(link),
+    )?.target
     const isUnapplied = link.absence && drafts.has(to)
     searches += 1
     const problem = {
-      brief: isUnapplied ? 'Not applied' : brief,
-      text,
+      brief: match ? `${match.type} not applied` : isUnapplied ? 'Not applied' : brief,
+      text: match
+        ? `${text} It selects ${match.type} ${match.name} once the manifest is applied.`
+        : text,
       path,
-      nearMatch: isUnapplied || searches > NEAR_MATCHES_MAX ? undefined : mistake.suggest?.(),
+      nearMatch:
+        match || isUnapplied || searches > NEAR_MATCHES_MAX ? undefined : mistake.suggest?.(),
       line: written?.mistake && lineOf(written.origin ?? { id: from, path: written.mistake.path }),
       subject: { kind: 'graph', key: to } as const,
     }

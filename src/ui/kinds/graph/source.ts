@@ -24,7 +24,7 @@ import { structureOf } from './structure'
 import { hostOf } from './workloads'
 
 export interface GraphSource {
-  /** The editor publishes its drafts while this has a subscriber. */
+  /** The editor always publishes its drafts while this has a subscriber. */
   readonly graph: Derived<AppGraph>
   /** The same as `graph`, but subscribing to it has no effect on the editor. */
   readonly observed: Derived<AppGraph>

@@ -4,6 +4,8 @@ import { podView } from './state'
 
 const TROUBLED = ['failed', 'backing-off', 'unscheduled', 'unknown']
 
+export const isFailing = (pod: Pod) => podView(pod, { nodeReady: 'True' }).state === 'backing-off'
+
 /**
  * Returns a suffix for a workload's status sentence that names its first failing pod, such as `
  * web-1: CrashLoopBackOff.` Empty if no pod has a problem.

@@ -48,8 +48,17 @@ export interface Editor {
   editObjects(edits: readonly ObjectEdit[]): Promise<ManifestEdit | ManualEdit>
   /** Applies the active tab. */
   apply(): void
-  /** Returns a function that moves the cursor to a field. Undefined if no open file has it. */
-  findOrigin(origin: CallOrigin): Promise<(() => unknown) | undefined>
+  /** Finds a field in the editor's files. Undefined if none has it. */
+  findOrigin(origin: CallOrigin): Promise<FoundField | undefined>
+}
+
+export interface FoundField {
+  readonly file: string
+  readonly line: number
+  /** The field's line, and the first lines of its value. */
+  readonly text: string
+  /** Opens the editor at the field. */
+  show(): unknown
 }
 
 /** Text that a program in a terminal has opened in the editor, and waits for the user to save. */

@@ -16,7 +16,7 @@ export interface Draft {
 }
 
 export const editorLinkOf = perSession(() => ({
-  /** The number of subscribers to the graph. The editor publishes drafts only if there are any. */
+  /** The number of subscribers to the graph. Without any, the first example has no drafts. */
   viewers: new MutableSource(0),
   drafts: new MutableSource<readonly Draft[]>([]),
   /** Undefined unless the editor has the focus. */

@@ -18,6 +18,7 @@ import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
 import { filterStore } from '../../session/view/filter-state'
+import { applyFailureStore } from '../../session/work/apply-failure'
 import { usePodView } from '../pods/pod-hooks'
 import { podAttributes, podTitle } from '../pods/pod-label'
 import { PodRow } from '../pods/pod-row'
@@ -49,9 +50,11 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
     CHROME_WIDTH -
     (node.isStandIn ? STAND_IN_WIDTH : 0) -
     widthOf(state.text, 600) * 12
+  const hasFailed = applyFailureStore.use((state) => state.failure !== undefined)
+  const draftText = hasFailed ? 'The last Apply failed' : 'Apply the manifest to create it'
   const emptyText = object
     ? [gap ?? 'No pods', summaryOf(object)]
-    : [node.presence === 'draft' && 'Apply the manifest to create it']
+    : [node.presence === 'draft' && draftText]
   const oldPods = useOldPods(object, rows)
   return (
     <WorkloadFrame node={node} label={label} trouble={trouble} hasPodItem={items.length > 0}>

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest'
+import { withoutAddOns } from '../../lab/spec/spec'
+import { web } from '../../testing/page/manifests'
+import { renderPage } from '../../testing/page/page'
+import { graphOf } from '../kinds/graph/source'
+import { select } from '../session/view/ui-state'
+import { applyFailureStore } from '../session/work/apply-failure'
+
+it('offers a failed Apply until its text changes, and quotes the line at fault', async () => {
+  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const failure = () => applyFailureStore(page.session).getState().failure?.sentence
+  await page.apply(web(-1, 'nginx:1.27'))
+  await page.until(() => expect(failure()).toBe('Apply failed for 1 of 2 objects in web.yaml.'))
+
+  const misspelled = web(1, 'ngnix:1.27')
+  await page.write(misspelled.replace('name: web', 'name: other'))
+  expect([failure(), page.has('messages')]).toEqual([undefined, false])
+  // The Machines view has no graph, but the editor marks its loose ends.
+  const { declared } = graphOf(page.session)
+  await page.shows(() => expect(declared.get().nodes.map(({ name }) => name)).toContain('other'))
+
+  await page.apply(misspelled)
+  await page.advance('10s')
+  await page.act(page.pods()[0]!, 'Show details')
+  const line = misspelled.split('\n').findIndex((text) => text.includes('ngnix')) + 1
+  await page.shows(() => expect(page.text('manifest-quote')).toContain(`web.yaml, line ${line}`))
+  select(page.owner, { kind: 'deployment', key: 'default/web' })
+  await page.shows(() => expect(page.text('verdict')).toContain('1 failing'))
+  expect(page.get('verdict').className).toContain('tone-red')
+})
