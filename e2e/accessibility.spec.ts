@@ -74,10 +74,10 @@ test.describe('axe finds no violations in the light and dark themes', () => {
         closeKey: 'e',
         wholePage: true,
       })
-      const open = (target: Locator) => () => playground.act(target, 'Inspect')
+      const open = (target: Locator) => () => playground.act(target, 'Show details')
       await auditor.inspect('worker', open(playground.machine('worker-1')))
       const deployment = page.locator('[data-testid="deployment"][data-name="web"]')
-      await auditor.inspect('Deployment', () => playground.act(deployment, 'Inspect'))
+      await auditor.inspect('Deployment', () => playground.act(deployment, 'Show details'))
       await auditor.audit(
         'the menu of a machine',
         async () => {
@@ -130,7 +130,7 @@ test.describe('axe finds no violations in the light and dark themes', () => {
         await auditor.audit(`table of ${name}`, tab, '[data-testid="table"]', { closeKey: '' })
       }
       await page.getByTestId('tables-toggle').click()
-      await auditor.audit('presenter mode', auditor.press('p'), '[data-testid="captions"]', {
+      await auditor.audit('presenter mode', auditor.press('p'), '[data-testid="leave-presenter"]', {
         wholePage: true,
       })
     })

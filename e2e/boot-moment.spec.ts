@@ -35,7 +35,7 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
     onRequest: ({ file }) => (file.includes('engine.worker-') ? released : undefined),
   })
   const playground = new Playground(page)
-  const status = page.getByTestId('api')
+  const status = page.getByTestId('status')
   try {
     await playground.goto(`${origin}/`)
     await playground.expectNodesReady(6)

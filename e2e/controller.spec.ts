@@ -68,7 +68,7 @@ test('a controller from an example, with errors on their lines', async ({ page, 
     await waitForSave(page)
     await page.reload()
     await expectProblem(page, /Line 18.*TypeError/)
-    await choose(page, 'page-menu-toggle', 'share')
+    await choose(page, 'share-menu', 'share')
     await page.getByRole('textbox', { name: /^A task or note/ }).press('Enter')
     await expect(page.getByTestId('notice')).toContainText('Link copied')
     const link = await page.evaluate(() => navigator.clipboard.readText())

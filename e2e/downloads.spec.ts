@@ -73,7 +73,7 @@ async function type(page: Page, line: string): Promise<void> {
 
 /** Shares the run, and returns the text of the run file in the link. */
 async function sharedRun(page: Page): Promise<string> {
-  await choose(page, 'page-menu-toggle', 'share')
+  await choose(page, 'share-menu', 'share')
   await page.getByRole('button', { name: 'Copy link' }).click()
   await expect(page.getByTestId('notice')).toContainText('Link copied')
   const link = await page.evaluate(() => navigator.clipboard.readText())

@@ -165,7 +165,7 @@ test('applying manifests and examples', async ({ page }) => {
     await expect(editor.messages.filter({ hasText: 'service/site created' })).toBeVisible()
     await editor.advance('30s')
     await expect(editor.service('site')).toHaveAttribute('data-endpoints', '2')
-    await editor.act(editor.service('site'), 'Inspect')
+    await editor.act(editor.service('site'), 'Show details')
     await page.getByTestId('send-request').click()
     await expect(page.getByTestId('answer-text')).toHaveText('Hello from a ConfigMap')
   })
@@ -234,7 +234,7 @@ test('getting text into the editor', async ({ page }) => {
   })
 
   await test.step('Export has the applied objects', async () => {
-    await choose(page, 'page-menu-toggle', 'export')
+    await choose(page, 'share-menu', 'export')
     await expect(page.getByTestId('export-preview')).toContainText('name: typed')
     await editor.expectAxeClean()
     await page.keyboard.press('Escape')
@@ -251,7 +251,7 @@ test('getting text into the editor', async ({ page }) => {
     await waitForSave(page)
     await page.reload()
     await expect(editor.machine('rack-7')).toBeVisible()
-    await choose(page, 'page-menu-toggle', 'share')
+    await choose(page, 'share-menu', 'share')
     await expect(page.getByTestId('copy-warning')).toBeVisible()
   })
 })

@@ -13,15 +13,15 @@ const pastedApp = id('deployment', '[data-name="pasted"][data-ready="2"]')
 async function walkThrough(tab: Tab, site: string): Promise<void> {
   await test.step('deploy an app on the first visit', async () => {
     await tab.driver.goto(site)
-    await tab.click([`${id('welcome')} button`, 'Deploy an app'])
-    await tab.expect(id('welcome', '[data-step="invite"]'))
+    await tab.click([`${id('narrator')} button`, 'Deploy an app'])
+    await tab.expect(id('welcome-step', '[data-step="invite"]'))
     await tab.expect([id('visitors'), 'All succeed'])
   })
 
   await test.step('power off a worker, and see the app heal', async () => {
     await tab.click(`${worker('')} ${id('power')}`)
-    await tab.click([`${id('welcome')} button`, 'Speed up'])
-    await tab.expect(id('welcome', '[data-step="healed"]'))
+    await tab.click([`${id('narrator')} button`, 'Speed up'])
+    await tab.expect(id('welcome-step', '[data-step="healed"]'))
     await tab.expect(worker('[data-ready="Unknown"]'))
   })
 
@@ -49,7 +49,7 @@ async function walkThrough(tab: Tab, site: string): Promise<void> {
   })
 
   await test.step('copy a link, and open it after another change', async () => {
-    await tab.click(id('page-menu-toggle'))
+    await tab.click(id('share-menu'))
     await tab.click('[data-entry="share"]')
     await tab.click([`${id('share')} button`, 'Copy link'])
     await tab.expect(id('share'), 0)

@@ -38,11 +38,11 @@ class FirstTimeUser {
   }
 
   /**
-   * Inspects an item on the stage: with a click, or with Enter and the Inspect entry of its menu.
+   * Inspects an item on the stage: with a click, or with Enter and Show details of its menu.
    */
   inspect(target: Locator): Promise<void> {
     if (this.device === 'mouse') return this.act(target.click())
-    const item = this.page.getByRole('menuitem', { name: 'Inspect' })
+    const item = this.page.getByRole('menuitem', { name: 'Show details' })
     return this.act(target.press('Enter').then(() => item.press('Enter')))
   }
 
@@ -119,7 +119,7 @@ for (const device of ['mouse', 'keyboard'] as const) {
     })
 
     await user.task('reset the cluster', async () => {
-      await user.press(page.getByRole('button', { name: 'Menu', exact: true }))
+      await user.press(page.getByTestId('cluster-chip'))
       await user.press(page.getByRole('menuitem', { name: 'Reset cluster…' }))
       await user.press(page.getByTestId('action-dialog').locator('button[type="submit"]'))
       await expect(playground.pods()).toHaveCount(0)
@@ -129,8 +129,9 @@ for (const device of ['mouse', 'keyboard'] as const) {
 
     const name = await leader.getAttribute('data-name')
     await user.task('watch an election slowly', async () => {
-      await user.press(page.getByRole('button', { name: 'Slow' }))
-      await user.chooseFromMenu(leader, 'Power off')
+      await user.press(page.getByTestId('clock-menu'))
+      await user.press(page.getByRole('menuitem', { name: '1/10×' }))
+      await user.press(leader.getByTestId('power'))
     })
     await expect(playground.clock).toHaveAttribute('data-speed', '0.1')
     await playground.pause()
@@ -144,10 +145,10 @@ for (const device of ['mouse', 'keyboard'] as const) {
 
 test('one click deploys an app with visitors, which heals after a power cut', async ({ page }) => {
   const playground = new Playground(page)
-  const welcome = page.getByTestId('welcome')
+  const welcome = page.getByTestId('welcome-step')
   await playground.goto('/', { isFirstVisit: true })
   // The click doesn't wait for the boot.
-  await welcome.getByRole('button', { name: 'Deploy an app' }).click()
+  await page.getByRole('button', { name: 'Deploy an app' }).click()
   await expect(welcome).toHaveAttribute('data-step', 'invite')
   await expect(page.getByRole('tab', { name: /\.yaml/ })).toHaveText([/web/, /two-tiers/])
   await expect(playground.clock).toHaveAttribute('data-speed', '1')
@@ -159,7 +160,7 @@ test('one click deploys an app with visitors, which heals after a power cut', as
   await playground.advance('15s')
   await expect(page.getByTestId('visitors')).toContainText('% succeed')
 
-  await welcome.getByRole('button', { name: 'Speed up' }).click()
+  await page.getByRole('button', { name: 'Speed up' }).click()
   await expect(welcome).toHaveAttribute('data-step', 'healed')
   await expect(playground.clock).toHaveAttribute('data-speed', '1')
   await playground.advance('10s')
@@ -169,7 +170,7 @@ test('one click deploys an app with visitors, which heals after a power cut', as
     await playground.pause()
     const stage = await page.getByTestId('graph').boundingBox()
     const download = page.waitForEvent('download')
-    await playground.act(page.getByTestId('page-menu-toggle'), 'Save as picture')
+    await playground.act(page.getByTestId('share-menu'), 'Save as picture')
     const png = await readFile(await (await download).path())
     const widthOffset = 16
     expect(png.readUInt32BE(widthOffset) / stage!.width).toBeCloseTo(2, 1)

@@ -17,7 +17,7 @@ test('going back replays the run in a second worker', async ({ page }) => {
   const pods = await playground.podNames()
 
   await test.step('an earlier moment is compared with the present', async () => {
-    await playground.act(playground.machine('worker-1'), 'Inspect')
+    await playground.act(playground.machine('worker-1'), 'Show details')
     const engines = () => page.workers().filter((worker) => worker.url().includes('engine')).length
     const enginesBefore = engines()
     // Both presses arrive in one task, so the second finds a replay in progress.

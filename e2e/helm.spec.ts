@@ -78,7 +78,7 @@ test('a chart on the exported site, without a network', async ({ page, browser, 
     await waitForSave(page)
     await page.reload()
     await expectRestored(page)
-    await choose(page, 'page-menu-toggle', 'share')
+    await choose(page, 'share-menu', 'share')
     await page.getByRole('textbox', { name: /^A task or note/ }).press('Enter')
     await expect(page.getByTestId('notice')).toContainText('Link copied')
     const link = await page.evaluate(() => navigator.clipboard.readText())

@@ -103,10 +103,10 @@ async function open(page: Page, url: string, options = minimal): Promise<Playgro
  */
 async function copyLink(page: Page): Promise<string> {
   const note = page.getByRole('textbox', { name: /^A task or note/ })
-  await choose(page, 'page-menu-toggle', 'share')
+  await choose(page, 'share-menu', 'share')
   await note.press('Enter')
   await expect(page.getByTestId('notice')).toContainText('Link copied')
-  await choose(page, 'page-menu-toggle', 'share')
+  await choose(page, 'share-menu', 'share')
   await note.press('ControlOrMeta+V')
   const link = await note.inputValue()
   const isLocal = new URL(link).hostname !== hostname

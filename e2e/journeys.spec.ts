@@ -16,7 +16,7 @@ test('a Deployment runs, rolls out and survives a worker failure @smoke', async 
     await playground.expectReady('web-', 3)
     await expect(playground.service('web')).toHaveAttribute('data-endpoints', '3')
 
-    await playground.act(playground.service('web'), 'Inspect')
+    await playground.act(playground.service('web'), 'Show details')
     const respondingPods = new Set<string | null>()
     await expect(async () => {
       await page.getByTestId('send-request').click()

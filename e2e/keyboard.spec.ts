@@ -152,7 +152,7 @@ test('by keyboard alone: apply, scale, roll out, roll back, power a worker off a
 
   await test.step('send a request to the Service', async () => {
     await keyboard.arrowTo(playground.service('web'))
-    await keyboard.choose(/^Inspect/)
+    await keyboard.choose(/^Show details/)
     await keyboard.tabTo(page.getByTestId('send-request'))
     await keyboard.press('Enter')
     await expect(page.getByTestId('answer').first()).toHaveAttribute('data-status', '200')
@@ -182,8 +182,8 @@ test('by keyboard alone: apply, scale, roll out, roll back, power a worker off a
   })
 
   await test.step('run the clock', async () => {
-    await keyboard.tabTo(page.getByRole('button', { name: 'Fast', exact: true }))
-    await keyboard.press('Enter')
+    await keyboard.tabTo(page.getByTestId('clock-menu'))
+    await keyboard.choose(/^Speed: 10×/)
     await expect(playground.clock).toHaveAttribute('data-speed', '10')
     await keyboard.press('3')
     await expect(playground.clock).toHaveAttribute('data-speed', '60')

@@ -4,7 +4,7 @@ import { axeViolations } from './axe'
 import { Playground, web } from './page'
 
 const CONTROLS =
-  'button, a[href], input, select, textarea, summary, [role="tab"], [role="slider"], [role="separator"], [tabindex="0"]'
+  'button, a[href], input, select, textarea, summary, [role="tab"], [role="slider"], [tabindex="0"]'
 
 /** Returns the names of the visible controls outside the stage and the editor's text. */
 function controlNames(page: Page): Promise<readonly string[]> {
@@ -38,7 +38,7 @@ function machineNameSizes(page: Page): Promise<readonly number[]> {
     )
 }
 
-test('a first visit shows at most 25 controls, and on a phone it shows the cluster', async ({
+test('a first visit shows at most 20 controls, and on a phone it shows the cluster', async ({
   page,
 }) => {
   const playground = new Playground(page)
@@ -48,11 +48,11 @@ test('a first visit shows at most 25 controls, and on a phone it shows the clust
   await playground.expectNodesReady(6)
   await expect(page.getByTestId('welcome')).toBeVisible()
   await expect(page.getByTestId('apply-menu')).toBeVisible()
-  await expect(page.getByTestId('timeline')).toContainText('The cluster is ready')
+  await expect(page.getByTestId('explain')).toBeVisible()
   await expect(playground.clock).toHaveAttribute('data-speed', '1')
   const names = await controlNames(page)
-  expect(names).toContain('Test a connection')
-  expect(names.length, names.join(', ')).toBeLessThanOrEqual(25)
+  expect(names).toContain('Terminal')
+  expect(names.length, names.join(', ')).toBeLessThanOrEqual(20)
 
   await page.evaluate(() => localStorage.removeItem('kubarium.tour'))
   await page.setViewportSize({ width: 390, height: 844 })
@@ -76,7 +76,7 @@ test("in presenter mode, each panel opens beside the stage and leaves the machin
   await page.keyboard.press('ControlOrMeta+Enter')
   await playground.untilReady('web-', 3)
   const press = (name: string) => () =>
-    page.getByRole('group', { name: 'Panels' }).getByRole('button', { name }).click()
+    page.getByTestId('bottom-bar').getByRole('button', { name }).click()
   const follow = async () => {
     await press('Manifest')()
     await playground.write(web(4, 'nginx:1.27'))
@@ -86,8 +86,8 @@ test("in presenter mode, each panel opens beside the stage and leaves the machin
   const panels: readonly (readonly [testId: string, open: () => Promise<unknown>])[] = [
     ['manifest', async () => undefined],
     ['terminal', press('Terminal')],
-    ['connection-test', press('Test a connection')],
-    ['inspector', () => playground.act(playground.machine('worker-1'), 'Inspect')],
+    ['connection-test', () => playground.machine('worker-1').press('c')],
+    ['inspector', () => playground.act(playground.machine('worker-1'), 'Show details')],
     ['follow', follow],
   ]
   for (const [testId, open] of panels) {
@@ -109,7 +109,7 @@ test("in presenter mode, each panel opens beside the stage and leaves the machin
       ]
       expect(box!.x + box!.width).toBeLessThanOrEqual(stage!.x + 1)
     }
-    expect(await axeViolations(page, `header, [data-testid="${testId}"]`)).toEqual([])
+    expect(await axeViolations(page, `footer, [data-testid="${testId}"]`)).toEqual([])
   }
   await expect(page.locator('html')).toHaveAttribute('data-presenter', 'true')
 })

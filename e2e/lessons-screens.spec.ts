@@ -1,7 +1,7 @@
 // Lessons on a projector and on a phone.
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { minimal, Playground } from './page'
+import { choose, minimal, Playground } from './page'
 
 const QUESTION_PIXELS_MIN = 28
 
@@ -40,14 +40,13 @@ test('a teacher presents the quorum lesson with Page Down alone', async ({ page 
     if (step > 1) await pageDownTo('question')
     await expect(slide).toContainText(`Step ${step} of`)
     await expect(page.getByTestId('clock')).toHaveAttribute('data-speed', '0')
-    await expect(page.getByTestId('captions')).toHaveCount(0)
-    await expect(page.getByTestId('api')).toContainText('hidden until you predict')
+    await expect(page.getByTestId('status')).toHaveText('The clock waits for your prediction.')
     await expectLegibleQuestion(page)
 
     await pageDownTo('run')
     const commands = slide.getByRole('region', { name: 'Commands' })
     await expect(commands).toContainText(step === 1 ? 'You cut the power' : /lab |kubectl /)
-    await expect(page.getByTestId('captions')).toBeVisible()
+    await expect(page.getByTestId('narrator')).not.toContainText('your prediction')
     // This press skips the wait, or shows the result if the step is already done.
     await page.keyboard.press('PageDown')
     await expect(forward).toContainText(/Show (result|why)/)
@@ -87,13 +86,13 @@ test.describe('on a phone', () => {
     await expect(page.getByTestId('visitors')).toContainText(/\d+ failed/)
     await handle.press('Enter')
     await expect(handle).toContainText('Goal 1 of')
-    await page.getByTestId('feed-toggle').tap()
-    const timeline = page.getByTestId('timeline')
+    await choose(page, 'page-menu-toggle', 'events')
+    const timeline = page.getByTestId('bottom-bar')
     await expect(timeline.getByRole('combobox')).toHaveValue('caption')
     await expect(timeline).not.toContainText(/select|Why\?/)
     await timeline.getByRole('combobox').selectOption('Captions and Events')
     await expect(timeline).toContainText(`Pod ${app}-`)
-    await page.getByTestId('feed-toggle').tap()
+    await choose(page, 'page-menu-toggle', 'events')
 
     await page.getByTestId('terminal-toggle').tap()
     const screen = page.getByTestId('terminal-screen')

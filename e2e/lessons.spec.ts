@@ -89,7 +89,8 @@ test('by mouse: the first visit leads through three lessons, with a reload, tran
   expect(await loadedMarkers()).toEqual([])
 
   const panel = panelOf(page)
-  await page.getByRole('button', { name: 'Start the first lesson' }).click()
+  await page.getByTestId('learn').click()
+  await page.getByTestId('learn-suggestion').click()
   await expectStep(page, 1)
   expect(await loadedMarkers()).toEqual(LAZY_MARKERS)
   expect(await axeViolations(page, '#editor-panel')).toEqual([])

@@ -103,7 +103,7 @@ test('a file that is gone offers a reload, which continues the run', async ({ pa
   await playground.deploy(2)
   host.remove(helm)
   playground.run('helm version && kubectl scale deploy web --replicas=3').catch(() => {})
-  const reload = page.getByTestId('outage').getByRole('button', { name: 'Reload' })
+  const reload = page.getByTestId('narrator').getByRole('button', { name: 'Reload' })
   await expect(reload).toBeVisible()
   await waitForSave(page)
   await Promise.all([page.waitForEvent('load'), reload.click().then(() => host.restore(helm))])

@@ -118,8 +118,8 @@ test('an open page keeps its version, announces a new one, and survives a failin
 }) => {
   const playground = await visit(page, minimal)
   await playground.deploy(2)
-  const banner = page.getByTestId('new-version')
-  await expect(banner).toHaveCount(0)
+  const offer = page.getByTestId('new-version')
+  await expect(offer).toHaveCount(0)
 
   const directory = test.info().outputPath('next')
   makeNextVersion(directory)
@@ -127,7 +127,7 @@ test('an open page keeps its version, announces a new one, and survives a failin
   const other = await context.newPage()
   await other.goto('/')
   await expect(other).toHaveTitle('Next Kubarium')
-  await expect(banner).toContainText('A new version is ready.')
+  await expect(offer).toContainText('A new version is ready.')
   await expect(page).toHaveTitle('Kubarium')
   await page.keyboard.press('t')
   await expect(page.getByTestId('tables')).toBeVisible()
@@ -135,10 +135,10 @@ test('an open page keeps its version, announces a new one, and survives a failin
   await expect(other.getByTestId('new-version')).toHaveCount(0)
 
   await waitForSave(page)
-  await banner.getByRole('button', { name: 'Reload' }).click()
+  await page.getByRole('button', { name: 'Reload' }).click()
   await expect(page).toHaveTitle('Next Kubarium')
   await playground.expectReady('web-', 2)
-  await expect(banner).toHaveCount(0)
+  await expect(offer).toHaveCount(0)
   await other.close()
 
   await test.step('the page loads from the cache when the host responds with 502', async () => {

@@ -163,7 +163,7 @@ test('the installed package', async ({ page }) => {
     await playground.expectReady('dice', 1)
     expect((await currentRun(page)).traceHash).toBe(traceHash)
     const download = page.waitForEvent('download')
-    await choose(page, 'page-menu-toggle', 'save-run')
+    await choose(page, 'share-menu', 'save-run')
     await (await download).saveAs(path.join(directory, 'run.json'))
     for (const command of [[], ['serve']]) {
       const { status, stderr } = run(...command, '--port', new URL(url).port)

@@ -29,16 +29,16 @@ export const minimal: OpenOptions = { ...small, hasEditor: false }
  */
 export const tallViewport = { width: 1280, height: 1000 }
 
-const SPEED_BUTTONS: { readonly [speed: string]: string } = {
-  '1/10×': 'Slow',
-  '1×': '1×',
-  '10×': 'Fast',
-}
-
 /** Opens the menu of the top bar, the clock or the editor, and clicks the item with that id. */
 export async function choose(
   page: Page,
-  menu: 'page-menu-toggle' | 'clock-menu' | 'tab-menu' | 'apply-menu',
+  menu:
+    | 'page-menu-toggle'
+    | 'cluster-chip'
+    | 'share-menu'
+    | 'clock-menu'
+    | 'tab-menu'
+    | 'apply-menu',
   entry: string,
 ): Promise<void> {
   await page.getByTestId(menu).click()
@@ -224,11 +224,9 @@ export class Playground {
     }, manifest)
   }
 
-  /** Sets the clock's speed, such as `10×`, with its button or from the clock's menu. */
+  /** Sets the clock's speed, such as `10×`. */
   speed(label: string): Promise<void> {
-    const name = SPEED_BUTTONS[label]
-    if (name === undefined) return choose(this.page, 'clock-menu', `speed ${label}`)
-    return this.clock.getByRole('button', { name, exact: true }).click()
+    return choose(this.page, 'clock-menu', `speed ${label}`)
   }
 
   async pause(): Promise<void> {

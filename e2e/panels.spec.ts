@@ -1,6 +1,6 @@
 import { expect, type Locator, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { choose, Playground } from './page'
+import { Playground } from './page'
 
 test('the inspector passes axe, and the page recovers from interruptions', async ({
   page,
@@ -31,7 +31,7 @@ test('the inspector passes axe, and the page recovers from interruptions', async
 
   await test.step('axe finds no violations on any tab of the inspector', async () => {
     const inspector = page.getByTestId('inspector')
-    const inspect = (target: Locator) => playground.act(target, /^Inspect/)
+    const inspect = (target: Locator) => playground.act(target, /^Show details/)
     /** Runs axe once the element with the test id `content` has loaded. */
     const check = async (content: string) => {
       await expect(inspector.getByTestId(content).first()).toBeVisible()
@@ -69,8 +69,8 @@ test('the inspector passes axe, and the page recovers from interruptions', async
     // Midnight is almost a day of virtual time away.
     await playground.run("kubectl create cronjob daily --image=busybox:1.36 --schedule='0 0 * * *'")
     await playground.advance('1s')
-    await expect(page.getByTestId('next-timer')).toContainText('CronJob daily creates its next Job')
-    await choose(page, 'clock-menu', 'next-timer')
+    await expect(page.getByTestId('narrator')).toContainText('CronJob daily creates its next Job')
+    await page.keyboard.press('j')
     const stop = page.getByTestId('stop-run')
     await expect(stop).toHaveAccessibleName(/^Stop: CronJob daily creates its next Job, [1-9]\d*%$/)
     await stop.click()

@@ -44,7 +44,7 @@ test('a reload in the middle of a rollout restores the same moment @smoke', asyn
   await playground.act(playground.machine('worker-2'), 'Power off')
   await playground.run('kubectl set image deployment/web nginx=nginx:1.28')
   await playground.advance('1s')
-  await playground.act(playground.machine('worker-1'), 'Inspect')
+  await playground.act(playground.machine('worker-1'), 'Show details')
   // The stage may still be catching up, so the expected pods come from the API.
   const before = { pods: await listPods(page), time: await playground.time() }
   expect(before.pods).toHaveLength(4)

@@ -16,13 +16,13 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
   await playground.act(playground.machine('worker-2'), 'Power off')
   const pods = await playground.podNames()
 
-  await choose(page, 'page-menu-toggle', 'share')
+  await choose(page, 'share-menu', 'share')
   await page.getByRole('textbox', { name: /^A task or note/ }).fill('Bring worker-2 back.')
   await page.keyboard.press('Enter')
   await expect(page.getByTestId('notice')).toContainText('Link copied')
   const link = await page.evaluate(() => navigator.clipboard.readText())
 
-  await choose(page, 'page-menu-toggle', 'share')
+  await choose(page, 'share-menu', 'share')
   await page.getByRole('textbox', { name: /^A task or note/ }).fill('Bring worker-2 back.')
   await page.getByRole('button', { name: 'Copy embed code' }).click()
   await expect(page.getByTestId('notice')).toContainText('Embed code copied')

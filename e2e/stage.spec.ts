@@ -3,7 +3,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { octopus } from '../src/testing/page/manifests'
 import { axeViolations } from './axe'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 test('the stage zooms, paints and stays readable', async ({ page, browser }) => {
   const playground = new Playground(page)
@@ -70,7 +70,7 @@ async function checkZoomLevels(playground: Playground): Promise<void> {
   await expect(overview).toHaveAttribute('aria-label', /Ready/)
   expect(await axeViolations(page, '.stage')).toEqual([])
   await page.keyboard.press('Enter')
-  await page.getByRole('menuitem', { name: 'Inspect' }).click()
+  await page.getByRole('menuitem', { name: 'Show details' }).click()
   await expect(page.getByTestId('inspector')).toHaveAttribute('data-kind', 'pod')
   await press(page, 'Escape', 1)
   await overview.focus()
@@ -238,7 +238,7 @@ async function checkConnectionTest(playground: Playground): Promise<void> {
   )
   await expect(page.locator('[data-stop="service:default/web"]')).toBeVisible()
   await page.getByTestId('presenter-toggle').click()
-  await expect(page.getByTestId('captions')).toBeVisible()
+  await expect(page.getByTestId('leave-presenter')).toBeVisible()
   await expect(page.getByTestId('hop').last()).toBeInViewport({ ratio: 1 })
   await page.keyboard.press('p')
 
@@ -326,7 +326,7 @@ async function checkSplit(playground: Playground): Promise<void> {
 async function checkFeed(playground: Playground): Promise<void> {
   const { page } = playground
   const line = (text: string) => page.getByTestId('feed-line').filter({ hasText: text })
-  await page.getByTestId('feed-toggle').click()
+  await choose(page, 'page-menu-toggle', 'events')
   await expect(page.getByTestId('feed')).toBeVisible()
   await playground.command({ type: 'powerOff', machine: 'worker-1' })
   await expect(line('worker-1 was powered off')).toBeInViewport()

@@ -38,7 +38,7 @@ test('a run that is too long for a link opens from its file, with task and tabs'
   await screen.getByRole('textbox').pressSequentially('ls\n')
   await expect(screen).toContainText('large.yaml')
 
-  await choose(page, 'page-menu-toggle', 'share')
+  await choose(page, 'share-menu', 'share')
   await page.getByRole('textbox', { name: /^A task or note/ }).fill('Finish the exercise.')
   const download = page.waitForEvent('download')
   await page.keyboard.press('Enter')
@@ -73,12 +73,12 @@ test('opening and naming stored runs', async ({ page }) => {
   await test.step('a run from another version opens, and lists the commands that this version rejects', async () => {
     const text = readFileSync(lesson, 'utf8').replace('"crashContainer"', '"teleport"')
     await drop(page, 'run.json', text)
-    const problems = page.getByTestId('restore-problems')
+    const problems = await restoreProblems(page)
     await expect(problems).toContainText('unknown command type "teleport"')
     await expect(problems.getByRole('listitem')).toHaveCount(1)
     await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'off')
     await expect(playground.machine('worker-4')).toHaveAttribute('data-ready', 'Unknown')
-    await problems.getByRole('button', { name: 'Hide problems' }).click()
+    await page.getByRole('button', { name: /^Hide: 1 / }).click()
     await expect(problems).toHaveCount(0)
   })
 
@@ -87,7 +87,7 @@ test('opening and naming stored runs', async ({ page }) => {
     const run = { ...JSON.parse(readFileSync(lesson, 'utf8')), time: 40 * days }
     await drop(page, 'run.json', JSON.stringify(run))
     await page.getByRole('button', { name: 'Skip history' }).click()
-    await expect(page.getByTestId('restore-problems').getByRole('listitem')).toHaveText(/^History/)
+    await expect((await restoreProblems(page)).getByRole('listitem')).toHaveText(/^History/)
     await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'off')
     await expect(playground.machine('worker-4')).toBeVisible()
   })
@@ -96,7 +96,7 @@ test('opening and naming stored runs', async ({ page }) => {
     const old = readFileSync(new URL('run-1.json', lesson), 'utf8')
     await drop(page, 'run.json', JSON.stringify({ ...JSON.parse(old), time: 3e12 }))
     await page.getByRole('button', { name: 'Skip history' }).click()
-    await expect(page.getByTestId('restore-problems')).toContainText('History: faults, files')
+    await expect(await restoreProblems(page)).toContainText('History: faults, files')
   })
 })
 
@@ -157,3 +157,11 @@ test('a run moves to a file and to another tab', async ({ page, context }) => {
     await expect(other.getByRole('region', { name: 'This run' })).toContainText('Lesson 3')
   })
 })
+
+/** Opens the list of what couldn't be restored. */
+async function restoreProblems(page: Page) {
+  await expect(page.getByTestId('restore-problems')).toBeVisible()
+  const list = page.getByTestId('restore-list')
+  if (!(await list.isVisible())) await page.getByTestId('more-messages').click()
+  return list
+}

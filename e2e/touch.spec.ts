@@ -32,7 +32,7 @@ test('by touch: menus, tooltips, the timeline and tabs need no mouse', async ({ 
   await item('Power off').tap()
   await expect(button('Power on worker-1')).toBeVisible()
 
-  await hold(button('Terminal'), page.getByRole('tooltip', { name: 'Terminal (`)' }))
+  await hold(button('Terminal'), page.getByRole('tooltip', { name: /^Type kubectl commands/ }))
   await expect(button('Terminal')).toHaveAttribute('aria-expanded', 'false')
 
   const timeline = page.getByRole('slider', { name: 'Timeline' })

@@ -26,28 +26,27 @@ test('a translated page keeps changing, and leaves names and reasons', async ({ 
   const errors: string[] = []
   page.on('pageerror', ({ message }) => errors.push(message))
   const playground = new Playground(page)
-  const status = page.getByTestId('api-sentence')
+  const status = page.getByTestId('narrator')
   await playground.open('/', small)
   await expect(page.getByTestId('editor')).toHaveAttribute('data-state', 'ready')
   await translatePage(page)
-  await expectTranslated(status, 'All machines are healthy')
+  await expectTranslated(status, 'The cluster is ready')
 
-  await test.step('the status line, counts and captions follow the cluster', async () => {
+  await test.step('the narrator and counts follow the cluster', async () => {
     await playground.deploy(2)
     await expectTranslated(playground.service('web'), '2 ready')
     await playground.act(playground.machine('worker-2'), 'Power off')
     await playground.advance('1m')
     await expectTranslated(playground.service('web'), '1 of 2 ready')
-    await expectTranslated(status, 'is off')
-    await expect(status).not.toContainText('healthy')
-    await expectTranslated(page.getByTestId('timeline'), 'has sent no heartbeat')
+    await expect(status).not.toContainText('is ready')
+    await expectTranslated(status, 'has sent no heartbeat')
   })
 
   await test.step('the inspector, Explain, a close-up, the App view, tables and the terminal', async () => {
     await playground.run(`kubectl apply -f - <<EOF\n${crashingPod}EOF`)
     await playground.advance('1m')
     const pod = playground.pods('[data-name="crash"]')
-    await playground.act(pod, 'Inspect')
+    await playground.act(pod, 'Show details')
     await expect(page.getByTestId('inspector')).toContainText('Back-off restarting')
     await expectTranslated(page.getByTestId('inspector'), 'exit code 3')
     await playground.act(pod, 'Explain this pod')

@@ -5,12 +5,12 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
   const playground = new Playground(page)
   await playground.open('/', { isFirstVisit: true })
 
-  await test.step('the welcome covers nothing, and Go back is in view', async () => {
-    const welcome = page.getByTestId('welcome')
-    const [bar, main] = [await welcome.boundingBox(), await page.getByRole('main').boundingBox()]
-    expect(bar!.y).toBeGreaterThanOrEqual(Math.floor(main!.y + main!.height))
-    await welcome.getByRole('button', { name: 'Hide' }).click()
-    await expect(page.getByRole('button', { name: 'Go back 30 s' })).toBeInViewport()
+  await test.step('Menu fits into a low window', async () => {
+    await page.setViewportSize({ width: 1366, height: 657 })
+    await page.getByTestId('page-menu-toggle').click()
+    await expect(page.getByRole('menuitem').last()).toBeInViewport({ ratio: 1 })
+    await page.keyboard.press('Escape')
+    await page.setViewportSize({ width: 1280, height: 720 })
   })
 
   await test.step('no dialog cuts off a button at 1280×720', async () => {
@@ -23,8 +23,10 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     await expect(dialog).toContainText('A long name')
     await dialog.getByRole('button', { name: 'Close' }).click()
     for (const open of [
-      ...['learn', 'cluster-chip', 'examples'].map((id) => () => page.getByTestId(id).click()),
-      ...['runs', 'share', 'reset', 'split', 'settings', 'keys'].map(fromMenu),
+      ...['learn', 'examples'].map((id) => () => page.getByTestId(id).click()),
+      ...['new-cluster', 'reset', 'split'].map((id) => () => choose(page, 'cluster-chip', id)),
+      () => choose(page, 'share-menu', 'share'),
+      ...['runs', 'settings', 'keys'].map(fromMenu),
     ]) {
       await open()
       await expect(dialog.getByRole('button').first()).toBeVisible()
@@ -42,7 +44,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     await expect
       .poll(async () => (await page.locator('header').boundingBox())?.height)
       .toBeLessThan(100)
-    await playground.act(playground.machine('worker-1'), 'Inspect')
+    await playground.act(playground.machine('worker-1'), 'Show details')
     await expect(page.getByTestId('inspector')).toBeVisible()
 
     await page.setViewportSize({ width: 390, height: 800 })
@@ -69,7 +71,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
   await test.step("a machine's menus fit 1024×768 in presenter mode", async () => {
     await page.setViewportSize({ width: 1024, height: 768 })
     await playground.machine('worker-1').press('p')
-    await expect(page.getByTestId('captions')).toBeVisible()
+    await expect(page.getByTestId('leave-presenter')).toBeVisible()
     for (const name of ['master-1', 'worker-3']) {
       await playground.act(playground.machine(name), /^More$/)
       await expect(page.getByRole('menu')).toHaveCount(2)
@@ -83,7 +85,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
 
   await test.step("presenter mode's bar fits, and its font grows with the window", async () => {
     await playground.act(playground.machine('worker-2'), 'Power off')
-    await expect(page.getByTestId('api-sentence')).toContainText('worker-2 is off')
+    await expect(page.getByTestId('narrator')).toContainText('worker-2 was powered off')
     for (const [width, height] of [
       [900, 600],
       [1024, 768],
@@ -95,13 +97,13 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
         .toBe(0)
     }
     await playground.advance('1m')
-    await expect(page.getByTestId('captions')).toContainText('NotReady')
+    await expect(page.getByTestId('narrator')).toContainText('NotReady')
     for (const [width, height, minSize] of [
       [1280, 720, 18],
       [1920, 1080, 24],
     ] as const) {
       await page.setViewportSize({ width, height })
-      const smallest = () => smallestFontSize(page, '[data-testid="captions"], header')
+      const smallest = () => smallestFontSize(page, '[data-testid="bottom-bar"]')
       await expect.poll(smallest).toBeGreaterThanOrEqual(minSize)
     }
     await page.getByTestId('leave-presenter').click()
@@ -109,7 +111,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
 
   await test.step("a machine's long name takes the room of its zone", async () => {
     await page.setViewportSize({ width: 1280, height: 720 })
-    await page.getByTestId('cluster-chip').click()
+    await choose(page, 'cluster-chip', 'new-cluster')
     await page.getByRole('button', { name: 'More presets' }).click()
     await page.locator('[data-preset="gke"]').click()
     await page.getByRole('button', { name: 'Start cluster' }).click()

@@ -5,7 +5,9 @@
  * |---|---|
  * | `page` | the whole page |
  * | `clock` | `data-time` (virtual µs), `data-speed` (number or `max`; 0 is paused), `data-activity`, `data-settled` |
- * | `api` | `data-state`: `starting`, `answering`, `silent`; `data-tone`: `calm`, `starting`, `degraded`, `silent`; the sentence inside is `api-sentence` |
+ * | `bottom-bar`, `api` | the bar below the stage; in it, `data-state`: `starting`, `answering`, `silent`; `data-tone`: `calm`, `starting`, `degraded`, `silent` |
+ * | `narrator` | the one line, whose message has its own test id: `caption`, `status`, `notice`, `welcome`, `remedies`, `drain`, `outage`, `apply-failure`, `keeping-warning`, …; `more-messages` opens `message-list` |
+ * | `explain`, `show-details` | the narrator's Explain; opens the side panel on the selection |
  * | `graph` | `data-stale`: `true` while the API is silent; `data-level`: `overview`, `cards`, `detail` |
  * | `overview` | the canvas that, at zoom level `overview`, replaces the `machine`, `pod` and `service` elements: `data-machines`, `data-pods` (counts), `data-current` (id of the item that the arrow keys have reached; the label is its name) |
  * | `stack`, `stack-list` | one owner's pods, collapsed into a count: `data-name`, `data-count`, `data-state` (the worst); the list that it opens. Its pods have no `pod` element |
@@ -42,7 +44,7 @@
  * | `opening`, `candidate` | the dialog while files open; in it, one way to apply them: `data-path` |
  * | `chart-files`, `left-out`, `app-target` | the heading of the file tree, that of the files that weren't opened, and the line that says what `apply` acts on in an app |
  * | `apply`, `apply-menu`, `manifest-quote` (in Details), `build-image`, `test-lesson`, `open-as-lesson`, `examples`, `cancel` | buttons of the manifest; `editor` also has `data-mode`: `full`, `plain` (without Monaco) |
- * | `tabs`, `tab`, `follow-tab`, `tab-menu` | the left panel's tabs, and the editor's menu; each `tab` has `data-name`, the active tab is `aria-selected` |
+ * | `tabs`, `tab`, `follow-tab`, `inspector-tab`, `connection-tab`, `tab-menu` | the side panel's tabs, and the editor's menu; each `tab` has `data-name`, the active tab is `aria-selected` |
  * | `drift` | changes in the cluster that Apply would revert |
  * | `messages` | list of outcomes; each item has `data-tone`: `good`, `plain`, `bad`, `note` (stored, not simulated); `outcome` counts them |
  * | `differences`, `diff` | the result of a dry run; lines have `data-line`: `same`, `added`, `removed` |
@@ -60,15 +62,14 @@
  * | `notice` | the outcome of the latest action; `data-tone`: `plain`, `good`, `bad`, absent when none |
  * | `undo`, `go-back-before` | undoes the notice's action; shows the cluster before an irreversible action |
  * | `action-dialog` | a prompt, such as for a replica count, a latency, or confirming a reset |
- * | `drain` | a drain's progress: `data-node`, `data-phase`: `running`, `done`, `cancelled`, `failed`; `data-refused` counts the pods that a PodDisruptionBudget blocks |
  * | `clock-menu`, `next-step`, `stop-run` | buttons of the clock |
  * | `palette` | the command palette; its options have `data-command` |
  * | `terminal`, `terminal-toggle` | the terminals below the stage, and the button that opens them; `terminal-screen` is the active one, `terminal-end` explains why it ended |
- * | `timeline`, `feed-toggle`, `feed` | event feed; each `feed-line` has `data-reason`, and `data-pointed` when a timeline mark refers to it |
- * | `strip`, `mark`, `ahead`, `next-timer` | the time axis and its marks (`data-kind`: `you`, `fault`, `failure`, `election`, `rollout`, `recovery`; `data-count`), the pending timers, and the earliest of them |
+ * | `feed` | the transcript; each `feed-line` has `data-reason`, and `data-pointed` when a timeline mark refers to it |
+ * | `strip`, `mark`, `ahead` | the time axis and its marks (`data-kind`: `you`, `fault`, `failure`, `election`, `rollout`, `recovery`; `data-count`), and the pending timers |
  * | `exam-restoring` | the replay of a running exam, with its paused timer |
- * | `cluster-chip`, `set-up`, `quorum` | opens the setup dialog; its form; its quorum line |
- * | `tables-toggle`, `connection-toggle`, `presenter-toggle` | above the stage, the first only in a large cluster or with the tables open; in the top bar |
+ * | `cluster-chip`, `share-menu`, `set-up`, `quorum` | the cluster's menu and Share; the form of New cluster, and its quorum line |
+ * | `tables-toggle`, `presenter-toggle` | above the stage, only in a large cluster or with the tables open; in the top bar |
  * | `page-menu-toggle`, `page-menu` | the menu at the right end of the top bar; any open menu of a button, whose items have `data-entry` |
  * | `settings`, `forget` | the Settings dialog; clears all data saved in this browser |
  * | `runs`, `kept-run` | the Runs dialog, and each stored run in it |
@@ -76,9 +77,9 @@
  * | `go-back`, `task` | shows an earlier moment; the task from the shared link |
  * | `embedded`, `player-text` | the player's area below the stage (`data-step`, `data-slide`, `data-phase`), and its text |
  * | `tables` | tree and tables in place of the stage |
- * | `leave-presenter`, `captions` | in presenter mode, with `data-presenter` on `html` |
+ * | `leave-presenter` | in presenter mode, with `data-presenter` on `html` |
  * | `announcements` | the live region for screen readers |
- * | `welcome` | bar of the welcome, `data-step` from `offer` to `healed` |
+ * | `welcome-step` | there while the guide runs, `data-step` from `offer` to `healed` |
  * | `lms-status` | the line above the page of a SCORM package |
  * | `learn`, `learn-dialog`, `learn-suggestion`, `learn-course`, `learn-lesson` | the button in the top bar, and its dialog; each lesson of the expanded course has `data-id`, `data-done` |
  * | `lesson`, `lesson-tab`, `lesson-menu`, `lesson-next`, `lesson-faster`, `lesson-failure` | the lesson's panel: `data-id`, `data-step` from 1, `data-phase` (`opening`, `failed`, `question`, `doing`, `done`) |
@@ -88,7 +89,7 @@
  * | `results`, `result-files`, `results-summary`, `result` | the teacher's table, and its file picker; a row has `data-verified` |
  * | `slide`, `slide-question`, `slide-choice`, `slide-votes`, `slide-forward` | the lesson in presenter mode: `data-slide` (`recap`, `question`, `task`, `run`, `result`, `why`); a result's choice has `data-right` |
  * | `lesson-sheet`, `lesson-sheet-handle`, `lesson-sheet-terminal`, `lesson-output` | the lesson in a small window: `data-up`; a command's output |
- * | `exercise-bar` | the bar that shows while a challenge or an exercise hides explanations |
+ * | `exercise-bar` | the bar that shows while an exercise hides explanations |
  * | `follow`, `follow-title`, `follow-row`, `follow-end`, `follow-details`, `follow-back`, `follow-next`, `follow-play` | the panel of Follow and Why; `follow` has `data-question`, `data-position` from 0 and `data-busy` |
  * | `request-stage`, `deletion-hold`, `etcd-members` | a stage of a request in Follow, with `data-outcome`; what a Terminating object waits for; the table of etcd's members |
  * | `story-actor`, `story-arrow` | the current row on the stage; `data-actor` and `data-target` are subject ids |

@@ -9,11 +9,11 @@ it('shows a user what is forbidden, and which rule is missing', async () => {
   await page.click(page.within('messages').role('button', /jane-scales/))
   expect(page.text('inspector')).toContain('patch on deployments/scale')
   await page.click(page.within('inspector').role('button', 'Act as jane'))
-  expect(page.text('acting-as')).toContain('Acting as jane')
+  expect(page.text('announcements')).toContain('Acting as jane')
 
   await page.act(page.get('deployment', { name: 'shop' }), /^Delete/)
   expect(page.text('notice')).toContain('User "jane" cannot delete')
-  await page.click('why-forbidden')
+  await page.click(page.within('narrator').role('button', 'Show missing rule'))
   expect(page.text('forbidden-help')).toContain(
     'Role scaler allows get and list on deployments, but not delete.',
   )
@@ -21,7 +21,8 @@ it('shows a user what is forbidden, and which rule is missing', async () => {
 
   await page.apply(web(1, 'nginx:1.27'))
   expect(page.text('messages')).toContain('verbs: ["create"]')
-  await page.click(page.within('acting-as').role('button', 'Exit'))
+  await page.click('more-messages')
+  await page.click(page.within('narrator').role('button', 'Exit'))
   await page.click('apply')
   await page.untilReady('web-', 1)
 })

@@ -30,7 +30,7 @@ import { FocusButton } from '../stage/focus/focus-button'
 import { Timeline } from '../timeline/timeline'
 import { Welcome } from '../welcome/welcome'
 import { AccessOffer } from './access-offer'
-import { ClassButton } from './class-slots'
+import { ClassButton, ClassCopy } from './class-slots'
 import { DetailsButton, ManifestButton } from './panel-buttons'
 import { isPanelShown, toggleTerminal, useOpenPanels } from './panels'
 
@@ -104,7 +104,7 @@ export default function BottomBar() {
 function Time() {
   const page = usePage()
   const watchedId = whatIfStore.use((state) => state.watchedId)
-  const moment = visitStore.use((state) => (state.isForeign ? undefined : state.moment))
+  const { moment, isForeign } = visitStore.use()
   // Explain's own buttons lead to the past and back to the present.
   const isExplainShown = isPanelShown(page, 'follow', useOpenPanels())
   const isStepping = storyStore.use((state) => state.ownsMoment) && isExplainShown
@@ -116,7 +116,8 @@ function Time() {
       <Needs capability="clock">
         <ClockControls isBrief={isPast || watchedId !== undefined} />
       </Needs>
-      {!watchedId && isPast && <VisitBar moment={moment} />}
+      {isPast && !watchedId && !isForeign && <VisitBar moment={moment} />}
+      <ClassCopy />
       <Suspense>{watchedId && <WatchBar id={watchedId} />}</Suspense>
       <div className="bar-timeline">{hasTimeline && !watchedId && <Timeline />}</div>
     </>

@@ -8,6 +8,7 @@ import { small } from '../base/window-width'
 
 const TeacherButton = lazyComponent(() => import('./class/teacher-button'))
 const TeacherLayer = lazyComponent(() => import('./class/teacher-layer'))
+const StudentClusterBar = lazyComponent(() => import('./class/student-cluster-bar'))
 const HelpButton = lazyComponent(() => import('./class/help-button'))
 const StudentLayer = lazyComponent(() => import('./class/student-layer'))
 
@@ -17,6 +18,11 @@ export function ClassButton() {
   return (
     <Suspense>{studentClassId ? <HelpButton /> : teacherSecret() && <TeacherButton />}</Suspense>
   )
+}
+
+/** The controls of a student's cluster, while the teacher looks at one. */
+export function ClassCopy() {
+  return <Suspense>{teacherSecret() && <StudentClusterBar />}</Suspense>
 }
 
 /** The class's bars above the page, and its dialog. */

@@ -5,6 +5,7 @@ import { awaitedStore } from '../editor/awaited/awaited'
 import ExamScreen from '../lessons/exam/exam-screen'
 import { MessageList } from '../narrator/message-row'
 import TerminalPanel from '../terminal/terminal-panel'
+import { ClassCopy } from './class-slots'
 import { loadExamReview } from './load-exam-review'
 import { Lazy } from './workspace'
 
@@ -28,6 +29,7 @@ export default function ExamWorkspace() {
     <div className="contents" data-review-loaded={isReviewLoaded}>
       <ExamScreen terminal={terminal} editor={editor} />
       <MessageList />
+      <ClassCopy />
     </div>
   )
 }

@@ -19,7 +19,10 @@ beforeEach(async () => {
 
 it("a user's own image fails to pull until it is described, and then serves requests", async () => {
   await page.apply(web(1, 'my-app:1.0'))
-  await page.act(await page.until(() => page.get('pod', { word: 'ImagePullBackOff' })), 'Inspect')
+  await page.act(
+    await page.until(() => page.get('pod', { word: 'ImagePullBackOff' })),
+    'Show details',
+  )
   await page.click(page.within('inspector').role('button', 'Describe image…'))
   expect(field('Image').value).toBe('my-app:1.0')
   expect(field('Ports').value).toBe('80')

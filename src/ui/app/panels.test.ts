@@ -1,12 +1,13 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { openConnectionTest } from '../commands/connection-test'
 import { requestEditorAction } from '../editor/editor-commands'
 import type { Page } from '../session/owners/page'
 import { pageFixture } from '../session/owners/session-fixture'
 import { storyStore } from '../session/teaching/story-state'
 import { presenterStore } from '../session/view/presenter-mode'
-import { select } from '../session/view/ui-state'
+import { select, showDetails } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
-import { isPanelShown, toggleConnectionTest, toggleManifest, toggleTerminal } from './panels'
+import { isPanelShown, toggleManifest, toggleTerminal } from './panels'
 
 let page: Page
 beforeEach(() => {
@@ -14,7 +15,7 @@ beforeEach(() => {
 })
 
 const shown = () =>
-  (['manifest', 'follow', 'terminal', 'inspector'] as const).filter((panel) =>
+  (['manifest', 'follow', 'terminal', 'inspector', 'connection'] as const).filter((panel) =>
     isPanelShown(page, panel),
   )
 const follow = () => storyStore(page).getState().explain({ type: 'step', id: 1 })
@@ -30,14 +31,32 @@ beforeEach(() => {
 describe('in the normal view', () => {
   beforeEach(() => presenterStore(page).setState({ on: false }))
 
-  it('shows a new story in front of the manifest, and the inspector beside it', () => {
+  it('shows the latest tab, and the one before it when that closes', () => {
     follow()
     inspect()
-    expect(shown()).toEqual(['follow', 'inspector'])
+    expect(shown()).toEqual(['inspector'])
     toggleManifest(page)
-    expect(shown()).toEqual(['manifest', 'inspector'])
+    expect(shown()).toEqual(['manifest'])
     toggleManifest(page)
-    expect(shown()).toEqual(['follow', 'inspector'])
+    expect(shown()).toEqual(['inspector'])
+  })
+
+  it('opens a closed side panel only when the user asks for Details', () => {
+    toggleManifest(page)
+    inspect()
+    expect(shown()).toEqual([])
+    showDetails(page, { kind: 'machine', key: 'worker-1' })
+    expect(shown()).toEqual(['inspector'])
+    select(page, undefined)
+    inspect()
+    expect(shown()).toEqual([])
+  })
+
+  it('keeps the manifest in front in a wide window, which has Details below it', () => {
+    vi.stubGlobal('innerWidth', 1600)
+    inspect()
+    expect(shown()).toEqual(['manifest'])
+    vi.stubGlobal('innerWidth', undefined)
   })
 })
 
@@ -59,13 +78,13 @@ describe('in presenter mode', () => {
     const seen = [
       () => toggleManifest(page),
       () => toggleTerminal(page),
-      () => toggleConnectionTest(page),
+      () => openConnectionTest(page.shown),
       () => toggleTerminal(page),
     ].map((toggle) => {
       toggle()
       return shown()
     })
-    expect(seen).toEqual([['manifest'], ['terminal'], ['inspector'], ['terminal']])
+    expect(seen).toEqual([['manifest'], ['terminal'], ['connection'], ['terminal']])
     toggleTerminal(page)
     expect(shown()).toEqual([])
   })

@@ -10,20 +10,20 @@ it('shows only the stage, the clock and captions in presenter mode', async () =>
   const page = await renderPage({ spec })
   await page.press('p')
   expect(html.dataset.presenter).toBe('true')
-  expect(['captions', 'clock', 'manifest', 'timeline'].filter((id) => page.has(id))).toEqual([
-    'captions',
+  expect(['narrator', 'clock', 'manifest', 'strip'].filter((id) => page.has(id))).toEqual([
+    'narrator',
     'clock',
   ])
   await page.act(page.machine('worker-2'), 'Power off')
-  expect(page.text('api-sentence')).toContain('worker-2 is off')
+  expect(page.text('narrator')).toContain('worker-2 was powered off')
   await page.advance('1m')
-  expect(page.text('captions')).toMatch(/worker-2 has sent no heartbeat for .+, so it is NotReady/)
+  expect(page.text('narrator')).toMatch(/worker-2 has sent no heartbeat for .+, so it is NotReady/)
 
   await page.press('{Escape}')
-  expect(page.has('timeline')).toBe(true)
+  expect(page.has('strip')).toBe(true)
   await page.press('p')
   await page.click('leave-presenter')
-  expect(page.has('captions')).toBe(false)
+  expect(html.dataset.presenter).toBe('false')
 })
 
 it('announces changes to screen readers, unless the user switches that off', async () => {
@@ -46,7 +46,7 @@ it('announces changes to screen readers, unless the user switches that off', asy
 
 it('opens the welcome once, closes it for the terminal, and never overwrites an app', async () => {
   const page = await renderPage({ spec: { ...spec, ingress: true }, settings: { tour: {} } })
-  expect(page.get('welcome').dataset.step).toBe('offer')
+  expect(page.get('welcome-step').dataset.step).toBe('offer')
   await page.click('terminal-toggle')
   expect(page.has('welcome')).toBe(false)
 
@@ -55,11 +55,10 @@ it('opens the welcome once, closes it for the terminal, and never overwrites an 
   await page.apply('{ apiVersion: v1, kind: ConfigMap, metadata: { name: shop } }')
   await page.advance('1s')
   await page.act(page.get('page-menu-toggle'), 'Show the welcome')
-  const welcome = page.within('welcome')
-  expect(document.activeElement).toBe(welcome.role('heading'))
-  await page.click(welcome.role('button', 'Deploy an app'))
+  await page.click(page.within('narrator').role('button', 'Deploy an app'))
+  expect(page.get('narrator').contains(document.activeElement)).toBe(true)
   await page.advance('5s')
-  expect(page.get('timeline').textContent).toContain('are in use')
+  expect(page.get('narrator').textContent).toContain('are in use')
   expect(page.has('pod')).toBe(false)
 })
 
@@ -89,7 +88,7 @@ it('works when localStorage is blocked', async () => {
   onTestFinished(() => getter.mockRestore())
   await page.reload()
   expect(page.all('machine', { ready: 'True' })).toHaveLength(3)
-  await page.click(page.within('welcome').role('button', /^Hide/))
+  await page.click(page.within('narrator').role('button', /^Hide/))
   await page.press('t')
   expect(page.has('tables')).toBe(true)
 })
@@ -97,11 +96,12 @@ it('works when localStorage is blocked', async () => {
 it('goes back, copies a link and saves the run by keyboard', async () => {
   const page = await renderPage({ spec })
   const chooseEntry = async (name: RegExp) => {
-    await page.press('{Enter}', page.get('page-menu-toggle'))
+    await page.press('{Enter}', page.get('share-menu'))
     await page.press('{Enter}', page.role('menuitem', name))
   }
   await page.advance('40s')
-  await page.press('{Enter}', page.role('button', /^Go back 30 s/))
+  await page.press('{Home}', page.get('strip'))
+  await page.press('{Enter}', page.role('button', /^Go back to/))
   await page.shows(() => page.get('visit'))
   await page.press('{Enter}', page.within('visit').role('button', /^Return to the present/))
   expect(page.has('visit')).toBe(false)
@@ -137,7 +137,7 @@ it('saves the Mermaid flowchart as a file if the browser blocks copying', async 
     for (const spy of [writeText, click]) spy.mockRestore()
     Reflect.deleteProperty(document, 'execCommand')
   })
-  await page.press('{Enter}', page.get('page-menu-toggle'))
+  await page.press('{Enter}', page.get('share-menu'))
   await page.press('{Enter}', page.role('menuitem', /^Copy as Mermaid/))
   expect(page.text('notice')).toContain('saved as a file')
   expect(writeText.mock.lastCall?.[0]).toMatch(/^flowchart/)

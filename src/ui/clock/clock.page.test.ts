@@ -17,12 +17,16 @@ beforeEach(async () => {
   page = await renderPage({ spec: { masters: 1 } })
 })
 
-it('pauses and steps to the next event and API write, from the menu and by keyboard', async () => {
+it('pauses and steps to the next event and API write, from the palette and by keyboard', async () => {
   const timestamp = /^\d\d:\d\d:\d\d\.\d{3} /
-  const byMenu = (entry: string) => () => page.choose('clock-menu', entry)
+  const byPalette = (id: string) => async () => {
+    await page.choose('page-menu-toggle', 'palette')
+    await page.press('step to')
+    await page.click(page.select(`[data-command="${id}"]`))
+  }
   const byKey = (key: string) => () => page.press(key)
   for (const [stepToEvent, stepToWrite] of [
-    [byMenu('step-event'), byMenu('step-write')],
+    [byPalette('step-event'), byPalette('step-write')],
     [byKey(','), byKey('w')],
   ] as const) {
     await page.press(' {Escape}', page.machine('worker-1'))
@@ -44,7 +48,7 @@ it('pauses and steps to the next event and API write, from the menu and by keybo
 it('steps through the captions of a crash loop, and jumps to the next restart', async () => {
   await page.apply(crashingPod)
   expect(page.text('notice')).toContain('pod/crash created')
-  const caption = () => page.texts('latest-caption').join()
+  const caption = () => page.texts('caption').join()
   for (let n = 0; n < CAPTIONS_MAX && !caption().includes('keeps crashing'); n += 1) {
     const before = page.time
     await page.click('next-step')
@@ -61,7 +65,7 @@ it('steps through the captions of a crash loop, and jumps to the next restart', 
 
 it('announces no restart on a machine that is off', async () => {
   await page.apply(crashingPod)
-  await page.until(() => expect(page.text('timeline')).toContain('keeps crashing'))
+  await page.until(() => expect(page.text('narrator')).toContain('keeps crashing'))
   await page.until(() => expect(page.get('pod').dataset.word).toBe('CrashLoopBackOff'))
   await page.act(page.machine(page.get('pod').dataset.node!), 'Power off')
   await page.press('j')
@@ -70,8 +74,8 @@ it('announces no restart on a machine that is off', async () => {
 
 it("fast-forwards to the next timer, and highlights a clicked mark's events", async () => {
   await page.act(page.machine('worker-3'), 'Power off')
-  await page.until(() => expect(page.text('next-timer')).toContain('worker-3 becomes NotReady'))
-  await page.choose('clock-menu', 'next-timer')
+  await page.until(() => expect(page.text('narrator')).toContain('worker-3 becomes NotReady'))
+  await page.press('j', document.body)
   expect(page.text('notice')).toContain('worker-3 becomes NotReady')
   await page.until(() => expect(page.machine('worker-3').dataset.ready).toBe('Unknown'), {
     within: '6s',

@@ -167,7 +167,7 @@ describe("a Deployment's actions", () => {
     expect(paletteOptions()).toContainEqual(expect.stringContaining('worker-2: Power off'))
     await page.press('{Escape}')
 
-    await page.click(page.within('clock').role('button', '1×'))
+    await page.choose('clock-menu', 'speed 1×')
     await page.act(page.get('page-menu-toggle'), 'Find a command…')
     await page.press('speed 1')
     const currentSpeed = page.select('[data-command="speed 1"]')
@@ -188,29 +188,32 @@ describe('a drain', () => {
     await page.apply(`${web(3, 'nginx:1.27')}---\n${budget}`)
     await page.settle()
     await page.act(page.machine('worker-2'), 'Drain')
-    const refused = String(page.pods({ node: 'worker-2' }).length)
-    await page.until(() => page.get('drain', { node: 'worker-2', phase: 'running', refused }))
+    await page.until(() => expect(page.text('drain')).toMatch(/^worker-2 is being.*Retrying/))
   }
 
   it('moves the pods elsewhere', async () => {
     expect(page.pods({ node: 'worker-1' })).toHaveLength(1)
     await page.act(page.machine('worker-1'), 'Drain')
-    await page.until(() => expect(page.get('drain').dataset.phase).toBe('done'))
+    await page.until(() => expect(page.text('announcements')).toContain('worker-1 is drained'))
     expect(page.pods({ node: 'worker-1' })).toHaveLength(0)
     await page.untilReady('web-', 3)
   })
 
   it('waits for a PodDisruptionBudget, and can be canceled', async () => {
     await startBlockedDrain()
-    const drain = page.get('drain', { node: 'worker-2' })
+    const drain = page.get('drain')
     expect(textOf(drain)).toContain("would violate the pod's disruption budget")
     expect(textOf(drain)).toContain('needs 3 healthy pods and has 3 currently')
 
-    await page.click(page.within(drain).role('button', 'Cancel the drain of worker-2'))
-    expect(page.get('drain', { node: 'worker-2' }).dataset.phase).toBe('cancelled')
+    await page.click(page.within('narrator').role('button', 'Cancel drain'))
+    expect(page.text('announcements')).toContain('worker-2 is no longer being drained')
     expect(page.readyPods('web-')).toHaveLength(3)
     await page.click('undo')
     expect(page.text('notice')).toContain('node/worker-2 uncordoned')
+    await page.advance('2s')
+    await page.wait(10_000)
+    if (page.has('more-messages')) await page.click('more-messages')
+    expect(page.texts('drain').join()).not.toContain('worker-2')
   })
 
   it('ends with a reset, which needs confirmation and keeps the manifest', async () => {
@@ -220,7 +223,7 @@ describe('a drain', () => {
     await page.press('{Escape}')
     expect(page.readyPods('web-')).toHaveLength(3)
 
-    await page.choose('page-menu-toggle', 'reset')
+    await page.choose('cluster-chip', 'reset')
     await page.press('{Tab}{Enter}')
     expect(page.pods()).toHaveLength(0)
     expect(page.all('machine', { ready: 'True' })).toHaveLength(4)

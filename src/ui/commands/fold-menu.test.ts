@@ -38,7 +38,7 @@ const leafIds = (actions: readonly ObjectAction[]): string[] =>
 describe('a long menu', () => {
   it("lists a machine's common actions, then More", () => {
     expect(labels(menuOf(master))).toEqual([
-      'Inspect',
+      'Show details',
       'Explain this machine',
       'Power off',
       'Cut off from network',
@@ -50,7 +50,7 @@ describe('a long menu', () => {
 
   it("lists a Deployment's common actions, then More", () => {
     expect(labels(menuOf(web))).toEqual([
-      'Inspect',
+      'Show details',
       'Open close-up',
       'Explain this Deployment',
       'Scale web to 4',
@@ -68,7 +68,7 @@ describe('a long menu', () => {
 
 it('leaves a short menu whole', () => {
   expect(labels(menuOf({ kind: 'component', key: 'worker-1/runtime' }))).toEqual([
-    'Inspect',
+    'Show details',
     'Kill',
   ])
 })

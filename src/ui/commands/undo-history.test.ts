@@ -63,8 +63,7 @@ it('reports that the latest action is irreversible, and undoes an older one only
   undoLatest(session)
   expect(undone).toBe(0)
   expect(noticeStore(page).getState().notice?.text).toContain('Undo again to uncordon worker-1')
-  const notice = noticeStore(page).getState().notice?.id
-  expect(undoHistoryStore(session).getState().past).toEqual({ notice, before: 5 })
+  expect(undoHistoryStore(session).getState().past?.before).toBe(5)
   undoLatest(session)
   expect(undone).toBe(1)
 })

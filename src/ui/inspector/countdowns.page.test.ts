@@ -8,16 +8,16 @@ it("counts a heartbeat and a toleration down to the controllers' deadlines", asy
   await page.untilReady('web-', 1)
   // The kubelet creates its Lease one renewal interval after it has registered.
   await page.advance('10s')
-  await page.act(page.machine('worker-1'), /^Inspect/)
+  await page.act(page.machine('worker-1'), /^Show details/)
   await page.shows(() => expect(page.text('lease')).toMatch(/becomes NotReady in [45]\d s/))
 
   await page.act(page.machine('worker-1'), /^Power off/)
   expect(page.text('machine-timer')).toMatch(/^NotReady ?in [45]\d s$/)
-  await page.choose('clock-menu', 'next-timer')
+  await page.press('j', document.body)
   await page.shows(() => expect(page.machine('worker-1').dataset.ready).toBe('Unknown'))
 
   await page.advance('70s')
-  await page.act(page.pods({ name: /^web-/ })[0]!, /^Inspect/)
+  await page.act(page.pods({ name: /^web-/ })[0]!, /^Show details/)
   await page.click(page.within('inspector').role('button', /^Tolerations/))
   expect(page.text('inspector')).toMatch(/3 min \d+ s left/)
   await page.command({

@@ -44,7 +44,7 @@ async function start(): Promise<void> {
 
 async function inspect(target: HTMLElement): Promise<void> {
   await page.press('{Enter}', target)
-  await chooseEntry(/^Inspect/)
+  await chooseEntry(/^Show details/)
 }
 
 async function chooseEntry(name: RegExp): Promise<void> {
@@ -159,7 +159,7 @@ describe('objects', () => {
     expect(textOf(document.body)).not.toContain(reason)
     setExercise(page.owner, undefined)
     await page.shows(() => expect(inspector.text('verdict')).toContain(reason))
-    await page.shows(() => expect(page.text('latest-caption')).toContain(reason))
+    await page.shows(() => expect(page.text('caption')).toContain(reason))
     const [restartAt] = /at \d\d:\d\d:\d\d/.exec(inspector.text('next')) ?? []
     expect(inspector.text('verdict')).toContain(restartAt)
   })

@@ -17,20 +17,24 @@ const PROBLEMS: { readonly [status in LinkStatus]?: string } = {
   flood: 'This page sent too many messages. Reconnecting…',
 }
 
-/** Says why the student isn't connected. Renders nothing while all is well. */
-export function ClassStatus({ client }: { readonly client: StudentClient }) {
+/** Why the student isn't connected, and what to do. Undefined while all is well. */
+export function useClassProblem(client: StudentClient) {
   const status = useStore(client.store, (view) => view.status)
-  const problem = PROBLEMS[status]
-  if (!problem) return null
+  const text = PROBLEMS[status]
+  if (!text) return undefined
+  if (status === 'version')
+    return { text, action: { label: 'Reload', run: () => location.reload() } }
+  const label = status === 'replaced' ? 'Use this tab' : 'Retry'
+  return { text, action: isFinal(status) ? { label, run: () => reconnect(client) } : undefined }
+}
+
+export function ClassStatus({ client }: { readonly client: StudentClient }) {
+  const { text, action } = useClassProblem(client) ?? {}
+  if (!text) return null
   return (
     <p role="status" className="class-note tone-amber" data-testid="class-status">
-      {problem}
-      {status === 'version' && <Button onClick={() => location.reload()}>Reload</Button>}
-      {isFinal(status) && status !== 'version' && (
-        <Button onClick={() => reconnect(client)}>
-          {status === 'replaced' ? 'Use this tab' : 'Retry'}
-        </Button>
-      )}
+      {text}
+      {action && <Button onClick={action.run}>{action.label}</Button>}
     </p>
   )
 }

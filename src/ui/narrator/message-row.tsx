@@ -1,5 +1,6 @@
 import './narrator.css'
 import { ArrowRight, Check, Crown, LoaderCircle, TriangleAlert, X } from 'lucide-react'
+import type { MouseEvent } from 'react'
 import { Button } from '../base/button'
 import { CloseButton } from '../base/close-button'
 import { Unbroken } from '../base/unbroken'
@@ -44,14 +45,19 @@ export function MessageText({ message: { id, tone, text, detail } }: Props) {
 }
 
 export function MessageButtons({ message: { text, action, onClose } }: Props) {
+  // The button usually disappears, so the narrator's text takes its focus.
+  const press = (run: () => unknown) => (event: MouseEvent) => {
+    event.currentTarget.closest('.narrator')?.querySelector<HTMLElement>('.narrator-text')?.focus()
+    run()
+  }
   return (
     <>
       {action && (
-        <Button variant={action.isPrimary ? 'primary' : undefined} onClick={() => action.run()}>
+        <Button variant={action.isPrimary ? 'primary' : undefined} onClick={press(action.run)}>
           {action.label}
         </Button>
       )}
-      {onClose && <CloseButton label={`Hide: ${text}`} tip="Hide" onClick={onClose} />}
+      {onClose && <CloseButton label={`Hide: ${text}`} tip="Hide" onClick={press(onClose)} />}
     </>
   )
 }

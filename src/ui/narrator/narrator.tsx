@@ -28,7 +28,7 @@ export function Narrator() {
   return (
     <section className="narrator" aria-label="Narrator" data-testid="narrator">
       {first && <MessageSign message={first} />}
-      <div ref={text} className="narrator-text">
+      <div ref={text} tabIndex={-1} className="narrator-text outline-none">
         <NoticeText isHidden={first?.id !== 'notice'} isPlain />
         {first && first.id !== 'notice' && <Sentence message={first} />}
       </div>

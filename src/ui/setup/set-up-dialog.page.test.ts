@@ -10,7 +10,7 @@ const readyNodes = () => page.all('machine', { ready: 'True' })
 
 beforeEach(async () => {
   page = await renderPage({ spec: { masters: 1, workers: 1 } })
-  await page.click('cluster-chip')
+  await page.choose('cluster-chip', 'new-cluster')
   await clickButton(/^More presets/)
 })
 

@@ -23,7 +23,7 @@ function maskCaption(sentence: string): string {
 
 it("lists and copies the recorded captions when the user plays a demo from the stage's menus", async () => {
   const page = await renderPage({ spec: withoutAddOns })
-  await page.click('feed-toggle')
+  await page.choose('page-menu-toggle', 'events')
   await page.apply(web(6, 'nginx:1.27'))
   await page.advance('1m')
 

@@ -2,20 +2,19 @@ import '../../join/class.css'
 import { useStore } from 'zustand'
 import { aliasOf } from '../../../class/state'
 import type { StudentClient } from '../../../class/student-client'
-import { Button } from '../../base/button'
 import { small } from '../../base/window-width'
 import { Ballot } from '../../join/ballot'
-import { ClassStatus } from '../../join/class-status'
+import { useClassProblem } from '../../join/class-status'
 import { HelpToggle } from '../../join/help-toggle'
 import { Targets } from '../../join/targets'
 import { usePage } from '../../session/owners/contexts'
+import { Offer } from '../../session/view/offer'
 import { copyNoticeStore, studentOf } from './student'
 
 /** What the class shows above a student's playground. */
 export default function StudentLayer() {
   const page = usePage()
   const client = studentOf(page)
-  const isCopied = copyNoticeStore.use((state) => state.isShown)
   const isSmall = small.use()
   if (!client) return null
   return (
@@ -25,28 +24,40 @@ export default function StudentLayer() {
           Live class <HelpToggle client={client} />
         </p>
       )}
-      <ClassStatus client={client} />
-      <HelpNote client={client} />
-      {isCopied && (
-        <p role="status" className="class-note tone-blue" data-testid="copy-notice">
-          Your teacher opened a copy of your cluster. Yours doesn't change.
-          <Button onClick={() => copyNoticeStore(page).setState({ isShown: false })}>Hide</Button>
-        </p>
-      )}
+      <ClassOffers client={client} />
       <Ballot client={client} />
       <Targets client={client} />
     </aside>
   )
 }
 
-function HelpNote({ client }: { readonly client: StudentClient }) {
+function ClassOffers({ client }: { readonly client: StudentClient }) {
+  const page = usePage()
+  const problem = useClassProblem(client)
+  const isCopied = copyNoticeStore.use((state) => state.isShown)
   const { needsHelp, name, seat } = useStore(client.store, (view) => view.membership)
-  if (!needsHelp || !seat) return null
   return (
-    <p role="status" className="class-note tone-blue">
-      <span>
-        You asked for help. Your teacher sees you as <bdi>{name}</bdi>, or {aliasOf(seat.id)}.
-      </span>
-    </p>
+    <>
+      {problem && <Offer id="class-status" rank="task" tone="warn" {...problem} />}
+      {needsHelp && seat && (
+        <Offer
+          id="help-note"
+          rank="task"
+          tone="plain"
+          text="You asked for help."
+          // The marks keep a name that is written from right to left in its place.
+          detail={`Your teacher sees you as \u2068${name}\u2069, or ${aliasOf(seat.id)}.`}
+        />
+      )}
+      {isCopied && (
+        <Offer
+          id="copy-notice"
+          rank="task"
+          tone="plain"
+          text="Your teacher opened a copy of your cluster. Yours doesn't change."
+          onClose={() => copyNoticeStore(page).setState({ isShown: false })}
+        />
+      )}
+    </>
   )
 }

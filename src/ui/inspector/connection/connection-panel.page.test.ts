@@ -85,7 +85,7 @@ it("shows a request's hops by keyboard, and where a NetworkPolicy drops it", asy
 
 it("shows the hops of a request from a Service's inspector, and through an Ingress", async () => {
   await openWithTwoPods({ ingress: true })
-  await page.act(page.get('service', { name: 'web' }), 'Inspect')
+  await page.act(page.get('service', { name: 'web' }), 'Show details')
   await page.click(page.within('inspector').get('send-request'))
   await page.click(page.within('inspector').get('show-steps'))
   expect(page.text('connection-edit')).toContain('web.default')

@@ -42,7 +42,7 @@ it('shows a disk as stuck on a lost worker, until the user marks the worker out 
   const replacement = () => page.pods().find(({ dataset }) => dataset.name !== oldPod)!
   expect(replacement().ariaDescription).toContain(`Disk is on ${oldNode}`)
   expect(disk().ariaDescription).toBe(`Claim data, 1Gi, Stuck on ${oldNode}`)
-  await page.act(replacement(), 'Inspect')
+  await page.act(replacement(), 'Show details')
   expect(page.text('verdict')).toContain(`still attached to ${oldNode}`)
 
   await page.act(disk(), `Mark ${oldNode} out of service…`)

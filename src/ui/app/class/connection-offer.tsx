@@ -1,6 +1,7 @@
 import { isFinal, type LinkStatus } from '../../../class/link'
 import { Button } from '../../base/button'
 import { usePage } from '../../session/owners/contexts'
+import { type Message, Offer } from '../../session/view/offer'
 import { exitClass, teacherOf, useTeacher } from './teacher'
 
 const PROBLEMS: { readonly [status in LinkStatus]?: string } = {
@@ -12,21 +13,22 @@ const PROBLEMS: { readonly [status in LinkStatus]?: string } = {
 }
 
 /** Says why the teacher isn't connected. Renders nothing while all is well. */
-export function ConnectionBar() {
+export function ConnectionOffer() {
   const page = usePage()
   const status = useTeacher((view) => view.status)
   const problem = PROBLEMS[status]
   if (!problem) return null
+  const exit = { label: 'Exit class', run: () => exitClass(page) }
+  const actions: { readonly [status in LinkStatus]?: Message['action'] } = {
+    version: { label: 'Reload', run: () => location.reload() },
+    replaced: { label: 'Use this tab', run: () => teacherOf(page).connect() },
+    credentials: exit,
+    offline: exit,
+  }
+  const action = actions[status]
+  const content = <Button onClick={exit.run}>{exit.label}</Button>
+  const rows = isFinal(status) && action !== exit ? { count: 1, content } : undefined
   return (
-    <p role="status" className="class-note enlarged tone-amber" data-testid="class-status">
-      <span className="flex-1">{problem}</span>
-      {status === 'version' && <Button onClick={() => location.reload()}>Reload</Button>}
-      {status === 'replaced' && (
-        <Button onClick={() => teacherOf(page).connect()}>Use this tab</Button>
-      )}
-      {(isFinal(status) || status === 'offline') && (
-        <Button onClick={() => exitClass(page)}>Exit class</Button>
-      )}
-    </p>
+    <Offer id="class-status" rank="task" tone="warn" text={problem} action={action} rows={rows} />
   )
 }

@@ -1,0 +1,124 @@
+import { afterEach, expect, it, vi } from 'vitest'
+import { reportOutage } from '../../site/outage'
+import { web } from '../../testing/page/manifests'
+import { renderPage, type TestPage } from '../../testing/page/page'
+import { setExercise } from '../session/teaching/spoilers'
+import { announcementsStore } from '../session/view/announce'
+import { notify } from '../session/view/ui-state'
+
+const spec = { masters: 1, workers: 2 }
+const lackingSecret =
+  '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: nginx, envFrom: [{secretRef: {name: key}}]}]}}'
+
+afterEach(() => {
+  reportOutage('test', undefined)
+  vi.restoreAllMocks()
+})
+
+/** The test ids of all messages: first the one that speaks, then those behind the count. */
+async function messages(page: TestPage): Promise<readonly (string | undefined)[]> {
+  const hasList = page.has('more-messages')
+  if (hasList) await page.click('more-messages')
+  const texts = page.get('narrator').querySelectorAll<HTMLElement>('span[data-tone]')
+  if (hasList) await page.press('{Escape}')
+  expect(page.has('message-list')).toBe(false)
+  return [...texts].map(({ dataset }) => dataset.testid)
+}
+
+/** Returns a function that counts how often screen readers were given a text. */
+function listen({ owner }: TestPage): (text: string) => number {
+  const heard: string[] = []
+  announcementsStore(owner).subscribe((all) => heard.push(all.at(-1)!.text))
+  return (text) => heard.filter((sentence) => sentence.includes(text)).length
+}
+
+it('lets the most urgent message speak, lists the others, and announces each once', async () => {
+  const page = await renderPage({ spec })
+  const timesHeard = listen(page)
+  await page.click(page.role('button', 'Power off worker-2'))
+  expect(page.text('caption')).toMatch(
+    /^worker-2 was powered off\. In \d+ s, worker-2 becomes NotReady/,
+  )
+  await page.advance('1m')
+  expect(await messages(page)).toEqual(['caption', 'status'])
+
+  await page.apply(lackingSecret)
+  await page.until(() => page.get('remedies'))
+  await page.apply(web(-1, 'nginx:1.27'))
+  await page.shows(() => page.get('apply-failure'))
+  const setItem = vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError')
+  })
+  await page.advance('5s')
+  await page.wait(5000)
+  reportOutage('test', 'network')
+  await page.wait()
+  const all = ['outage', 'apply-failure', 'keeping-warning', 'remedies']
+  expect((await messages(page)).slice(0, 4)).toEqual(all)
+
+  reportOutage('test', undefined)
+  setItem.mockRestore()
+  await page.advance('5s')
+  expect((await messages(page)).slice(0, 2)).toEqual(['apply-failure', 'remedies'])
+  const texts = ['no heartbeat', 'Waiting for the network', 'Apply failed', "can't store"]
+  expect(texts.map(timesHeard)).toEqual([1, 1, 1, 1])
+})
+
+it('keeps Undo until the next action, even one that is typed', async () => {
+  const page = await renderPage({ spec })
+  await page.click(page.role('button', 'Power off worker-2'))
+  await page.advance('2m')
+  await page.wait(60_000)
+  expect(page.get('undo').ariaLabel).toContain('worker-2')
+  await page.command({ type: 'typeLine', session: 'test', line: 'kubectl run a --image=nginx' })
+  await page.advance('2s')
+  expect(page.has('undo')).toBe(false)
+})
+
+it('keeps an error in sight when a caption arrives, until it expires', async () => {
+  const page = await renderPage({ spec })
+  notify(page.owner, 'There is no such machine.', 'bad')
+  await page.command({ type: 'powerOff', machine: 'worker-2' })
+  expect(page.text('narrator')).toMatch(/^There is no such machine\.\d more$/)
+  await page.wait(8000)
+  expect(page.text('narrator')).toMatch(/^worker-2 was powered off/)
+})
+
+it('never leads with good news above a broken Service, and keeps its cause from an exercise', async () => {
+  const page = await renderPage({ spec })
+  const line = 'kubectl create service clusterip lost --tcp=80'
+  await page.command({ type: 'typeLine', session: 'test', line })
+  await page.advance('30s')
+  await page.apply(web(1, 'nginx:1.27'))
+  await page.advance('30s')
+  expect(page.text('status')).toMatch(/^Service lost selects no pods.* web is ready/)
+
+  setExercise(page.owner, 0)
+  await page.wait()
+  expect(page.text('narrator')).not.toMatch(/select|healthy/)
+})
+
+it("highlights a caption's subjects on a click in presenter mode", async () => {
+  const page = await renderPage({ spec })
+  await page.click(page.role('button', 'Power off worker-2'))
+  await page.click('presenter-toggle')
+  const rule = () => page.get('narrator').querySelector('style')?.textContent
+  await page.click('caption')
+  expect(rule()).toContain('worker-2')
+  await page.click('caption')
+  expect(rule()).toBeUndefined()
+})
+
+it('closes with Escape what opened last', async () => {
+  const page = await renderPage({ spec })
+  await page.click(page.role('button', 'Power off worker-2'))
+  await page.press('e')
+  await page.click('explain')
+  await page.click(page.machine('worker-1'))
+  await page.press('c')
+  const layers = ['feed', 'follow', 'inspector', 'connection-test']
+  for (let count = layers.length; count >= 0; count -= 1) {
+    expect(layers.filter((id) => page.has(id))).toEqual(layers.slice(0, count))
+    await page.press('{Escape}', page.machine('worker-1'))
+  }
+})
