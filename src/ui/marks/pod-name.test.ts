@@ -10,20 +10,10 @@ afterAll(() => vi.unstubAllGlobals())
 
 it.each([
   [160, 'storefront-5d8f7c9b6-x2x9k'],
-  [110, 'storefront-…-x2x9k'],
+  [110, 'storefront…x2x9k'],
   [52, 'sto…x2x9k'],
   [36, '…x2x9k'],
 ])('marks what it cuts to fit a name into %i pixels', (maxWidth, text) => {
   const parts = { head: 'storefront', middle: '-5d8f7c9b6', tail: '-x2x9k' }
-  expect(fitName(parts, maxWidth, CELL_METRICS.small)).toBe(text)
-})
-
-it.each([
-  [95, 'storefront…x2x9k'],
-  [80, 'storefront…9k'],
-  [65, 'storefront…'],
-  [52, 'storefro…'],
-])("cuts a random suffix before the workload's name, at %i pixels", (maxWidth, text) => {
-  const parts = { head: 'storefront', middle: '-5d8f7c9b6', tail: '-x2x9k', isTailRandom: true }
   expect(fitName(parts, maxWidth, CELL_METRICS.small)).toBe(text)
 })

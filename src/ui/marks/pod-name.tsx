@@ -64,8 +64,6 @@ interface NameParts {
   readonly middle?: string
   /** The suffix that distinguishes the pods of one owner. */
   readonly tail: string
-  /** True if the tail is random, and so is cut before the head. Other tails are never cut. */
-  readonly isTailRandom?: boolean
 }
 
 interface Props extends NameParts {
@@ -88,20 +86,18 @@ export function textWidth(text: string, { size, weight, spacing }: NameMetrics):
 }
 
 /**
- * Returns the longest form of a name that fits into `maxWidth` pixels. An ellipsis marks every
- * omission, so that no form looks like the name of another pod.
+ * The one rule for cutting a pod's name. A name that doesn't fit into `maxWidth` pixels becomes as
+ * much of the workload's name as fits, an ellipsis and the whole suffix: `storefront…x2x9k`.
  */
 export function fitName(
-  { head, middle = '', tail, isTailRandom }: NameParts,
+  { head, middle = '', tail }: NameParts,
   maxWidth: number,
   metrics: NameMetrics,
 ): string {
-  const fits = (text: string) => textWidth(text, metrics) <= maxWidth
-  if (fits(head + middle + tail)) return head + middle + tail
-  if (middle && fits(`${head}-…${tail}`)) return `${head}-…${tail}`
-  const suffix = tail.replace(/^-/, '')
-  const ends = isTailRandom ? [suffix, suffix.slice(-2), ''] : [suffix]
-  const end = `…${ends.find((one) => fits(`${head}…${one}`)) ?? ends.at(-1)}`
+  // Suffixes are measured alike, so that all pods of a ReplicaSet are either whole or cut.
+  const whole = head + middle + (middle ? tail.replace(/\w/g, 'w') : tail)
+  if (textWidth(whole, metrics) <= maxWidth) return head + middle + tail
+  const end = `…${tail.replace(/^-/, '')}`
   const rest = maxWidth - textWidth(end, metrics)
   let length = head.length
   while (length > 0 && textWidth(head.slice(0, length), metrics) > rest) length -= 1

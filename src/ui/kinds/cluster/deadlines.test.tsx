@@ -103,7 +103,7 @@ spec:
     c.machine('worker-1').powerOff()
     const end = timer('worker-1 becomes NotReady')!.endMicros
     expect(inspection).toMatchObject({ heartbeatDeadline: { at: end } })
-    expect(badgeText('worker-1')).toMatch(/^NotReadyin 3 min \d+ s$/)
+    expect(badgeText('worker-1')).toMatch(/^NotReadyin 3:\d\d$/)
     c.advance(end - c.now - millis(900))
     expect(badgeText('worker-1')).toBe('NotReadyin 1 s')
     expectCountdown('worker-1 becomes NotReady', () => !nodeIsReady(c, 'worker-1'))

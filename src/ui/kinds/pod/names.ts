@@ -16,9 +16,13 @@ export function nameParts(pod: Pod) {
   const rest = name.slice(0, name.length - tail.length)
   const workload = workloadNameOf(pod)
   const head = rest.startsWith(`${workload}-`) ? workload : rest
-  // A StatefulSet's pods have a `generateName` too, but end in their ordinals.
-  const isTailRandom = generateName !== undefined && tail.length >= SUFFIX_LENGTH
-  return { head, middle: rest.slice(head.length), tail, isTailRandom }
+  return { head, middle: rest.slice(head.length), tail }
+}
+
+/** Returns a pod's name without its hash, such as `web…x2x9k`. */
+export function shortPodName(pod: Pod): string {
+  const { head, middle, tail } = nameParts(pod)
+  return middle ? `${head}…${tail.slice(1)}` : head + tail
 }
 
 /**

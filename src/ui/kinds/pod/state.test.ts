@@ -273,9 +273,8 @@ describe('names', () => {
       head: 'web',
       middle: '-5d8f',
       tail: '-x2x9k',
-      isTailRandom: true,
     })
-    const plain = { middle: '', isTailRandom: false }
+    const plain = { middle: '' }
     expect(nameParts(owned('db-0', 'db'))).toEqual({ ...plain, head: 'db', tail: '-0' })
     expect(nameParts(pod({}))).toEqual({ ...plain, head: 'web', tail: '' })
   })

@@ -298,8 +298,8 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
 
 /** Returns a pod's name and its visibly shortened forms, after its revision during a rollout. */
 function namesOf({ pod, revision }: StagePod): readonly string[] {
-  const { head, tail, isTailRandom } = nameParts(pod)
-  const cut = [`${head}…${tail.slice(1)}`, ...(isTailRandom ? [`${head}…`] : [])]
+  const { head, tail } = nameParts(pod)
+  const cut = Array.from(head, (_, n) => `${head.slice(0, head.length - n)}…${tail.slice(1)}`)
   const names = [pod.metadata.name, ...cut, `…${tail.slice(1) || head}`]
   return revision ? [...names.map((name) => `${revision.text} ${name}`), revision.text] : names
 }

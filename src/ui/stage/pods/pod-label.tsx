@@ -54,15 +54,13 @@ interface Props {
   readonly width: number
   /** A text for the end of the line, such as a rate. It is left out if the name needs the room. */
   readonly note?: string
-  /** Whether the note may reduce the name to its suffix. */
-  readonly prefersNote?: boolean
   readonly timer?: LabTimer
   readonly use?: PodUse
 }
 
 const THROTTLED_ICON_SIZE = 14
 const NOTE_GAP = 8
-/** A note or a state is left out before the workload's name is cut to fewer characters. */
+/** A state is left out before the workload's name is cut to fewer characters. */
 const RECOGNIZABLE_LENGTH = 8
 /** How much wider `2 restarts` is than an icon and the number, in pixels. */
 const RESTARTS_WORD_WIDTH = 36
@@ -71,7 +69,7 @@ const RESTARTS_WORD_WIDTH = 36
  * The content of a pod's cell or row: its state icon, name and note. A large cell has the state on
  * a second line. In the others, any state but Ready takes the place of the note.
  */
-export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: Props) {
+export function PodLabel({ entry, size, width, note, timer, use }: Props) {
   const { pod, view, revision } = entry
   const metrics = CELL_METRICS[size]
   const hasTwoLines = size === 'large' || size === 'tall'
@@ -80,7 +78,7 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
     restarts: view.restarts,
     revision: revision !== undefined,
   })
-  const parts = { ...nameParts(pod), ...(prefersNote && { isTailRandom: false }) }
+  const parts = nameParts(pod)
   const showsState = view.state !== 'ready' && !hasTwoLines
   const word = view.word === 'Running' ? 'Not ready' : view.word
   const end = showsState ? word : note
@@ -88,10 +86,8 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
   const endWidth = end
     ? widthOf(end.replace(/\d/g, '0'), STATUS_FONT.weight) * STATUS_FONT.size + NOTE_GAP
     : 0
-  const prefix = prefersNote && parts.tail ? '' : parts.head.slice(0, RECOGNIZABLE_LENGTH)
-  const keepsHead =
-    parts.isTailRandom && parts.head.length > RECOGNIZABLE_LENGTH + parts.tail.length
-  const shortestName = keepsHead && !showsState ? `${parts.head}…` : `${prefix}…${parts.tail}`
+  const head = showsState ? parts.head.slice(0, RECOGNIZABLE_LENGTH) : parts.head
+  const shortestName = `${head}…${parts.tail.slice(1)}`
   const endFits = textWidth(shortestName, metrics) + endWidth <= room
   const nameWidth = endFits ? room - endWidth : room
   const restarts = formatCount(view.restarts, 'restart')

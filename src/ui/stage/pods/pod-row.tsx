@@ -10,6 +10,7 @@ import { revisionMarks, templateOf } from './pod-revisions'
 
 /** A narrower row has no room for a revision tag beside the name. */
 const TAGGED_WIDTH_MIN = 170
+const SLIM_WIDTH_MIN = 112
 /** A narrower row has no room to name a machine that is off. */
 const OFF_NODE_WIDTH_MIN = 280
 
@@ -29,6 +30,7 @@ export const PodRow = memo(function PodRow({ podKey, width, note }: Props) {
   if (!found) return null
   const { pod, view } = found
   const namesNode = view.state === 'off' && width >= OFF_NODE_WIDTH_MIN
+  const size = width < SLIM_WIDTH_MIN ? 'small' : 'slim'
   const entry = {
     pod,
     view: namesNode ? { ...view, word: `${pod.spec?.nodeName} off · ${view.word}` } : view,
@@ -40,16 +42,11 @@ export const PodRow = memo(function PodRow({ podKey, width, note }: Props) {
     <StageItem
       subject={{ kind: 'pod', key: podKey }}
       {...podAttributes(entry)}
+      data-size={size}
       title={podTitle(entry)}
       className={`pod-cell pod-row ${podToneClass(entry.view.state)}`}
     >
-      <PodLabel
-        entry={entry}
-        size="slim"
-        prefersNote={note !== undefined || entry.view.state !== 'ready'}
-        width={width}
-        note={note ?? entry.pod.spec?.nodeName}
-      />
+      <PodLabel entry={entry} size={size} width={width} note={note ?? entry.pod.spec?.nodeName} />
     </StageItem>
   )
 })

@@ -1,11 +1,10 @@
 import { Layers2 } from 'lucide-react'
-import { nameParts } from '../../kinds/pod/names'
+import { shortPodName } from '../../kinds/pod/names'
 import { CELL_ICON, PodIcon, podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import type { Cell } from '../pods/cell-allocator'
 import { Detail } from '../pods/detail'
 import { linesFit, measureLines, neededScale } from '../pods/detail-size'
-import type { StagePod } from '../pods/pod-index'
 import { STACK_STATE_LABELS, type StateCount } from './stack-counts'
 import { stackRevision } from './stack-revision'
 import { TallStack } from './tall-stack'
@@ -27,7 +26,7 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
   const { pods, rect, name = '' } = cell
   const revision = stackRevision(cell)
   const head = `${revision ? `${revision.text} ` : ''}${name === '' ? 'Other' : name} ×${pods.length}`
-  const names = pods.map((entry) => nameIn(name, entry))
+  const names = pods.map(({ pod }) => shortPodName(pod))
   const { columns, rows } = tableOf(names, rect)
   const namesFit = linesFit(maxFactor, rect, [head, ...rows])
   if (!namesFit && cell.squares) return <TallStack cell={cell} counts={counts} />
@@ -64,15 +63,6 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
       )}
     </Detail>
   )
-}
-
-/**
- * Returns a pod's name within a stack. Pods of one owner differ only in their suffix, so only the
- * suffix is used.
- */
-function nameIn(stack: string, { pod }: StagePod): string {
-  const { tail } = nameParts(pod)
-  return stack === '' || tail === '' ? pod.metadata.name : `…${tail}`
 }
 
 interface Table {

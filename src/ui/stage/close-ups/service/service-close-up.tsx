@@ -156,8 +156,8 @@ function PodBox({ pod, row }: { readonly pod: Pod; readonly row: PodRow }) {
   return (
     <Box look={match === 'all' ? undefined : 'absent'} title={`${pod.metadata.name}\n${text}`}>
       <b className="cu-pod-name">
-        <span className="truncate">{head + middle}</span>
-        {tail}
+        <span className="truncate">{head}</span>
+        {middle ? `…${tail.slice(1)}` : tail}
       </b>
       <b className="cu-tag" data-tone={LABEL_TONES[match]}>
         {match === 'near' && <ToneIcon tone="red" />}
