@@ -112,8 +112,12 @@ export interface Problem {
 export interface WorkloadRow {
   /** The ReplicaSet or Job. Undefined if the workload owns the pods directly, or is the pod. */
   readonly owner?: Pick<GraphNode, 'id' | 'kind' | 'name' | 'subject'> | undefined
-  /** The pods, as `namespace/name`, oldest first. */
+  /** The pods, as `namespace/name`. A replacement has the place of the pod that it replaces. */
   readonly pods: readonly string[]
+  /** The pods that are selected or broken, and so are the last to be folded into a count. */
+  readonly notable?: readonly string[]
+  /** The number of pods that a ReplicaSet wants. Undefined for other owners. */
+  readonly wanted?: number | undefined
 }
 
 /** Returns a node's value for `data-object`, `data-from` and `data-to`. */

@@ -1,5 +1,7 @@
 // The graph of a session's cluster and editor.
 
+import type { Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { type KubeObject, keyOf } from '../../../api/object'
 import { supports } from '../../session/capabilities'
 import type { ClusterStore } from '../../session/objects/cluster-store'
@@ -11,9 +13,11 @@ import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { type Derived, derive, deriveAsIs } from '../../session/sources/derive'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
+import { uiStore } from '../../session/view/ui-state'
 import { viewStore } from '../../session/view/view-settings'
 import { editorLinkOf } from '../../session/work/editor-link'
 import { focusOf } from '../cluster/focus'
+import { offMachinesOf } from '../pod/off'
 import { appGraph, withCalls } from './app-graph'
 import { CallSearches } from './call-searches'
 import { expiredJobsOf } from './expired-jobs'
@@ -21,7 +25,7 @@ import type { AppGraph } from './graph'
 import { idOf, nodeId } from './node-id'
 import { type RowsByWorkload, workloadRows } from './rows'
 import { structureOf } from './structure'
-import { hostOf } from './workloads'
+import { hostOf, type ObjectsByUid } from './workloads'
 
 export interface GraphSource {
   /** The editor always publishes its drafts while this has a subscriber. */
@@ -134,7 +138,7 @@ export const graphOf = perSession((session): GraphSource => {
     declared,
     focused,
     objects,
-    rows: derive([cluster.pods, byUid], () => workloadRows(cluster.pods.all(), byUid.get())),
+    rows: rowsOf(session, byUid),
     cursorNode: derive([drafts, cursorLine], () => {
       const line = cursorLine.get() ?? 0
       const draft = drafts
@@ -146,6 +150,19 @@ export const graphOf = perSession((session): GraphSource => {
     objectOf: (id) => deriveAsIs(tables, () => readers.get().get(id)?.()),
   }
 })
+
+function rowsOf(session: Session, byUid: Derived<ObjectsByUid>): Derived<RowsByWorkload> {
+  const { pods } = session.cluster
+  const [ui, off] = [uiStore(session.page.run), offMachinesOf(session)]
+  const selected = derive([ui], () => ui.getState().selection?.key)
+  const isNotable = (pod: Pod) =>
+    keyOf(pod) === selected.get() ||
+    off.get().includes(pod.spec?.nodeName ?? '') ||
+    !(isReady(pod) || pod.status?.phase === 'Succeeded')
+  return derive([pods, byUid, selected, off], (previous) =>
+    workloadRows(pods.all(), byUid.get(), { previous, isNotable }),
+  )
+}
 
 function isLoaded({ access, listedKinds }: ClusterStore, type: string, namespace: string): boolean {
   const [kind = '', ...group] = type.split('.')

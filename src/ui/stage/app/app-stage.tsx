@@ -11,7 +11,6 @@ import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
 import { directionStore } from '../../session/view/direction-state'
 import { filterStore, isFiltering } from '../../session/view/filter-state'
-import { useTypeScale } from '../../session/view/presenter-mode'
 import { positionOf } from '../surface/placement'
 import { Surface, SurfaceFrame } from '../surface/surface'
 import type { FrameSize } from '../surface/surface-geometry'
@@ -19,18 +18,14 @@ import { appFlow } from './app-flow'
 import { appGeometry, stageEdges } from './app-geometry'
 import type { DrawnMap } from './app-map'
 import { openGroupsStore } from './groups'
-import { STALE_NOTE_HEIGHT, StaleNote } from './stale-note'
+import { StaleNote } from './stale-note'
 import { useAppMap } from './use-app-map'
 import { useScene } from './use-scene'
 
 /** The App arrangement: what the user deployed and how it is connected, from the entry to the data. */
 export default function AppStage() {
-  const isSilent = useValue(useSession().api).state === 'silent'
-  const footerHeight = useTypeScale() * (isSilent ? STALE_NOTE_HEIGHT : 0)
   return (
-    <SurfaceFrame label="Stage: app" footerHeight={footerHeight}>
-      {(frameSize) => <App frameSize={frameSize} />}
-    </SurfaceFrame>
+    <SurfaceFrame label="Stage: app">{(frameSize) => <App frameSize={frameSize} />}</SurfaceFrame>
   )
 }
 

@@ -28,7 +28,7 @@ import { positionOf } from '../surface/placement'
 import type { ObjectCard } from './app-map'
 import { CardTitle, useLiveObject, useNodeHue } from './card-parts'
 import type { Size } from './layout/map'
-import { HEADER_HEIGHT, layOutRows, NAMED_WIDTH_MIN, type RowItem } from './layout/pod-rows'
+import { layOutRows, NAMED_WIDTH_MIN, type RowItem } from './layout/pod-rows'
 import { useWorkload } from './use-workload'
 import { StandInMark, WorkloadFrame } from './workload-frame'
 
@@ -63,7 +63,7 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
         <CardTitle card={card} width={titleWidth} /> {node.isStandIn && <StandInMark />}
         <span className={`app-state ${toneTextClass[state.tone]}`}>{state.text}</span>
       </p>
-      {items.length === 0 && slot.height > HEADER_HEIGHT && (
+      {items.length === 0 && (
         <p className="app-detail px-2.5">{emptyText.filter(Boolean).join(' · ')}</p>
       )}
       {items.map((item) => (

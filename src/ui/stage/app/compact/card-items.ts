@@ -1,5 +1,6 @@
 import type { Rect } from '../../../base/rect'
 import type { WorkloadRow } from '../../../kinds/graph/graph'
+import { mergeRows, shownPods } from '../../../kinds/graph/rows'
 import { subjectId } from '../../surface/surface-geometry'
 import type { Mark, ObjectCard } from '../app-map'
 import type { Size } from '../layout/map'
@@ -8,10 +9,10 @@ import { layOutCard } from './card-layout'
 /** Returns the items of a workload's card in a compact map, and their places. */
 export function cardItems({ node, folded }: ObjectCard, rows: readonly WorkloadRow[], size: Size) {
   const { services, marks } = folded!
-  const pods = rows.flatMap((row) => row.pods)
-  const counts = { services: services.length, marks: marks.length, pods: pods.length }
+  const all = mergeRows(rows)
+  const counts = { services: services.length, marks: marks.length, pods: all.pods.length }
   const layout = layOutCard({ ...counts, isStandIn: node.isStandIn === true }, size)
-  return { services, marks, pods: pods.slice(0, layout.tiles.length), layout }
+  return { services, marks, pods: shownPods(all, layout.tiles.length), layout }
 }
 
 /** The id of the button that repeats a shared object's mark. */

@@ -1,7 +1,6 @@
 import type { DrawnMap } from '../app-map'
 import type { MapCard, Size } from '../layout/map'
 import { hasPods, placeCards } from '../layout/place-cards'
-import { HEADER_HEIGHT } from '../layout/pod-rows'
 
 /** An app with at most this many workloads is small. */
 const SMALL_WORKLOADS_MAX = 4
@@ -38,5 +37,5 @@ export function needsCompact(map: DrawnMap, frame: Size, hasFocus: boolean): boo
   const { cards, height, shelf } = placeCards({ cards: lasting, links, calls: [] }, frame)
   const rects = workloads.map(({ id }) => cards.get(id)!)
   const bottom = Math.max(shelf?.y ?? height, ...rects.map((rect) => rect.y + rect.height))
-  return bottom > frame.height || (!isSmall && rects.some((rect) => rect.height <= HEADER_HEIGHT))
+  return bottom > frame.height
 }

@@ -14,7 +14,7 @@ import {
 import { nestsOf } from './nests'
 import { placeCards, shrinkCards } from './place-cards'
 import { labelBox, RATE_WIDTH } from './place-labels'
-import { layOutRows } from './pod-rows'
+import { layOutRows, NAMED_WIDTH_MIN } from './pod-rows'
 import { routeWires, runsAlong } from './route-wires'
 
 const LAPTOP = { width: 940, height: 556 }
@@ -122,17 +122,24 @@ describe('the layout of App', () => {
     expect(owners(mapOf(['w1>w2>s>w3', 'w1>w4']))).toEqual([])
   })
 
-  it('fits any 15 objects beside the editor', () => {
+  it('fits any 15 objects with up to four workloads beside the editor', () => {
     const examples = [
-      times(15, (i) => `w${i}`),
-      times(7, (i) => `v>s${i}>w${i}`),
+      times(4, (i) => `v>s${i}>w${i}`),
       times(14, (i) => `w>a${i}`),
-      times(14, (i) => `p>w${i}`),
       times(13, (i) => `v>e${i}>s>w`),
-      [...times(13, (i) => `s>w${i}`), 'a'],
     ].map((chains): [string[]] => [chains])
-    const fits = (chains: string[]) => placeCards(mapOf(chains), LAPTOP).height <= LAPTOP.height
+    const fits = (chains: string[]) => {
+      const map = mapOf(chains)
+      fc.pre(map.cards.filter(({ role }) => role === 'workload').length <= 4)
+      return placeCards(map, LAPTOP).height <= LAPTOP.height
+    }
     fc.assert(fc.property(randomMaps(15, 80), fits), { examples })
+  })
+
+  it('leaves a line for the pods of each workload, however low the frame is', () => {
+    const { cards } = placeCards(mapOf(['v>s1>w1', 's2>w2', 's3>w3']), { width: 600, height: 215 })
+    expect(layOutRows([{ pods: ['a'] }], cards.get('w1')!).items).toHaveLength(1)
+    expect(cards.get('w1')!.height).toBeGreaterThanOrEqual(59)
   })
 
   it('attaches every wire, and keeps cards, wires and labels off other cards', () => {
@@ -233,4 +240,18 @@ it('shows or counts every pod inside its card', () => {
       expect(rects.filter((r) => r.y + r.height > height || r.x + r.width > slot.width)).toEqual([])
     }),
   )
+})
+
+it.each([59, 81, 119, 195])('moves no pod for a replacement, in a card of %i pixels', (height) => {
+  const itemsOf = (pods: string[]) =>
+    layOutRows([{ pods, wanted: 3 }], { width: 326, height }).items
+  const before = itemsOf(['a', 'b', 'c'])
+  expect(itemsOf(['a', 'b', 'c', 'd']).slice(0, 3)).toEqual(before)
+  expect(before[0]!.rect.width).toBeGreaterThanOrEqual(NAMED_WIDTH_MIN)
+})
+
+it('shows a selected or broken pod, and counts others instead', () => {
+  const row = { pods: times(100, String), notable: ['98'] }
+  const { items } = layOutRows([row], { width: 326, height: 59 })
+  expect(items.slice(-2)).toMatchObject([{ key: '98' }, { type: 'rest' }])
 })

@@ -12,7 +12,7 @@ import { endsOf, type Neighbors, neighborsIn, orderCards } from './order'
 import { BODY_PADDING, HEADER_HEIGHT, POD_PITCH_MIN } from './pod-rows'
 
 interface Density {
-  /** The height for a Deployment's ReplicaSets and pods. */
+  /** The height for a Deployment's ReplicaSets and pods. With 0, they still get one line. */
   readonly body: number
   /** The gap between the cards of the spine. */
   readonly gap: number
@@ -29,7 +29,6 @@ const DENSITIES: readonly Density[] = [
   { body: 46, gap: 20 },
   { body: 24, gap: 18 },
   { body: 24, gap: 10 },
-  { body: 0, gap: 18 },
   { body: 0, gap: 6 },
 ]
 const hasFenceTexts = ({ gap }: Density) => gap > 10
@@ -161,7 +160,6 @@ function heightOf({ role, podShare, hasThirdLine }: MapCard, body: number): numb
   if (role === 'visitors') return VISITORS_HEIGHT
   const lines = hasThirdLine ? THREE_LINES : TWO_LINES
   if (podShare === undefined) return body > 0 ? lines : ONE_LINE
-  if (body === 0) return HEADER_HEIGHT
   return HEADER_HEIGHT + Math.max(POD_PITCH_MIN, Math.round(body * podShare)) + BODY_PADDING
 }
 

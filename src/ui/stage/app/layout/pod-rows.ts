@@ -1,6 +1,7 @@
 // Lays out the inside of a workload's card. Rectangles are relative to the card.
 import type { Rect } from '../../../base/rect'
 import type { WorkloadRow } from '../../../kinds/graph/graph'
+import { mergeRows, shownPods } from '../../../kinds/graph/rows'
 import { sum } from './columns'
 import type { Size } from './map'
 
@@ -34,18 +35,40 @@ export interface RowsLayout {
 }
 
 /**
- * Fits a workload's rows into its slot. As pods are added, they share lines, then become tiles, and
- * finally the rest is only counted. The labels go if that saves the pods' names, or they don't fit.
+ * Lays out a workload's rows with room for the third of its pods that a dead worker leaves behind.
+ * If that room would cost the names of the others, those pods get tiles at the end of the line.
  */
-export function layOutRows(labeled: readonly WorkloadRow[], slot: Size): RowsLayout {
+export function layOutRows(rows: readonly WorkloadRow[], slot: Size): RowsLayout {
+  const [row] = rows
+  const wanted = (rows.length === 1 && row?.wanted) || 0
+  const spare = Math.ceil(wanted / 3)
+  const roomy = fitRows(rows, slot, wanted + spare)
+  if (!row || !roomy.isTiled || row.pods.length > wanted + spare) return roomy
+  const width = slot.width - spare * TILE_PITCH
+  const named = fitRows([{ ...row, pods: row.pods.slice(0, wanted) }], { ...slot, width }, wanted)
+  const first = named.items.find(({ type }) => type === 'pod')?.rect
+  if (named.isTiled || !first) return roomy
+  const tiles = row.pods.slice(wanted).map((key, index): RowItem => {
+    const x = width - SIDE + GAP + index * TILE_PITCH
+    return { type: 'pod', key, rect: { ...first, x, width: TILE_PITCH - GAP } }
+  })
+  return { ...named, items: [...named.items, ...tiles] }
+}
+
+/**
+ * Fits rows of at least `cellsMin` cells into a slot. As pods are added, they share lines, then
+ * become tiles, and finally the rest is only counted. The labels go if that saves the pods' names,
+ * or they don't fit.
+ */
+function fitRows(labeled: readonly WorkloadRow[], slot: Size, cellsMin: number) {
   const room = slot.height - HEADER_HEIGHT - BODY_PADDING
-  if (room < POD_PITCH_MIN) return { items: [], height: slot.height }
   const width = slot.width - 2 * SIDE + GAP
-  const merged: readonly WorkloadRow[] = [{ pods: labeled.flatMap(({ pods }) => pods) }]
+  const merged: readonly WorkloadRow[] = [mergeRows(labeled)]
+  const cellsFor = (pods: readonly string[]) => Math.max(cellsMin, pods.length)
   const podRoom = (rows: readonly WorkloadRow[]) =>
     room - rows.filter(({ owner }) => owner).length * LABEL_HEIGHT
   const linesOf = (rows: readonly WorkloadRow[], columns: number) =>
-    sum(rows.map(({ pods }) => Math.ceil(pods.length / columns)))
+    sum(rows.map(({ pods }) => Math.ceil(cellsFor(pods) / columns)))
   const fits = (rows: readonly WorkloadRow[], columns: number) =>
     linesOf(rows, columns) * POD_PITCH_MIN <= podRoom(rows)
   const named = [1, 2, 3, 4].filter((columns) => width / columns - GAP >= NAMED_WIDTH_MIN)
@@ -53,17 +76,18 @@ export function layOutRows(labeled: readonly WorkloadRow[], slot: Size): RowsLay
   const { rows, columns } = [labeled, merged]
     .flatMap((rows) => named.map((columns) => ({ rows, columns })))
     .find((option) => fits(option.rows, option.columns)) ?? {
-    rows: fits(labeled, merged[0]!.pods.length) ? labeled : merged,
+    rows: fits(labeled, cellsFor(merged[0]!.pods)) ? labeled : merged,
     columns: tiles,
   }
   const isTiled = columns === tiles
   const pitch = isTiled
     ? POD_PITCH_MIN
     : Math.min(POD_PITCH_MAX, Math.floor(podRoom(rows) / (linesOf(rows, columns) || 1)))
-  const lineShare = Math.floor(podRoom(rows) / pitch / linesOf(rows, merged[0]!.pods.length))
+  const lineShare = Math.floor(podRoom(rows) / pitch / linesOf(rows, cellsFor(merged[0]!.pods)))
   const items: RowItem[] = []
   let y = HEADER_HEIGHT
-  for (const { owner, pods } of rows) {
+  for (const row of rows) {
+    const { owner, pods } = row
     if (owner) {
       const rect = { x: SIDE, y: y - 1, width: width - GAP, height: LABEL_HEIGHT }
       items.push({ type: 'owner', owner, pods, rect })
@@ -71,14 +95,14 @@ export function layOutRows(labeled: readonly WorkloadRow[], slot: Size): RowsLay
     }
     const capacity = fits(rows, columns) ? pods.length : Math.min(pods.length, lineShare * columns)
     const shown = capacity < pods.length ? capacity - REST_TILES : capacity
-    const cellWidth = width / (isTiled ? columns : Math.min(columns, pods.length))
+    const cellWidth = width / (isTiled ? columns : Math.min(columns, cellsFor(pods)))
     const cell = (index: number, span: number) => ({
       x: SIDE + Math.round((index % columns) * cellWidth),
       y: y + Math.floor(index / columns) * pitch,
       width: Math.floor(span * cellWidth) - GAP,
       height: pitch - GAP,
     })
-    for (const [index, key] of pods.slice(0, shown).entries()) {
+    for (const [index, key] of shownPods(row, shown).entries()) {
       items.push({ type: 'pod', key, rect: cell(index, 1) })
     }
     if (shown < pods.length) {
@@ -87,5 +111,5 @@ export function layOutRows(labeled: readonly WorkloadRow[], slot: Size): RowsLay
     y += Math.ceil(capacity / columns) * pitch
   }
   const height = Math.max(y, HEADER_HEIGHT + POD_PITCH_MAX) + BODY_PADDING
-  return { items, height: Math.min(slot.height, height) }
+  return { items, isTiled, height: Math.min(slot.height, height) }
 }
