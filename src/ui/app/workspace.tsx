@@ -14,7 +14,6 @@ import { type Panel, scriptTabStore } from '../session/view/panel-order'
 import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
-import { EntryCards } from '../stage/cards/lazy-entry-cards'
 import { STAGE_HEIGHT_MIN, terminalHeightStore } from '../terminal/terminal-height'
 import {
   type LeftWork,
@@ -55,10 +54,6 @@ export function Workspace() {
   useEffect(() => {
     viewStore(page).setState({ editorOpen: !isSmall && readSetting('editorOpen') })
   }, [isSmall])
-  useEffect(() => {
-    // A lesson may begin with visitors, and their wire is drawn before their card has loaded.
-    if (hasLesson) void EntryCards.preload()
-  }, [hasLesson])
   const isEngineLoaded = useIsEngineLoaded()
   useEffect(() => {
     if (!isEngineLoaded) return

@@ -43,6 +43,6 @@ export function useEmptyText(): string {
   if (spec.workers === 0 && !spec.nodes)
     return 'No workers, so pods stay Pending. Start a new cluster with some.'
   return editorOpen
-    ? 'No pods yet. Apply the manifest on the left to create some.'
-    : 'No pods yet. Open the manifest and apply it.'
+    ? 'No pods yet. Apply the manifest on the left.'
+    : 'No pods yet. Open and apply the manifest.'
 }

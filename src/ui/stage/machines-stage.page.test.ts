@@ -50,7 +50,7 @@ describe('with three pods', () => {
     await page.act(page.machine('worker-2'), 'Power off')
     direct(page.owner, 'lesson', { focus: [{ type: 'component', component: 'kube-scheduler' }] })
     await page.advance('1s')
-    expect(page.all('component').map(textOf)).toEqual(['scheduleractive'])
+    expect(page.all('component').map(textOf)).toEqual(['scheduler on master-1active'])
     expect(page.machine('worker-2').dataset.power).toBe('off')
 
     goTo(page.owner, { kind: 'machine', key: 'master-1' })

@@ -28,7 +28,7 @@ import type { PaintedStage } from './surface/painted-stage'
 import { Surface, SurfaceFrame } from './surface/surface'
 import type { FrameSize } from './surface/surface-geometry'
 import { useZoomLevel } from './surface/zoom-level'
-import { useStage } from './use-stage'
+import { FOOTER_HEIGHT, useStage } from './use-stage'
 import { EntranceWires } from './wires/entrance-wire'
 import { FaultWires } from './wires/fault-wires'
 import { TrafficWires } from './wires/traffic-wires'
@@ -68,7 +68,8 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
   const stage = useStage(frameSize)
   const { model, layout } = stage
   const painted = useRef<PaintedStage>(null)
-  const { width, height, scale } = layout
+  const { width, scale } = layout
+  const height = layout.height + FOOTER_HEIGHT / scale
   const session = useSession()
   const hasWires = useZoomLevel() !== 'overview'
   const geometry = useMemo(
@@ -93,7 +94,7 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
         home={homeOf(stage)}
         painted={painted}
         style={spacingStyle(layout)}
-        scrolls={model.workers.length <= SMALL_WORKERS_MAX && height * scale > frameSize.height}
+        scrolls={model.workers.length <= SMALL_WORKERS_MAX && height * scale > frameSize.height + 1}
         minimap={MINIMAP}
         backdrop={<OverviewLayer painted={painted} />}
         overlay={

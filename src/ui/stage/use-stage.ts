@@ -31,7 +31,7 @@ import { CARDS_ZOOM_MAX } from './surface/zoom-level'
  * Screen pixels reserved below the stage at every scale, for the React Flow attribution and the
  * X-ray note.
  */
-const FOOTER_HEIGHT = 14
+export const FOOTER_HEIGHT = 14
 /** A narrower stage folds its healthy masters, in screen pixels. */
 const FOLD_WIDTH = 480
 /** A low stage accepts a reduced layout that is this much too tall, because the usual one shows no pods there. */
@@ -47,7 +47,7 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
   const isLargeApp = needs.appCells !== undefined
   const request = useFocusRequest(views, height < LOW_HEIGHT || width < FOLD_WIDTH || isLargeApp)
   const notableServices = useNotableServices(views, isLargeApp)
-  const hasStory = storyStore.use((state) => state.request !== undefined)
+  const hasStory = storyStore.use((state) => state.ownsMoment)
   const isOpen = curtainStore.use((state) => state.isOpen)
   return useMemo(() => {
     const { hosted, provider } = session.spec
@@ -72,9 +72,9 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     let layout = layOutStage(
       reduceForApp(width < FOLD_WIDTH ? { ...whole, ...folded } : whole, folded),
     )
-    const fits = (one: StageLayout, share = 1) =>
-      one.height * one.scale * typeScale <= height * share
-    if (request && (request.targets.length > 0 || (height < LOW_HEIGHT && !fits(layout)))) {
+    const fits = (one: StageLayout, share = 1) => one.height * one.scale <= whole.height * share + 1
+    const isCramped = (height < LOW_HEIGHT || width < FOLD_WIDTH) && !fits(layout)
+    if (request && (request.targets.length > 0 || isCramped)) {
       const isBrief = isLargeApp && request.targets.length === 0
       const brief = { foldsServices: isBrief, hasOneChipLine: isBrief }
       const input = focusInput({ ...whole, ...brief }, request)
@@ -116,7 +116,7 @@ function useNotableServices(views: StageViews, isLargeApp: boolean): readonly st
       derive(isLargeApp ? [views.notableServices] : [], () => {
         if (!isLargeApp) return undefined
         const { entries, unready } = views.notableServices.get()
-        return [selected, ...entries.slice(0, 1), ...unready, ...entries]
+        return [...entries.slice(0, 1), selected, ...unready, ...entries]
       }),
     [views, isLargeApp, selected],
   )

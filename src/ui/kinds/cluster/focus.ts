@@ -33,19 +33,20 @@ export interface Focus {
 
 const USER_PODS: StageTarget = { type: 'objects', resource: 'pods' }
 
-/** A close-up adds its own card. Without a focus, it also adds what it is about. */
-function targetsOf({ cluster }: Session, { focus, open }: StageDirection): readonly StageTarget[] {
+/** A close-up adds its own card. Without a focus, it also adds Visitors and what it is about. */
+function targetsOf(session: Session, { focus, open }: StageDirection): readonly StageTarget[] {
   if (!open) return focus
+  const { cluster } = session
+  const visitors: StageTarget[] = visitorsOf(session).get() ? [{ type: 'visitors' }] : []
   const script = scriptTargetOf(open)
   if (script && targetObjects(cluster, script).some(concernsScript)) {
     // A script runs in a pod, so the controller manager stays folded.
     const custom = new Set(cluster.customObjects.all().flatMap((one) => customKindFor(one) ?? []))
     const kinds = Array.from(custom, ({ resource }): StageTarget => ({ type: 'objects', resource }))
-    return [...(focus.length > 0 ? focus : kinds), script]
+    return [...(focus.length > 0 ? focus : [...kinds, ...visitors]), script]
   }
-  return [
-    ...new Set([...(focus.length > 0 ? focus : [open.objects ?? USER_PODS]), openedTarget(open)]),
-  ]
+  const subjects = focus.length > 0 ? focus : [open.objects ?? USER_PODS, ...visitors]
+  return [...new Set([...subjects, openedTarget(open)])]
 }
 
 /** Derives a session's focus. Its value is undefined while the stage shows everything. */

@@ -2,7 +2,7 @@
 import { anyWorker } from '../../../lab/commands/commands'
 import type { Entrance } from '../../../lab/entrances/entrances'
 import { findEntrances, isOpen, originOf } from '../../../lab/entrances/entrances'
-import type { MachineState, TrafficState } from '../../../lab/state'
+import { type MachineState, recentSeconds, type TrafficState } from '../../../lab/state'
 import { supports } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
@@ -89,7 +89,8 @@ export function visitSummary({ recent }: Pick<TrafficState, 'recent'>): VisitSum
   const rejections = Object.entries(statuses).filter(([status]) => status.startsWith('4'))
   const succeeded = rejections.reduce((rest, [, count]) => rest - count, answered)
   const share = `${Math.floor((100 * succeeded) / (answered + failed))}% succeed`
-  if (failed > 0) return { state: 'failing', share, detail: `${failed} failed` }
+  if (failed > 0)
+    return { state: 'failing', share, detail: `${failed} failed in ${recentSeconds} s` }
   if (rejections[0]) return { state: 'rejected', share, detail: `Status ${rejections[0][0]}` }
   const detail = latency ? `in ${responseTimeText(latency.medianMicros)}` : ''
   return { state: 'ok', share: 'All succeed', detail }

@@ -46,7 +46,7 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
       subject={componentSubject(machine, id)}
       className="component"
       style={rect && positionOf(rect)}
-      aria-description={`${label} on ${machine}. ${sentence}`}
+      aria-description={sentence}
       title={isHidden ? sentence : `${job}\n${sentence}`}
       data-testid="component"
       data-two-lines={hasTwoLines || undefined}
@@ -58,6 +58,7 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
     >
       <Icon aria-hidden strokeWidth={3} className="component-state" />
       <span className="component-name">{label}</span>
+      <span className="sr-only"> on {machine}</span>
       {hasWord ? (
         <StateWord machine={machine} id={id} status={status} isBrief={hasTwoLines} />
       ) : (

@@ -1,3 +1,7 @@
+import { Fragment } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
 
-export const EntryCards = lazyComponent(() => import('./entry-cards'))
+const load = () => import('./entry-cards')
+export const EntryCards = lazyComponent(load)
+/** Suspends until `EntryCards` has loaded, so that a wire waits for its card. */
+export const AfterEntryCards = lazyComponent(() => load().then(() => ({ default: Fragment })))

@@ -2,6 +2,7 @@ import './waiting.css'
 import { Hourglass } from 'lucide-react'
 import { type CSSProperties, memo } from 'react'
 import { keyOf } from '../../../api/object'
+import { widthOf } from '../../base/text-width'
 import { waitingReasons } from '../../kinds/pod/waiting'
 import { Explanation } from '../../marks/explanation'
 import { useSession } from '../../session/owners/contexts'
@@ -57,8 +58,7 @@ export const WaitingCard = memo(function WaitingCard() {
   )
 })
 
-const EMPTY_TEXT_WIDTH_MIN = 200
-const LETTER_WIDTH = 8
+const EMPTY_TEXT_SIZE = 12.5
 
 /** Places the text between the first two heartbeat lines, if it fits there. */
 function emptyTextStyle(
@@ -67,12 +67,9 @@ function emptyTextStyle(
 ): CSSProperties | undefined {
   const [first = 0, second = 0] = workerGrid.lefts
   const pitch = second - first
-  if (
-    pitch < Math.min(EMPTY_TEXT_WIDTH_MIN, text.length * LETTER_WIDTH) ||
-    workerGrid.bottoms.length > 1
-  )
-    return undefined
-  return { left: first + pitch / 2 + CELL_SPACE - waiting.x, maxWidth: pitch - 3 * CELL_SPACE }
+  const fits = widthOf(text, 400) * EMPTY_TEXT_SIZE + 2 * CELL_SPACE <= pitch
+  if (!fits || workerGrid.bottoms.length > 1) return undefined
+  return { left: first + pitch / 2 + CELL_SPACE / 4 - waiting.x }
 }
 
 const LINE_HEIGHT = 17

@@ -1,5 +1,5 @@
 import './close-up.css'
-import { Box, Database, RefreshCw, Scale, ShieldCheck, Split, X } from 'lucide-react'
+import { Box, Database, RefreshCw, Scale, ShieldCheck, Split } from 'lucide-react'
 import {
   type RefObject,
   Suspense,
@@ -10,7 +10,7 @@ import {
   useState,
 } from 'react'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
-import { Button } from '../../base/button'
+import { CloseButton } from '../../base/close-button'
 import { ErrorBoundary } from '../../base/error-boundary'
 import { centre } from '../../base/rect'
 import { closeUpOpenerStore } from '../../commands/close-up-actions'
@@ -92,15 +92,12 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
           <Icon aria-hidden />
           <h2>{look.title ?? title}</h2>
           <div ref={setSlot} className="close-up-slot" />
-          <Button
-            variant="quiet"
+          <CloseButton
             className="close-up-close"
-            aria-label="Close the close-up"
-            title="Close (Esc)"
+            label="Close the close-up"
+            keys="Esc"
             onClick={() => openCloseUp(page, undefined)}
-          >
-            <X aria-hidden />
-          </Button>
+          />
         </div>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
         <div className="close-up-body" tabIndex={0} data-page-keys>

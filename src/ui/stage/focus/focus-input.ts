@@ -120,6 +120,7 @@ export function focusInput(stage: StageInput, request: FocusRequest): FocusInput
     hasWaitingPods,
     showsAll,
     isBare: true,
+    hasWorkerNotes: showsAll || stage.hasWorkerNotes,
     hasFullChains: !showsAll,
     chains: showsAll
       ? stage.chains
@@ -156,7 +157,7 @@ const onlyNamed = ({ named }: Tier) => ({ components: named })
 const emptied = () => ({ components: [], hasPods: false })
 const removed = () => ({ form: 'none' }) as const
 const noEntrance = () => ({ clients: [], balancers: [], hasProvider: false })
-const noEntries = () => ({ hasVisitors: false, cloudBalancers: [], entryPoints: [], expected: {} })
+const noEntries = () => ({ cloudBalancers: [], entryPoints: [], expected: {} })
 const noServices = () => ({ services: [], dns: '', diskColumns: 0 })
 const noWorkloads = () => ({ hasWorkloadRow: false })
 const noEmptyRow: Reduction = ({ hasWorkloadRow, chains = [], hasWaitingPods }) => ({
@@ -181,7 +182,7 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
     () => ({ zones: new Map() }),
     () => ({ podRows: 1 }),
   ]
-  // A close-up leaves room for little more than the row of its card.
+  // A close-up leaves room for little more than the row of its card, and Visitors.
   if (isOpenBelow) {
     steps.push(
       inTiers(UPPER, removed),
@@ -196,13 +197,15 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
     )
   } else if (opened) {
     steps.push(
+      noWorkloads,
       noEntries,
       noServices,
-      noWorkloads,
       inTiers(['worker'], emptied),
       inTiers(['worker'], removed),
     )
   } else steps.push(() => ({ chains: [] }), noEmptyRow)
+  // If only one row fits, it is that of the opened card.
+  if (opened) steps.push(() => ({ hasVisitors: false }))
   const inputs = [input]
   for (const step of steps) inputs.push({ ...inputs.at(-1)!, ...step(inputs.at(-1)!) })
   return inputs

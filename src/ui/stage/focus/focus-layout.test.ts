@@ -64,6 +64,10 @@ it('moves no machine when a focused Service and its visitors appear', () => {
   expect(layOut({ services: [], hasVisitors: false }).machines).toEqual(layOut({}).machines)
 })
 
+it.each(['etcd', 'scheduler', 'pod', 'service'] as const)('keeps Visitors beside %s', (opened) => {
+  expect(layOut({ height: 130 }, { opened }).trafficCards.has('visitors')).toBe(true)
+})
+
 it('gives a card only to those of many workers that fail or have a focused pod', () => {
   const { machines, tiers } = layOut(
     { workers: ids('worker', 50) },

@@ -168,7 +168,7 @@ function place(input: FocusInput, fit: Fit): StageLayout {
   y += curtain?.height ?? 0
   const [master, etcd] = [placeUpper('master'), placeUpper('etcd')]
   if (input.isSplit) y += SPLIT_GAP
-  const control = { ...NO_RECT, height: y }
+  const control = { ...NO_RECT, width, height: y }
 
   const plan = planTier(input, 'worker', fit)
   const { body, diskRow, ...bottom } = workerBottom(input, plan.width, density)

@@ -213,12 +213,6 @@ export function waitingGrid(layout: StageLayout): CellGrid {
 }
 
 /**
- * Hysteresis for the cell size: a card returns to larger cells only if this many would stay free,
- * so that one more pod doesn't switch it back.
- */
-const SPARE_CELLS = 1
-
-/**
  * Returns the cell sizes for a worker's card, largest first. Cells of two lines are for a stage that
  * is enlarged, or that is so reduced that a single line would be too low for a label.
  */
@@ -235,15 +229,6 @@ export function cellSizesFor(body: Rect, layout: StageLayout): readonly RowSize[
  * Returns the largest cell size at which `pods` pods fit on the card, or the smallest size if they
  * fit at none.
  */
-export function chooseCellSize(
-  body: Rect,
-  pods: number,
-  previous: RowSize | undefined,
-  sizes = CELL_SIZES,
-): RowSize {
-  for (const size of sizes) {
-    const isLarger = previous !== undefined && sizes.indexOf(size) < sizes.indexOf(previous)
-    if (pods + (isLarger ? SPARE_CELLS : 0) <= gridCapacity(workerGrid(body, size))) return size
-  }
-  return 'small'
+export function chooseCellSize(body: Rect, pods: number, sizes = CELL_SIZES): RowSize {
+  return sizes.find((size) => pods <= gridCapacity(workerGrid(body, size))) ?? 'small'
 }

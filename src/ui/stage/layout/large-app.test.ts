@@ -55,7 +55,7 @@ describe('reduceForApp', () => {
     const visitors = layout.trafficCards.get(VISITORS)!
     expect((visitors.y + visitors.height) * layout.scale).toBeLessThanOrEqual(input.height)
     const body = workerBody(layout, 'worker-1')
-    const grid = workerGrid(body, chooseCellSize(body, 6, undefined, cellSizesFor(body, layout)))
+    const grid = workerGrid(body, chooseCellSize(body, 6, cellSizesFor(body, layout)))
     expect(gridCapacity(grid)).toBeGreaterThanOrEqual(6)
     expect(grid.width).toBeGreaterThanOrEqual(170)
     expect(layout.machines.has('master-1')).toBe(masters)
@@ -74,7 +74,7 @@ describe('reduceForApp', () => {
     const layoutWith = (notableServices: readonly string[]) =>
       layOutStage(reduceForApp({ ...twelve, ...presenter, notableServices }, folded))
     const layout = layoutWith(services.toReversed())
-    const row = [twelve.dns, ...services.slice(-3), FOLDED_SERVICES]
+    const row = [twelve.dns, FOLDED_SERVICES, services.at(-1), ...services.slice(-3, -1)]
     expect([...layout.trafficCards.keys()]).toEqual([...row, VISITORS])
     expect(layout.machines).toEqual(layoutWith([]).machines)
   })

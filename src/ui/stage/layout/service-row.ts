@@ -35,6 +35,7 @@ export const VISITORS = 'visitors'
 export const balancerKey = (service: string): string => `balancer:${service}`
 export const FOLDED_SERVICES = 'folded-services'
 const DISKS = 'disks'
+const SPARE = 'spare'
 
 /** The plane's padding, the heights of its cards, and the gap between its rows. */
 export const PLANE_SIZES = {
@@ -95,17 +96,20 @@ function serviceRows(input: TrafficInput, geometry: RowGeometry): readonly Row[]
   const { full } = roomOf(input, geometry)
   const itemsWith = (keys: readonly string[]) => [
     ...sized(dns ? [dns] : [], { min: 70, max: 80, height }),
-    ...sized(keys, { min: SERVICE_WIDTH_MIN, max: input.isBare ? 310 : 280, height }),
     ...sized(keys === services ? [] : [FOLDED_SERVICES], { min: 120, max: 160, height }),
+    ...sized(keys, { min: SERVICE_WIDTH_MIN, max: input.isBare ? 310 : 280, height }),
     ...sized(diskColumns ? [DISKS] : [], { min: 170, max: 230 * diskColumns, height: DISK_HEIGHT }),
   ]
   const rows = wrap(itemsWith(services), full)
   if (!input.foldsServices || rows.length === 1) return rows
   const free = full - widthOf({ items: itemsWith([]), gap: GAP }, 'min')
   const notable = [...new Set(notableServices)].filter((key) => services.includes(key))
-  const kept = notable.slice(0, Math.max(1, Math.floor(free / (SERVICE_WIDTH_MIN + GAP))))
+  const length = Math.max(1, Math.floor(free / (SERVICE_WIDTH_MIN + GAP)))
+  const kept = notable.slice(0, length)
   if (kept.length === services.length) return rows
-  return wrap(itemsWith(services.filter((key) => kept.includes(key))), full)
+  // The first one keeps its place, and the others appear in spare room beside it.
+  const keys = [...new Set([kept[0], ...services])].filter((key) => key && kept.includes(key))
+  return wrap(itemsWith(Array.from({ length }, (_, index) => keys[index] ?? SPARE)), full)
 }
 
 export const serviceRowCount = (input: TrafficInput, geometry: RowGeometry): number =>
@@ -121,7 +125,7 @@ function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
     max: input.isBare ? 250 : 220,
     height: service,
   })
-  const visitors = sized(input.hasVisitors ? [VISITORS] : [], { min: 258, max: 440, height: entry })
+  const visitors = sized(input.hasVisitors ? [VISITORS] : [], { min: 258, max: 500, height: entry })
   const line = { items: [...visitors, ...balancers, ...entryPoints], gap: WIRE_GAP }
   const isOneLine = line.items.length > 0 && widthOf(line, 'min') <= full - label
   const entries = isOneLine
@@ -163,6 +167,7 @@ export function placeTraffic(input: TrafficInput, geometry: RowGeometry): Traffi
     }
     top += heightOf(row) + PLANE_SIZES[density].rowGap
   }
+  cards.delete(SPARE)
   const objects = new Set([input.dns, ...input.services, ...(input.entryPoints ?? [])])
   const services = new Map([...cards].filter(([key]) => objects.has(key)))
   return { services, trafficCards: cards, unattachedDisks: cards.get(DISKS) }

@@ -296,14 +296,12 @@ describe('layOutStage', () => {
 describe('chooseCellSize', () => {
   const card = { x: 0, y: 0, width: 272, height: 174 }
   it.each([
-    [2, undefined, 'large'],
-    [5, undefined, 'medium'],
-    [12, undefined, 'slim'],
-    [3, 'medium', 'medium'],
-    [1, 'medium', 'large'],
-    [99, 'large', 'small'],
-  ] as const)('with %d pods and previous size %s, chooses %s', (pods, before, size) => {
-    expect(chooseCellSize(card, pods, before)).toBe(size)
+    [2, 'large'],
+    [5, 'medium'],
+    [12, 'slim'],
+    [99, 'small'],
+  ] as const)('with %d pods, chooses %s', (pods, size) => {
+    expect(chooseCellSize(card, pods)).toBe(size)
   })
 })
 

@@ -10,7 +10,7 @@ import {
   type TrafficInput,
   type TrafficLayout,
 } from './service-row'
-import { type Density, NOTE_LINE, PLANE_MARGIN, SLIM_CARD, SPACING } from './sizes'
+import { type Density, NOTE_LINE, PLANE_MARGIN, SPACING } from './sizes'
 import { planStage, screenHeight, workerSizes } from './stage-plan'
 import { type Lane, placeWorkers, type WorkerGrid, workerGaps } from './worker-area'
 import { type ChainOutline, type PlacedChip, placeWorkloads } from './workload-row'
@@ -123,9 +123,6 @@ export interface StageLayout extends TrafficLayout {
 
 /** The wires' channel gets spare height, up to this much. */
 const CHANNEL_GROWTH_MAX = 28
-/** `SLIM_CARD` allows for a name of this length. Each further letter takes room from the badges. */
-const SHORT_NAME_LENGTH = 9
-const LETTER_WIDTH = 8
 /** The stage scrolls rather than give a worker room for fewer pods. */
 const PODS_MIN = 3
 
@@ -149,9 +146,7 @@ export function layOutStage(input: StageInput): StageLayout {
   // The workers get the height that is left.
   const card = workerSizes(input, plan)
   const meterLines = input.hasMeters ? card.meterLines : 0
-  const letters = Math.max(SHORT_NAME_LENGTH, ...input.workers.map(({ length }) => length))
-  const hasSlimWorkers = card.width - (letters - SHORT_NAME_LENGTH) * LETTER_WIDTH < SLIM_CARD
-  const noteLines = hasSlimWorkers && input.hasWorkerNotes ? (density === 'tight' ? 1 : 2) : 0
+  const { hasSlimWorkers, noteLines } = card
   const workerFoot = padding + Math.max(meterLines, noteLines) * NOTE_LINE
   const taken = workloads.bottom + workerGaps(plan.workers, m) + channel + trafficHeight
   const height = Math.max(

@@ -4,7 +4,7 @@ import { bodyHeightFor } from './cell-grid'
 import { masterRows, workerRows } from './component-slots'
 import { placeControlPlane } from './control-plane'
 import { serviceRowHeight } from './service-row'
-import { type Density, MARGIN, NOTE_LINE, rowWidth, SPACING } from './sizes'
+import { type Density, MARGIN, NOTE_LINE, rowWidth, SLIM_CARD, SPACING } from './sizes'
 import type { StageInput } from './stage-layout'
 import {
   stageWidthFor,
@@ -78,6 +78,9 @@ const MAGNIFIED_SHARE_MAX = 0.4
 const OVERVIEW_HEAD = 44
 /** The width of a card that holds both meters in one line. */
 export const METER_LINE_WIDTH = 240
+/** `SLIM_CARD` allows for a name of this length. Each further letter takes room from the badges. */
+const SHORT_NAME_LENGTH = 9
+const LETTER_WIDTH = 8
 const SCALE_STEP = 1 / 512
 /** Zones get lanes only if the stage keeps this fraction of the scale that it has without them. */
 const LANES_MIN_SCALE_RATIO = 0.75
@@ -192,8 +195,14 @@ export function workerSizes(input: StageInput, plan: StagePlan) {
   const meterLines = plan.hasRoomForMeters ? (hasOneMeterLine ? 1 : 2) : 0
   const nameLine =
     plan.scale < READABLE_SCALE && workers.length > SMALL_WORKERS_MAX ? OVERVIEW_HEAD : head + 1
+  const letters = Math.max(SHORT_NAME_LENGTH, ...workers.map(({ length }) => length))
+  const hasSlimWorkers = width - (letters - SHORT_NAME_LENGTH) * LETTER_WIDTH < SLIM_CARD
+  // A small cluster keeps room for a fault's badges, so that a fault moves no pod.
+  const hasNotes = hasSlimWorkers && (input.hasWorkerNotes || workers.length <= SMALL_WORKERS_MAX)
   return {
     width,
+    hasSlimWorkers,
+    noteLines: hasNotes ? (plan.density === 'tight' ? 1 : 2) : 0,
     componentRows,
     meterLines,
     head: nameLine + componentRows * componentRow,
@@ -202,8 +211,11 @@ export function workerSizes(input: StageInput, plan: StagePlan) {
 }
 
 function workersHeight(input: StageInput, plan: StagePlan): number {
-  const { width, head, diskRow, meterLines } = workerSizes(input, plan)
-  const foot = SPACING[plan.density].padding + meterLines * NOTE_LINE
+  const { width, head, diskRow, meterLines, noteLines } = workerSizes(
+    { ...input, hasWorkerNotes: false },
+    plan,
+  )
+  const foot = SPACING[plan.density].padding + Math.max(meterLines, noteLines) * NOTE_LINE
   const appHeight = input.appCells ? bodyHeightFor(input.appCells, width, 'long') : 0
   const row = head + Math.max(bodyHeightFor(plan.pods, width), appHeight) + foot + diskRow
   return plan.workers.rows * row + workerGaps(plan.workers, plan.magnification)

@@ -30,7 +30,7 @@ function podIndexOf(counts: ReadonlyMap<string, number>): PodIndex {
   for (const [location, count] of counts) {
     const placePods = Array.from({ length: count }, (_, index) => {
       const pod = { key: `${location}/${index}`, location, owner: location, ownerName: 'web' }
-      return pod as unknown as StagePod
+      return { ...pod, pod: { metadata: {} } } as unknown as StagePod
     })
     for (const pod of placePods) pods.set(pod.key, pod)
     locations.set(location, {

@@ -98,9 +98,10 @@ interface LocationEntry {
  */
 export class CellAllocator {
   readonly #entries = new Map<string, LocationEntry>()
-  #size: RowSize | undefined
-  /** The cell size on workers with stacks. Stacking leaves fewer cells, so they can be larger. */
-  #crowdedSize: RowSize | undefined
+  /** The number of pods that each worker has cells for. */
+  #room = 0
+  /** The number of cells on workers with stacks. Stacking leaves fewer, so they can be larger. */
+  #crowdedRoom = 0
   #podIndex: PodIndex | undefined
   #layout: StageLayout | undefined
   #cells: Cells | undefined
@@ -117,9 +118,7 @@ export class CellAllocator {
       layout.width !== this.#layout?.width ||
       layout.height !== this.#layout.height ||
       layout.machines.size !== this.#layout.machines.size
-    if (isResized) {
-      this.#size = this.#crowdedSize = undefined
-    }
+    if (isResized) this.#room = this.#crowdedRoom = 0
     const plans = this.#plans(podIndex, layout, masters)
     const all: Planned[] = []
     for (const [location, pods] of podIndex.locations) {
@@ -154,18 +153,21 @@ export class CellAllocator {
     masters: readonly string[],
   ): (location: string) => Plan | undefined {
     const isMaster = new Set(masters)
-    let maxPods = 0
+    let [maxPods, livePods] = [0, 0]
     let body: Rect | undefined
     for (const [location, { pods }] of podIndex.locations) {
       const rect = layout.machines.get(location)
       if (!rect || isMaster.has(location)) continue
       maxPods = Math.max(maxPods, pods.length)
+      livePods += pods.filter(({ pod }) => !pod.metadata.deletionTimestamp).length
       const own = workerBody(layout, location)
       if (!body || own.height <= body.height) body = own
     }
-    const size =
-      (body && chooseCellSize(body, maxPods, this.#size, cellSizesFor(body, layout))) ?? this.#size
-    this.#size = size
+    // If a worker fails, the others share its pods, though not quite evenly.
+    const { lefts, bottoms } = layout.workerGrid
+    const others = Math.max(1, lefts.length * bottoms.length - 1)
+    this.#room = steadyRoom(this.#room, Math.max(maxPods, Math.ceil(livePods / others) + 1))
+    const size = body && chooseCellSize(body, this.#room, cellSizesFor(body, layout))
     return (location) => {
       if (
         location === WAITING
@@ -191,9 +193,10 @@ export class CellAllocator {
     const items = crowded.map(({ stacked }) => stacked.items)
     const cells = Math.max(...items.map(({ length }) => length))
     const pods = Math.max(...items.flat().map((item) => item.pods.length))
-    this.#crowdedSize =
-      first && chooseCellSize(first, cells, this.#crowdedSize, cellSizesFor(first, layout))
-    const size = this.#crowdedSize ?? 'small'
+    this.#crowdedRoom = steadyRoom(this.#crowdedRoom, cells)
+    const size = first
+      ? chooseCellSize(first, this.#crowdedRoom, cellSizesFor(first, layout))
+      : 'small'
     // Tall cells would move and enlarge the single pods of other workloads.
     const hasOnlyStacks = items.flat().every(({ name }) => name !== undefined)
     return (body) => {
@@ -223,6 +226,9 @@ export class CellAllocator {
     const { items, slots, from } = stacked
     const entry = this.#entries.get(from.location)
     if (entry && entry.stacked === stacked && sameGrid(entry.grid, grid)) return entry.result
+    // A rollout leaves gaps where the old pods were, so its pods move up when it ends.
+    for (const { id, pods } of entry?.stacked.items ?? [])
+      if (pods[0]!.revision && !from.pods.some(({ revision }) => revision)) slots.release(id)
     slots.sync(items.map(({ id }) => id))
     slots.compact(gridCapacity(grid))
     const cells = items.map(({ id, pods, name }) => {
@@ -236,6 +242,10 @@ export class CellAllocator {
     return result
   }
 }
+
+/** Cells shrink when they must, but grow again only when half of them are spare. */
+const steadyRoom = (room: number, needed: number): number =>
+  2 * needed <= room ? needed : Math.max(room, needed)
 
 function workerPlan(body: Rect, size: RowSize): Plan {
   return { grid: workerGrid(body, size), size, body }

@@ -1,6 +1,5 @@
-import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { Button } from '../../base/button'
+import { CloseButton } from '../../base/close-button'
 import { podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { usePage } from '../../session/owners/contexts'
@@ -94,9 +93,7 @@ function List({ cell }: { readonly cell: Cell }) {
         <span className="ml-auto truncate text-xs text-muted">
           {formatStateCounts(countPodsByState(cell))}
         </span>
-        <Button className="h-6 px-1" aria-label="Close" onClick={close}>
-          <X size={13} aria-hidden />
-        </Button>
+        <CloseButton label="Close the list of pods" onClick={close} />
       </div>
       <ul className="grid min-h-0 gap-1 overflow-auto p-2">
         {cell.pods.map((entry) => (

@@ -1,5 +1,5 @@
 import './wires.css'
-import { memo, type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react'
+import { memo, type ReactNode, Suspense, useEffect, useRef, useSyncExternalStore } from 'react'
 import { useVisitors } from '../../kinds/traffic/visitors'
 import { useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
@@ -9,8 +9,10 @@ import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { uiStore } from '../../session/view/ui-state'
+import { AfterEntryCards } from '../cards/lazy-entry-cards'
 import type { MountedParts } from '../cards/mounted-parts'
 import { roundedPath } from '../layout/polyline'
+import { VISITORS } from '../layout/service-row'
 import type { StageLayout } from '../layout/stage-layout'
 import { MOVING_PODS_MAX } from '../pods/pod-index'
 import { tracedLegs, useFlows } from '../requests/flow-context'
@@ -57,9 +59,18 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
     >
       {listWires(wiring, { entrances, used, selection, isInView })
         .toSorted((a, b) => layerOf(a) - layerOf(b))
-        .map((wire) => (
-          <Wire key={wire.edge.id} {...wire} focus={isTracing ? 'dim' : focusOf(wire, selection)} />
-        ))}
+        .map((wire) => {
+          const { id, from } = wire.edge
+          const drawn = (
+            <Wire key={id} {...wire} focus={isTracing ? 'dim' : focusOf(wire, selection)} />
+          )
+          if (from !== VISITORS) return drawn
+          return (
+            <Suspense key={id}>
+              <AfterEntryCards>{drawn}</AfterEntryCards>
+            </Suspense>
+          )
+        })}
     </svg>
   )
   return useFrozenWhileMoving(render, layout, cells.podIndex.count > MOVING_PODS_MAX)
