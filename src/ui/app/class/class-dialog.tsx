@@ -4,7 +4,7 @@ import { DialogFrame } from '../../base/dialog-frame'
 import { usePage } from '../../session/owners/contexts'
 import { openDialog } from '../../session/view/ui-state'
 import { BringView } from './bring-view'
-import { ConnectionBar } from './connection-bar'
+import { ConnectionOffer } from './connection-offer'
 import { InviteView } from './invite-view'
 import { RoomView } from './room-view'
 import { teacherOf, useTeacher } from './teacher'
@@ -28,7 +28,7 @@ export function ClassDialog() {
       onClose={() => openDialog(page, undefined)}
     >
       <div className="grid grid-cols-[minmax(0,1fr)] gap-3 text-sm" data-testid="class">
-        <ConnectionBar />
+        <ConnectionOffer isInDialog />
         {info && view === 'invite' && <InviteView info={info} onDone={showRoom} />}
         {info && view === 'room' && (
           <RoomView onInvite={() => setView('invite')} onBring={() => setView('bring')} />

@@ -1,5 +1,6 @@
 import { isFinal, type LinkStatus } from '../../../class/link'
 import { Button } from '../../base/button'
+import { MessageRow } from '../../narrator/message-row'
 import { usePage } from '../../session/owners/contexts'
 import { type Message, Offer } from '../../session/view/offer'
 import { exitClass, teacherOf, useTeacher } from './teacher'
@@ -12,8 +13,8 @@ const PROBLEMS: { readonly [status in LinkStatus]?: string } = {
   malformed: "The class didn't accept a message. Reconnecting…",
 }
 
-/** Says why the teacher isn't connected. Renders nothing while all is well. */
-export function ConnectionOffer() {
+/** Says why the teacher isn't connected: in the narrator, or in the class's dialog, which covers it. */
+export function ConnectionOffer({ isInDialog = false }) {
   const page = usePage()
   const status = useTeacher((view) => view.status)
   const problem = PROBLEMS[status]
@@ -28,7 +29,18 @@ export function ConnectionOffer() {
   const action = actions[status]
   const content = <Button onClick={exit.run}>{exit.label}</Button>
   const rows = isFinal(status) && action !== exit ? { count: 1, content } : undefined
+  const message: Message = {
+    id: 'class-status',
+    rank: 'task',
+    tone: 'warn',
+    text: problem,
+    action,
+    rows,
+  }
+  if (!isInDialog) return <Offer {...message} />
   return (
-    <Offer id="class-status" rank="task" tone="warn" text={problem} action={action} rows={rows} />
+    <ul aria-live="polite" className="rounded-lg bg-amber-soft">
+      <MessageRow message={message} />
+    </ul>
   )
 }
