@@ -90,8 +90,8 @@
  * | `slide`, `slide-question`, `slide-choice`, `slide-votes`, `slide-forward` | the lesson in presenter mode: `data-slide` (`recap`, `question`, `task`, `run`, `result`, `why`); a result's choice has `data-right` |
  * | `lesson-sheet`, `lesson-sheet-handle`, `lesson-sheet-terminal`, `lesson-output` | the lesson in a small window: `data-up`; a command's output |
  * | `exercise-bar` | the bar that shows while an exercise hides explanations |
- * | `follow`, `follow-title`, `follow-row`, `follow-end`, `follow-details`, `follow-back`, `follow-next`, `follow-play` | the panel of Follow and Why; `follow` has `data-question`, `data-position` from 0 and `data-busy` |
- * | `request-stage`, `deletion-hold`, `etcd-members` | a stage of a request in Follow, with `data-outcome`; what a Terminating object waits for; the table of etcd's members |
+ * | `follow`, `follow-title`, `follow-row`, `follow-end`, `follow-details`, `follow-back`, `follow-next`, `follow-play` | the panel of Explain; `follow` has `data-question`, `data-position` from 0 and `data-busy` |
+ * | `request-stage`, `deletion-hold`, `etcd-members` | a stage of a request in Explain, with `data-outcome`; what a Terminating object waits for; the table of etcd's members |
  * | `story-actor`, `story-arrow` | the current row on the stage; `data-actor` and `data-target` are subject ids |
  * | `export-dialog`, `export-preview`, `export-notes`, `namespace-picker`, `transfer-error` | the Export dialog; the last two are also in the Copy dialog |
  * | `copy-open`, `copy-dialog`, `copy-command`, `copy-files`, `copy-preview`, `copy-start`, `copy-build`, `copy-progress` | the banner's button, the dialog that copies a real cluster with its file input, and the dialog that builds the copy |

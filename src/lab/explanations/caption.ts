@@ -36,7 +36,7 @@ export interface Caption {
   /** The caption's position in the run, from 1. A revision of the caption keeps it. */
   readonly id: number
   readonly time: number
-  /** The step that the caption reports, from which Follow and Why start. */
+  /** The step that the caption reports, from which Explain starts. */
   readonly step: StepId
   readonly tone: CaptionTone
   /** A label of one or two words, like an Event's `reason`. */

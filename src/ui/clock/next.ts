@@ -1,4 +1,4 @@
-// The clock's Next and its opposite. Both move through the story while Follow is open.
+// The clock's Next and its opposite. Both move through the story while Explain is open.
 import { isNews } from '../../lab/explanations/caption'
 import { fastForwardStore } from '../commands/clock'
 import { runToNextCaption } from '../commands/next-caption'
@@ -9,7 +9,7 @@ import { goBack } from '../session/runs/visit'
 import { raisePanel } from '../session/view/panel-order'
 import { notify } from '../session/view/ui-state'
 
-/** Moves to another row of Follow, and shows its panel. Returns false if Follow isn't open. */
+/** Moves to another row of Explain, and shows its panel. Returns false if Explain isn't open. */
 export function stepFollow(page: Page, move: 'next' | 'back'): boolean {
   const isOpen = stepStory(page, move)
   if (isOpen) raisePanel(page, 'follow')

@@ -32,7 +32,7 @@ export function Restoring({ until, isVisit, onStop, onSkip }: Props) {
   if (!useIsSlow(isReplaying, isVisit ? VISIT_SHOWN_AFTER_MS : SHOWN_AFTER_MS)) return null
   const time = Math.min(state?.time ?? 0, until)
   // A visit's progress keeps to a corner of the stage, because the side panel may have started it.
-  const place = isVisit ? 'top-24 right-3 w-72 p-3' : 'inset-x-0 top-1/3 mx-auto w-120 p-5'
+  const place = isVisit ? 'top-24 right-3 w-80 p-3' : 'inset-x-0 top-1/3 mx-auto w-120 p-5'
   return (
     <div
       role="status"

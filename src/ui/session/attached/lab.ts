@@ -19,7 +19,7 @@ export const attachedSpec: ClusterSpec = {
   epochMs: 0,
 }
 
-/** The part of the lab channel that Follow, Why and the captions use. */
+/** The part of the lab channel that Explain and the captions use. */
 export type Narration = Pick<
   LabChannel,
   'story' | 'storySteps' | 'stepDetails' | 'subscribeCaptions'

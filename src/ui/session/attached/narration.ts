@@ -1,4 +1,4 @@
-// The captions, Follow and Why of a real cluster, from what the page's reflectors deliver.
+// The captions and Explain of a real cluster, from what the page's reflectors deliver.
 
 import { ArrivalQueue } from '../../../explain/inferred/arrival-queue'
 import { InferredStories } from '../../../explain/inferred/inferred-stories'

@@ -5,7 +5,7 @@ import { storyStore } from '../../session/teaching/story-state'
 
 export const outcomeTones = { pending: 'amber', succeeded: 'green', failed: 'red' } as const
 
-/** Returns the time from which requests are shown. A lesson's setup appears only in Follow. */
+/** Returns the time from which requests are shown. A lesson's setup appears only in Explain. */
 export function useShownSince(): number {
   const isFollowing = storyStore.use(({ request }) => request !== undefined)
   return spoilersStore.use(({ startEndedAt }) => (isFollowing ? 0 : startEndedAt))
