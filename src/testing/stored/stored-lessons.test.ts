@@ -107,6 +107,17 @@ it('parses the progress file that 50d60180 saved, with its runs and proofs', () 
   expect(file.proofs).toMatchObject(Object.keys(lessons).map((lessonId) => ({ lessonId, variant })))
 })
 
+it('parses the progress file that 719c7fdf saved, with an own lesson and two attempts', () => {
+  const file = parseProgressFile(read('719c7fdf/lessons/progress.json'), 'this engine')
+  if (typeof file === 'string') expect.fail(file)
+  const { 'exam-ckad': exam, ...own } = file.progress.lessons
+  expect(file.progress.variant).toBe(136925)
+  expect(exam).toMatchObject({ score: { points: 13, pointsMax: 100 }, attempts: { count: 2 } })
+  expect(Object.values(own)).toMatchObject([
+    { steps: { 0: { isDone: true }, 1: { isDone: true } } },
+  ])
+})
+
 it('reports a format of a later version', async () => {
   const later = /later version|newer Kubarium/
   const lesson = parseLesson(`<!-- kubarium-lesson: 99 -->\n${read('lesson-1.md')}`)

@@ -109,6 +109,37 @@ describe('the results that 50d60180 saved', () => {
   })
 })
 
+describe('the results that 719c7fdf saved', () => {
+  async function check(lessonName: string, file: string) {
+    const log = vi.spyOn(console, 'log').mockImplementation(() => {})
+    await checkResultFiles([lessonName, file], path.join(directory, '../719c7fdf/lessons'))
+    expect(process.exitCode).toBeUndefined()
+    const [verdict, ...lines] = String(log.mock.lastCall).trim().split(/\n */)
+    expect(verdict).toBe(`verified: ${file}, "Student Ñ"`)
+    return lines.filter((line) => !line.startsWith('Recorded by'))
+  }
+
+  it('verify a recorded lesson with calls', async () => {
+    expect(await check('lesson.md', 'result-recorded-lesson.json')).toEqual([
+      expect.stringMatching(/^2 of 2 steps done, \d+ failed requests\.$/),
+      'Self-reported: 0 of 0 predictions right, 0 hints.',
+    ])
+  })
+
+  it("score an exam's second attempt", async () => {
+    expect(await check('exam-ckad', 'result-exam-ckad-attempt-2.json')).toEqual([
+      expect.stringMatching(/^13 of 100 points \(13%\), in .* of cluster time\.$/),
+      'Application design and build: 7 of 20 points.',
+      'Application deployment: 0 of 20 points.',
+      'Application observability and maintenance: 0 of 15 points.',
+      'Application environment, configuration and security: 6 of 25 points.',
+      'Services and networking: 0 of 20 points.',
+      'Self-reported: attempt 2, solutions shown before.',
+      'Variant 735585.',
+    ])
+  })
+})
+
 describe('editing an unsolved result', () => {
   const message =
     '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"message"},"data":{"text":"café"}}'

@@ -82,10 +82,15 @@ describe.each([1, 2, 3])('format %i', (format) => {
   })
 })
 
-describe('the run with a release and a controller that 50d60180 saved', () => {
-  const expected = JSON.parse(readFixture('50d60180/expect.json'))
+describe.each([
+  ['a release and a controller', 'testdata/stored/50d60180', '01916c463bfc'],
+  ['an app with calls', '../../testing/stored/testdata/719c7fdf', 'e5366a458396'],
+])('the saved run with %s', (_, directory, engine) => {
+  const readSaved = (file: string) =>
+    fs.readFileSync(path.join(import.meta.dirname, directory, file), 'utf8')
+  const expected = JSON.parse(readSaved('expect.json'))
   /** The sample is restored, and not replayed, even while the engine is the one that recorded it. */
-  const withOtherEngine = (text: string) => text.replaceAll('01916c463bfc', 'an earlier one')
+  const withOtherEngine = (text: string) => text.replaceAll(engine, 'an earlier one')
 
   async function expectWhole({ spec, past, note }: RunStart): Promise<void> {
     expect(note).toBe(expected.task)
@@ -96,14 +101,16 @@ describe('the run with a release and a controller that 50d60180 saved', () => {
     expect(machines.filter(({ power }) => power === 'off')).toMatchObject([{ id: expected.off }])
     const user = new User(session)
     for (const [name, line, output] of expected.asked) {
+      // That edit is only in its tab, until the page's terminal saves it before a command.
+      if (name === 'app-file-edit') continue
       expect(await user.output(line), name).toBe(output)
     }
     session.close()
   }
 
   it.each([
-    ['file', async () => readFixture('50d60180/run.json')],
-    ['link', () => decodeRunHash(readFixture('50d60180/link.txt').trim())],
+    ['file', async () => readSaved('run.json')],
+    ['link', () => decodeRunHash(readSaved('link.txt').trim())],
   ])('opens whole from its %s', async (_, read) => {
     const start = await readRun('The run', withOtherEngine((await read()) ?? ''))
     if (typeof start === 'string') expect.fail(start)
@@ -113,7 +120,7 @@ describe('the run with a release and a controller that 50d60180 saved', () => {
   })
 
   it("opens whole from the browser's storage", async () => {
-    const saved = JSON.parse(withOtherEngine(readFixture('50d60180/browser.json')))
+    const saved = JSON.parse(withOtherEngine(readSaved('browser.json')))
     await setMany(saved.indexedDB[0].stores.runs, createStore('kubarium', 'runs'))
     const named = (await allRuns()).find(({ name }) => name === expected.runName)
     const start = await claimStoredRun(named?.id ?? '')

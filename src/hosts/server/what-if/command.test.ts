@@ -58,6 +58,19 @@ it('applies remedies, reads UTF-16, and exits with 1 for a longer outage than al
   expect((await run('k8s --only delete-pod --max-outage 1m --json')).log).toBe(log)
 })
 
+it('keeps the ids, fields and verdicts of the report that 719c7fdf printed', async () => {
+  const saved = path.join(import.meta.dirname, '../../../testing/stored/testdata/719c7fdf/what-if')
+  fs.cpSync(saved, cwd, { recursive: true })
+  const report = JSON.parse(fs.readFileSync(path.join(saved, 'report.json'), 'utf8'))
+  const verdicts = report.experiments.map((experiment: { [field: string]: unknown }) => {
+    const { id, recovered, finished, lostData } = experiment
+    const fields = Object.keys(experiment).map((field) => [field, expect.anything()])
+    return { ...Object.fromEntries(fields), id, recovered, finished, lostData }
+  })
+  const { log } = await run('recipes.yaml --only delete-pod --json')
+  expect(JSON.parse(log)).toMatchObject({ ...report, experiments: verdicts })
+})
+
 it.each([
   ['a missing file', undefined, "Can't read app.yaml. It doesn't exist."],
   ['text without a manifest', 'hello', 'It has no manifest'],
