@@ -3,6 +3,7 @@ import { useRef, useState } from 'react'
 import { Button } from '../base/button'
 import { DialogFrame } from '../base/dialog-frame'
 import { usePage, useSession } from '../session/owners/contexts'
+import { persistenceStatusStore } from '../session/runs/persist-run'
 import type { RunStart } from '../session/runs/run-start'
 import { type ListedRun, setRunName } from '../session/runs/storage'
 import { claimStoredRun, deleteRunIfUnlocked } from '../session/runs/tab-run'
@@ -28,6 +29,7 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
   const session = useSession()
   const picker = useRef<HTMLInputElement>(null)
   const { runs, lockedIds, refresh } = useStoredRuns()
+  const isStored = persistenceStatusStore.use(({ failure }) => failure === undefined)
   const [error, setError] = useState<string>()
   /** Whether the browser granted persistent storage. Undefined until the page has requested it. */
   const [isPersistent, setPersistent] = useState<boolean>()
@@ -49,8 +51,10 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
     <DialogFrame title="Runs" onClose={close}>
       <div className="grid grid-cols-[minmax(0,1fr)] gap-4 text-sm" data-testid="runs">
         <p className="text-muted">
-          This browser keeps your cluster, so reloading the page brings it back. A saved run has
-          everything that happened, and opens in later versions too.
+          {isStored
+            ? 'This browser keeps your cluster, so reloading the page brings it back.'
+            : "This browser can't store your cluster, so reloading the page may lose it."}{' '}
+          A saved run has everything that happened, and opens in later versions too.
         </p>
         {currentRun && (
           <section aria-label="This run">

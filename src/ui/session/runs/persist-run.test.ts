@@ -5,10 +5,11 @@ import type { KubeObject } from '../../../api/object'
 import { Engine } from '../../../hosts/engine/engine'
 import { defaultSpec } from '../../../lab/spec/spec'
 import { openSession } from '../open-session'
+import type { Page } from '../owners/page'
 import { Run } from '../owners/run'
 import { pageFixture } from '../owners/session-fixture'
 import { LocksFixture } from './locks-fixture'
-import { persistRun } from './persist-run'
+import { persistenceStatusStore, persistRun } from './persist-run'
 import { findRun, outcomeOf, pastOf } from './storage'
 
 const objectsOf = async (id: string) => (await outcomeOf(id)).objects
@@ -26,7 +27,7 @@ afterEach(() => {
 })
 
 /** Starts a paused cluster whose run is persisted under this id. */
-async function startPersistedCluster(id: string): Promise<Engine> {
+async function startPersistedCluster(id: string, page: Page = pageFixture()): Promise<Engine> {
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
   const engine = new Engine({ spec, speed: 0, onFailure: expect.fail })
   await engine.booted
@@ -36,7 +37,6 @@ async function startPersistedCluster(id: string): Promise<Engine> {
     onFailure() {},
     close: () => engine.close(),
   }
-  const page = pageFixture()
   page.run = new Run({ spec, id }, openSession(page, client, { spec }))
   persistRun(page.run)
   cleanups.push(() => page.close())
@@ -70,6 +70,20 @@ it('starts to save within half a second, so that a crash loses less than a secon
   vi.advanceTimersByTime(500)
   vi.useRealTimers()
   await vi.waitFor(async () => expect(await findRun('prompt')).toBeDefined(), 5000)
+})
+
+it('reports storage as failing only once it has been silent for a minute', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] })
+  const open = vi.spyOn(indexedDB, 'open').mockReturnValue({} as IDBOpenDBRequest)
+  const page = pageFixture()
+  await startPersistedCluster('slow', page)
+  await vi.advanceTimersByTimeAsync(50_000)
+  expect(open).toHaveBeenCalled()
+  expect(persistenceStatusStore(page).getState().failure).toBeUndefined()
+  await vi.advanceTimersByTimeAsync(20_000)
+  expect(persistenceStatusStore(page).getState().failure).toContain("doesn't respond")
+  page.close()
+  await vi.advanceTimersByTimeAsync(60_000)
 })
 
 it('removes a deleted object from the stored run', async () => {

@@ -9,7 +9,7 @@ import { shareStructure } from '../sources/structural-sharing'
 import { spoilersOf } from '../teaching/spoilers'
 import { uiStore } from '../view/ui-state'
 import { setReliableInterval } from './reliable-interval'
-import { findRun, putRun, type StoredRun } from './storage'
+import { BACKGROUND_TIMEOUT_MS, findRun, putRun, type StoredRun } from './storage'
 import { pruneOldRuns, releaseOtherRuns, setTabRunId } from './tab-run'
 import { taskStore } from './task'
 import { THIS_BUILD } from './this-build'
@@ -90,7 +90,8 @@ class RunPersister {
         // The run comes first, so that it is stored even if the other kinds of storage are blocked.
         await this.#write()
         const isTabRun = !this.#last || setTabRunId(this.#last.id)
-        if (this.#last && isNew) await pruneOldRuns()
+        // This run is stored even if the old ones can't be deleted.
+        if (this.#last && isNew) await pruneOldRuns().catch(() => {})
         if (!isTabRun) throw new Error('sessionStorage is blocked or full')
         if (!this.#hasSettings) throw new Error('localStorage is blocked or full')
         persistenceStatusStore(this.#session.page).setState({ failure: undefined })
@@ -106,7 +107,7 @@ class RunPersister {
     const id = this.#id
     if (id === undefined) throw new Error('this browser lets pages keep nothing')
     // A resumed run is already stored up to its last write: append only the inputs after that.
-    this.#last ??= await findRun(id)
+    this.#last ??= await findRun(id, BACKGROUND_TIMEOUT_MS)
     const before = this.#last
     if (!isUp(lab.get())) return
     const { inputs, time, traceHash, objects, state } = await client.lab.run(before?.inputs ?? 0)

@@ -40,16 +40,21 @@ export interface ListedRun extends StoredRun {
   readonly name?: string | undefined
 }
 
-/** If browser storage does not respond within this time, the page continues without it. */
+/** If browser storage does not respond within this time, a cluster starts without it. */
 export const STORAGE_TIMEOUT_MS = 10_000
+/**
+ * The limit for the requests that store a running cluster, for which the user doesn't wait. On a busy
+ * computer they may be slow, which doesn't mean that storage is blocked.
+ */
+export const BACKGROUND_TIMEOUT_MS = 60_000
 
 /** The object store. Its requests reject if IndexedDB is blocked or doesn't respond. */
-export function store(): UseStore {
+export function store(timeoutMs = STORAGE_TIMEOUT_MS): UseStore {
   return (mode, callback) =>
     new Promise((resolve, reject) => {
       if (isEmbedded) throw new Error('an embedded page keeps nothing')
       const request = createStore(storageName, storageKey('runs'))(mode, callback)
-      const timer = setTimeout(reject, STORAGE_TIMEOUT_MS, new Error("IndexedDB doesn't respond"))
+      const timer = setTimeout(reject, timeoutMs, new Error("IndexedDB doesn't respond"))
       request.then(resolve, reject).finally(() => clearTimeout(timer))
     })
 }
@@ -75,7 +80,7 @@ export async function putRun(run: StoredRun, update: RunUpdate): Promise<void> {
   if (objects) entries.push([objectsKey(run.id), objects])
   if (state) entries.push([stateKey(run.id), state])
   if (copy) entries.push([copyKey(run.id), copy])
-  await setMany(entries, store())
+  await setMany(entries, store(BACKGROUND_TIMEOUT_MS))
 }
 
 /**
@@ -89,8 +94,8 @@ export async function pastOf(run: StoredRun): Promise<RunHistory | undefined> {
   return inputs.length === run.inputs ? { inputs, time: run.time } : undefined
 }
 
-export function findRun(id: string): Promise<StoredRun | undefined> {
-  return get<StoredRun>(id, store())
+export function findRun(id: string, timeoutMs?: number): Promise<StoredRun | undefined> {
+  return get<StoredRun>(id, store(timeoutMs))
 }
 
 export async function outcomeOf(id: string): Promise<Outcome> {
