@@ -8,6 +8,7 @@ import { onLongPress } from './long-press'
  */
 const OPEN_DELAY_MS = 500
 const SWITCH_DELAY_MS = 100
+const OFFSET_PX = 6
 
 /**
  * The position of the last pointer press. Module-level, because that press may have started another
@@ -42,7 +43,7 @@ export function TipLayer() {
             isOpen
             triggerRef={trigger}
             UNSTABLE_portalContainer={landmark}
-            offset={6}
+            offset={OFFSET_PX}
             placement="bottom"
             className="tip pointer-events-none z-50 flex max-w-72 items-center gap-2 rounded-lg bg-ink px-2.5 py-1 font-medium whitespace-pre-line wrap-anywhere text-page shadow-lg"
           >
@@ -62,6 +63,13 @@ export function TipLayer() {
 function tipAt(target: EventTarget | null): HTMLElement | undefined {
   const element = target instanceof Element ? target.closest<HTMLElement>('[data-tip]') : undefined
   return element ?? undefined
+}
+
+/** A tooltip lets clicks through, so no event says that the pointer is on it, or on its way there. */
+function isOnTooltip({ clientX: x, clientY: y }: PointerEvent): boolean {
+  const box = document.querySelector('.tip')?.getBoundingClientRect()
+  if (!box) return false
+  return x >= box.left && x <= box.right && y >= box.top - OFFSET_PX && y <= box.bottom + OFFSET_PX
 }
 
 /** An SVG element has its title in a child. */
@@ -100,14 +108,21 @@ function useTipTarget(): HTMLElement | undefined {
       type: T,
       listener: (event: WindowEventMap[T]) => void,
     ) => addEventListener(type, listener, { capture: true, signal: listeners.signal })
-    on('pointerover', ({ target, pointerType, clientX: x, clientY: y }) => {
+    let isResting = false
+    const hover = ({ target, pointerType, clientX: x, clientY: y }: PointerEvent) => {
       if (pointerType === 'touch') return
       // Don't open a tooltip for an element that appeared under the pointer after a click, until
       // the pointer moves.
       const isStationary = lastPress && Math.hypot(x - lastPress.x, y - lastPress.y) < 1
       const element = isStationary ? undefined : tipAt(target)
-      if (element === open) clearTimeout(timer)
+      if (isResting || element === open) clearTimeout(timer)
       else show(element, element && !open ? OPEN_DELAY_MS : SWITCH_DELAY_MS)
+    }
+    on('pointerover', hover)
+    on('pointermove', (event) => {
+      if (isResting === isOnTooltip(event)) return
+      isResting = !isResting
+      hover(event)
     })
     on('focusin', ({ target: focused }) => {
       const isKeyboardFocus = focused instanceof Element && focused.matches(':focus-visible')
