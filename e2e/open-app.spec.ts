@@ -135,4 +135,6 @@ test('Fix all makes a dropped app for a cloud run, and its visitors succeed', as
   await playground.until(page.getByTestId('visitors').getByText('All succeed'))
   await page.getByTestId('terminal-toggle').click()
   await expect(page.getByTestId('terminal-screen')).toContainText('lost+found')
+  // The terminal was hidden while it printed, and opens scrolled to its prompt.
+  await expect(page.locator('.xterm-rows > div', { hasText: /^~\s\$\s*$/ })).toBeVisible()
 })

@@ -108,8 +108,8 @@ export class ShellView implements ShellKeyboard {
     let wasHidden = container.clientWidth === 0
     const resizeObserver = new ResizeObserver(() => {
       terminal.options.fontSize = fontSize()
-      fit.fit()
-      if (wasHidden && container.clientWidth > 0) scrollDownAfterRender(terminal)
+      if (wasHidden) afterNextRender(terminal, () => fit.fit())
+      else fit.fit()
       wasHidden = container.clientWidth === 0
     })
     resizeObserver.observe(container)
@@ -253,7 +253,7 @@ export class ShellView implements ShellKeyboard {
       isFile: shared !== undefined,
       onEnd,
     })
-    if (cancel) this.#pendingEdits.set(id, cancel)
+    this.#pendingEdits.set(id, cancel)
   }
 
   #cancelEdit(id: number): void {
@@ -274,12 +274,13 @@ export class ShellView implements ShellKeyboard {
 }
 
 /**
- * xterm applies the resize of a terminal that was hidden only when it renders again, and then keeps
- * the old scroll position, which hides the latest output.
+ * xterm pauses its renderer while hidden, and resumes only a frame after it is shown. If it is resized
+ * before that, its scrollbar keeps the old height, and the screen is stuck at its top.
  */
-function scrollDownAfterRender(terminal: Terminal): void {
+function afterNextRender(terminal: Terminal, resize: () => void): void {
   const subscription = terminal.onRender(() => {
     subscription.dispose()
-    requestAnimationFrame(() => terminal.scrollToBottom())
+    resize()
   })
+  terminal.refresh(0, terminal.rows - 1)
 }

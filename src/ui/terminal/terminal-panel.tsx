@@ -1,9 +1,10 @@
-import { ChevronDown, ChevronLeft, Plus, SquareTerminal, X } from 'lucide-react'
+import { Plus, SquareTerminal, X } from 'lucide-react'
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { splitKey } from '../../api/object'
 import { isExam } from '../../lab/spec/spec'
 import { Button } from '../base/button'
 import { copyText } from '../base/clipboard'
+import { CloseButton } from '../base/close-button'
 import { IconButton } from '../base/icon-button'
 import { execLine } from '../commands/shell/shell-connection'
 import { shellKeyboardsStore } from '../commands/shell/shell-keyboard'
@@ -53,11 +54,7 @@ export default function TerminalPanel({ isShown, isBesideStage, canHide = true }
         <IconButton icon={Plus} label="New shell" onClick={() => add()} />
         <span className="ml-auto flex shrink-0 items-center gap-1.5" hidden={!canHide}>
           {!isBesideStage && <KubectlBridgeButton />}
-          <IconButton
-            icon={isBesideStage ? ChevronLeft : ChevronDown}
-            label="Hide terminal"
-            onClick={hideAndRestoreFocus}
-          />
+          <CloseButton label="Hide terminal" onClick={hideAndRestoreFocus} />
         </span>
       </div>
       {tabs.map((tab) => (
