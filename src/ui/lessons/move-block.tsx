@@ -32,9 +32,9 @@ export function MoveBlock({ move, section }: Props) {
 }
 
 const runButtons = {
-  new: { icon: Play, label: 'Run', className: 'btn-primary' },
+  new: { icon: Play, label: 'Run in terminal', className: 'btn-primary' },
   queued: { icon: Hourglass, label: 'Queued', className: 'text-muted' },
-  running: { icon: Square, label: 'Stop', className: '' },
+  running: { icon: Square, label: 'Stop command', className: '' },
   finished: { icon: Check, label: 'Run again', className: '' },
 }
 
@@ -48,6 +48,7 @@ function RunButton({ script, section }: { readonly script: Script; readonly sect
   return (
     <Button
       className={className}
+      aria-label={`${label}: ${script.text.split('\n')[0]}`}
       aria-disabled={state === 'queued'}
       data-testid="lesson-run"
       data-state={state}

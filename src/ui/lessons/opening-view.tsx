@@ -1,4 +1,5 @@
 import { Button } from '../base/button'
+import { CloseButton } from '../base/close-button'
 import { usePage } from '../session/owners/contexts'
 import { lessonStore, type Opening, type OpeningFailure } from '../session/teaching/open-lesson'
 import { Revealed } from './revealed'
@@ -27,7 +28,10 @@ export function OpeningFailureView({ failure }: { readonly failure: OpeningFailu
   const dismiss = () => lessonStore(page).setState({ failure: undefined })
   return (
     <Revealed label="Error" className="overflow-y-auto p-4" testId="lesson-failure">
-      <h2 className="lesson-title">{failure.title}</h2>
+      <div className="flex items-start justify-between gap-2">
+        <h2 className="lesson-title">{failure.title}</h2>
+        <CloseButton label="Close the error" onClick={dismiss} />
+      </div>
       <div role="alert" className="lesson-section">
         <p>The lesson couldn't be set up. Your cluster hasn't changed.</p>
         {failure.problems.map(({ line, message }) => (
@@ -35,9 +39,6 @@ export function OpeningFailureView({ failure }: { readonly failure: OpeningFailu
             <b>Line {line}:</b> {message}
           </p>
         ))}
-      </div>
-      <div className="flex justify-end gap-2">
-        <Button onClick={dismiss}>Close</Button>
       </div>
     </Revealed>
   )

@@ -3,8 +3,13 @@ import type { Script } from '../../lessons/format/lesson'
 import { commandOutputsStore } from './command-output'
 import { Listing } from './lesson-text'
 
+interface Props {
+  readonly script: Script
+  readonly hasOutput?: boolean
+}
+
 /** A script's lines, each with its output below it once it has run. */
-export function ScriptTranscript({ script }: { readonly script: Script }) {
+export function ScriptTranscript({ script, hasOutput = true }: Props) {
   const outputs = commandOutputsStore.use()
   const commands = script.text.trimEnd().split('\n')
   return (
@@ -14,7 +19,7 @@ export function ScriptTranscript({ script }: { readonly script: Script }) {
         return (
           <Fragment key={line}>
             <Listing text={command} />
-            {outputs[line] && <Output text={outputs[line]} />}
+            {hasOutput && outputs[line] && <Output text={outputs[line]} />}
           </Fragment>
         )
       })}

@@ -44,7 +44,7 @@ export function StepResult({ open }: Props) {
       </div>
       <LessonText text={why} />
       {isLast && <LessonEnd open={open} />}
-      {(isLast || open.status.step === 0) && <EvictionNote />}
+      {isLast && <EvictionNote />}
     </Revealed>
   )
 }

@@ -11,12 +11,14 @@ const OVERFLOW_FACTOR_MAX = 1.7
 
 /**
  * The solution's commands with their output. The terminal would take half of the stage's width, so it
- * opens only if the commands have finished with much more output than the slide can show.
+ * opens only if the commands have finished with much more output than the slide can show. An open
+ * terminal has the output instead.
  */
 export function Commands({ open }: { readonly open: OpenLesson }) {
   const page = usePage()
   const box = useRef<HTMLElement>(null)
   const scripts = solutionMoves(stepOf(open)).filter((move) => move.type === 'script')
+  const isInTerminal = shellStore.use((state) => state.isOpen)
   const hasFinished = scriptQueueStore.use(
     ({ moves, finished }) => moves.length === 0 && finished.length > 0,
   )
@@ -30,7 +32,7 @@ export function Commands({ open }: { readonly open: OpenLesson }) {
     // biome-ignore lint/a11y/noNoninteractiveTabindex: long output must be scrollable by keyboard
     <section ref={box} className="slide-commands" aria-label="Commands" tabIndex={0}>
       {scripts.map((script) => (
-        <ScriptTranscript key={script.line} script={script} />
+        <ScriptTranscript key={script.line} script={script} hasOutput={!isInTerminal} />
       ))}
     </section>
   )

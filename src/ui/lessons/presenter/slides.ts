@@ -65,8 +65,9 @@ const show = (label: string, requests: SlideRequests): LabeledMove => ({
 export function forwardMove(facts: StepFacts, requests: SlideRequests): LabeledMove | undefined {
   const slide = slideOf(facts, requests)
   if (slide === 'recap') return show('Continue', { isRecap: false })
-  if (slide === 'question') return { label: facts.canRun ? 'Run' : 'Start', move: { type: 'run' } }
-  if (slide === 'task' && facts.canRun) return { label: 'Run', move: { type: 'run' } }
+  if (slide === 'question')
+    return { label: facts.canRun ? 'Run step' : 'Start step', move: { type: 'run' } }
+  if (slide === 'task' && facts.canRun) return { label: 'Run step', move: { type: 'run' } }
   if (facts.phase !== 'done') {
     return slide === 'run' ? { label: 'Skip wait', move: { type: 'skipWait' } } : undefined
   }
