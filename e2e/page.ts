@@ -212,7 +212,8 @@ export class Playground {
   /** Replaces the editor's contents with the manifest, by pasting. */
   async write(manifest: string): Promise<void> {
     const editor = this.page.locator('[data-testid="editor"][data-state="ready"]')
-    await expect(editor).toBeVisible()
+    await expect(editor).toBeAttached()
+    if (await editor.isHidden()) await this.page.getByTestId('tab').last().click()
     await editor.locator('.view-lines').click()
     await this.page.keyboard.press('ControlOrMeta+A')
     await this.page.keyboard.press('Delete')

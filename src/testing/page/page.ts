@@ -183,9 +183,10 @@ export class TestPage extends Queries {
     await this.click(this.select(`[data-entry="${entry}"]`))
   }
 
-  /** Replaces the editor's text. */
-  write(manifest: string): Promise<void> {
-    return this.fill(this.within('editor').select('textarea'), manifest)
+  /** Replaces the editor's text, and first brings it to the front. */
+  async write(manifest: string): Promise<void> {
+    if (this.get('editor').closest('[hidden]')) await this.press('m', this.get('page-menu-toggle'))
+    await this.fill(this.within('editor').select('textarea'), manifest)
   }
 
   /** Applies a manifest in the editor. Virtual time advances only until kubectl has ended. */

@@ -79,7 +79,7 @@ it("keeps the user's own sizes, each for its kind of work", () => {
   loadLocalStorageOf('sizes')
   expect(terminalHeightStore(pageFixture()).getState().terminalHeight).toBe(300)
   expect(leftPanel('lesson', 1366).width).toBe(500)
-  expect(leftPanel('follow', 1920).width).toBeGreaterThan(500)
+  expect(leftPanel('typing', 1920).width).toBeGreaterThan(500)
   expect(leftPanel('review', 1366).width).toBe(683)
 })
 

@@ -14,7 +14,6 @@ import {
   reopenTab,
   requestEditorAction,
 } from '../editor-commands'
-import type { EditorAction } from '../requests'
 import { textKind } from '../text/text-kind'
 import { activeTab, exampleHintOf, tabsStore } from './tabs'
 
@@ -23,7 +22,7 @@ interface Props {
   onClose(): void
 }
 
-/** The editor's menu: the rarer actions on the manifest, the tab actions, and all open tabs. */
+/** The editor's menu: Format, the tab actions, and all open tabs. */
 export function TabMenu({ onRename, onClose }: Props) {
   const page = usePage()
   const session = useSession()
@@ -83,16 +82,8 @@ export function TabMenu({ onRename, onClose }: Props) {
 function manifestEntries(page: Page): readonly (MenuEntry & NeedsCapability)[] {
   const tab = activeTab(tabsStore(page).getState())
   if (textKind(tab) !== 'manifest' && !tab.app) return []
-  const entry = (id: EditorAction, label: string) => ({
-    id,
-    label,
-    run: () => requestEditorAction(page, id),
-  })
-  return [
-    { ...entry('dry-run', 'Dry run'), needs: 'directWrites' },
-    entry('delete', tab.app ? "Delete the app's objects…" : 'Delete these objects…'),
-    { ...entry('format', 'Format'), keys: 'Shift + Alt + F' },
-  ]
+  const run = () => requestEditorAction(page, 'format')
+  return [{ id: 'format', label: 'Format', keys: 'Shift + Alt + F', run }]
 }
 
 function hideEntries(page: Page): readonly MenuEntry[] {
