@@ -33,7 +33,8 @@ export function ClusterOffers() {
   const reply = notice && <NoticeOffer notice={notice} />
   // Even a symptom, such as an API server that doesn't respond, can be a question's answer.
   if (spoilers.isQuestionOpen) {
-    const waits = isPaused ? 'The clock waits for your prediction.' : hiddenReason(spoilers)!
+    const isWaiting = isPaused && !spoilers.isRestoring
+    const waits = isWaiting ? 'The clock waits for your prediction.' : hiddenReason(spoilers)!
     return [
       reply,
       <Offer key="question" id="status" rank="guide" tone="plain" text={waits} isSilent />,

@@ -35,6 +35,7 @@ function openLesson({ hasQuestion = false, isChallenge = false }): void {
 describe.each([
   ['a question', () => openLesson({ hasQuestion: true })],
   ['a challenge', () => openLesson({ isChallenge: true })],
+  ['a reload', () => lessonStore(page).setState({ restoring: 'lesson' })],
   ['an exercise', () => setExercise(page, 0)],
 ])('during %s', (_, hide) => {
   it("a pod keeps kubectl's columns, and loses its explanation and countdown", () => {

@@ -8,6 +8,8 @@ import { isDiagnosing, isExamRunning, lessonStore, phaseOf } from './open-lesson
 
 /** The reasons to hide something. They outlive a session, because Back opens another one. */
 export interface Spoilers {
+  /** Whether a lesson has yet to open after a reload. Until then, both of the next two are assumed. */
+  readonly isRestoring?: boolean
   /** Whether a lesson waits for a prediction. */
   readonly isQuestionOpen: boolean
   /** Whether an exam is running, or a challenge is unsolved and the user has taken no hint. */
@@ -24,12 +26,14 @@ export interface Spoilers {
 const exerciseStore = pageStore<{ readonly from?: number | undefined }>(() => ({}))
 
 export const spoilersStore = computedStore([lessonStore, exerciseStore], (page): Spoilers => {
-  const { open } = lessonStore(page).getState()
+  const { open, restoring } = lessonStore(page).getState()
   const { from } = exerciseStore(page).getState()
+  const isRestoring = !open && restoring !== undefined
   const firstStep = open && (open.session.lab.get()?.steps?.[0] ?? open.status)
   return {
-    isQuestionOpen: open !== undefined && phaseOf(open) === 'question',
-    isDiagnosing: open !== undefined && (isDiagnosing(open) || isExamRunning(open)),
+    isRestoring,
+    isQuestionOpen: open ? phaseOf(open) === 'question' : isRestoring,
+    isDiagnosing: open ? isDiagnosing(open) || isExamRunning(open) : isRestoring,
     isExercise: from !== undefined,
     startEndedAt: firstStep?.beganAt ?? from ?? 0,
   }
@@ -57,6 +61,7 @@ export function hidesMachineFaults(state: Spoilers): boolean {
 
 /** Why an action that explains is unavailable. Undefined if the page hides no explanations. */
 export function hiddenReason(state: Spoilers): string | undefined {
+  if (state.isRestoring) return 'Explanations are hidden until the lesson has opened.'
   if (state.isQuestionOpen) return 'Explanations are hidden until you predict.'
   if (state.isDiagnosing) return 'Causes and advice are hidden until you take a hint.'
   return state.isExercise ? 'Explanations are hidden in this exercise.' : undefined
