@@ -159,7 +159,7 @@ export class CellAllocator {
       const rect = layout.machines.get(location)
       if (!rect || isMaster.has(location)) continue
       maxPods = Math.max(maxPods, pods.length)
-      livePods += pods.filter(({ pod }) => !pod.metadata.deletionTimestamp).length
+      livePods += pods.filter(isLasting).length
       const own = workerBody(layout, location)
       if (!body || own.height <= body.height) body = own
     }
@@ -242,6 +242,10 @@ export class CellAllocator {
     return result
   }
 }
+
+/** A Job's pods come and go, so they reserve no cells. */
+const isLasting = ({ pod }: StagePod): boolean =>
+  !pod.metadata.deletionTimestamp && (pod.spec?.restartPolicy ?? 'Always') === 'Always'
 
 /** Cells shrink when they must, but grow again only when half of them are spare. */
 const steadyRoom = (room: number, needed: number): number =>

@@ -14,6 +14,8 @@ const SIDE = 8
 const GAP = 3
 /** A narrower pod is a tile, which shows only its state. */
 export const NAMED_WIDTH_MIN = 76
+/** A narrower pod has little room for its workload's name. */
+const READABLE_WIDTH_MIN = 100
 const TILE_PITCH = 25
 /** The number of tiles whose room the count of the remaining pods takes. */
 const REST_TILES = 2
@@ -43,11 +45,17 @@ export function layOutRows(rows: readonly WorkloadRow[], slot: Size): RowsLayout
   const wanted = (rows.length === 1 && row?.wanted) || 0
   const spare = Math.ceil(wanted / 3)
   const roomy = fitRows(rows, slot, wanted + spare)
-  if (!row || !roomy.isTiled || row.pods.length > wanted + spare) return roomy
+  if (
+    !row ||
+    spare === 0 ||
+    roomy.podWidth >= READABLE_WIDTH_MIN ||
+    row.pods.length > wanted + spare
+  )
+    return roomy
   const width = slot.width - spare * TILE_PITCH
   const named = fitRows([{ ...row, pods: row.pods.slice(0, wanted) }], { ...slot, width }, wanted)
   const first = named.items.find(({ type }) => type === 'pod')?.rect
-  if (named.isTiled || !first) return roomy
+  if (named.podWidth < Math.max(NAMED_WIDTH_MIN, roomy.podWidth) || !first) return roomy
   const tiles = row.pods.slice(wanted).map((key, index): RowItem => {
     const x = width - SIDE + GAP + index * TILE_PITCH
     return { type: 'pod', key, rect: { ...first, x, width: TILE_PITCH - GAP } }
@@ -111,5 +119,6 @@ function fitRows(labeled: readonly WorkloadRow[], slot: Size, cellsMin: number) 
     y += Math.ceil(capacity / columns) * pitch
   }
   const height = Math.max(y, HEADER_HEIGHT + POD_PITCH_MAX) + BODY_PADDING
-  return { items, isTiled, height: Math.min(slot.height, height) }
+  const podWidth = width / (isTiled ? columns : Math.min(columns, cellsMin)) - GAP
+  return { items, podWidth, height: Math.min(slot.height, height) }
 }
