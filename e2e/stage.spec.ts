@@ -89,6 +89,7 @@ async function checkApp(playground: Playground): Promise<void> {
   const wire = page.locator('.react-flow__edge [data-from="Service/web"]')
   await expect(wire).toHaveAttribute('data-to', 'Deployment/web')
   await card('Service/web').click()
+  await page.getByTestId('show-details').click()
   await expect(page.getByTestId('inspector')).toHaveAttribute('data-kind', 'service')
   await page.keyboard.press('Escape')
   await arrange('machines')

@@ -1,11 +1,10 @@
-import type { StepId } from '../../sim/causes'
 import { usePage } from '../session/owners/contexts'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { storyStore } from '../session/teaching/story-state'
 
 interface Props {
   /** Undefined for an Event, which has no story. */
-  readonly step?: StepId | undefined
+  readonly step?: number | undefined
   readonly text: string
 }
 

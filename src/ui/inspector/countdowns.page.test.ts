@@ -19,12 +19,12 @@ it("counts a heartbeat and a toleration down to the controllers' deadlines", asy
   await page.advance('70s')
   await page.act(page.pods({ name: /^web-/ })[0]!, /^Show details/)
   await page.click(page.within('inspector').role('button', /^Tolerations/))
-  expect(page.text('inspector')).toMatch(/3 min \d+ s left/)
+  expect(page.text('inspector')).toMatch(/3:\d\d left/)
   await page.command({
     type: 'crashProcess',
     machine: 'master-1',
     process: 'kube-controller-manager',
   })
   await page.advance('50s')
-  expect(page.text('inspector')).toMatch(/4 min \d+ s left/)
+  expect(page.text('inspector')).toMatch(/4:\d\d left/)
 })

@@ -40,7 +40,6 @@ spec: { containers: [{ name: cache, image: "redis:7", env: [{ name: TZ, value: U
   const move = 'ssh master-1 sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp/'
   await page.command({ type: 'typeLine', session: 'test', line: move })
   await page.advance('1m')
-  expect(document.querySelector('.stage-head')?.textContent).toContain(
-    "The scheduler isn't running",
-  )
+  if (page.has('more-messages')) await page.click('more-messages')
+  expect(page.text('status')).toContain("The scheduler isn't running")
 })

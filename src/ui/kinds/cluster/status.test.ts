@@ -13,7 +13,7 @@ describe('clusterStatus', () => {
       name: 'two of three masters off',
       state: lab([...masters.map((id, i) => machine(id, i > 0 ? off : {})), machine('lb-1')]),
       pattern:
-        /since 00:00:51\. 2 of 3 masters are off, so etcd has no quorum \(1 left, 2 needed\)/,
+        /^2 of 3 masters are off, so etcd has no quorum \(1 left, 2 needed\).* since 00:00:51/,
     },
     {
       name: 'one of three masters off and one cut off',
