@@ -36,7 +36,9 @@ async function openWelcomeApp(
   const playground = new Playground(page)
   await playground.open('/', { isFirstVisit: true })
   await page.getByRole('button', { name: 'Deploy an app' }).click()
-  await page.locator('[data-testid="welcome"][data-step="invite"]').waitFor()
+  await page
+    .locator('[data-testid="welcome-step"][data-step="invite"]')
+    .waitFor({ state: 'attached' })
   return playground
 }
 
@@ -129,7 +131,9 @@ test('a worker dies, and the app heals', async ({ browser }) => {
     await page.waitForTimeout(2000)
     await page.getByRole('button', { name: 'Speed up' }).click()
     await page.mouse.move(0, 0)
-    await page.locator('[data-testid="welcome"][data-step="healed"]').waitFor()
+    await page
+      .locator('[data-testid="welcome-step"][data-step="healed"]')
+      .waitFor({ state: 'attached' })
     await page.waitForTimeout(5000)
   })
   expect(gif.length).toBeLessThan(ANIMATION_BYTES_MAX)

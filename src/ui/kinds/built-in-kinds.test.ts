@@ -429,9 +429,14 @@ const cases: readonly Case[] = [
 
 describe('statusOf', () => {
   it.each(cases)('describes the status of: %s', (_what, subject, tone, sentence) => {
-    const found = statusOf(subject, { ...noRelated, pods: [crashing] })
-    expect(found.sentence).toMatch(sentence)
-    expect(found.tone).toBe(tone)
+    expect(statusOf(subject, { ...noRelated, pods: [crashing] }).sentence).toMatch(sentence)
+    expect(statusOf(subject, noRelated).tone).toBe(tone)
+  })
+
+  it('is red for a workload with a failing pod, as its card is', () => {
+    const [, atRest] = cases.find(([what]) => what === 'Deployment at rest')!
+    const found = statusOf(atRest, { ...noRelated, pods: [crashing] })
+    expect(found).toMatchObject({ tone: 'red', word: '1 failing' })
   })
 })
 

@@ -90,7 +90,7 @@ export function statusOf(object: KubeObject, related: RelatedObjects): Status {
   const status =
     (reportsOwnDeletion ? undefined : commonStatus(object)) ?? kind.status(object, related)
   // A workload's failing pods come first, as on its card.
-  const hasCard = kind.progress && !controllerOf(object)
+  const hasCard = kind.progress && !controllerOf(object) && !object.metadata.deletionTimestamp
   const failing = hasCard && status.tone !== 'red' ? related.pods.filter(isFailing).length : 0
   return failing > 0 ? { ...status, tone: 'red', word: `${failing} failing` } : status
 }

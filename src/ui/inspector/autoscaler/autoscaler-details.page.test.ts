@@ -15,7 +15,7 @@ it('shows how traffic adds pods until the latency falls, and when they are remov
   const page = await renderPage({ spec: { ...withoutAddOns, metrics: true, masters: 1 } })
   const autoscaler = () => page.get('workload', { kind: 'HorizontalPodAutoscaler' })
   const readyReplicas = () => Number(page.get('deployment').dataset.ready)
-  const latency = () => Number(page.get('latency').dataset.micros)
+  const latency = () => Number(page.within('inspector').get('latency').dataset.micros)
   await page.apply(app)
   await page.act(page.get('deployment'), 'Autoscale web…')
   await page.fill(page.role('textbox', 'Maximum replicas'), '4')
