@@ -168,7 +168,7 @@ test.describe('axe finds no violations in the light and dark themes', () => {
       await playground.deploy(60)
       const stack = page.locator('[data-testid="stack"]').first()
       await auditor.audit('a stack', () => stack.press('Enter'), '[data-testid="stack-list"]')
-      const timeline = '[data-testid="timeline"]'
+      const timeline = '[data-testid="bottom-bar"]'
       await playground.act(playground.machine('worker-2'), 'Power off')
       const undo = () => expect(page.getByTestId('undo')).toBeVisible()
       await auditor.audit('an undo', undo, timeline, { closeKey: '' })

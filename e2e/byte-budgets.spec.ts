@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test'
 import { kilobytesOf, phases, requestsByPhase, visits } from '../src/testing/bench-page/phase-bytes'
 
 // Gzipped kB from the start of a first visit. `npm run bench:page -- bytes` prints the present sizes.
-const PAGE_KB_MAX = { picture: 1_160, pod: 1_940, idle: 3_120 }
+const PAGE_KB_MAX = { picture: 1_170, pod: 1_940, idle: 3_120 }
 const PLAYER_KB_MAX = { picture: 1_085, pod: 1_865, idle: 1_995 }
 const STORY_KB_MAX = { picture: 600, pod: 2_080, idle: 2_175 }
 

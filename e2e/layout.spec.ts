@@ -48,7 +48,7 @@ test('a first visit shows at most 20 controls, and on a phone it shows the clust
   await playground.expectNodesReady(6)
   await expect(page.getByTestId('welcome')).toBeVisible()
   await expect(page.getByTestId('apply-menu')).toBeVisible()
-  await expect(page.getByTestId('explain')).toBeVisible()
+  await expect(page.getByTestId('strip')).toBeVisible()
   await expect(playground.clock).toHaveAttribute('data-speed', '1')
   const names = await controlNames(page)
   expect(names).toContain('Terminal')

@@ -61,6 +61,7 @@ test('a reload in the middle of a rollout restores the same moment @smoke', asyn
     await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'off')
     await expect.poll(shownPods).toEqual(before.pods.toSorted())
     await expect(playground.clock).toHaveAttribute('data-time', String(before.time))
+    await page.getByTestId('show-details').click()
     await expect(page.getByTestId('inspector')).toContainText('worker-1')
     await expect(page.getByTestId('strip').getByTitle(/worker-2 was powered off/)).toHaveCount(1)
     await expect(page.getByTestId('strip').getByTitle(/is on again/)).toHaveCount(0)

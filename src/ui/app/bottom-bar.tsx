@@ -5,14 +5,13 @@ import { CloseButton } from '../base/close-button'
 import { lazyComponent } from '../base/lazy-component'
 import { Tip } from '../base/tip'
 import { ClockControls } from '../clock/clock-controls'
-import { useNews } from '../commands/news'
 import { UndoButton } from '../commands/notice-line'
 import { UnsavedTabsOffer } from '../editor/tabs/unsaved-tabs-offer'
 import { statusOf } from '../kinds/cluster/current-status'
 import { startFirstLesson } from '../lessons/learn-actions'
 import { DrainOffers } from '../narrator/drain-offers'
 import { Narrator } from '../narrator/narrator'
-import { ApplyFailureOffer, ClusterOffers, OutageOffer } from '../narrator/offers'
+import { ApplyFailureOffer, ClusterOffers, OutageOffer, useExplainedStep } from '../narrator/offers'
 import { Remedies } from '../remedies/remedies'
 import { VisitBar } from '../runs/visit-bar'
 import { Needs } from '../session/capabilities'
@@ -124,11 +123,12 @@ function Time() {
   )
 }
 
-/** Opens the chain of causes around the latest caption. */
+/** Opens the chain of causes around the narrator's line. Its label differs from that of Explain's tab. */
 function ExplainButton() {
   const page = usePage()
-  const step = useNews().latest?.step
+  const step = useExplainedStep()
   const isHidden = spoilersStore.use(hidesExplanations)
+  const isOpen = storyStore.use((state) => state.request !== undefined)
   return (
     <Tip text="Show what led to this, and what came of it">
       <Button
@@ -137,7 +137,7 @@ function ExplainButton() {
         data-testid="explain"
         onClick={() => storyStore(page).getState().explain({ type: 'step', id: step! })}
       >
-        Explain
+        Explain{isOpen && <span className="bar-label"> latest</span>}
       </Button>
     </Tip>
   )

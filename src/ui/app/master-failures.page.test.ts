@@ -29,7 +29,12 @@ it('serves requests but refuses writes with two of three masters off, until one 
   expect(page.get('graph').dataset.stale).toBe('true')
   expect(page.pods()).toHaveLength(2)
 
+  await page.click('explain')
+  await page.shows(() =>
+    expect(page.select('[data-anchor="true"]').textContent).toMatch(/power|stepped down/),
+  )
   await page.act(page.get('service', { name: 'web' }), 'Show details')
+  expect(page.text('inspector')).toContain('last known state')
   await page.click('send-request')
   expect(page.get('answer').dataset.status).toBe('200')
   await page.apply(web(3, 'nginx:1.27'))

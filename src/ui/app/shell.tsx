@@ -67,7 +67,13 @@ function Layout() {
   return (
     <>
       <ErrorBoundary what="The top bar">
-        {isPresenting ? <h1 className="sr-only">Kubarium, presenter mode</h1> : <TopBar />}
+        {isPresenting ? (
+          <header className="sr-only">
+            <h1>Kubarium, presenter mode</h1>
+          </header>
+        ) : (
+          <TopBar />
+        )}
       </ErrorBoundary>
       <Suspense>{isRecording && <RecordingBar />}</Suspense>
       <TaskBar />

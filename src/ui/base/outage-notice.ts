@@ -29,6 +29,9 @@ function hasNarrator(): boolean {
   return narrator !== null && narrator.closest('[inert], [aria-hidden="true"]') === null
 }
 
+/** Whether the line above the page shows an outage, so that the narrator needn't. */
+export const hasOutageLine = (): boolean => !!document.querySelector('body > [role="alert"]')
+
 /** Shows each outage that the narrator can't in a line above the page, for as long as it lasts. */
 export function showOutages(host: Host): void {
   const notice = document.createElement('div')

@@ -51,6 +51,7 @@ function Row({ row, index, previous, position }: RowProps) {
   const isCurrent = index === position
   const isInferred = playbackStore.use(({ story }) => story?.origin === 'inferred')
   const isAnchor = playbackStore.use(({ story }) => story?.anchorIndex === index)
+  const isObject = playbackStore.use(({ request }) => request?.anchor.type === 'objectState')
   const formatGap = isInferred ? coarseGapText : gapText
   return (
     <li
@@ -73,7 +74,11 @@ function Row({ row, index, previous, position }: RowProps) {
           <span className="follow-gap" title={`At ${clockText(row.time, 3)}`}>
             {previous ? formatGap(row.time - previous.time) : clockText(row.time, 0)}
           </span>{' '}
-          {isAnchor && <span className="follow-anchor">You asked about this </span>}
+          {isAnchor && (
+            <span className="follow-anchor">
+              {isObject ? 'Its latest change ' : 'You asked about this '}
+            </span>
+          )}
           <b>{row.actor}</b> <Unbroken text={row.text} />
         </span>
       </button>

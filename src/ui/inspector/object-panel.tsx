@@ -12,7 +12,9 @@ import {
   subjectOfPath,
 } from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
+import { useValue } from '../session/sources/hooks'
 import type { Subject } from '../session/subject'
+import { spoilersStore } from '../session/teaching/spoilers'
 import type { LiveObjectState } from './live-object'
 import { ObjectOverview } from './object-overview'
 import { PanelFrame, type PanelTab } from './panel-frame'
@@ -89,7 +91,7 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
           <NamespaceLink namespace={object.metadata.namespace} /> · {object.apiVersion}
         </>
       }
-      banner={<DeletedBanner live={live} />}
+      banner={<StaleBanner live={live} />}
       tabs={[
         {
           id: 'overview',
@@ -116,8 +118,14 @@ function NamespaceLink({ namespace }: { readonly namespace?: string }) {
   return <SubjectLink subject={subjectOfPath(path)}>{namespace}</SubjectLink>
 }
 
-/** A banner for an object that was deleted while the user was inspecting it. */
-export function DeletedBanner({ live }: { readonly live: LiveObjectState }) {
+/** A banner for an object that was deleted while the user was inspecting it, or can't be read now. */
+export function StaleBanner({ live }: { readonly live: LiveObjectState }) {
+  const isQuestionOpen = spoilersStore.use((state) => state.isQuestionOpen)
+  const isStale = useValue(useSession().api).state === 'silent' && !isQuestionOpen
+  if (isStale && live.state !== 'gone') {
+    const text = "The API server doesn't respond, so its objects show their last known state."
+    return <p className="tone-amber mt-2 rounded-lg px-3 py-1.5 text-[13px]">{text}</p>
+  }
   if (live.state !== 'gone') return null
   return (
     <p
@@ -159,7 +167,7 @@ function PodPanel({ subject, pod, live, yaml }: PodPanelProps) {
           )}
         </>
       }
-      banner={<DeletedBanner live={live} />}
+      banner={<StaleBanner live={live} />}
       tabs={[
         {
           id: 'overview',

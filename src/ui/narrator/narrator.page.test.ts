@@ -2,6 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { reportOutage } from '../../site/outage'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
+import { textOf } from '../../testing/page/queries'
 import { setExercise } from '../session/teaching/spoilers'
 import { announcementsStore } from '../session/view/announce'
 import { notify } from '../session/view/ui-state'
@@ -107,6 +108,22 @@ it("highlights a caption's subjects on a click in presenter mode", async () => {
   expect(rule()).toContain('worker-2')
   await page.click('caption')
   expect(rule()).toBeUndefined()
+})
+
+it('has no label on two buttons after a power cut, with Explain open on a new pod', async () => {
+  const page = await renderPage({ spec })
+  await page.apply(web(2, 'nginx:1.27'))
+  await page.settle()
+  const old = page.pods().map(({ dataset }) => dataset.name)
+  await page.click(page.role('button', 'Power off worker-2'))
+  await page.advance('7m')
+  await page.click(page.pods().find(({ dataset }) => !old.includes(dataset.name))!)
+  await page.click(page.role('button', 'Explain this pod'))
+  await page.shows(() => expect(page.text('follow')).toContain('cut the power'))
+  const labels = [...page.roles('button'), ...page.roles('tab')].map(
+    (button) => button.ariaLabel ?? textOf(button),
+  )
+  expect(labels.filter((label, index) => labels.indexOf(label) < index)).toEqual([])
 })
 
 it('closes with Escape what opened last', async () => {

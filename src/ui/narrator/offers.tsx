@@ -2,11 +2,13 @@
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { textAt } from '../../lab/explanations/caption'
 import { currentOutage, subscribeToOutage } from '../../site/outage'
-import { outageText } from '../base/outage-notice'
+import { hasOutageLine, outageText } from '../base/outage-notice'
 import { countdownText } from '../base/time'
 import { isAccessDenied } from '../commands/access/forbidden-help'
 import { setDialog } from '../commands/dialog-state'
 import { useNews } from '../commands/news'
+import { activityOf } from '../kinds/activity/activity-of'
+import type { ActivityItem } from '../kinds/activity/item'
 import { statusOf } from '../kinds/cluster/current-status'
 import { timersOf } from '../kinds/cluster/timers'
 import { useSession } from '../session/owners/contexts'
@@ -45,11 +47,26 @@ export function ClusterOffers() {
     // Ready nodes must not read as "all is well" above a challenge's broken app.
     status: isHidden ? { tone: 'calm', sentence: hiddenReason(spoilers)! } : status,
     latest: latest && text && notice?.sessionId === undefined ? { ...latest, text } : undefined,
-    isRead: isRead || (latest?.reason === 'Ready' && latest.subjects.length === 0),
+    isRead: isRead || isBoot(latest),
     forecast: countsDown ? undefined : forecast,
   })
   // `ActivityAnnouncer` reads the captions out, at a pace that a screen reader can follow.
   return [reply, ...messages.map((message) => <Offer key={message.id} {...message} isSilent />)]
+}
+
+const isBoot = (caption?: ActivityItem) => caption?.reason === 'Ready' && !caption.subjects[0]
+
+/** The step that Explain starts from. While the status leads, that is the latest caption of its fault. */
+export function useExplainedStep(): number | undefined {
+  const session = useSession()
+  const { latest } = useNews()
+  const { tone, isAppBroken } = useValue(statusOf(session))
+  const captions = activityOf(session).captions()
+  const fault =
+    tone === 'silent'
+      ? captions.findLast(({ mark }) => mark === 'fault')
+      : isAppBroken && captions.findLast(({ tone }) => tone === 'bad' || tone === 'warn')
+  return isBoot(latest) ? undefined : (fault || latest)?.step
 }
 
 /** Says what the cluster's next timer will do. Undefined if none is pending. */
@@ -91,7 +108,7 @@ export function ApplyFailureOffer() {
 
 export function OutageOffer() {
   const outage = useSyncExternalStore(subscribeToOutage, currentOutage)
-  if (!outage) return null
+  if (!outage || hasOutageLine()) return null
   const reload = { label: 'Reload', run: () => location.reload() }
   const [text, action] = [outageText(outage), outage === 'gone' ? reload : undefined]
   return <Offer id="outage" rank="page" tone="warn" text={text} action={action} />

@@ -76,7 +76,9 @@ function ConfirmDialog({
 
 function ResetDialog({ onReset }: { onReset(): void }) {
   const { nodes } = useSession().spec
-  const successor = nodes ? 'the same nodes, but without the copied objects,' : 'the same settings'
+  const successor = nodes
+    ? 'the same nodes, but without the copied objects,'
+    : 'the settings that this one began with'
   return (
     <PromptDialog title="Reset cluster?" submitLabel="Reset cluster" danger onSubmit={onReset}>
       <p className="text-sm text-muted">
@@ -216,10 +218,16 @@ function AddWorkerDialog() {
         </div>
       )}
       <div className="grid grid-cols-2 gap-4">
-        <TextField label="CPU" hint="4, 500m" value={cpu} error={errors.cpu} onChange={setCpu} />
+        <TextField
+          label="CPU"
+          hint="such as 4 or 500m"
+          value={cpu}
+          error={errors.cpu}
+          onChange={setCpu}
+        />
         <TextField
           label="Memory"
-          hint="8Gi, 512Mi"
+          hint="such as 8Gi or 512Mi"
           value={memory}
           error={errors.memory}
           onChange={setMemory}

@@ -4,7 +4,7 @@ import { useEtcd, useMachine } from '../../marks/machine-hooks'
 import { useMachineInspection } from '../../session/engine/use-inspection'
 import { pathOfSubject } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'
-import { DeletedBanner, ObjectPanel, useYamlTab } from '../object-panel'
+import { ObjectPanel, StaleBanner, useYamlTab } from '../object-panel'
 import { PanelFrame } from '../panel-frame'
 import { useLiveObject } from '../use-live-object'
 import { Etcd } from './etcd'
@@ -30,7 +30,7 @@ export function MachinePanel({ subject }: { readonly subject: Subject }) {
       kind={kindOf(machine)}
       name={id}
       subtitle={subtitleOf(machine)}
-      banner={<DeletedBanner live={live} />}
+      banner={<StaleBanner live={live} />}
       tabs={[
         {
           id: 'overview',
