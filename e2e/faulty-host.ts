@@ -53,7 +53,7 @@ export class FaultyHost {
   /** Restores a dropped file, once it has been refused and the page says that it is waiting. */
   async restoreWhenAwaited(file: RegExp, page: Pick<Page, 'getByText'>): Promise<void> {
     await expect.poll(() => this.#refusals.get(file) ?? 0, `${file}`).toBeGreaterThan(1)
-    await expect(page.getByText('Waiting for the network')).toBeVisible()
+    await expect(page.getByTestId('outage')).toContainText('Waiting for the network')
     this.restore(file)
   }
 
