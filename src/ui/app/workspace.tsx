@@ -9,6 +9,7 @@ import { shellStore } from '../commands/shell/shell-state'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { storyStore } from '../session/teaching/story-state'
 import { useStageView } from '../session/view/direction-state'
 import { type Panel, scriptTabStore } from '../session/view/panel-order'
 import { presenterStore } from '../session/view/presenter-mode'
@@ -41,7 +42,7 @@ export const preloadLessonPanels = () => Promise.all([EditorTabs.preload(), Less
 
 /**
  * The stage, the side panel on its left, and the terminal below. In a small window the side panel
- * covers the stage, but goes below it for Explain and during a lesson. In presenter mode the terminal
+ * covers the stage, but goes below it while Explain steps and during a lesson. In presenter mode the terminal
  * takes the side panel's place.
  */
 export function Workspace() {
@@ -81,7 +82,11 @@ export function Workspace() {
         content: column,
       }
     : { ...leftPanel(work, room), content: column }
-  const isStageCovered = isSmall && !hasLesson && !!tab && tab !== 'follow' && !isTerminalFront
+  const isStepping = storyStore.use(
+    (story) => story.ownsMoment || story.request?.question === 'follow',
+  )
+  const needsStage = hasLesson || (tab === 'follow' && isStepping)
+  const isStageCovered = isSmall && !!tab && !needsStage && !isTerminalFront
   // A lesson needs the height, so the terminal is then below the stage only.
   const isFullHeight = open.includes('lesson')
   const isTerminalShown = isPanelShown(page, 'terminal', open)

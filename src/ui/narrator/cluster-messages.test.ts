@@ -9,10 +9,10 @@ const broken: CurrentStatus = { tone: 'degraded', sentence: 'Broken.', isAppBrok
 const silent: CurrentStatus = { tone: 'silent', sentence: 'No quorum.' }
 
 type Latest = ClusterNews['latest']
-const ready: Latest = { tone: 'good', mark: 'rollout', text: 'Ready.' }
-const cut: Latest = { tone: 'plain', mark: 'fault', text: 'Cut.' }
-const notReady: Latest = { tone: 'bad', mark: 'failure', text: 'NotReady.' }
-const replaced: Latest = { tone: 'good', mark: 'recovery', text: 'Replaced.' }
+const ready: Latest = { tone: 'good', mark: 'recovery', reason: 'Ready', text: 'Ready.' }
+const cut: Latest = { tone: 'plain', mark: 'fault', reason: 'Power off', text: 'Cut.' }
+const notReady: Latest = { tone: 'bad', mark: 'failure', reason: 'NotReady', text: 'NotReady.' }
+const replaced: Latest = { tone: 'good', mark: 'recovery', reason: 'Replaced', text: 'Replaced.' }
 
 it.each([
   [calm, undefined, ['Healthy.']],

@@ -6,7 +6,7 @@ import type { Message } from '../session/view/offer'
 export interface ClusterNews {
   readonly status: CurrentStatus
   /** Undefined while there is no caption, or a notice reports the same. */
-  readonly latest?: Pick<Caption, 'tone' | 'mark' | 'text'> & Pick<Message, 'subjects'>
+  readonly latest?: Pick<Caption, 'tone' | 'mark' | 'reason' | 'text'> & Pick<Message, 'subjects'>
   /** Whether the user has had time to read the caption. */
   readonly isRead: boolean
   /** What the cluster's next timer will do. Undefined if there is none, or the caption counts down. */
@@ -14,6 +14,9 @@ export interface ClusterNews {
 }
 
 const STATUS_TONES = { calm: 'plain', starting: 'busy', degraded: 'warn', silent: 'bad' } as const
+
+/** The reasons of the good news that may speak while a machine is still down. */
+const HEALING = ['Replaced', 'Requests work', 'Quorum']
 
 /** A present fault speaks through its latest caption. Other news only follows the fault's sentence. */
 export function clusterMessages({ status, latest, isRead, forecast }: ClusterNews): Message[] {
@@ -31,8 +34,8 @@ export function clusterMessages({ status, latest, isRead, forecast }: ClusterNew
   if (!latest || !news || status.tone === 'starting') return [{ ...state, detail: forecast }]
   if (status.tone === 'silent') return [state, news]
   const isAboutFault =
-    latest.mark === 'recovery' || latest.tone === 'good'
-      ? latest.mark === 'recovery' && !status.isAppBroken
+    latest.tone === 'good' || latest.mark === 'recovery'
+      ? HEALING.includes(latest.reason) && !status.isAppBroken
       : latest.mark === 'fault' || latest.tone !== 'plain'
   if (!isAboutFault) return [{ ...state, detail: latest.text }]
   return [

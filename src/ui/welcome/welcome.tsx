@@ -24,7 +24,7 @@ interface Props {
 const OFFER: DemoStep = {
   id: 'offer',
   title: 'A Kubernetes cluster is simulated in this tab.',
-  text: 'Give it an app, then try to break it. For lessons, press Learn.',
+  text: 'Give it an app, then try to break it.',
 }
 const DEPLOYING: DemoStep = {
   id: 'deploying',
