@@ -51,7 +51,7 @@ export class FaultyHost {
   }
 
   /** Restores a dropped file, once it has been refused and the page says that it is waiting. */
-  async restoreWhenAwaited(file: RegExp, page: Pick<Page, 'getByText'>): Promise<void> {
+  async restoreWhenAwaited(file: RegExp, page: Pick<Page, 'getByTestId'>): Promise<void> {
     await expect.poll(() => this.#refusals.get(file) ?? 0, `${file}`).toBeGreaterThan(1)
     await expect(page.getByTestId('outage')).toContainText('Waiting for the network')
     this.restore(file)
