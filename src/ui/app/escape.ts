@@ -5,6 +5,7 @@ import { closeConnectionTest } from '../commands/connection-test'
 import { shellStore } from '../commands/shell/shell-state'
 import { messageListStore } from '../narrator/message-list-state'
 import type { Session } from '../session/owners/session'
+import type { Source } from '../session/sources/derive'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
 import { directionStore, openCloseUp } from '../session/view/direction-state'
@@ -13,69 +14,26 @@ import { select, uiStore } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { connectionTestStore } from '../session/work/connection-test'
 
-interface Layer {
-  subscribe(listener: () => void): () => void
-  /** What is open, or a falsy value. A new value counts as opening the layer again. */
-  content(): unknown
-  close(): void
-}
-
-function layer<T>(
-  store: { getState(): T } & Pick<Layer, 'subscribe'>,
-  content: (state: T) => unknown,
-  close: (state: T) => void,
-): Layer {
-  return {
-    subscribe: store.subscribe,
-    content: () => content(store.getState()),
-    close: () => close(store.getState()),
-  }
-}
+/** `content` returns what is open, or a falsy value. A new value counts as opening the layer again. */
+type Layer = readonly [source: Source, content: () => unknown, close: () => void]
 
 /** If several are open from the start, the later ones close first. */
 function layersOf(session: Session): readonly Layer[] {
   const { page } = session
-  const isPresenting = () => presenterStore(page).getState().on
-  const list = messageListStore(page)
+  const [presenter, view, story] = [presenterStore(page), viewStore(page), storyStore(page)]
+  const [direction, ui, list] = [directionStore(page), uiStore(page.run), messageListStore(page)]
+  const [shell, test] = [shellStore(session), connectionTestStore(session)]
   // A lesson opens the terminal for its step, so only its button closes it.
-  const hasTerminal = (isOpen: boolean) => isOpen && !lessonTabStore(page).getState().isOpen
+  const hasTerminal = () => shell.getState().isOpen && !lessonTabStore(page).getState().isOpen
   return [
-    layer(presenterStore(page), isPresenting, (presenter) => presenter.toggle()),
-    layer(
-      shellStore(session),
-      ({ isOpen }) => hasTerminal(isOpen),
-      (shell) => shell.hide(),
-    ),
-    layer(
-      viewStore(page),
-      (view) => view.feedOpen,
-      (view) => view.set({ feedOpen: false }),
-    ),
-    layer(
-      storyStore(page),
-      (story) => story.request,
-      (story) => story.close(),
-    ),
-    layer(
-      directionStore(page),
-      ({ shown }) => shown.open?.kind,
-      () => openCloseUp(page, undefined),
-    ),
-    layer(
-      connectionTestStore(session),
-      (test) => test.isOpen,
-      () => closeConnectionTest(session),
-    ),
-    layer(
-      uiStore(page.run),
-      (ui) => ui.selection,
-      () => select(page, undefined),
-    ),
-    layer(
-      list,
-      ({ isOpen }) => isOpen,
-      () => list.setState({ isOpen: false }),
-    ),
+    [presenter, () => presenter.getState().on, presenter.getState().toggle],
+    [shell, hasTerminal, shell.getState().hide],
+    [view, () => view.getState().feedOpen, () => view.setState({ feedOpen: false })],
+    [story, () => story.getState().request, story.getState().close],
+    [direction, () => direction.getState().shown.open?.kind, () => openCloseUp(page, undefined)],
+    [test, () => test.getState().isOpen, () => closeConnectionTest(session)],
+    [ui, () => ui.getState().selection, () => select(page, undefined)],
+    [list, () => list.getState().isOpen, () => list.setState({ isOpen: false })],
   ]
 }
 
@@ -83,17 +41,18 @@ function layersOf(session: Session): readonly Layer[] {
 export function trackEscape(session: Session): { closeLast(): void; stop(): void } {
   let order = layersOf(session)
   const unsubscribes = order.map((one) => {
-    let content = one.content()
-    return one.subscribe(() => {
-      if (content === one.content()) return
-      content = one.content()
+    const [source, content] = one
+    let before = content()
+    return source.subscribe(() => {
+      if (before === content()) return
+      before = content()
       order = [...order.filter((other) => other !== one), one]
     })
   })
   return {
     closeLast() {
       if (fastForwardStore(session).getState().active) cancelFastForward(session)
-      else order.findLast((one) => one.content())?.close()
+      else order.findLast(([, content]) => content())?.[2]()
     },
     stop() {
       for (const unsubscribe of unsubscribes) unsubscribe()

@@ -1,10 +1,11 @@
 import { ChevronUp, Pause, Play, Square, StepForward } from 'lucide-react'
-import { memo, useEffect, useState } from 'react'
+import { memo } from 'react'
 import { Button } from '../base/button'
 import { IconButton } from '../base/icon-button'
 import { MenuButton } from '../base/menu-button'
 import { clockText, durationText } from '../base/time'
 import { Tip } from '../base/tip'
+import { useIsSlow } from '../base/use-is-slow'
 import { fastForwardStore, resumeSpeedStore } from '../commands/clock'
 import { allSpeeds, type ClockMode, clockModeOf } from '../session/engine/clock-mode'
 import { useSession } from '../session/owners/contexts'
@@ -88,7 +89,7 @@ const ClockButtons = memo(function ClockButtons({ session, mode, isBrief }: Butt
 
 /** The Next button. During a long fast-forward, a Stop button with a progress bar covers it. */
 function NextButton({ session }: { readonly session: Session }) {
-  const isLong = useIsLongFastForward()
+  const isLong = useIsSlow(fastForwardStore.use((state) => state.active !== undefined))
   const isFollowing = storyStore.use((state) => state.request !== undefined)
   return (
     <div className="relative flex shrink-0">
@@ -105,23 +106,6 @@ function NextButton({ session }: { readonly session: Session }) {
       {isLong && <StopButton session={session} />}
     </div>
   )
-}
-
-const STOP_BUTTON_DELAY_MS = 250
-
-/**
- * Whether a fast-forward has lasted long enough to need a Stop button. The delay keeps short ones
- * from flickering.
- */
-function useIsLongFastForward(): boolean {
-  const fastForward = fastForwardStore.use((state) => state.active)
-  const [long, setLong] = useState<typeof fastForward>()
-  useEffect(() => {
-    if (!fastForward) return
-    const timer = setTimeout(() => setLong(fastForward), STOP_BUTTON_DELAY_MS)
-    return () => clearTimeout(timer)
-  }, [fastForward])
-  return fastForward !== undefined && long === fastForward
 }
 
 function StopButton({ session }: { readonly session: Session }) {
