@@ -96,7 +96,9 @@ it('Explain on a machine lists what comes of its power cut, and steps on to the 
   await page.act(page.machine('worker-1'), 'Power off')
   await page.act(page.machine('worker-1'), 'Explain this machine')
   await showsRow(1)
-  expect(page.texts('follow-row')).toEqual([expect.stringMatching(/You asked.*cut the power/)])
+  expect(page.texts('follow-row')).toEqual([
+    expect.stringMatching(/Its latest change.*cut the power/),
+  ])
   await page.click('follow-end')
   await page.shows(() => expect(page.all('follow-row').length).toBeGreaterThan(1))
   await page.advance('2m')

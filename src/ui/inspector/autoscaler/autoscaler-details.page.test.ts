@@ -36,7 +36,7 @@ it('shows how traffic adds pods until the latency falls, and when they are remov
   expect(document.querySelectorAll('[data-meter="used cpu"]')).toHaveLength(3)
 
   await page.click(autoscaler())
-  await page.click('traffic-stop')
+  await page.click(page.within('inspector').get('traffic-stop'))
   await page.advance('1m')
   expect(textOf(autoscaler())).toMatch(/scales down to \d+ in 4:\d\d/)
   await page.advance('4m')
