@@ -3,9 +3,9 @@ import type { Pod } from '../generated/core-v1'
 import { controllerOf } from '../object'
 
 /**
- * Whether a pod's controller creates another pod while this one is still terminating, as it is for good
- * on a lost node. A StatefulSet waits until the old pod has stopped, and a DaemonSet's pod is tied to
- * its node. `findJob` takes `namespace/name`.
+ * Whether a pod's controller creates another pod while this one is still terminating. On a lost node,
+ * a pod stays in that state. A StatefulSet waits until the old pod has stopped, and a DaemonSet's pod
+ * is tied to its node. `findJob` takes `namespace/name`.
  */
 export function isReplacedWhileTerminating(
   pod: Pod,

@@ -7,7 +7,7 @@ import { actAs, actingUserStore } from '../session/work/acting-user'
 const ADMINS = 'kubeadm:cluster-admins'
 const SUPER_ADMIN_KUBECTL = 'sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf'
 
-/** Speaks while the page acts as another user, or its own user is locked out. */
+/** Offers a message while the page acts as another user, or its own user is locked out. */
 export function AccessOffer() {
   const session = useSession()
   const isLockedOut = useValue(session.api).state === 'forbidden'

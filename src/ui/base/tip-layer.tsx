@@ -120,7 +120,7 @@ function useTipTarget(): HTMLElement | undefined {
     }
     on('pointerover', hover)
     on('pointermove', (event) => {
-      if (isResting === isOnTooltip(event)) return
+      if (isResting === (open !== undefined && isOnTooltip(event))) return
       isResting = !isResting
       hover(event)
     })

@@ -15,10 +15,10 @@ export interface ClusterNews {
 
 const STATUS_TONES = { calm: 'plain', starting: 'busy', degraded: 'warn', silent: 'bad' } as const
 
-/** The reasons of the good news that may speak while a machine is still down. */
+/** The reasons of the good news that may come first while a machine is still down. */
 const HEALING = ['Replaced', 'Requests work', 'Quorum']
 
-/** A present fault speaks through its latest caption. Other news only follows the fault's sentence. */
+/** A present fault is shown as its latest caption. Other news only follows the fault's sentence. */
 export function clusterMessages({ status, latest, isRead, forecast }: ClusterNews): Message[] {
   const tone = STATUS_TONES[status.tone]
   const state: Message = { id: 'status', rank: 'fault', tone, text: status.sentence }

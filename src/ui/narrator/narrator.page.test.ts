@@ -3,6 +3,7 @@ import { reportOutage } from '../../site/outage'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
+import { tabsStore } from '../editor/tabs/tabs'
 import { setExercise } from '../session/teaching/spoilers'
 import { announcementsStore } from '../session/view/announce'
 import { notify } from '../session/view/ui-state'
@@ -16,7 +17,7 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-/** The test ids of all messages: first the one that speaks, then those behind the count. */
+/** The test ids of all messages: first the one that is shown, then those behind the count. */
 async function messages(page: TestPage): Promise<readonly (string | undefined)[]> {
   const hasList = page.has('more-messages')
   if (hasList) await page.click('more-messages')
@@ -33,7 +34,7 @@ function listen({ owner }: TestPage): (text: string) => number {
   return (text) => heard.filter((sentence) => sentence.includes(text)).length
 }
 
-it('lets the most urgent message speak, lists the others, and announces each once', async () => {
+it('shows the most urgent message, lists the others, and announces each once', async () => {
   const page = await renderPage({ spec })
   const timesHeard = listen(page)
   await page.click(page.role('button', 'Power off worker-2'))
@@ -63,6 +64,23 @@ it('lets the most urgent message speak, lists the others, and announces each onc
   expect((await messages(page)).slice(0, 2)).toEqual(['apply-failure', 'remedies'])
   const texts = ['no heartbeat', 'Waiting for the network', 'Apply failed', "can't store"]
   expect(texts.map(timesHeard)).toEqual([1, 1, 1, 1])
+})
+
+it('lists a lost quorum behind an outage and an unsaved tab, whose warning can be hidden', async () => {
+  const page = await renderPage({ spec: { masters: 3, workers: 1 } })
+  await page.command({ type: 'powerOff', machine: 'master-1' })
+  await page.command({ type: 'powerOff', machine: 'master-2' })
+  await page.advance('1m')
+  await page.wait(8000)
+  tabsStore(page.owner).setState(({ active }) => ({ unpersisted: [active] }))
+  reportOutage('test', 'network')
+  await page.wait()
+  expect((await messages(page)).slice(0, 3)).toEqual(['outage', 'unsaved-tabs', 'status'])
+
+  reportOutage('test', undefined)
+  await page.wait()
+  await page.click(page.role('button', /^Hide: A tab won't survive/))
+  expect(page.text('status')).toContain('quorum')
 })
 
 it('keeps Undo until the next action, even one that is typed', async () => {

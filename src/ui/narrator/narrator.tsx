@@ -11,7 +11,7 @@ import { messageListStore } from './message-list-state'
 import { MessageButtons, MessageRow, MessageSign, MessageText } from './message-row'
 import { Spotlight } from './spotlight'
 
-/** The page's one voice: the most urgent message, and a button that lists the rest. Its height is fixed. */
+/** Shows the most urgent message, and a button that lists the rest. Its height is fixed. */
 export function Narrator() {
   const page = usePage()
   const [first, ...rest] = byUrgency(offersStore.use().values())

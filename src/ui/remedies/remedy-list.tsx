@@ -32,8 +32,8 @@ export default function RemedyList() {
   const canFix = obstacles.some(({ remedy }) => remedy)
   const fixAll = canFix ? { label: 'Fix all', isPrimary: true, run: () => fix(session) } : undefined
   const isMinor = obstacles.every(({ isMinor }) => isMinor)
-  // Such a remedy speaks before the failed Apply, whose own button only shows the error.
-  const mendsApply = obstacles.some(({ remedy }) => remedy?.appliesAgain)
+  // Such a remedy comes before the failed Apply, whose own button only shows the error.
+  const fixesApply = obstacles.some(({ remedy }) => remedy?.appliesAgain)
   const content = (
     <ul className="divide-y divide-line">
       {obstacles.map((obstacle) => (
@@ -54,7 +54,7 @@ export default function RemedyList() {
     <Offer
       id="remedies"
       rank={stop || !isMinor ? 'task' : 'guide'}
-      tone={stop ? 'busy' : isDone ? 'good' : mendsApply ? 'bad' : 'warn'}
+      tone={stop ? 'busy' : isDone ? 'good' : fixesApply ? 'bad' : 'warn'}
       text={heading}
       isSilent={stop !== undefined}
       action={stop ? { label: 'Stop fixing', run: stop } : fixAll}

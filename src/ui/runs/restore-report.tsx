@@ -45,7 +45,7 @@ export function showRestoreReport(page: Page, { report, skippedTo, unopenedTabs 
   notify(page, text)
 }
 
-/** Tells what could not be restored from a run. The message stays until the user hides it. */
+/** Lists what could not be restored from a run. The message stays until the user hides it. */
 export function RestoreProblems() {
   const session = useSession()
   const problems = problemsStore.use((state) => state.problems)

@@ -6,7 +6,7 @@ import { storedLessonType } from '../session/teaching/open-lesson'
 interface WelcomeState {
   /** Whether the guide offers the demo app. */
   readonly open: boolean
-  /** Whether the user opened the offer. It then speaks before any news. */
+  /** Whether the user opened the offer. It then comes before any news. */
   readonly isOpenedByUser: boolean
 }
 

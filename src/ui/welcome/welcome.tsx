@@ -34,7 +34,7 @@ const DEPLOYING: DemoStep = {
 
 const isHealing = (step?: DemoStep) => step?.id === 'unnoticed' || step?.id === 'replacing'
 
-/** The guide of a first visit, which speaks when the narrator has no news. */
+/** The guide of a first visit, which the narrator shows when it has no news. */
 export function Welcome(props: Props) {
   const session = useSession()
   const isOpen = welcomeStore.use((state) => state.open)
@@ -76,7 +76,7 @@ function WelcomeOffer({ step, onStartLesson, onDeploy }: Props & { readonly step
         text={step.title}
         detail={step.text}
         action={action && { ...action, isPrimary: true }}
-        // The captions tell of the fault and its healing.
+        // The captions already announce the fault and its healing.
         isSilent={!isOffer && step.id !== 'invite'}
         onClose={() => closeWelcome(page)}
       />

@@ -42,7 +42,7 @@ function ClassOffers({ client }: { readonly client: StudentClient }) {
       {needsHelp && seat && (
         <Offer
           id="help-note"
-          rank="task"
+          rank="guide"
           tone="plain"
           text="You asked for help."
           // The marks keep a name that is written from right to left in its place.

@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import { persistenceStatusStore } from '../../session/runs/persist-run'
 import { Offer } from '../../session/view/offer'
 import { tabsStore } from './tabs'
@@ -6,7 +7,8 @@ import { tabsStore } from './tabs'
 export function UnsavedTabsOffer() {
   const hasUnsaved = tabsStore.use(({ unpersisted }) => unpersisted.length > 0)
   const isWarned = persistenceStatusStore.use(({ failure }) => failure !== undefined)
-  if (!hasUnsaved || isWarned) return null
+  const [isHidden, setHidden] = useState(false)
+  if (!hasUnsaved || isWarned || isHidden) return null
   return (
     <Offer
       id="unsaved-tabs"
@@ -14,6 +16,7 @@ export function UnsavedTabsOffer() {
       tone="warn"
       text="A tab won't survive a reload, because browser storage is full or blocked."
       detail="Close some tabs, or save the text elsewhere."
+      onClose={() => setHidden(true)}
     />
   )
 }

@@ -33,7 +33,10 @@ export const statusOf = perSession((session) => {
   const pressured = derive([cluster.nodes], () =>
     cluster.nodes.all().flatMap((node) => (pressureOf(node) ? [node.metadata.name] : [])),
   )
-  const sources = [api, lab, nodeReady, pressured, pods, service, timersOf(session), cluster.access]
+  const eviction = derive([timersOf(session), cluster.pods, cluster.jobs], () =>
+    nextEviction(session),
+  )
+  const sources = [api, lab, nodeReady, pressured, pods, service, eviction, cluster.access]
   return derive([...sources, spoilersStore(page), loadingStatus ?? lab], (): CurrentStatus => {
     const loading = loadingStatus?.get()
     if (loading) return { tone: 'starting', sentence: loading }
@@ -43,7 +46,7 @@ export const statusOf = perSession((session) => {
       health: api.get(),
       lab: lab.get(),
       nodeReady: nodeReady.get(),
-      eviction: nextEviction(session),
+      eviction: eviction.get(),
       pressured: pressured.get(),
     })
     if (machines.tone === 'silent' || machines.tone === 'starting') return machines

@@ -40,7 +40,7 @@ interface MessageAction {
 /** The messages of the mounted `Offer`s, in the order in which they appeared. */
 export const offersStore = pageStore<ReadonlyMap<string, Message>>(() => new Map())
 
-/** Offers a message for as long as it is mounted. Screen readers hear it once, even if another speaks. */
+/** Offers a message for as long as it is mounted. It is announced once, even if it is only listed. */
 export function Offer(message: Message): null {
   const page = usePage()
   const key = useId()
@@ -50,8 +50,10 @@ export function Offer(message: Message): null {
       offersStore(page).setState((old) => new Map([...old].filter(([id]) => id !== key)), true),
     [key],
   )
-  const heard = message.isSilent ? '' : [message.text, message.detail].filter(Boolean).join(' ')
-  useEffect(() => void (heard && announce(page, heard)), [heard])
+  const announcement = message.isSilent
+    ? ''
+    : [message.text, message.detail].filter(Boolean).join(' ')
+  useEffect(() => void (announcement && announce(page, announcement)), [announcement])
   return null
 }
 
