@@ -54,7 +54,10 @@ export interface RaftEntry {
 
 /** A member's Raft state. That of a member that is down is read from its disk. */
 export interface RaftMember
-  extends Pick<EtcdState, 'machine' | 'role' | 'term' | 'leader' | 'commitIndex' | 'nonVoter'> {
+  extends Pick<
+    EtcdState,
+    'machine' | 'role' | 'term' | 'leader' | 'commitIndex' | 'nonVoter' | 'isOutOfSpace'
+  > {
   /** The machine that has this member's vote in its term, or ''. A pre-vote is no vote. */
   readonly votedFor: string
   /** The machines whose votes a candidate has received, or whose pre-votes a pre-candidate has. */

@@ -264,7 +264,7 @@ describe('machines', () => {
     expect(role).toBe('leader')
     expect(Number(term)).toBeGreaterThan(Number(old.etcdTerm))
     await page.click(inspector.get('raft-log'))
-    await page.until(() => expect(page.text('raft-tally')).toContain('2 of 3 reachable'))
+    await page.until(() => expect(page.text('raft-tally')).toContain('2 of 3 in contact'))
     expect(page.text('close-up')).toContain(`won term ${term} with 2 votes`)
   })
 })

@@ -1,9 +1,8 @@
 import './etcd.css'
-import { Crown, Database, Hand, Power, Snail } from 'lucide-react'
+import { Check, Crown, Database, Hand, Power, Snail } from 'lucide-react'
 import { type CSSProperties, Fragment } from 'react'
 import type { RaftInspection, RaftMember } from '../../../../lab/inspections/store-inspection'
 import type { MachineState } from '../../../../lab/state'
-import { formatCount } from '../../../base/words'
 import { useInspection } from '../../../session/engine/use-inspection'
 import { useLab } from '../../../session/sources/hooks'
 import { hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
@@ -19,6 +18,9 @@ const ROLE_ICONS = {
   follower: Database,
   learner: Database,
 }
+
+const PRE_VOTE_TEXT =
+  'This pre-candidate asks for pre-votes, to find out whether it could win an election.'
 
 export default function EtcdCloseUp() {
   const raft = useInspection<RaftInspection>({ kind: 'raft' })
@@ -41,14 +43,13 @@ export default function EtcdCloseUp() {
           <>
             <span className="truncate">{electionText(rows)}</span>
             <small className="raft-legend">
-              <span className="mr-3">Unnamed: Lease renewals and other writes</span>
-              <i className="raft-entry" data-hue="0" /> committed
-              <i className="raft-entry" data-hue="0" data-state="uncommitted" /> not yet
+              <i className="raft-entry" /> committed
+              <i className="raft-entry" data-state="uncommitted" /> not yet
             </small>
           </>
         )}
       </Heading>
-      <small className="raft-title">Log entries, with their term</small>
+      <small className="raft-title">Members, and their logs</small>
       {rows.map((member, row) => {
         const machine = machines.find(({ id }) => id === member.machine)
         const delay = machine && !hidesFaults ? delayText(machine, machines) : undefined
@@ -91,24 +92,28 @@ function Member({ member, row, power, delay }: MemberProps) {
   const isDown = role === 'down'
   const Icon = delay && role === 'follower' ? Snail : ROLE_ICONS[role]
   // A pre-candidate's vote is from the last election, not from the one that it prepares.
-  const vote =
-    !votedFor || role === 'pre-candidate'
-      ? ''
-      : `, voted for ${votedFor === machine ? 'itself' : votedFor}`
+  const isTrial = role === 'pre-candidate'
+  const vote = isTrial
+    ? ', holds a trial vote'
+    : votedFor && `, voted for ${votedFor === machine ? 'itself' : votedFor}`
+  const word = nonVoter ?? delay ?? (isTrial ? 'no leader' : role)
   return (
     <Box
       className="raft-member"
       data-testid="raft-member"
       data-role={role}
       look={isDown ? 'off' : undefined}
+      title={isTrial ? PRE_VOTE_TEXT : undefined}
       style={{ gridRow: row + 2 }}
     >
       <Icon aria-hidden />
       <b>{machine}</b>
-      <small>
-        {isDown ? (power === 'off' ? 'off' : 'not running') : (nonVoter ?? delay ?? role)}
-      </small>
-      {!isDown && <small className="raft-vote">{`term ${term}${vote}`}</small>}
+      <small>{isDown ? (power === 'off' ? 'off' : 'not running') : word}</small>
+      {!isDown && (
+        <small className="raft-vote">
+          {nonVoter === 'learner' ? "copies, but doesn't vote" : `term ${term}${vote}`}
+        </small>
+      )}
     </Box>
   )
 }
@@ -119,7 +124,8 @@ interface TallyProps extends ReturnType<typeof majorityOf> {
 }
 
 /** One seat for each voter, and a line at the majority. A lesson may ask where that line is. */
-function Tally({ side: { count, counted, tone, verdict }, voters, needed, gridRow }: TallyProps) {
+function Tally({ side, voters, needed, gridRow }: TallyProps) {
+  const { connected, tone, verdict, leadership, hasLeader, votes = 0 } = side
   const showsNeeded = spoilersStore.use(({ isQuestionOpen }) => !isQuestionOpen)
   const seats = Array.from({ length: voters }, (_, seat) => seat + 1)
   return (
@@ -130,20 +136,30 @@ function Tally({ side: { count, counted, tone, verdict }, voters, needed, gridRo
       style={{ gridRow }}
     >
       <div>
-        {showsNeeded && <b>{verdict}</b>}
+        {showsNeeded && <strong>{verdict}</strong>}
         <span className="raft-seats" aria-hidden>
           {seats.map((seat) => (
             <i
               key={seat}
-              data-taken={seat <= count}
+              data-taken={seat <= connected}
               data-majority={showsNeeded && seat === needed}
-            />
+            >
+              {hasLeader && seat === 1 && <Crown />}
+              {seat <= votes && <Check strokeWidth={3} />}
+            </i>
           ))}
         </span>
-        <small>
-          {counted === 'member' ? `${count} of ${voters} reachable` : formatCount(count, counted)}
-          {showsNeeded && `, needs\u00a0${needed}`}
-        </small>
+        <p className="raft-count">
+          <span>
+            <b>{`${connected} of ${voters}`}</b> in contact{showsNeeded && ','}
+          </span>{' '}
+          {showsNeeded && (
+            <span>
+              <span className="raft-long">a majority </span>needs <b>{needed}</b>
+            </span>
+          )}
+        </p>
+        {showsNeeded && <b className="raft-leadership">{leadership}</b>}
       </div>
     </Box>
   )

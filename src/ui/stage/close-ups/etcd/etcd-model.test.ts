@@ -1,10 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { memberOn } from '../../../../cluster/etcd-members'
-import type { RaftInspection } from '../../../../lab/inspections/store-inspection'
+import type { RaftInspection, RaftMember } from '../../../../lab/inspections/store-inspection'
 import { millis, seconds } from '../../../../sim/time'
 import { type Scenario, scenario } from '../../../../testing/scenario/scenario'
-import { electionText, sidesOf } from './etcd-model'
+import { electionText, majorityOf, type PartitionSide, sidesOf } from './etcd-model'
 import { entryState, logColumns } from './log-columns'
+
+const textOf = ({ verdict, connected, leadership }: PartitionSide) =>
+  `${verdict}, ${connected}, ${leadership}`
 
 describe("etcd's close-up", () => {
   let c: Scenario
@@ -13,10 +16,7 @@ describe("etcd's close-up", () => {
     c.boot()
   })
   const inspect = () => c.cluster.inspect({ kind: 'raft' }) as RaftInspection
-  const tallies = () =>
-    sidesOf(inspect().members, c.state.machines)
-      .map(({ verdict, count, counted }) => `${verdict}: ${count} ${counted}`)
-      .sort()
+  const tallies = () => sidesOf(inspect().members, c.state.machines).map(textOf).sort()
   const write = (name: string, master: string) =>
     c.inject('lab.command', () =>
       c.cluster.type({
@@ -60,11 +60,15 @@ describe("etcd's close-up", () => {
     write('lost', old)
     c.advance(millis(500))
     expect(copiesOf('lost')).toEqual({ [old]: 'uncommitted' })
+    expect(tallies()[0]).toBe(`No quorum: writes fail, 1, ${old} leads, but can't commit`)
     c.advance(seconds(5))
     write('kept', a)
     c.advance(seconds(40))
     expectEngineState()
-    expect(tallies()).toEqual(['No quorum: 1 pre-vote', 'Quorum: 2 member'])
+    expect(tallies()).toEqual([
+      'No quorum: writes fail, 1, No leader can be elected',
+      `Quorum: writes work, 2, ${c.etcdLeader} leads`,
+    ])
     expect(copiesOf('lost')).toEqual({ [old]: 'conflicting' })
     expect(copiesOf('kept')).toEqual({ [a]: 'committed', [b]: 'committed' })
     c.perform({ type: 'healNetwork' })
@@ -82,7 +86,7 @@ describe("etcd's close-up", () => {
       .filter(({ machine }) => machine !== old)
       .map(({ machine }) => memberOn(c.cluster.machine(machine)))
     c.machine(old).powerOff('abrupt')
-    expect(tallies()).toEqual(['No leader: 2 member'])
+    expect(tallies()).toEqual(['Quorum, but writes wait, 2, An election is due'])
     const seen = new Set<string>()
     for (
       const end = c.now + seconds(5);
@@ -90,15 +94,38 @@ describe("etcd's close-up", () => {
     ) {
       c.sim.runUntil(c.now + 100)
       if (members.every((member) => member?.hasLeader)) continue
-      seen.add(`${tallies()} in term ${terms()}`)
+      seen.add(`${tallies()} in term ${terms()}`.replace(/master-\d/, 'M'))
     }
-    expect(seen).toContain(`Election: 1 pre-vote in term ${term}`)
-    expect(seen).toContain(`Election: 1 vote in term ${term + 1}`)
+    expect(seen).toContain(`Election: writes wait, 2, M has 1 trial vote in term ${term}`)
+    expect(seen).toContain(`Election: writes wait, 2, M has 1 vote in term ${term + 1}`)
     expectEngineState()
     expect(electionText(inspect().members)).toBe(
       `${c.etcdLeader} won term ${term + 1} with 2 votes`,
     )
     expect(copiesOf('kept')[old]).toBe('committed')
+  })
+
+  it.each([
+    ['L', 1, 'Quorum: writes work, 1, m0 leads'],
+    ['d', 1, 'No quorum: writes fail, 0, No leader can be elected'],
+    ['Lffdd', 3, 'Quorum: writes work, 3, m0 leads'],
+    ['ffddd', 3, 'No quorum: writes fail, 2, No leader can be elected'],
+    ['Ln', 1, 'Quorum: writes work, 1, m0 leads'],
+    ['fdn', 2, 'No quorum: writes fail, 1, No leader can be elected'],
+    ['Xff', 2, 'Quorum, but etcd is full, 3, m0 leads'],
+  ])('counts the members %s against a majority of %d', (letters, needed, text) => {
+    const kinds: Record<string, Partial<RaftMember>> = {
+      L: { role: 'leader' },
+      X: { role: 'leader', isOutOfSpace: true },
+      f: { role: 'follower' },
+      d: { role: 'down' },
+      n: { role: 'learner', nonVoter: 'learner' },
+    }
+    const members = [...letters].map(
+      (letter, n) => ({ machine: `m${n}`, ...kinds[letter] }) as RaftMember,
+    )
+    expect(majorityOf(members).needed).toBe(needed)
+    expect(sidesOf(members, []).map(textOf)).toEqual([text])
   })
 
   it.each([11, 30, 60])('fits the columns into %d em', (width) => {

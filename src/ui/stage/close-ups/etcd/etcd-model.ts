@@ -7,11 +7,17 @@ import { slowLinkOf } from '../../../kinds/machine/reach'
 
 export interface PartitionSide {
   readonly members: readonly RaftMember[]
-  /** The number of votes or pre-votes during a campaign, and otherwise of connected voters. */
-  readonly count: number
-  readonly counted: 'vote' | 'pre-vote' | 'member'
+  /** The most running voters that one of them is connected to, including itself. */
+  readonly connected: number
   readonly tone: 'green' | 'amber' | 'red'
+  /** Whether the side has a quorum, and what that means for writes. */
   readonly verdict: string
+  /** Who leads, or how the election stands. */
+  readonly leadership: string
+  /** Whether a member leads that is connected to a majority. */
+  readonly hasLeader?: boolean
+  /** The votes or pre-votes of the best candidate. Undefined unless an election can succeed. */
+  readonly votes?: number
 }
 
 export function majorityOf(members: readonly RaftMember[]) {
@@ -44,38 +50,53 @@ export function sidesOf(
     }
     const members = all.filter((member) => reached.has(member))
     const voting = members.filter(({ role, nonVoter }) => role !== 'down' && !nonVoter)
-    const connected = Math.max(0, ...voting.map((a) => voting.filter((b) => isLinked(a, b)).length))
-    sides.push({ members, ...tally(all, voting, connected) })
+    const reachOf = (a: RaftMember) => voting.filter((b) => isLinked(a, b)).length
+    const connected = Math.max(0, ...voting.map(reachOf))
+    const { needed } = majorityOf(all)
+    const electable = voting.filter((member) => reachOf(member) >= needed)
+    sides.push({ members, connected, ...tally(voting, electable) })
   }
   return sides
 }
 
+/** Returns the member with a role that is in the latest term, and then has the most votes. */
+function foremost(members: readonly RaftMember[], role: RaftMember['role']) {
+  return members
+    .filter((member) => member.role === role && !member.nonVoter)
+    .sort((a, b) => b.term - a.term || b.grantedBy.length - a.grantedBy.length)[0]
+}
+
+/** `electable` are the members of `voting` that are connected to a majority. */
 function tally(
-  all: readonly RaftMember[],
   voting: readonly RaftMember[],
-  connected: number,
-): Omit<PartitionSide, 'members'> {
-  const { needed } = majorityOf(all)
-  const [leader, candidate, preCandidate] = ['leader', 'candidate', 'pre-candidate'].map(
-    (role) =>
-      voting
-        .filter((member) => member.role === role)
-        .sort((a, b) => b.term - a.term || b.grantedBy.length - a.grantedBy.length)[0],
-  )
-  const campaign = leader ? undefined : (candidate ?? preCandidate)
-  const counted = campaign ? (candidate ? 'vote' : 'pre-vote') : 'member'
-  const count = campaign?.grantedBy.length ?? connected
-  if (connected < needed) return { count, counted, tone: 'red', verdict: 'No quorum' }
-  if (!leader)
-    return { count, counted, tone: 'amber', verdict: campaign ? 'Election' : 'No leader' }
-  return { count, counted, tone: 'green', verdict: 'Quorum' }
+  electable: readonly RaftMember[],
+): Omit<PartitionSide, 'members' | 'connected'> {
+  if (electable.length === 0) {
+    const stale = foremost(voting, 'leader')
+    const leadership = stale
+      ? `${stale.machine} leads, but can't commit`
+      : 'No leader can be elected'
+    return { tone: 'red', verdict: 'No quorum: writes fail', leadership }
+  }
+  const leader = foremost(electable, 'leader')
+  if (leader) {
+    const leading = { leadership: `${leader.machine} leads`, hasLeader: true }
+    return leader.isOutOfSpace
+      ? { ...leading, tone: 'red', verdict: 'Quorum, but etcd is full' }
+      : { ...leading, tone: 'green', verdict: 'Quorum: writes work' }
+  }
+  const candidate = foremost(electable, 'candidate') ?? foremost(electable, 'pre-candidate')
+  if (!candidate)
+    return { tone: 'amber', verdict: 'Quorum, but writes wait', leadership: 'An election is due' }
+  const votes = candidate.grantedBy.length
+  const count = formatCount(votes, candidate.role === 'candidate' ? 'vote' : 'trial vote')
+  const leadership = `${candidate.machine} has ${count}`
+  return { tone: 'amber', verdict: 'Election: writes wait', leadership, votes }
 }
 
 /** Describes how the leader was elected. Undefined without one, or if its voters have since moved on. */
 export function electionText(members: readonly RaftMember[]): string | undefined {
-  const [leader] = members
-    .filter(({ role, nonVoter }) => role === 'leader' && !nonVoter)
-    .sort((a, b) => b.term - a.term)
+  const leader = foremost(members, 'leader')
   if (!leader) return undefined
   const { length } = members.filter(
     ({ term, votedFor }) => term === leader.term && votedFor === leader.machine,

@@ -6,9 +6,9 @@ import type {
   RaftWrite,
 } from '../../../../lab/inspections/store-inspection'
 
-const WIDTHS = { entry: 2, write: 7, gap: 1.2 }
+const WIDTHS = { entry: 1.6, write: 7, gap: 1.2 }
 /** The part of the width that the user's writes leave for other entries. */
-const ENTRIES_WIDTH_MIN = 9
+const ENTRIES_WIDTH_MIN = 6
 
 export interface LogColumn {
   readonly key: string

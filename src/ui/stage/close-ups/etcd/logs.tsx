@@ -11,8 +11,6 @@ import { entryState, type LogColumn, logColumns } from './log-columns'
 
 const DEFAULT_WIDTH_EM = 30
 const INDEX_LABEL_EVERY = 5
-/** The hues of successive terms. */
-const TERM_HUES = [5, 4, 2]
 
 interface Props {
   readonly raft: RaftInspection
@@ -105,7 +103,7 @@ function Cell({
   const entry = member.entries.find((each) => each.index === index)
   if (!entry)
     return index < member.firstIndex ? (
-      <i className="raft-entry" data-hue="0" title="In the snapshot" />
+      <i className="raft-entry" title="In the snapshot" />
     ) : (
       <i data-earlier={column.isFirst && member.syncedIndex > 0} />
     )
@@ -123,7 +121,6 @@ function Cell({
       title={label}
       data-state={state}
       data-named={named && true}
-      data-hue={TERM_HUES[entry.term % TERM_HUES.length]}
       style={
         { '--from-row': leaderRow < 0 ? 0 : leaderRow - rows.indexOf(member) } as CSSProperties
       }
