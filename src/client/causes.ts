@@ -162,6 +162,8 @@ export interface ContainerDetail {
   readonly lastOutput?: string | undefined
   /** For a failed probe: whether a CPU limit held the container back. */
   readonly isThrottled?: boolean
+  /** For `backOff`: how long the kubelet waits at least before the next try. */
+  readonly backOffMicros?: Micros
 }
 
 export interface HoldDetail {

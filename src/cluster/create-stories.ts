@@ -1,10 +1,14 @@
+import { Auto } from '../explain/beats/auto'
 import { Stories } from '../explain/stories/stories'
+import type { Topology } from '../explain/stories/topology'
+import type { ClusterSpec } from '../lab/spec/spec'
+import type { CauseStep } from '../sim/causes'
 import { balancerName, masterNames, outsideName } from './addresses'
 import type { Cluster } from './cluster'
+import { memberOn } from './etcd-members'
 
-/** Creates the reader of a cluster's cause record that answers Follow and Why. */
-export function createStories({ sim, spec }: Cluster): Stories {
-  return new Stories(sim.causes, {
+function topologyOf(spec: ClusterSpec): Topology {
+  return {
     userMachine: outsideName(spec),
     balancer: balancerName(spec),
     masters: masterNames(spec),
@@ -12,5 +16,36 @@ export function createStories({ sim, spec }: Cluster): Stories {
     isEtcdStacked: spec.etcdMachines === 0,
     isHosted: spec.hosted,
     latencyMicros: spec.latencyMicros,
+  }
+}
+
+/** Creates the reader of a cluster's cause record that answers Follow and Why. */
+export function createStories({ sim, spec }: Cluster): Stories {
+  return new Stories(sim.causes, topologyOf(spec))
+}
+
+/** Creates the reader of a cluster's cause record that paces the clock. It reads from now on. */
+export function createAuto(cluster: Cluster): Auto {
+  const { sim, spec } = cluster
+  const auto = new Auto({
+    topology: topologyOf(spec),
+    now: () => sim.now,
+    step: () => cluster.stepStatuses?.at(-1),
+    votersOf: (step) => votersOf(cluster, step),
   })
+  sim.causes.subscribe((step) => auto.read(step))
+  return auto
+}
+
+/** Returns the members that a candidate asks, or those that have voted for a new leader. */
+function votersOf({ sim }: Cluster, { verb, machine }: CauseStep): readonly string[] {
+  const inspect = (machine: string) => memberOn(sim.machine(machine))?.inspect()
+  const self = inspect(machine)
+  if (!self || verb === 'stepDown') return []
+  const others = self.members.filter((one) => one.machine !== machine && !one.isLearner)
+  const hasVoted = (machine: string) => {
+    const { term, vote } = inspect(machine)?.durable ?? {}
+    return term === self.term && vote === self.nodeId
+  }
+  return others.map((one) => one.machine).filter((one) => verb !== 'elect' || hasVoted(one))
 }

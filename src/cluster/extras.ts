@@ -25,7 +25,7 @@ import type { VolumeHost } from '../node/kubelet/volume-manager/volume-plugin'
 import { userland } from '../node/runtime/userland'
 import { buildOwnImage } from './build-image'
 import { createNarration } from './create-narration'
-import { createStories } from './create-stories'
+import { createAuto, createStories } from './create-stories'
 import { createFileServer } from './file-server'
 import { loginOptions } from './login-options'
 import { machineNetwork } from './machine-network'
@@ -68,7 +68,8 @@ export const extras = {
   adviceOnMachine,
   machinePrograms,
   systemProcesses,
-  // The sentences of the captions, Follow and Why.
+  // The sentences of the captions, Follow and Why, and Auto's beats.
+  createAuto,
   createNarration,
   createStories,
   // The writes at which a `step` stops, and their summary.

@@ -1,6 +1,7 @@
 import type { KubeObject } from '../api/object'
 import type { StepId } from '../sim/causes'
 import type { CommandResult, LabCommand } from './commands/commands'
+import type { AutoRequest } from './explanations/auto'
 import type { Caption } from './explanations/caption'
 import type {
   NextRowRequest,
@@ -102,6 +103,8 @@ export interface LabChannel {
    * selection.
    */
   observe(observation: Observation): void
+  /** Controls Auto, which is off until it is configured. `LabState.auto` reports what it does. */
+  pace(request: AutoRequest): void
   /**
    * Calls `listener` with batches of network messages as they are sent. Returns a function that
    * unsubscribes.
@@ -145,4 +148,5 @@ export const labMethods: {
   moment: 'read',
   inspect: 'read',
   observe: 'setting',
+  pace: 'setting',
 }

@@ -1,6 +1,7 @@
 import type { Deadline } from '../api/deadline'
 import type { DetachWait } from '../api/storage/attachments'
 import type { NetworkGroups, TrafficResponse } from './commands/commands'
+import type { AutoState } from './explanations/auto'
 import type { StepStatus } from './lessons/lesson-step'
 import type { RequestCount } from './traffic/requests'
 
@@ -23,6 +24,8 @@ export interface LabState {
    */
   readonly epochMs: number
   readonly speed: number | 'max'
+  /** What Auto does with a speed of 1. Undefined unless the page has asked for it. */
+  readonly auto?: AutoState | undefined
   readonly seed: number
   readonly traceHash: string
   readonly machines: readonly MachineState[]

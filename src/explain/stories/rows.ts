@@ -150,7 +150,7 @@ function targetOf(step: CauseStep, topology: Topology): Place {
   return object ? objectPlace(object) : actorPlace(step, topology)
 }
 
-function objectPlace(object: StepObject): Place {
+export function objectPlace(object: StepObject): Place {
   if (object.kind === 'Machine') return processPlace(object.name, 'kube-apiserver')
   return object.kind === 'Node'
     ? { type: 'machine', machine: object.name }

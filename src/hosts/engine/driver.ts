@@ -2,11 +2,13 @@ import { Cluster } from '../../cluster/cluster'
 import type { Extras } from '../../cluster/extras'
 import { ApiProbe } from '../../cluster/observe/api-probe'
 import type { Stories } from '../../explain/stories/stories'
+import type { AutoRequest } from '../../lab/explanations/auto'
 import type { Action } from '../../lab/runs/run'
 import type { LabState } from '../../lab/state'
 import type { LazyModule } from '../../sim/lazy-module'
 import type { Micros } from '../../sim/time'
 import { assert } from '../../std/assert'
+import { AutoPacer } from './auto-pacer'
 import { CaptionFeed } from './caption-feed'
 import { Connections } from './connections'
 import { DownloadRunner } from './download/download-runner'
@@ -14,7 +16,7 @@ import type { EngineOptions } from './engine-options'
 import { Journal } from './journal'
 import { createTaskLoop } from './macrotasks'
 import { MessageFeed } from './message-feed'
-import { type Goal, type PacedSimulation, Pacer, type Speed } from './pacer'
+import type { Goal, PacedSimulation, Speed } from './pacer'
 import { type Activity, publicActivity, StateFeed } from './state-feed'
 import { stoppedResponse } from './stopped-response'
 import {
@@ -42,7 +44,7 @@ export class Driver {
   /** Runs the simulation while moments are recorded. Undefined at other times. */
   recorder: (Pick<PacedSimulation, 'runUntil'> & { flush(): void }) | undefined
   readonly #options: EngineOptions
-  readonly #pacer: Pacer
+  readonly #clock: AutoPacer
   readonly #taskLoop = createTaskLoop(() => this.#runSlice())
   /** The inputs that wait for a lazy module, in the order of their arrival. */
   readonly #heldInputs: (() => void)[] = []
@@ -77,7 +79,7 @@ export class Driver {
         },
         (error) => this.#failToLoad(error),
       )
-    this.#pacer = new Pacer(
+    this.#clock = new AutoPacer(
       {
         get now() {
           return sim.now
@@ -120,12 +122,12 @@ export class Driver {
   }
 
   get speed(): Speed {
-    return this.#pacer.speed
+    return this.#clock.speed
   }
 
   /** Changes the speed without recording it in the journal. `recordSpeed` does both. */
   set speed(speed: Speed) {
-    this.#pacer.speed = speed
+    this.#clock.speed = speed
     this.updateTap()
   }
 
@@ -142,13 +144,22 @@ export class Driver {
 
   state(): LabState {
     // The pacer has no speed during the boot, but the clock isn't paused: it will run afterwards.
-    const { speed } = this.#activity === 'booting' ? this.#options : this.#pacer
+    const { speed } = this.#activity === 'booting' ? this.#options : this.#clock
+    const physical = this.cluster.physicalState()
+    const { auto } = this.#clock
+    auto?.setTimers(physical)
     return {
-      ...this.cluster.physicalState(),
+      ...physical,
+      ...(auto && { auto: auto.state }),
       api: this.#activity === 'replaying' ? undefined : this.apiProbe.health,
       speed,
       activity: publicActivity(this.#activity, speed),
     }
+  }
+
+  pace(request: AutoRequest): void {
+    this.#clock.request(request)
+    this.wake()
   }
 
   /** Publishes the state and the captions without waiting for their interval. */
@@ -159,7 +170,7 @@ export class Driver {
 
   /** Records network messages only if the user wants them and the run is slow enough to follow them. */
   updateTap(): void {
-    const { speed } = this.#pacer
+    const { speed } = this.#clock
     const isWatchable = this.#activity === 'steady' || this.#activity === 'stepping'
     const isSlow = speed !== 'max' && speed <= messageSpeedMax
     this.cluster.tap.open = isWatchable && isSlow && this.cluster.observation.messages === true
@@ -206,14 +217,14 @@ export class Driver {
   runFor(duration: Micros, until?: Pick<Goal, 'reached' | 'every'>): Promise<boolean> {
     if (this.#isStopped) return Promise.resolve(false)
     return new Promise((done) => {
-      this.#pacer.runTo({ deadline: this.cluster.sim.now + duration, ...until, done })
+      this.#clock.pacer.runTo({ deadline: this.cluster.sim.now + duration, ...until, done })
       this.wake()
     })
   }
 
   /** Ends the current `runFor` early, as if its condition had never held. */
   abandon(): void {
-    this.#pacer.abandon()
+    this.#clock.pacer.abandon()
     this.wake()
   }
 
@@ -288,7 +299,7 @@ export class Driver {
     this.#isStopped = true
     clearTimeout(this.#timer)
     this.#taskLoop.close()
-    this.#pacer.abandon()
+    this.#clock.pacer.abandon()
     this.downloads.use(undefined)
     for (const failRequest of this.pendingRequests) failRequest()
     this.pendingRequests.clear()
@@ -314,13 +325,17 @@ export class Driver {
       this.pendingRequests.size > 0 ||
       performance.now() - this.#lastTerminalInputMs < typingWindowMs
     let waitMs = 0
-    const steps = this.cluster.stepStatuses
-    if (!this.guard(() => (waitMs = this.#pacer.slice(isUserWaiting)))) return
+    if (this.#clock.isAwaited && this.#activity === 'steady' && this.#extras) {
+      this.#clock.start(this.#extras.createAuto(this.cluster))
+    }
+    const [steps, auto] = [this.cluster.stepStatuses, this.#clock.auto?.state]
+    if (!this.guard(() => (waitMs = this.#clock.slice(isUserWaiting)))) return
     this.downloads.sync()
     this.messages.publish(this.cluster.tap.take())
     const intervalMs = this.#activity === 'booting' ? bootPublishIntervalMs : publishIntervalMs
-    // The clock may pause after this slice, so a step's new status can't wait for the interval.
-    const force = steps !== this.cluster.stepStatuses && this.#activity !== 'replaying'
+    // The clock may pause after this slice, so a beat or a step's status can't wait for the interval.
+    const hasNews = steps !== this.cluster.stepStatuses || auto !== this.#clock.auto?.state
+    const force = hasNews && this.#activity !== 'replaying'
     this.states.publish({ intervalMs, force })
     if (this.#activity !== 'replaying') {
       // Before a sleep there may be no further slice, so the captions can't wait for the interval.

@@ -4,6 +4,7 @@ import type { Cluster } from '../../cluster/cluster'
 import { memberOn } from '../../cluster/etcd-members'
 import { inspectController } from '../../cluster/observe/controller-inspection'
 import type { CommandResult, LabCommand } from '../../lab/commands/commands'
+import type { AutoRequest } from '../../lab/explanations/auto'
 import type { Caption } from '../../lab/explanations/caption'
 import type {
   NextRowRequest,
@@ -193,6 +194,10 @@ export class Engine implements LabChannel {
     this.cluster.observation = what
     this.driver.updateTap()
     this.driver.states.publish({ force: true })
+  }
+
+  pace(request: AutoRequest): void {
+    this.driver.pace(request)
   }
 
   subscribeMessages(listener: (messages: readonly LinkMessage[]) => void): () => void {

@@ -98,6 +98,10 @@ export class Pacer {
     this.#anchor()
   }
 
+  get hasGoal(): boolean {
+    return this.#goal !== undefined
+  }
+
   runTo(goal: Goal): void {
     this.#goal?.done(false)
     this.#goal = goal

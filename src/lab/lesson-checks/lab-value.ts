@@ -9,7 +9,15 @@ import type { LabState } from '../state'
 /** The part of `LabState` that checks read. It is the same in every replay, whatever the checks. */
 export type ReplayableState = Omit<
   LabState,
-  'api' | 'speed' | 'activity' | 'steps' | 'deadlines' | 'requests' | 'isInferred' | 'startTime'
+  | 'api'
+  | 'auto'
+  | 'speed'
+  | 'activity'
+  | 'steps'
+  | 'deadlines'
+  | 'requests'
+  | 'isInferred'
+  | 'startTime'
 >
 
 interface CheckedState extends ReplayableState {

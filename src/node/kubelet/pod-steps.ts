@@ -14,18 +14,20 @@ export interface PodAction {
   readonly reason?: string
   readonly error?: string
   readonly isThrottled?: boolean
+  readonly backOffMicros?: number | undefined
   readonly keys?: readonly StepKey[]
 }
 
 /** Records an action of the kubelet, and returns it as the cause of whatever follows from it. */
 export function recordPodAction(env: ProcessEnv, pod: Pod, action: PodAction): Cause {
-  const { verb, text, container, reason, error, isThrottled, keys } = action
+  const { verb, text, container, reason, error, isThrottled, backOffMicros, keys } = action
   const detail: ContainerDetail = {
     container: container?.name ?? '',
     image: container?.image ?? '',
     reason,
     error,
     ...(isThrottled && { isThrottled }),
+    ...(verb === 'backOff' && backOffMicros !== undefined && { backOffMicros }),
   }
   const object = stepObject('Pod', pod)
   const { machine } = env.self

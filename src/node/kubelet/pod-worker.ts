@@ -451,7 +451,8 @@ export class PodWorker {
         waiting.reason !== this.#waiting.get(container.name)?.reason
       ) {
         const { env } = this.#context
-        env.causes.current = recordPodAction(env, this.#pod, waitingAction(container, waiting))
+        const action = { ...waitingAction(container, waiting), backOffMicros: outcome.backOff }
+        env.causes.current = recordPodAction(env, this.#pod, action)
       }
       if (waiting) this.#setWaiting(container.name, waiting)
       if (outcome.backOff !== undefined) backOffs.push(outcome.backOff)

@@ -1,10 +1,11 @@
 import { Footprints, SquareTerminal } from 'lucide-react'
-import { Suspense } from 'react'
+import { Suspense, useEffect } from 'react'
 import { Button } from '../base/button'
 import { CloseButton } from '../base/close-button'
 import { lazyComponent } from '../base/lazy-component'
 import { Tip } from '../base/tip'
 import { ClockControls } from '../clock/clock-controls'
+import { SkipOffer } from '../clock/skipping'
 import { UndoButton } from '../commands/notice-line'
 import { UnsavedTabsOffer } from '../editor/tabs/unsaved-tabs-offer'
 import { statusOf } from '../kinds/cluster/current-status'
@@ -14,7 +15,7 @@ import { Narrator } from '../narrator/narrator'
 import { ApplyFailureOffer, ClusterOffers, OutageOffer, useExplainedStep } from '../narrator/offers'
 import { Remedies } from '../remedies/remedies'
 import { VisitBar } from '../runs/visit-bar'
-import { Needs } from '../session/capabilities'
+import { Needs, supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { visitStore } from '../session/runs/visit'
@@ -29,6 +30,7 @@ import { FocusButton } from '../stage/focus/focus-button'
 import { Timeline } from '../timeline/timeline'
 import { Welcome } from '../welcome/welcome'
 import { AccessOffer } from './access-offer'
+import { paceSession } from './auto-pacing'
 import { ClassButton, ClassCopy } from './class-slots'
 import { DetailsButton, ManifestButton } from './panel-buttons'
 import { isPanelShown, toggleTerminal, useOpenPanels } from './panels'
@@ -46,6 +48,7 @@ export default function BottomBar() {
   const { tone } = useValue(statusOf(session))
   const isPresenting = presenterStore.use((state) => state.on)
   const feedOpen = viewStore.use((state) => state.feedOpen) && !isPresenting
+  useEffect(() => (supports(session, 'clock') ? paceSession(session) : undefined), [session])
   return (
     <footer className="shrink-0 border-t border-line bg-surface" data-testid="bottom-bar">
       <Suspense fallback={<div className="h-40" />}>{feedOpen && <FeedDrawer />}</Suspense>
@@ -82,6 +85,7 @@ export default function BottomBar() {
         </div>
       </div>
       <ClusterOffers />
+      <SkipOffer />
       <DrainOffers />
       <Remedies />
       <ApplyFailureOffer />

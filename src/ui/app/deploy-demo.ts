@@ -1,6 +1,5 @@
 // The welcome's one click: what a user would do with the editor, the clock and the Visitors card.
 
-import { runFastUntil } from '../commands/clock'
 import { runLab } from '../commands/lab'
 import { startVisitors } from '../commands/visitors'
 import { parseExample } from '../editor/examples/example'
@@ -8,13 +7,15 @@ import twoTiers from '../editor/examples/topics/first-steps/02-two-tiers.yaml?ra
 import { runManifest } from '../editor/run/manifest-command'
 import { activeTab, TABS_MAX, tabsStore } from '../editor/tabs/tabs'
 import { visitorsOf } from '../kinds/traffic/visitors'
-import type { Session } from '../session/owners/session'
+import { type Session, timeOf } from '../session/owners/session'
+import { waitFor } from '../session/sources/wait-for'
 import { chooseView } from '../session/view/direction-state'
 import { DEMO_KEYS, demoFacts } from '../welcome/demo-step'
 import { whenUp } from './when-up'
 
 /** Enough for each of the app's pods to get a few requests per second. */
 const VISITORS_PER_SECOND = 9
+const START_MICROS_MAX = 120_000_000
 
 /** Applies the demo app, waits for its pods, and starts its visitors. Rejects with a message for the user. */
 export async function deployDemo(session: Session): Promise<void> {
@@ -45,10 +46,13 @@ export async function deployDemo(session: Session): Promise<void> {
     visitorsOf(session)
       .get()
       ?.entrances.find(({ id }) => id === 'Ingress default/shop')?.urls[0]
-  const isReady = await runFastUntil(session, () => {
+  const isReady = () => {
     const { readyOn, replicas } = demoFacts(session)
     return url() !== undefined && readyOn.length >= replicas
-  })
-  if (!isReady) throw new Error("The app didn't become ready. Select a pod to see why.")
+  }
+  const deadline = timeOf(session) + START_MICROS_MAX
+  const isOver = () => (isReady() || timeOf(session) > deadline ? true : undefined)
+  await waitFor([session.lab], isOver, session.ended)
+  if (!isReady()) throw new Error("The app didn't become ready. Select a pod to see why.")
   await startVisitors(session, { from: 'internet', url: url(), perSecond: VISITORS_PER_SECOND })
 }

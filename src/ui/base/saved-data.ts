@@ -25,6 +25,8 @@ const SAVED = {
   tablesTab: setting('tree', 'twinTab'),
   /** Whether changes in the cluster are announced to screen readers. */
   announces: setting(true),
+  /** Whether a speed of 1 means Auto. */
+  isAuto: setting(true, 'auto'),
   vimKeys: setting(false),
   /** Whether a printable key without Ctrl or Cmd can be a shortcut (WCAG 2.1.4). */
   singleKeys: setting(true),

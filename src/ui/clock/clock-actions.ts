@@ -1,15 +1,18 @@
 import { inGroup, type PageAction } from '../commands/action'
 import { timersOf } from '../kinds/cluster/timers'
 import { needing, supports } from '../session/capabilities'
+import { autoStore, hasAuto } from '../session/engine/auto-state'
 import { allSpeeds, clockModeOf, type Speed } from '../session/engine/clock-mode'
 import type { Session } from '../session/owners/session'
 import { hiddenReason, spoilersOf } from '../session/teaching/spoilers'
 import { storyStore } from '../session/teaching/story-state'
+import { isSlowEnough, PACKETS_SPEED_MAX, packetsStore } from '../session/view/packets-state'
 import { settle, step, toNextTimer } from './fast-forward'
 import { stepBack, stepFollow, stepForward } from './next'
-import { changeSpeed, setSpeed, speedText, togglePause } from './speed'
+import { changeSpeed, chooseSpeed, setSpeed, speedText, togglePause } from './speed'
 
-export const SPEED_KEYS: ReadonlyMap<Speed, string> = new Map<Speed, string>([
+const SPEED_KEYS = new Map<Speed | 'auto', string>([
+  ['auto', '0'],
   [1, '1'],
   [10, '2'],
   [60, '3'],
@@ -71,18 +74,43 @@ function pagingActions(session: Session): readonly TimeAction[] {
   ]
 }
 
+/** The speeds that the user can choose now. */
+export function speedChoices(session: Session) {
+  const speeds = hasAuto(session.page) ? (['auto', ...allSpeeds] as const) : allSpeeds
+  return speeds.map((speed) => ({
+    speed,
+    label: `Speed: ${speedText(speed)}`,
+    keys: SPEED_KEYS.get(speed),
+    run: () => chooseSpeed(session, speed),
+  }))
+}
+
+/** The packets are too fast to see above 1/10×, so showing them slows the clock down. */
+export function packetsAction(session: Session) {
+  const { isOn } = packetsStore(session.page).getState()
+  return {
+    id: 'packets',
+    label: isOn ? "Hide the network's packets" : "Show the network's packets",
+    run() {
+      const speed = session.lab.get()?.speed ?? 1
+      packetsStore(session.page).setState({ isOn: !isOn })
+      if (!isOn && !isSlowEnough(speed)) setSpeed(session, PACKETS_SPEED_MAX)
+    },
+  }
+}
+
 export function speedActions(session: Session): readonly TimeAction[] {
   const mode = clockModeOf(session.lab.get())
+  const current = mode === 1 && autoStore(session.page).getState().isOn ? 'auto' : mode
   const timer = timersOf(session).get()[0]
   return [
-    ...allSpeeds.map((speed) => ({
+    ...speedChoices(session).map(({ speed, ...choice }) => ({
+      ...choice,
       id: `speed ${speed}`,
-      label: `Speed: ${speedText(speed)}`,
-      keys: SPEED_KEYS.get(speed),
-      binding: SPEED_KEYS.get(speed),
-      disabled: mode === speed ? 'Current speed' : undefined,
-      run: () => setSpeed(session, speed),
+      binding: choice.keys,
+      disabled: current === speed ? 'Current speed' : undefined,
     })),
+    packetsAction(session),
     {
       id: 'slower',
       label: 'Slow down',

@@ -7,15 +7,17 @@ import { clockText, durationText } from '../base/time'
 import { Tip } from '../base/tip'
 import { useIsSlow } from '../base/use-is-slow'
 import { fastForwardStore, resumeSpeedStore } from '../commands/clock'
+import { autoStore } from '../session/engine/auto-state'
 import { allSpeeds, type ClockMode, clockModeOf } from '../session/engine/clock-mode'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { useValue } from '../session/sources/hooks'
 import { storyStore } from '../session/teaching/story-state'
-import { SPEED_KEYS } from './clock-actions'
+import { packetsAction, speedChoices } from './clock-actions'
 import { cancelFastForward } from './fast-forward'
 import { stepForward } from './next'
-import { setSpeed, speedText, togglePause } from './speed'
+import { SkipBadge } from './skipping'
+import { speedText, togglePause } from './speed'
 
 /** Pause, the menu of speeds, Next and the virtual time. `isBrief` leaves out the menu and Next. */
 export function ClockControls({ isBrief }: { readonly isBrief: boolean }) {
@@ -23,15 +25,16 @@ export function ClockControls({ isBrief }: { readonly isBrief: boolean }) {
   const lab = useValue(session.lab)
   const mode = clockModeOf(lab)
   const time = lab?.time ?? 0
+  const isAuto = autoStore.use((state) => state.isOn)
   // At higher speeds, tenths are unreadable, and they would repaint an idle page ten times a second.
   const showsTenths = mode === 'paused' || (typeof mode === 'number' && mode < 1)
   return (
     <fieldset
-      className="clock flex shrink-0 items-center gap-1.5"
+      className="clock relative flex shrink-0 items-center gap-1.5"
       aria-label="Clock"
       data-testid="clock"
       data-time={time}
-      data-speed={lab?.speed ?? ''}
+      data-speed={isAuto && lab?.speed === 1 ? 'auto' : (lab?.speed ?? '')}
       data-activity={lab?.activity ?? 'booting'}
       data-settled={lab?.settled ?? false}
     >
@@ -42,6 +45,7 @@ export function ClockControls({ isBrief }: { readonly isBrief: boolean }) {
       >
         {clockText(time, showsTenths ? 1 : 0)}
       </time>
+      <SkipBadge />
     </fieldset>
   )
 }
@@ -55,27 +59,29 @@ interface ButtonsProps {
 const ClockButtons = memo(function ClockButtons({ session, mode, isBrief }: ButtonsProps) {
   const paused = mode === 'paused'
   const resumeSpeed = resumeSpeedStore.use((state) => state.speed)
-  const current = allSpeeds.find((speed) => speed === mode) ?? resumeSpeed
-  const speeds = allSpeeds.map((speed) => ({
-    id: `speed ${speedText(speed)}`,
-    label: `Speed: ${speedText(speed)}`,
-    keys: SPEED_KEYS.get(speed),
-    pressed: speed === current,
-    run: () => setSpeed(session, speed),
-  }))
+  const isAuto = autoStore.use((state) => state.isOn)
+  const chosen = allSpeeds.find((speed) => speed === mode) ?? resumeSpeed
+  const current = isAuto && chosen === 1 ? 'auto' : chosen
+  const speeds = () =>
+    speedChoices(session).map(({ speed, ...choice }) => ({
+      ...choice,
+      id: `speed ${speedText(speed)}`,
+      pressed: speed === current,
+    }))
   return (
     <>
       <IconButton
         icon={paused ? Play : Pause}
         label={paused ? 'Run' : 'Pause'}
         keys="Space"
+        data-testid="pause"
         pressed={paused}
         onClick={() => togglePause(session)}
       />
       {!isBrief && (
         <MenuButton
           label={`Speed: ${speedText(current)}`}
-          groups={() => [speeds]}
+          groups={() => [speeds(), [packetsAction(session)]]}
           className="btn gap-0.5 pr-1.5 min-[720px]:min-w-16"
           testId="clock-menu"
         >

@@ -2,9 +2,11 @@ import { resumeSpeedStore, stopClock } from '../commands/clock'
 import { runLab } from '../commands/lab'
 import { allSpeeds, isFastForwarding, type Speed } from '../session/engine/clock-mode'
 import type { Session } from '../session/owners/session'
+import { viewStore } from '../session/view/view-settings'
 
 /** Formats a clock speed: `1/100×`, `10×`, `max`. */
-export function speedText(speed: Speed): string {
+export function speedText(speed: Speed | 'auto'): string {
+  if (speed === 'auto') return 'Auto'
   if (speed === 'max') return 'max'
   return speed > 0 && speed < 1 ? `1/${Math.round(1 / speed)}×` : `${speed}×`
 }
@@ -13,6 +15,12 @@ export function setSpeed(session: Session, speed: Speed): void {
   const lab = session.lab.get()
   if (lab && isFastForwarding(lab)) session.engine.lab.cancel()
   void runLab(session, [{ type: 'speed', speed }])
+}
+
+/** Sets the speed that the user has chosen. Choosing Auto or 1× also decides what 1 means later. */
+export function chooseSpeed(session: Session, speed: Speed | 'auto'): void {
+  if (speed === 'auto' || speed === 1) viewStore(session.page).setState({ isAuto: speed !== 1 })
+  setSpeed(session, speed === 'auto' ? 1 : speed)
 }
 
 /**

@@ -4,8 +4,6 @@ import { clockText } from '../base/time'
 import type { Speed } from '../session/engine/clock-mode'
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
-import { runLab } from './lab'
-import { virtualWait } from './virtual-wait'
 
 /** A fast-forward in progress. Times are virtual microseconds. */
 export interface FastForward {
@@ -55,18 +53,3 @@ export async function stopClock(session: Session): Promise<void> {
 
 /** The speed at which the page shortens a wait. */
 export const FAST_SPEED = 10
-const POLL_MICROS = 500_000
-const POLLS_MAX = 240
-
-/**
- * Runs the clock fast until a condition holds, and then in real time, unless the user has chosen
- * another speed meanwhile. Resolves to false if it gave up, after at least two virtual minutes.
- */
-export async function runFastUntil(session: Session, isDone: () => boolean): Promise<boolean> {
-  await runLab(session, [{ type: 'speed', speed: FAST_SPEED }])
-  let polls = 0
-  do await virtualWait(session, POLL_MICROS, session.ended)
-  while (!isDone() && ++polls < POLLS_MAX)
-  if (session.lab.get()?.speed === FAST_SPEED) await runLab(session, [{ type: 'speed', speed: 1 }])
-  return polls < POLLS_MAX
-}

@@ -15,10 +15,10 @@ import { Spotlight } from './spotlight'
 export function Narrator() {
   const page = usePage()
   const [first, ...rest] = byUrgency(offersStore.use().values())
-  // The guide's buttons don't wait for its sentence, because the news tells the same story.
   const hasButtons = first?.action ?? first?.onClose
-  const guide = hasButtons ? undefined : rest.find(({ id }) => id === 'welcome')
-  const others = rest.filter((message) => message !== guide)
+  const lenders = rest.filter(({ lendsAction }) => lendsAction)
+  const lender = hasButtons ? undefined : lenders.find(({ action }) => action)
+  const others = rest.filter((message) => hasButtons || !message.lendsAction)
   const count = others.length + (first?.rows?.count ?? 0)
   const { text, isCut } = useIsCut(first)
   const hasList = count > 0 || isCut
@@ -33,7 +33,7 @@ export function Narrator() {
         {first && first.id !== 'notice' && <Sentence message={first} />}
       </div>
       <div className="narrator-buttons">
-        {first && <MessageButtons message={guide?.action ? guide : first} />}
+        {first && <MessageButtons message={lender ?? first} />}
         {hasList && (
           <Button
             variant="quiet"

@@ -3,6 +3,7 @@ import { type ReactNode, useEffect } from 'react'
 import { Button } from '../base/button'
 import { IconButton } from '../base/icon-button'
 import { clockText } from '../base/time'
+import { SkipBadge } from '../clock/skipping'
 import { speedText } from '../clock/speed'
 import { bindKeys, shortcutHandler } from '../commands/keys'
 import { isFastForwarding } from '../session/engine/clock-mode'
@@ -83,6 +84,7 @@ function Clock({ canRun, onToggle }: { readonly canRun: boolean; onToggle(): voi
   return (
     <>
       {speed !== 0 && speed !== 1 && <b className="chip tone-blue">{speedText(speed)}</b>}
+      <SkipBadge />
       <time data-testid="clock" data-time={lab?.time} title="Virtual time">
         {clockText(lab?.time ?? 0, 0).replace(/^00:/, '')}
       </time>

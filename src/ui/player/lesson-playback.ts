@@ -35,7 +35,7 @@ import {
 } from '../session/teaching/open-lesson'
 import { direct, restoreDirection } from '../session/view/direction-state'
 import { select } from '../session/view/ui-state'
-import { isStory, onlyWaits, type PlayedStep, shownOf, speedOf } from './playback-state'
+import { autoOf, isStory, onlyWaits, type PlayedStep, shownOf, speedOf } from './playback-state'
 import { ScriptShell } from './script-shell'
 
 /** As for the bot, a script may go on for this long once its step is done, in microseconds. */
@@ -169,6 +169,12 @@ export class LessonPlayback {
     const speed = this.#isInView ? speedOf(open) : 0
     if (speed !== this.#speed) void runLab(open.session, [{ type: 'speed', speed }])
     this.#speed = speed
+    const { holdsBeats, skipsToGoal } = autoOf(open)
+    const old = before?.session === open.session ? autoOf(before) : undefined
+    const { lab } = open.session.engine
+    if (holdsBeats !== old?.holdsBeats)
+      lab.pace({ type: 'configure', holdsBeats, skipsWaits: 'never' })
+    if (skipsToGoal !== old?.skipsToGoal) lab.pace({ type: skipsToGoal ? 'skipToGoal' : 'watch' })
   }
 
   #enqueue(move: () => Promise<unknown>): Promise<void> {

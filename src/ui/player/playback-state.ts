@@ -31,6 +31,13 @@ export function speedOf(open: PlayedStep): number {
   return isPlaying && !open.isChanged && !open.isStuck ? (show?.speed ?? 1) : 1
 }
 
+/** Auto plays every step without a speed of its own. */
+export function autoOf(open: PlayedStep) {
+  const isAuto = stepOf(open).show?.speed === undefined && !open.lesson.isChallenge
+  const isWaiting = open.activity === 'waiting' && !open.isChanged && !open.isStuck
+  return { holdsBeats: isAuto && phaseOf(open) !== 'question', skipsToGoal: isAuto && isWaiting }
+}
+
 /** Returns the slide, and the step that it is about, which is the previous one in a recap. */
 export function shownOf(open: PlayedStep) {
   const slide = slideOf(factsOf(open), open.requests)

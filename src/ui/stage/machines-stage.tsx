@@ -15,8 +15,8 @@ import { Lanes } from './lanes'
 import { SPACING } from './layout/sizes'
 import type { StageLayout } from './layout/stage-layout'
 import { SMALL_WORKERS_MAX } from './layout/stage-plan'
-import { Messages } from './messages/messages'
-import { LEGEND_HEIGHT, slowModeStore } from './messages/slow-mode'
+import { LEGEND_HEIGHT, Messages, useShowsMessages } from './messages/messages'
+
 import { HeartbeatLines } from './planes/heartbeats'
 import { Planes } from './planes/planes'
 import { PodLayer } from './pods/pod-layer'
@@ -42,7 +42,7 @@ import { XrayNote } from './xray/xray-note'
  */
 export default function MachinesStage() {
   const typeScale = useTypeScale()
-  const legend = slowModeStore.use((state) => state.on) ? LEGEND_HEIGHT * typeScale : 0
+  const legend = useShowsMessages() ? LEGEND_HEIGHT * typeScale : 0
   return (
     <SurfaceFrame label="Stage: machines" footerHeight={legend}>
       {(frameSize) => <Machines frameSize={frameSize} />}

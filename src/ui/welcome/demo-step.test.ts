@@ -6,7 +6,7 @@ it.each<[string[], Partial<DemoFacts>, string | undefined]>([
   [['master-1'], {}, "Visitors don't need the masters."],
   [['worker-2'], {}, 'worker-2 is off.'],
   [['worker-2'], { readyOn: ['worker-1'] }, 'Kubernetes has detected it.'],
-  [['worker-2'], { readyOn: ['worker-1', 'worker-1'] }, 'The app has healed.'],
+  [['worker-2'], { readyOn: ['worker-1', 'worker-1'] }, 'That was reconciliation.'],
   [['worker-2', 'master-1'], { isApiUp: false }, "Lost pods can't be replaced."],
   [['worker-1', 'worker-2'], {}, "Lost pods can't be replaced."],
   [['worker-2'], { replicas: 0, readyOn: [] }, undefined],

@@ -69,6 +69,5 @@ export function demoStep({
     const text = 'Requests now avoid the lost pods, and new pods will replace them.'
     return { id: 'replacing', title: 'Kubernetes has detected it.', text }
   }
-  const text = `All ${replicas} pods are ready again. With the default toleration, that takes 5 minutes longer.`
-  return { id: 'healed', title: 'The app has healed.', text }
+  return { id: 'healed', title: 'That was reconciliation.', text: 'The lessons explain each step.' }
 }

@@ -1,5 +1,4 @@
 import { useEffect, useMemo } from 'react'
-import { runFastUntil } from '../commands/clock'
 import { shellStore } from '../commands/shell/shell-state'
 import { undoHistoryStore } from '../commands/undo-history'
 import { usePage, useSession } from '../session/owners/contexts'
@@ -32,8 +31,6 @@ const DEPLOYING: DemoStep = {
   text: 'The masters choose a worker for each pod.',
 }
 
-const isHealing = (step?: DemoStep) => step?.id === 'unnoticed' || step?.id === 'replacing'
-
 /** The guide of a first visit, which the narrator shows when it has no news. */
 export function Welcome(props: Props) {
   const session = useSession()
@@ -55,14 +52,8 @@ function WelcomeOffer({ step, onStartLesson, onDeploy }: Props & { readonly step
   const isOffer = step === OFFER
   const isAskedFor = welcomeStore.use((state) => state.isOpenedByUser) && isOffer
   useEffect(() => closeOnOtherWork(page, isOffer), [isOffer])
-  const speedUp = {
-    label: 'Speed up',
-    run: () => runFastUntil(session, () => !isHealing(demoStep(demoFacts(session)))),
-  }
   const actions: { readonly [id in DemoStep['id']]?: Message['action'] } = {
     offer: { label: 'Deploy an app', run: () => runDemo(session, onDeploy) },
-    unnoticed: speedUp,
-    replacing: speedUp,
     healed: { label: 'Start lesson 1', run: onStartLesson },
   }
   const action = actions[step.id]
@@ -76,6 +67,8 @@ function WelcomeOffer({ step, onStartLesson, onDeploy }: Props & { readonly step
         text={step.title}
         detail={step.text}
         action={action && { ...action, isPrimary: true }}
+        // The guide's buttons don't wait for its sentence, because the news covers the same story.
+        lendsAction
         // The captions already announce the fault and its healing.
         isSilent={!isOffer && step.id !== 'invite'}
         onClose={() => closeWelcome(page)}

@@ -7,6 +7,7 @@ import { idOf } from '../../kinds/graph/node-id'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { graphOf } from '../../kinds/graph/source'
 import { imageProblems, unpulledOf } from '../../kinds/graph/unpulled'
+import { useBeat } from '../../session/engine/auto-state'
 import { reflectOtherKinds } from '../../session/objects/other-kinds'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
@@ -22,6 +23,7 @@ import { directoryOf, type Tab } from '../tabs/tab-storage'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import type { LineSpan, TextEditor } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
+import { beatLine } from './beat-line'
 import { directoryDrafts } from './directory-drafts'
 import { readDrafts } from './read-drafts'
 
@@ -45,6 +47,8 @@ export default function GraphLink({
   const graph = useValue(graphOf(session).declared)
   const drafts = useValue(editorLinkOf(session).drafts)
   const unpulled = useValue(unpulledOf(session))
+  const source = useBeat()?.source
+  const lit = source && beatLine(source, drafts, session.cluster)
   useEffect(() => publishDrafts(session, subject), [session, subject])
   useEffect(() => {
     const current = editor.current
@@ -63,9 +67,9 @@ export default function GraphLink({
         if (line) looseEnds.push({ line, message })
       }
     }
-    current.markLines({ looseEnds, selected: selection && linesOf(session, selection) })
+    current.markLines({ looseEnds, lit, selected: selection && linesOf(session, selection) })
     return () => editor.current?.markLines({ looseEnds: [] })
-  }, [session, editor, graph, drafts, unpulled, selection])
+  }, [session, editor, graph, drafts, unpulled, selection, lit])
   const canReveal = isInFront && drafts.length > 0
   useEffect(() => {
     const lines = canReveal && selection && linesOf(session, selection)

@@ -1,4 +1,5 @@
 // Turns the editor's text, which may be half typed, into objects that the graph can read safely.
+
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
 import type { KubeObject } from '../../../api/object'
 import { callsAnnotation } from '../../../lab/calls/annotation'
@@ -19,6 +20,7 @@ import { customKindFor } from '../../session/objects/object-path'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
 import type { Draft } from '../../session/work/editor-link'
 import { flattenLists, type LocatedObject } from '../run/objects'
+import { BEAT_PATHS } from './beat-line'
 
 interface ReadOptions {
   /** Must not be used for another text until the result has resolved. */
@@ -60,6 +62,7 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
       .flatMap(({ path, parts = [] }) => [path, ...parts.map((part) => part.path)])
       .concat(
         originPaths(object),
+        BEAT_PATHS,
         imageFields(object).map(({ path }) => path),
       )
     const [first = item.lines.first, ...lines] = await linesOf(item, [[], ...paths])

@@ -109,6 +109,7 @@ function monacoRange({ startLine, startColumn, endLine, endColumn }: TextRange):
 
 export function lineDecorations({
   looseEnds,
+  lit,
   selected,
 }: LineMarks): monaco.editor.IModelDeltaDecoration[] {
   const decorate = ({ first, last }: LineSpan, options: monaco.editor.IModelDecorationOptions) => ({
@@ -120,6 +121,7 @@ export function lineDecorations({
     const hoverMessage = { value: message.replace(/[!-/:-@[-`{-~]/g, '\\$&') }
     return decorate({ first: line, last: line }, { className: 'loose-end-line', hoverMessage })
   })
+  if (lit) marks.push(decorate({ first: lit, last: lit }, { className: 'beat-line' }))
   return selected
     ? [...marks, decorate(selected, { linesDecorationsClassName: 'selected-lines' })]
     : marks

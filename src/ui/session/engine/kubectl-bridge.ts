@@ -12,6 +12,8 @@ import type { Session } from '../owners/session'
 import { pageStore } from '../owners/stores'
 
 const RETRY_DELAY_MS = 5_000
+/** A client counts as active for this long after the latest message to or from it. */
+const ACTIVE_MS = 10_000
 
 interface KubectlBridgeState {
   /**
@@ -24,6 +26,8 @@ interface KubectlBridgeState {
    * server restart. Behind a proxy that drops WebSockets, no retry would succeed.
    */
   readonly hasConnected?: boolean
+  /** Whether a client is using the bridge. Auto then neither holds nor skips. */
+  readonly isActive?: boolean
 }
 
 /** The state of the bridge from the user's real kubectl to the cluster in this tab. */
@@ -50,19 +54,29 @@ export function openKubectlBridge({ page, engine }: Session): () => void {
   if (!url) return () => {}
   let socket: WebSocket | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
+  let idleTimer: ReturnType<typeof setTimeout> | undefined
   let isClosed = false
+  const setActive = (isActive: boolean) => {
+    const store = kubectlBridgeStore(page)
+    if (isActive !== store.getState().isActive) store.setState({ isActive })
+    clearTimeout(idleTimer)
+    if (isActive) idleTimer = setTimeout(() => setActive(false), ACTIVE_MS)
+  }
   const open = () => {
     const connection = new WebSocket(url)
     socket = connection
     const handler = new RequestHandler(engine, (message) => {
+      if (!isClosed) setActive(true)
       if (connection.readyState === WebSocket.OPEN) connection.send(JSON.stringify(message))
     })
     connection.onopen = () => kubectlBridgeStore(page).setState({ hasConnected: true })
     connection.onmessage = ({ data }: MessageEvent<string>) => {
       const message = JSON.parse(data) as ClientRequest | KubectlBridgeGreeting
-      if (message.type === 'door')
-        kubectlBridgeStore(page).setState({ line: message.line || undefined })
-      else handler.handle(message)?.catch(() => connection.close())
+      if (message.type === 'door') {
+        return kubectlBridgeStore(page).setState({ line: message.line || undefined })
+      }
+      setActive(true)
+      handler.handle(message)?.catch(() => connection.close())
     }
     connection.onclose = () => {
       handler.closeWatches()
@@ -75,6 +89,7 @@ export function openKubectlBridge({ page, engine }: Session): () => void {
   open()
   return () => {
     isClosed = true
+    setActive(false)
     clearTimeout(timer)
     socket?.close()
   }

@@ -21,6 +21,8 @@ export interface Message {
   /** Follows the text, in lighter type. */
   readonly detail?: string | undefined
   readonly action?: MessageAction | undefined
+  /** Set if the action is shown beside a more urgent message that has none. */
+  readonly lendsAction?: boolean
   /** Rows that only the list of messages has room for. */
   readonly rows?: { readonly count: number; readonly content: ReactNode } | undefined
   /** What a click on the text highlights on the stage. */

@@ -9,6 +9,7 @@ const NAMES = [
   'timelineOpen',
   'tablesOpen',
   'announces',
+  'isAuto',
   'vimKeys',
   'singleKeys',
 ] as const

@@ -1,46 +1,33 @@
-import { isUp } from '../../session/engine/lab-store'
 import './messages.css'
-import { Suspense, useEffect } from 'react'
+import { Suspense } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
-import { fastForwardStore } from '../../commands/clock'
-import { useSession } from '../../session/owners/contexts'
+import { isUp } from '../../session/engine/lab-store'
 import { useLab } from '../../session/sources/hooks'
 import { storyStore } from '../../session/teaching/story-state'
-import { slowModeStore } from './slow-mode'
+import { isSlowEnough, packetsStore } from '../../session/view/packets-state'
 
 const SlowMessages = lazyComponent(() => import('./slow-messages'))
 
-/**
- * The highest simulation speed at which messages are animated. Faster messages can't be followed by
- * eye.
- */
-const SPEED_MAX = 0.1
+/** The height that the message legend takes from the stage, in pixels before presenter scaling. */
+export const LEGEND_HEIGHT = 28
 
 /**
- * Returns whether the simulation is paused or slow enough to animate messages. False while Follow steps a
- * paused clock, so that its arrow is the only one on the stage.
+ * Returns whether the user has asked for messages, and the clock is slow enough to animate them. False
+ * while Explain steps a paused clock, so that its arrow is the only one on the stage.
  */
-export function useIsSlow(): boolean {
+export function useShowsMessages(): boolean {
+  const isOn = packetsStore.use((state) => state.isOn)
   const hasStory = storyStore.use((state) => state.request !== undefined)
   return useLab(
     (state) => {
-      if (!state || !isUp(state)) return false
-      if (hasStory && state.speed === 0) return false
-      return typeof state.speed === 'number' && state.speed <= SPEED_MAX
+      if (!isOn || !state || !isUp(state)) return false
+      return isSlowEnough(state.speed) && !(hasStory && state.speed === 0)
     },
-    [hasStory],
+    [isOn, hasStory],
   )
 }
 
-/** Animates the messages between machines while the simulation is slow or stepped. */
+/** Animates the messages between machines. */
 export function Messages() {
-  const session = useSession()
-  const slow = useIsSlow()
-  const isRunning = useLab((state) => state?.speed !== 0, [])
-  const isStepping = fastForwardStore.use(({ active }) => active?.isStep === true)
-  useEffect(() => {
-    if (!slow) slowModeStore(session).setState({ on: false })
-    else if (isRunning || isStepping) slowModeStore(session).setState({ on: true })
-  }, [session, slow, isRunning, isStepping])
-  return <Suspense>{slow && <SlowMessages />}</Suspense>
+  return <Suspense>{useShowsMessages() && <SlowMessages />}</Suspense>
 }

@@ -12,7 +12,6 @@ import { InFlightMessages } from './in-flight-messages'
 import { type MessageDot, messageDots } from './message-dots'
 import { MessageLegend } from './message-legend'
 import { isMessageDrawn } from './message-path'
-import { slowModeStore } from './slow-mode'
 import { virtualClock } from './virtual-clock'
 
 const LATEST_COUNT = 5
@@ -23,13 +22,11 @@ export default function SlowMessages() {
   const session = useSession()
   const stage = useStageContext()
   const palette = usePalette()
-  const isOn = slowModeStore.use((state) => state.on)
   const now = useMemo(() => virtualClock(session), [session])
   const [inFlight] = useState(() => new InFlightMessages())
   const [hidden, setHidden] = useState<readonly MessageKind[]>([])
   const [seen, setSeen] = useState({ count: 0, latest: [] as readonly LinkMessage[] })
   useEffect(() => {
-    if (!isOn) return
     return session.engine.lab.subscribeMessages((messages) => {
       inFlight.add(
         messages.filter((message) => isMessageDrawn(stage.model, message)),
@@ -40,7 +37,7 @@ export default function SlowMessages() {
         latest: [...latest, ...messages].slice(-LATEST_COUNT),
       }))
     })
-  }, [session, stage.model, isOn, inFlight, now])
+  }, [session, stage.model, inFlight, now])
   const layer = useRef<HTMLDivElement>(null)
   const painted = useRef<readonly MessageDot[]>([])
   const nextFrame = (elapsedMs: number, zoom: number): DotFrame => {
@@ -63,13 +60,7 @@ export default function SlowMessages() {
           {describeMessage(tooltip.message)}
         </div>
       )}
-      {isOn && (
-        <MessageLegend
-          hidden={hidden}
-          onToggle={toggle}
-          latest={seen.latest.map(describeMessage)}
-        />
-      )}
+      <MessageLegend hidden={hidden} onToggle={toggle} latest={seen.latest.map(describeMessage)} />
     </div>
   )
 }

@@ -1,12 +1,26 @@
-import { Suspense } from 'react'
+import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
+import { useBeat } from '../../session/engine/auto-state'
+import { useLab } from '../../session/sources/hooks'
 import { storyStore } from '../../session/teaching/story-state'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 
 const StoryMarks = lazyComponent(() => import('./story-marks'))
+const BeatMarks = lazyComponent(() => import('./beat-marks'))
 
-/** Draws the current row of Explain on the stage. Its code is loaded when a story opens. */
+/** Draws the current row of Explain, or else the current beat, on the stage. */
 export function StoryLayer({ geometry }: { readonly geometry: SurfaceGeometry }) {
   const isOpen = storyStore.use((state) => state.request !== undefined)
-  return <Suspense>{isOpen && <StoryMarks geometry={geometry} />}</Suspense>
+  const beat = useBeat()
+  const isPaced = useLab((lab) => lab?.auto !== undefined, [])
+  useEffect(() => void (isPaced && BeatMarks.preload()), [isPaced])
+  return (
+    <Suspense>
+      {isOpen ? (
+        <StoryMarks geometry={geometry} />
+      ) : (
+        beat && <BeatMarks key={`${beat.step} ${beat.actor}`} beat={beat} geometry={geometry} />
+      )}
+    </Suspense>
+  )
 }

@@ -1,5 +1,4 @@
 import './story-marks.css'
-import { useViewport } from '@xyflow/react'
 import { useEffect, useRef, useState } from 'react'
 import type { Place } from '../../../lab/explanations/story'
 import { centre, contains, inflate, overlaps, type Point, type Rect } from '../../base/rect'
@@ -8,18 +7,13 @@ import { storyStore } from '../../session/teaching/story-state'
 import { roundedPath, toward } from '../layout/polyline'
 import { positionOf } from '../surface/placement'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
-import { useZoomLevel } from '../surface/zoom-level'
-import { StageMeasure } from './measure'
+import { fillRule, GAP, OVERHANG, useMarksFrame } from './marks-frame'
 import { placeSubjects } from './place-subjects'
 import { type Obstacle, routeArrow } from './route'
 
 /** How often the marks are measured again, because pods travel and cards mount after a step. */
 const POLL_INTERVAL_MS = 150
-/** The gap between the actor and its outline, in pixels. */
-const GAP = 2
 const HEAD_LENGTH = 10
-/** How far the arrow may leave the stage's layout, in pixels. */
-const OVERHANG = 4
 
 interface Marks {
   readonly number: number
@@ -36,12 +30,7 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
   const page = usePage()
   const { cluster } = useSession()
   const arrow = storyStore.use((state) => state.arrow)
-  const { x, y, zoom } = useViewport()
-  // The marks grow with the stage, but never shrink below their designed size.
-  const marksZoom = Math.max(1, zoom)
-  const scale = zoom / marksZoom
-  const isOverview = useZoomLevel() === 'overview'
-  const origin = useRef<HTMLDivElement>(null)
+  const { frame, measure: measureStage, isOverview } = useMarksFrame(geometry)
   const revealed = useRef<typeof arrow>(undefined)
   const [marks, setMarks] = useState<Marks>()
   useEffect(() => {
@@ -51,9 +40,8 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
     const subjectsOf = (place: Place) =>
       placeSubjects(place, cluster).filter(({ kind }) => !isOverview || kind !== 'component')
     const update = () => {
-      // React detaches the element some time before it runs this effect's cleanup.
-      if (!origin.current) return
-      const measure = new StageMeasure(origin.current, geometry, scale)
+      const measure = measureStage()
+      if (!measure) return
       const from = measure.locate(subjectsOf(arrow.from))
       const to = measure.locate(subjectsOf(arrow.to))
       if (isOverview) painted ??= measure.paintedObstacles()
@@ -77,14 +65,10 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
     update()
     const timer = setInterval(update, POLL_INTERVAL_MS)
     return () => clearInterval(timer)
-  }, [arrow, geometry, cluster, scale, isOverview])
+  }, [arrow, cluster, measureStage, isOverview])
   return (
     <div className="story-layer" aria-hidden>
-      <div
-        ref={origin}
-        className="story-marks"
-        style={{ transform: `translate(${x}px, ${y}px) scale(${marksZoom})` }}
-      >
+      <div {...frame}>
         {marks && <Actor {...marks} />}
         {marks && marks.route.length > 1 && <Arrow {...marks} />}
       </div>
@@ -106,12 +90,6 @@ function Actor({ number, actorId, actor, route: [start] }: Marks) {
       <style>{fillRule(actorId)}</style>
     </div>
   )
-}
-
-/** Returns the CSS rule that fills a running component, so that it stands out from the back of a room. */
-function fillRule(id: string): string {
-  const chip = `.stage .component[data-state="running"][data-subject="${CSS.escape(id)}"]`
-  return `${chip} { background: var(--accent); border-color: var(--accent) } ${chip}, ${chip} * { color: var(--on-accent) }`
 }
 
 function Arrow({ route, targetId }: Marks) {

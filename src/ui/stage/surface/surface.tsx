@@ -1,4 +1,5 @@
 import './surface.css'
+import { useBeat } from '../../session/engine/auto-state'
 import './presenter.css'
 import { ReactFlow, type ReactFlowProps, ReactFlowProvider, ViewportPortal } from '@xyflow/react'
 import {
@@ -175,6 +176,7 @@ function SurfaceBody({ ref, style, arrangement, stale, children }: BodyProps) {
       data-arrangement={arrangement}
       data-level={useZoomLevel()}
       data-stale={stale}
+      data-beat={useBeat()?.component}
     >
       {children}
     </div>

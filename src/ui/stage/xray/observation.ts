@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { useSession } from '../../session/owners/contexts'
 import { xrayStore } from '../../session/view/xray-state'
-import { useIsSlow } from '../messages/messages'
+import { useShowsMessages } from '../messages/messages'
 
 /**
  * Subscribes to the lab's optional data only while the stage shows it: the machines' actual pods
@@ -10,7 +10,7 @@ import { useIsSlow } from '../messages/messages'
 export function useLabObservation(): void {
   const { engine } = useSession()
   const pods = xrayStore.use((state) => state.on)
-  const messages = useIsSlow()
+  const messages = useShowsMessages()
   useEffect(() => {
     engine.lab.observe({ pods, messages })
     return () => engine.lab.observe({})

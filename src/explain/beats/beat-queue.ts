@@ -1,0 +1,188 @@
+// Folds like decisions into beats, and keeps those that have yet to be shown.
+import { refusalOf, writeOf } from '../../client/causes'
+import type { Beat } from '../../lab/explanations/auto'
+import type { Place } from '../../lab/explanations/story'
+import type { CauseStep } from '../../sim/causes'
+import { type Micros, millis, seconds } from '../../sim/time'
+import { actorPlace, actorTitle, processPlace } from '../stories/actors'
+import { shorten, shortenVolumeNames } from '../stories/names'
+import { etcdOf, momentOf, objectPlace } from '../stories/rows'
+import type { Topology } from '../stories/topology'
+import { type Decision, decisionOf, userDecisionsOf } from './decisions'
+import type { Action, UserActions } from './user-actions'
+
+/** An action that changes more pods than this gets no beats. */
+export const changedPodsMax = 30
+/** With the time between them, this many beats take about 15 s. */
+export const beatsPerActionMax = 15
+/** How many rounds of a rollout or a loop get beats. */
+const roundsMax = 3
+/** Like decisions that are closer together belong to one round. */
+const roundGapMin = millis(500)
+/** How long a beat waits for the other writes of the same sync, or for the other pods. */
+const burstWindow = millis(50)
+const startWindow = seconds(1)
+const placesMax = 6
+const textLengthMax = 80
+
+/** A beat that has yet to be shown. Times are virtual. */
+export interface PendingBeat {
+  readonly beat: Beat
+  /** When the stage shows all of the beat's steps so far. */
+  readonly visibleAt: Micros
+  /** Until when more like decisions are expected. Undefined if the beat is complete. */
+  readonly gathersUntil?: Micros | undefined
+  /** True if the actor is known to be in the middle of a sync, whatever others do meanwhile. */
+  readonly isMidSync?: boolean
+  readonly isRepeat?: boolean
+}
+
+interface Entry extends PendingBeat {
+  readonly key: string
+  readonly action: Action
+  readonly first: CauseStep
+  readonly decision: Decision
+  readonly count: number
+}
+
+export interface BeatSources {
+  readonly actions: UserActions
+  readonly topology: Topology
+  /** Returns the other machines whose etcd members can vote for this step's, or have voted for it. */
+  votersOf(step: CauseStep): readonly string[]
+}
+
+export class BeatQueue {
+  readonly #sources: BeatSources
+  #entries: Entry[] = []
+
+  constructor(sources: BeatSources) {
+    this.#sources = sources
+  }
+
+  /** The pending beats, oldest first. */
+  get pending(): readonly PendingBeat[] {
+    return this.#entries
+  }
+
+  shift(): void {
+    this.#entries = this.#entries.slice(1)
+  }
+
+  clear(): void {
+    if (this.#entries.length > 0) this.#entries = []
+  }
+
+  /** Reads the newest step, which follows from `action`. */
+  read(step: CauseStep, action: Action): void {
+    if (action.size > changedPodsMax) {
+      this.#entries = this.#entries.filter((entry) => entry.action !== action)
+    } else if (step.actor === 'user') {
+      const [accepted, stored] = userDecisionsOf(step) ?? []
+      if (accepted) this.#add(step, action, accepted)
+      if (stored) this.#add(step, action, stored)
+    } else if (step.verb !== 'exit' || !this.#sources.actions.isStopping(step)) {
+      const decision = decisionOf(step)
+      if (decision) this.#add(step, action, decision)
+    }
+  }
+
+  #add(step: CauseStep, action: Action, decision: Decision): void {
+    const key = `${step.actor} ${decision.topic}`
+    const index = this.#entries.findIndex((entry) => entry.key === key && entry.action === action)
+    const old = this.#entries[index]
+    const rounds = action.rounds.get(key) ?? []
+    if (old) {
+      // The label of a user's write names one object.
+      if (step.actor !== 'user') this.#entries[index] = this.#gather(old, step, decision)
+      return
+    }
+    const isNewRound = decision.repeats && step.time - (rounds.at(-1) ?? 0) >= roundGapMin
+    const isAllowed = rounds.length === 0 || (isNewRound && rounds.length < roundsMax)
+    if (!isAllowed || action.beatCount >= beatsPerActionMax) return
+    action.rounds.set(key, [...rounds, step.time])
+    action.beatCount++
+    const beat = { ...this.#beatOf(step, decision), actors: [], targets: [], routes: [] }
+    const entry = { key, action, first: step, decision, count: 0, beat, visibleAt: step.time }
+    this.#entries.push(this.#gather({ ...entry, isRepeat: rounds.length > 0 }, step, decision))
+  }
+
+  /** Returns the entry with one more step. */
+  #gather(entry: Entry, step: CauseStep, decision: Decision): Entry {
+    const { first, beat } = entry
+    const count = entry.count + (decision.count ?? 1)
+    const added = this.#beatOf(step, decision)
+    const actors = merge(beat.actors, added.actors)
+    const isMidSync = count < (first.decision?.count ?? 0) && step.actor !== 'user'
+    const { awaits } = decision
+    const window = isMidSync || awaits === 'unscheduled' ? burstWindow : startWindow
+    const expectsMore = isMidSync || (awaits && this.#sources.actions.hasPods(entry.action, awaits))
+    return {
+      ...entry,
+      count,
+      isMidSync,
+      visibleAt: momentOf(step, this.#sources.topology),
+      gathersUntil: expectsMore ? first.time + window : undefined,
+      beat: {
+        ...beat,
+        actor: actors.length > 1 && step.actor === 'kubelet' ? 'Kubelets' : beat.actor,
+        text: shorten(shortenVolumeNames(entry.decision.text(count)), textLengthMax),
+        actors,
+        targets: merge(beat.targets, added.targets),
+        routes: merge(beat.routes, added.routes),
+      },
+    }
+  }
+
+  #beatOf(step: CauseStep, decision: Decision): Beat {
+    const [from, ...routes] = this.#waysOf(step, decision)
+    const isUser = step.actor === 'user'
+    const component = from.type === 'component' ? from.component : step.actor
+    return {
+      step: step.id,
+      component,
+      actor: actorTitle(isUser ? component : step.actor),
+      text: '',
+      actors: [from],
+      targets:
+        isUser && component !== 'etcd' ? [objectPlace(step.object!)] : this.#ends(routes, from),
+      routes,
+      source: decision.source,
+    }
+  }
+
+  #ends(routes: Beat['routes'], actor: Place): readonly Place[] {
+    return routes.flatMap((route) => route.at(-1) ?? []).filter((end) => end !== actor)
+  }
+
+  /** Returns the actor's place, followed by the routes of the step's tokens. */
+  #waysOf(step: CauseStep, decision: Decision): readonly [Place, ...(readonly Place[])[]] {
+    const { topology, votersOf } = this.#sources
+    const write = writeOf(step)
+    const apiServer = (write ?? refusalOf(step))?.apiServer
+    const server = apiServer === undefined ? [] : [processPlace(apiServer, 'kube-apiserver')]
+    const actor = actorPlace(step, topology)
+    if (step.actor === 'etcd') {
+      const voters = votersOf(step).map((machine) => processPlace(machine, 'etcd'))
+      return [actor, ...voters.map((one) => (step.verb === 'elect' ? [one, actor] : [actor, one]))]
+    }
+    if (write && step.actor === 'user') {
+      const [accepting = actor] = server
+      if (decision.topic !== 'store') return [accepting, [actor, accepting]]
+      const { leader, confirmedBy } = write.commit
+      const member = leader ? processPlace(leader, 'etcd') : etcdOf(write, topology)
+      const followers = confirmedBy.filter((machine) => machine !== leader)
+      const copies = followers.map((machine) => [accepting, member, processPlace(machine, 'etcd')])
+      return [member, ...(copies.length > 0 ? copies : [[accepting, member]])]
+    }
+    const target = decision.target ?? step.object
+    const isDrawn = target && target.kind !== 'Lease' && target.name !== ''
+    return [actor, [actor, ...server, ...(isDrawn ? [objectPlace(target)] : [])]]
+  }
+}
+
+/** Appends the new items, up to `placesMax`. */
+function merge<T>(known: readonly T[], added: readonly T[]): readonly T[] {
+  const ids = new Set(known.map((item) => JSON.stringify(item)))
+  return [...known, ...added.filter((item) => !ids.has(JSON.stringify(item)))].slice(0, placesMax)
+}

@@ -1,0 +1,231 @@
+// Which steps of the cause record are worth a beat, and what its label says in a few words.
+import type { Node, Pod } from '../../api/generated/core-v1'
+import { hasCondition, isReady, readyCondition } from '../../api/machinery/conditions'
+import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
+import type { KubeObject } from '../../api/object'
+import { type ContainerDetail, refusalOf, type Write, writeOf } from '../../client/causes'
+import type { BeatSource } from '../../lab/explanations/auto'
+import { formatCount } from '../../lab/explanations/words'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import type { CauseStep, StepObject } from '../../sim/causes'
+import type { Clause } from '../stories/clause'
+import { writtenRevision } from '../stories/helm-steps'
+import { countOf, labelOf } from '../stories/names'
+import { reconciledObject } from '../stories/reconciled-object'
+import { describeStep } from '../stories/step-clauses'
+
+/** The part of a pod's life that a pod has yet to finish. */
+export type PodStage = 'unscheduled' | 'starting' | 'unready'
+
+export interface Decision {
+  /** Decisions of one actor with the same topic are alike, even in different workloads. */
+  readonly topic: string
+  /** Returns the label's text for this number of like decisions. */
+  text(count: number): string
+  /** The number of decisions that the step stands for. Defaults to 1. */
+  readonly count?: number
+  /** What the decision changed. Defaults to the step's object. */
+  readonly target?: StepObject | undefined
+  readonly source?: BeatSource | undefined
+  /** More like decisions will follow while pods are in this stage. */
+  readonly awaits?: PodStage
+  /** True if a later round, as of a rollout or a crash loop, gets a beat again. */
+  readonly repeats?: boolean
+}
+
+/** A longer reason would make the label a sentence. */
+const reasonLengthMax = 44
+
+/** These actors fill every new namespace, or report on the API servers themselves. */
+const silentActors = /^(kube-apiserver|serviceaccount-controller|root-ca-.*|http-client)$/
+
+/** Returns the decision in a component's step. Undefined if the step gets no beat. */
+export function decisionOf(step: CauseStep): Decision | undefined {
+  if (silentActors.test(step.actor)) return undefined
+  if (step.actor === 'etcd') return electionOf(step)
+  const { object } = step
+  if (!object) return undefined
+  const write = writeOf(step)
+  if (object.kind === 'Lease') {
+    const isTakeover = write && object.name === step.actor && describeStep(step).topic
+    const text = () => 'took over from the silent leader'
+    return isTakeover === `Lease ${step.actor}` ? { topic: 'lease', text } : undefined
+  }
+  if (isSystemNamespace(object.namespace)) return undefined
+  if (step.verb === 'markUnhealthy') {
+    return { topic: step.verb, text: () => `stopped using ${object.name}` }
+  }
+  if (!write && !refusalOf(step)) return podActionOf(step, object)
+  const clause = describeStep(step)
+  if (clause.weight) return undefined
+  return write ? writeDecisionOf(step, write, clause) : plainDecisionOf(step, clause)
+}
+
+function electionOf({ verb, detail }: CauseStep): Decision | undefined {
+  const { memberCount = 1 } = (detail ?? {}) as { readonly memberCount?: number }
+  const majority = Math.floor(memberCount / 2) + 1
+  const texts: { readonly [verb: string]: string } = {
+    timeout: `lost its leader: asked for ${majority} of ${memberCount} votes`,
+    elect: `got ${majority} of ${memberCount} votes: became the leader`,
+    stepDown: 'stepped down as the leader',
+  }
+  const text = texts[verb]
+  return text === undefined || memberCount === 1 ? undefined : { topic: verb, text: () => text }
+}
+
+function podActionOf(step: CauseStep, object: StepObject): Decision | undefined {
+  const { verb } = step
+  if (object.kind !== 'Pod') return undefined
+  if (verb === 'evictPod') return { topic: verb, text: (count) => `evicted ${pods(count)}` }
+  const { image = '', reason = '', exitCode } = (step.detail ?? {}) as Partial<ContainerDetail>
+  const source = { object, field: 'image', image } as const
+  switch (verb) {
+    case 'start': {
+      const did = step.text?.startsWith('re') ? 'restarted' : 'started'
+      const text = (count: number) => `${did} ${formatCount(count, 'container')}`
+      return did === 'started'
+        ? { topic: did, text, source, awaits: 'starting' }
+        : { topic: did, text, repeats: true }
+    }
+    case 'pullFailed':
+      return { topic: verb, text: () => `couldn't pull ${image}`, source }
+    case 'startFailed':
+      return { topic: verb, text: (count) => `couldn't start ${pods(count)}` }
+    case 'backOff':
+      return { topic: verb, text: () => `delayed the next try (${reason})` }
+    case 'probe': {
+      const probe = /^(\w+)ProbeFailed$/.exec(reason)?.[1]?.toLowerCase()
+      return probe ? { topic: reason, text: () => `saw the ${probe} probe fail` } : undefined
+    }
+    case 'exit': {
+      const how = reason === 'OOMKilled' ? 'run out of memory' : `exit with code ${exitCode}`
+      return exitCode ? { topic: verb, text: () => `saw a container ${how}` } : undefined
+    }
+    default:
+      return undefined
+  }
+}
+
+const pods = (count: number) => countOf(count, 'Pod')
+
+type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
+
+function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decision | undefined {
+  const object = step.object as StepObject
+  const [before, after] = [write.before, write.after] as readonly (Scalable | undefined)[]
+  const owner = reconciledObject(step)
+  if (object.kind === 'EndpointSlice') return endpointsOf(after, clause)
+  if (object.kind === 'Node' && before && after) {
+    const [old, status] = [before, after].map((node) => readyCondition(node as Node)?.status)
+    if (status === old) return undefined
+    const state = status === 'True' ? 'Ready' : 'NotReady'
+    const did = status === 'Unknown' ? 'got no heartbeat: marked' : 'reported'
+    const text = (count: number) =>
+      `${did} ${count > 1 ? countOf(count, 'Node') : object.name} ${state}`
+    return { topic: state, text }
+  }
+  const isRemoval = step.verb === 'delete' || step.verb === 'evict'
+  if (isRemoval && before?.metadata.deletionTimestamp) return undefined
+  if (object.kind === 'Pod' && before && after && !isRemoval) {
+    return podChangeOf(step, before as Pod, after as Pod)
+  }
+  if (!before || isRemoval) {
+    const isEviction = step.verb === 'evict' || step.actor === 'taint-eviction-controller'
+    const did = isEviction ? 'evicted' : before ? 'deleted' : 'created'
+    const field = object.kind === 'Pod' ? 'replicas' : 'template'
+    const isForOwner = owner !== undefined && owner.kind !== 'Node'
+    return {
+      topic: `${did} ${object.kind}`,
+      text: (count) => withReason(step, `${did} ${countOf(count, object.kind)}`, count),
+      target: before ? object : owner,
+      source: isForOwner ? { object: owner, field } : undefined,
+      repeats: object.kind === 'Pod',
+    }
+  }
+  const [from, to] = [before.spec?.replicas, after?.spec?.replicas]
+  if (from === undefined || to === undefined || from === to) return plainDecisionOf(step, clause)
+  const what = object.kind === 'ReplicaSet' ? 'a ReplicaSet' : object.name
+  return { topic: `scaled ${to > from}`, text: () => `scaled ${what} from ${from} to ${to}` }
+}
+
+/** Puts what the actor observed in front of what it did, if that is short and accounts for all of it. */
+function withReason({ decision }: CauseStep, action: string, count: number): string {
+  if (!decision || decision.reconciled || decision.saw.length > reasonLengthMax) return action
+  return count === (decision.count ?? 1) ? `${decision.saw}: ${action}` : action
+}
+
+function endpointsOf(slice: KubeObject | undefined, clause: Clause): Decision | undefined {
+  const name = slice?.metadata.labels?.[serviceNameLabel]
+  if (name === undefined || clause.kind !== 'Pod') return undefined
+  const service = { kind: 'Service', namespace: slice?.metadata.namespace ?? '', name }
+  const common = {
+    count: clause.subjects.length,
+    target: service,
+    source: { object: service, field: 'selector' },
+  } as const
+  return clause.text.startsWith('added')
+    ? { ...common, topic: 'added', awaits: 'unready', text: (n) => `added ${pods(n)} as ready` }
+    : { ...common, topic: 'removed', text: (n) => `stopped traffic to ${pods(n)}` }
+}
+
+function podChangeOf(step: CauseStep, before: Pod, after: Pod): Decision | undefined {
+  const { nodeName = '' } = after.spec
+  if (step.verb === 'bind') {
+    const text = (count: number) =>
+      count > 1 ? `chose a node for each of ${pods(count)}` : `chose ${nodeName} for the pod`
+    const target = { kind: 'Node', namespace: '', name: nodeName }
+    return { topic: 'bind', text, target, awaits: 'unscheduled' }
+  }
+  if (nodeName === '' && !hasCondition(after, 'PodScheduled') && !after.status.nominatedNodeName) {
+    return { topic: 'unschedulable', text: (count) => `found no node for ${pods(count)}` }
+  }
+  const isProbed = after.spec.containers.some(({ readinessProbe }) => readinessProbe)
+  if (step.actor !== 'kubelet' || !isProbed || !isReady(after) || isReady(before)) return undefined
+  return { topic: 'ready', text: () => 'saw the readiness probe pass' }
+}
+
+/** Any other write or refusal keeps the words that it has in Explain. */
+function plainDecisionOf(step: CauseStep, { topic, kind, text, plural }: Clause): Decision {
+  const isRefused = refusalOf(step) !== undefined
+  return {
+    topic: isRefused ? `refused ${kind}` : topic,
+    text: (count) => (count > 1 && plural ? plural(countOf(count, kind)) : text),
+  }
+}
+
+/** Returns the two decisions in a write of the user: the API server accepts it, and etcd stores it. */
+export function userDecisionsOf(step: CauseStep): readonly [Decision, Decision?] | undefined {
+  const write = writeOf(step)
+  // An eviction first adds a condition to the pod, and Helm first stores its release.
+  const isPreparation = write?.subresource === 'eviction' && step.verb !== 'evict'
+  if (!write || isPreparation || writtenRevision(step)) return undefined
+  const object = step.object as StepObject
+  const label = labelOf(object)
+  if (step.verb === 'delete' || step.verb === 'evict') {
+    const what = step.verb === 'evict' ? 'eviction' : 'deletion'
+    return [{ topic: what, text: () => `accepted the ${what} of ${label}` }]
+  }
+  const { confirmedBy, memberCount } = write.commit
+  const members = `${confirmedBy.length} of ${memberCount} members`
+  const isMajority = memberCount > 1 && confirmedBy.length > memberCount / 2
+  return [
+    {
+      topic: 'write',
+      text: () => `accepted ${write.before ? 'the change to ' : ''}${label}`,
+      source: changedSource(object, write),
+    },
+    { topic: 'store', text: () => (isMajority ? `stored it on ${members}` : 'stored it') },
+  ]
+}
+
+type Workload = Scalable & { readonly spec?: { readonly template?: Pick<Pod, 'spec'> } }
+
+function changedSource(object: StepObject, write: Write): BeatSource | undefined {
+  const [before, after] = [write.before, write.after] as readonly (Workload | undefined)[]
+  if (!before) return { object, field: 'kind' }
+  const imagesOf = (workload?: Workload) =>
+    workload?.spec?.template?.spec?.containers?.map(({ image }) => image) ?? []
+  const image = imagesOf(after).find((image) => !imagesOf(before).includes(image))
+  if (image !== undefined) return { object, field: 'image', image }
+  return before.spec?.replicas === after?.spec?.replicas ? undefined : { object, field: 'replicas' }
+}

@@ -1,0 +1,99 @@
+// Decides what Auto does next: hold a beat, skip a wait, or let the clock run in real time.
+import type { AutoOptions, WaitType } from '../../lab/explanations/auto'
+import { type Micros, seconds } from '../../sim/time'
+import type { PendingBeat } from './beat-queue'
+
+export const holdMs = 700
+/** A later round of a rollout or a loop is held for less time. */
+const repeatHoldMs = 500
+/** How long the situation is shown before its wait is skipped. */
+export const leadMs = 3000
+const skipMs = 4000
+const skipSpeedMin = 10
+/** The end of a wait for a goal is unknown, so the stage must still be able to show what happens. */
+const goalSpeedMax = 60
+/** A shorter wait runs in real time. */
+export const waitMin = seconds(5)
+/** How often one action's waits of one type are skipped, because a series can be endless. */
+export const skipsMax = 2
+
+/** A pending timer. */
+export interface Wait {
+  readonly type: WaitType
+  readonly until: Micros
+  /** When the user's action that it follows from happened. Undefined if that was before a reload. */
+  readonly actionTime: Micros | undefined
+  /** How many other waits of this type and action were skipped. */
+  readonly skipCount: number
+  /** Whether the user chose to watch it in real time. */
+  readonly isWatched: boolean
+}
+
+export interface PaceFacts {
+  readonly now: Micros
+  readonly beats: readonly PendingBeat[]
+  readonly waits: readonly Wait[]
+  /** The wall time since the latest beat, skip or input of the user. */
+  readonly quietMs: number
+  readonly skipsWaits: AutoOptions['skipsWaits']
+  /** What the user has asked to skip: the next wait, or all up to the goals of the lesson's step. */
+  readonly request?: 'wait' | 'goal' | undefined
+  /** The open step of a lesson. Undefined outside a lesson. */
+  readonly step?: { readonly beganAt: Micros; readonly hasOpenGoal: boolean } | undefined
+}
+
+export type Pace =
+  | { readonly type: 'hold'; readonly pending: PendingBeat; readonly durationMs: number }
+  | { readonly type: 'skip'; readonly wait: Wait; readonly speed: number }
+  /** Real time. `wait` is the next one, and `skipsInMs` is undefined unless Auto will skip it. */
+  | { readonly type: 'play'; readonly wait?: Wait; readonly skipsInMs?: number }
+
+/** Returns the virtual time at which the clock stops for the first beat. Undefined if there is none. */
+export function nextStop([first, second]: readonly PendingBeat[]): Micros | undefined {
+  if (!first) return undefined
+  // The next decision must not be on the stage before its own beat.
+  const stopsEarly = second !== undefined && !first.isMidSync
+  return Math.max(first.visibleAt, stopsEarly ? 0 : (first.gathersUntil ?? 0))
+}
+
+export function planPace(facts: PaceFacts): Pace {
+  const { now, beats, quietMs, request, step } = facts
+  const [pending] = beats
+  if (pending) {
+    const durationMs = pending.isRepeat ? repeatHoldMs : holdMs
+    return now >= (nextStop(beats) ?? 0) ? { type: 'hold', pending, durationMs } : { type: 'play' }
+  }
+  if (step?.hasOpenGoal === false || (facts.skipsWaits === 'never' && request !== 'goal')) {
+    return { type: 'play' }
+  }
+  const wait = nextWait(facts)
+  if (!wait) return { type: 'play' }
+  if (!request && !isSkippedUnasked(wait, facts)) return { type: 'play', wait }
+  if (request !== 'wait' && quietMs < leadMs) {
+    return { type: 'play', wait, skipsInMs: leadMs - quietMs }
+  }
+  const speed = Math.max(skipSpeedMin, Math.round((wait.until - now) / (skipMs * 1000)))
+  return { type: 'skip', wait, speed: wait.type === 'goal' ? Math.min(speed, goalSpeedMax) : speed }
+}
+
+/**
+ * Returns the wait that ends first, among those that are long enough. One that Auto skips comes before
+ * one that it only offers, so that an old crash loop doesn't keep it from skipping to an eviction.
+ */
+function nextWait(facts: PaceFacts): Wait | undefined {
+  const rank = (wait: Wait) => (wait.type === 'goal' ? 2 : isSkippable(wait, facts) ? 0 : 1)
+  let next: Wait | undefined
+  for (const wait of facts.waits) {
+    if (wait.until - facts.now < waitMin) continue
+    if (!next || (rank(wait) - rank(next) || wait.until - next.until) < 0) next = wait
+  }
+  return next
+}
+
+function isSkippable({ actionTime, skipCount }: Wait, { step }: PaceFacts): boolean {
+  return actionTime !== undefined && actionTime > (step?.beganAt ?? 0) && skipCount < skipsMax
+}
+
+function isSkippedUnasked(wait: Wait, facts: PaceFacts): boolean {
+  return facts.skipsWaits === 'always' && !wait.isWatched && isSkippable(wait, facts)
+}

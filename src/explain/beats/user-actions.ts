@@ -1,0 +1,165 @@
+// Attributes each step of the cause record to the user's action that it follows from.
+import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
+import { type ContainerDetail, type Write, writeOf } from '../../client/causes'
+import type { WaitType } from '../../lab/explanations/auto'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import { type CauseStep, stepsMax } from '../../sim/causes'
+import { type Micros, seconds } from '../../sim/time'
+import { changedFields } from '../stories/write-clauses'
+import type { PodStage } from './decisions'
+
+/** Writes without a typed line, as from a real kubectl, are one action if they are this close. */
+const writeGapMax = seconds(1)
+
+/** One thing that the user did, and what Auto has spent on it. */
+export interface Action {
+  /** Undefined for the action that stands for all that happened before the first step was read. */
+  readonly time: Micros | undefined
+  /** The number of pods that the action changes, as far as it is known. */
+  size: number
+  beatCount: number
+  /** The times of the beats so far, by actor and topic. */
+  readonly rounds: Map<string, readonly Micros[]>
+  /** The ends of the waits that Auto has skipped. */
+  readonly skips: Map<WaitType, readonly Micros[]>
+  /** Whether the user watches the action's waits in real time. */
+  isWatched: boolean
+}
+
+/** A timer that one pod waits for. */
+export interface PodWait {
+  readonly type: WaitType
+  readonly until: Micros
+  readonly action: Action
+}
+
+interface PodProgress {
+  readonly action: Action
+  pod: Pod
+  stage: PodStage | 'stopping'
+}
+
+const newAction = (time: Micros | undefined): Action => ({
+  time,
+  size: 0,
+  beatCount: 0,
+  rounds: new Map(),
+  skips: new Map(),
+  isWatched: false,
+})
+
+const podKey = ({ object }: CauseStep) => `${object?.namespace}/${object?.name}`
+
+/** Follows the user's actions, and the pods that are still starting or stopping because of them. */
+export class UserActions {
+  readonly #earlier = newAction(undefined)
+  /** A ring buffer like that of the record: the action of each step. */
+  readonly #actions: (Action | undefined)[] = []
+  readonly #pods = new Map<string, PodProgress>()
+  readonly #waits = new Map<string, PodWait>()
+  /** The pods that each action has created, and those that it has deleted. */
+  readonly #counts = new WeakMap<Action, { created: number; deleted: number }>()
+  #latest = this.#earlier
+  #lastWriteTime = Number.NEGATIVE_INFINITY
+
+  get latest(): Action {
+    return this.#latest
+  }
+
+  get podWaits(): Iterable<PodWait> {
+    return this.#waits.values()
+  }
+
+  /** Reads the newest step, and returns the latest action among its causes. */
+  read(step: CauseStep): Action {
+    const action = this.#actionOf(step)
+    this.#actions[step.id % stepsMax] = action
+    const write = writeOf(step)
+    if (write && step.actor === 'user') action.size += declaredSize(write)
+    if (step.object?.kind !== 'Pod' || isSystemNamespace(step.object.namespace)) return action
+    if (write) this.#readPodWrite(podKey(step), write, action)
+    else this.#readPodAction(step, action)
+    return action
+  }
+
+  /** Whether an action has pods that have yet to get past a stage. */
+  hasPods(action: Action, stage: PodStage): boolean {
+    const stages = stageOrder.slice(0, stageOrder.indexOf(stage) + 1)
+    for (const progress of this.#pods.values()) {
+      if (progress.action === action && stages.includes(progress.stage)) return true
+    }
+    return false
+  }
+
+  /** Whether the step's pod is being deleted, so that the end of its containers is no crash. */
+  isStopping(step: CauseStep): boolean {
+    return this.#pods.get(podKey(step))?.stage === 'stopping'
+  }
+
+  #actionOf(step: CauseStep): Action {
+    let found = this.#earlier
+    for (const id of step.because) {
+      const action = step.id - id < stepsMax ? this.#actions[id % stepsMax] : undefined
+      if (action && (action.time ?? -1) > (found.time ?? -1)) found = action
+    }
+    if (step.actor !== 'user' || found !== this.#earlier) return found
+    const isWrite = writeOf(step) !== undefined
+    if (!isWrite || step.time - this.#lastWriteTime > writeGapMax) {
+      this.#latest = newAction(step.time)
+    }
+    this.#lastWriteTime = isWrite ? step.time : Number.NEGATIVE_INFINITY
+    return this.#latest
+  }
+
+  #readPodWrite(key: string, write: Write, action: Action): void {
+    const [before, pod] = [write.before, write.after] as readonly (Pod | undefined)[]
+    const isDeleted = pod?.metadata.deletionTimestamp && !before?.metadata.deletionTimestamp
+    if (pod && (!before || isDeleted)) {
+      const counts = this.#counts.get(action) ?? { created: 0, deleted: 0 }
+      this.#counts.set(action, counts)
+      action.size = Math.max(action.size, ++counts[before ? 'deleted' : 'created'])
+      this.#pods.set(key, { action, pod, stage: before ? 'stopping' : 'unscheduled' })
+      this.#waits.delete(key)
+    }
+    const progress = this.#pods.get(key)
+    const isDone = !pod || /^(Succeeded|Failed)$/.test(pod.status?.phase ?? '')
+    if (isDone || (isReady(pod) && !isReady(before) && progress?.stage !== 'stopping')) {
+      this.#pods.delete(key)
+      this.#waits.delete(key)
+    } else if (progress) {
+      progress.pod = pod
+      if (progress.stage === 'unscheduled' && pod.spec.nodeName) progress.stage = 'starting'
+    }
+  }
+
+  #readPodAction(step: CauseStep, action: Action): void {
+    const key = podKey(step)
+    const progress = this.#pods.get(key)
+    const { container, backOffMicros } = (step.detail ?? {}) as Partial<ContainerDetail>
+    const wait = (type: WaitType, micros: Micros) =>
+      this.#waits.set(key, { type, until: step.time + micros, action })
+    if (step.verb === 'backOff' && backOffMicros !== undefined) wait('backOff', backOffMicros)
+    if (step.verb === 'stop' && progress?.stage === 'stopping') {
+      wait('gracePeriod', seconds(progress.pod.metadata.deletionGracePeriodSeconds ?? 0))
+    }
+    const started = progress?.pod.spec.containers.find(({ name }) => name === container)
+    if (step.verb !== 'start' || !progress || !started) return
+    progress.stage = 'unready'
+    const delays = [started.startupProbe, started.readinessProbe].map(
+      (probe) => probe?.initialDelaySeconds ?? 0,
+    )
+    wait('probeDelay', seconds(Math.max(...delays)))
+  }
+}
+
+const stageOrder: readonly PodProgress['stage'][] = ['unscheduled', 'starting', 'unready']
+
+/** Returns the number of pods that a write of the user asks to create, delete or replace. */
+function declaredSize({ before, after }: Write): number {
+  const [from = 0, to = 0] = [before, after].map(
+    (object) => (object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas,
+  )
+  const isRollout = before && after && changedFields(before, after).includes('spec.template')
+  return isRollout ? Math.max(from, to) : Math.abs(to - from)
+}

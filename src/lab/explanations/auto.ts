@@ -1,0 +1,77 @@
+// Auto, the speed at which events pace the clock: it holds each decision, and skips each wait.
+import type { StepId, StepObject } from '../../sim/causes'
+import type { Place } from './story'
+
+/** One decision, or several like ones, for which Auto holds the clock. */
+export interface Beat {
+  /** The beat's first step in the cause record. */
+  readonly step: StepId
+  /** The component that decided, such as `kube-scheduler`. For any other actor, its own name. */
+  readonly component: string
+  /** The label's subject: `ReplicaSet controller`. */
+  readonly actor: string
+  /** The rest of the label: `wanted 3 pods and saw 2: created 1 pod`. */
+  readonly text: string
+  /** What lights up. Several kubelets can share a beat. */
+  readonly actors: readonly Place[]
+  /** What the decision changed. */
+  readonly targets: readonly Place[]
+  /** The ways of the tokens, each a list of stops. A write passes through an API server. */
+  readonly routes: readonly (readonly Place[])[]
+  /** The field of a manifest from which the decision follows. Undefined if there is none. */
+  readonly source?: BeatSource | undefined
+}
+
+/** A field of `object`, or of the workload that owns it. `kind` stands for the whole object. */
+export type BeatSource = { readonly object: StepObject } & (
+  | { readonly field: 'kind' | 'replicas' | 'template' | 'selector' }
+  | { readonly field: 'image'; readonly image: string }
+)
+
+/** `goal` is the wait for a lesson's step while no timer is pending, so its end is only a limit. */
+export type WaitType =
+  | 'nodeNotReady'
+  | 'nodeTaint'
+  | 'podEviction'
+  | 'pressureEnd'
+  | 'leaseExpiry'
+  | 'detach'
+  | 'rescale'
+  | 'gracePeriod'
+  | 'backOff'
+  | 'probeDelay'
+  | 'goal'
+
+export interface AutoState {
+  /** Undefined unless the clock is held for a beat, or was paused during one. */
+  readonly beat?: Beat | undefined
+  /** The next wait that is worth skipping. Undefined if there is none. */
+  readonly wait?:
+    | {
+        readonly type: WaitType
+        readonly until: number
+        /** `offered` means that Auto skips the wait only if the user asks for it. */
+        readonly state: 'offered' | 'planned' | 'skipping'
+        /** The virtual time at which the skip began. Undefined unless the state is `skipping`. */
+        readonly from?: number
+      }
+    | undefined
+}
+
+export interface AutoOptions {
+  readonly holdsBeats: boolean
+  /** With `onRequest`, waits are only offered. With `never`, only `skipToGoal` skips them. */
+  readonly skipsWaits: 'always' | 'onRequest' | 'never'
+}
+
+/** Auto applies while the clock's speed is 1. None of these requests is an input of the run. */
+export type AutoRequest =
+  | ({ readonly type: 'configure' } & AutoOptions)
+  /** The user did something, which ends a hold and stops a skip. */
+  | { readonly type: 'interrupt' }
+  /** Skips the offered wait. */
+  | { readonly type: 'skip' }
+  /** Skips every wait until the goals of the lesson's open step hold. */
+  | { readonly type: 'skipToGoal' }
+  /** Lets the waits run in real time, until the user's next action. */
+  | { readonly type: 'watch' }

@@ -1,0 +1,55 @@
+// Finds the line of the manifest from which a beat's decision follows.
+import { controllerOf, type KubeObject } from '../../../api/object'
+import type { BeatSource } from '../../../lab/explanations/auto'
+import type { StepObject } from '../../../sim/causes'
+import { imageFields } from '../../kinds/graph/unpulled'
+import type { ClusterStore } from '../../session/objects/cluster-store'
+import type { Draft } from '../../session/work/editor-link'
+
+/** The fields whose lines a draft needs for beats, besides its images. */
+export const BEAT_PATHS = [
+  ['kind'],
+  ['spec', 'replicas'],
+  ['spec', 'template'],
+  ['spec', 'selector'],
+]
+
+type Tables = Pick<ClusterStore, 'pods' | 'replicaSets' | 'jobs' | 'deployments' | 'statefulSets'>
+type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
+
+/** Undefined if the editor doesn't have the field, or has another value than the cluster. */
+export function beatLine(
+  source: BeatSource,
+  drafts: readonly Draft[],
+  tables: Tables,
+): number | undefined {
+  const { kind, namespace, name } = source.object
+  const { pods, replicaSets, jobs, deployments, statefulSets } = tables
+  const table = {
+    Pod: pods,
+    ReplicaSet: replicaSets,
+    Job: jobs,
+    Deployment: deployments,
+    StatefulSet: statefulSets,
+  }[kind]
+  const live = table?.get(`${namespace}/${name}`) as Scalable | undefined
+  const draft = drafts.find(({ object }) => isSame(object, source.object))
+  if (!draft) {
+    const owner = live && controllerOf(live)
+    const object = owner && { kind: owner.kind, namespace, name: owner.name }
+    return object && beatLine({ ...source, object }, drafts, tables)
+  }
+  const lineOf = (path: readonly (string | number)[] = []) => draft.fieldLines?.[path.join('.')]
+  if (source.field === 'kind') return lineOf(['kind'])
+  if (source.field === 'image') {
+    return lineOf(imageFields(draft.object).find(({ image }) => image === source.image)?.path)
+  }
+  const { spec = {} } = draft.object as Scalable
+  const isOutdated = source.field === 'replicas' && spec.replicas !== live?.spec?.replicas
+  return source.field in spec && !isOutdated ? lineOf(['spec', source.field]) : undefined
+}
+
+function isSame({ kind, metadata }: KubeObject, object: StepObject): boolean {
+  const { namespace = '', name } = metadata
+  return kind === object.kind && namespace === object.namespace && name === object.name
+}

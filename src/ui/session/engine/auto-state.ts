@@ -1,0 +1,28 @@
+// The page's side of Auto: whether it applies, and what the engine is holding or skipping.
+import type { AutoState, Beat } from '../../../lab/explanations/auto'
+import type { Page } from '../owners/page'
+import type { Session } from '../owners/session'
+import { computedStore } from '../owners/stores'
+import { useLab } from '../sources/hooks'
+import { lessonStore } from '../teaching/open-lesson'
+import { hidesExplanations, spoilersStore } from '../teaching/spoilers'
+import { viewStore } from '../view/view-settings'
+
+/** Exams and challenges keep their clock. */
+export function hasAuto(page: Page): boolean {
+  const { lesson } = lessonStore(page).getState().open ?? {}
+  return !lesson?.exam && !lesson?.isChallenge
+}
+
+/** Whether a speed of 1 means Auto. */
+export const autoStore = computedStore([viewStore, lessonStore], (page) => ({
+  isOn: viewStore(page).getState().isAuto && hasAuto(page),
+}))
+
+export const autoOf = ({ lab }: Session): AutoState => lab.get()?.auto ?? {}
+
+/** Returns the beat for which the clock is held. Undefined while explanations are hidden. */
+export function useBeat(): Beat | undefined {
+  const isHidden = spoilersStore.use(hidesExplanations)
+  return useLab((lab) => (isHidden ? undefined : lab?.auto?.beat), [isHidden])
+}

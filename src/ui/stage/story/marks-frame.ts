@@ -1,0 +1,34 @@
+// What the marks of Explain and of a beat share.
+import { useViewport } from '@xyflow/react'
+import { useCallback, useRef } from 'react'
+import type { SurfaceGeometry } from '../surface/surface-geometry'
+import { useZoomLevel } from '../surface/zoom-level'
+import { StageMeasure } from './measure'
+
+/** The gap between an item and its outline, in pixels. */
+export const GAP = 2
+/** How far an arrow may leave the stage's layout, in pixels. */
+export const OVERHANG = 4
+
+/** Returns the props of the element that holds the marks, and a function that measures from it. */
+export function useMarksFrame(geometry: SurfaceGeometry) {
+  const { x, y, zoom } = useViewport()
+  // The marks grow with the stage, but never shrink below their designed size.
+  const marksZoom = Math.max(1, zoom)
+  const scale = zoom / marksZoom
+  const ref = useRef<HTMLDivElement>(null)
+  const style = { transform: `translate(${x}px, ${y}px) scale(${marksZoom})` }
+  // React detaches the element some time before it runs an effect's cleanup.
+  const measure = useCallback(
+    () => (ref.current ? new StageMeasure(ref.current, geometry, scale) : undefined),
+    [geometry, scale],
+  )
+  const isOverview = useZoomLevel() === 'overview'
+  return { frame: { ref, style, className: 'story-marks' }, measure, isOverview }
+}
+
+/** Returns the CSS rule that fills a running component, so that it stands out from the back of a room. */
+export function fillRule(id: string): string {
+  const chip = `.stage .component[data-state="running"][data-subject="${CSS.escape(id)}"]`
+  return `${chip} { background: var(--accent); border-color: var(--accent) } ${chip}, ${chip} * { color: var(--on-accent) }`
+}
