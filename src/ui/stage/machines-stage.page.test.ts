@@ -9,6 +9,11 @@ import { select } from '../session/view/ui-state'
 
 let page: TestPage
 const heartbeats = () => page.all('heartbeat').map(({ dataset }) => dataset.state)
+const sockets = () =>
+  page
+    .all('socket')
+    .map(({ dataset }) => dataset.state)
+    .join(' ')
 
 describe('with three pods', () => {
   beforeEach(async () => {
@@ -18,12 +23,29 @@ describe('with three pods', () => {
   })
 
   it("shows no meters or Raft terms, and shows a pod's revision in a rollout", async () => {
-    expect(page.text('workload')).toBe('ReplicaSet3 of 3 ready')
+    expect(page.text('deployment')).toContain('wants 3')
     expect(page.has('meter')).toBe(false)
     expect(textOf(page.machine('master-1'))).not.toContain('term')
     await page.apply(web(3, 'nginx:no-such'))
     await page.advance('10s')
     expect(page.text('pod', { revision: 'v2' })).toContain('v2')
+    expect(sockets()).toBe('full full full')
+    expect(page.get('extra-pod').dataset.state).toBe('unready')
+  })
+
+  it("keeps a lost pod's socket until its eviction, and then marks both pods", async () => {
+    await page.act(page.machine('worker-2'), 'Power off')
+    await page.advance('30s')
+    expect(sockets()).toBe('full full full')
+    await page.advance('1m')
+    expect(sockets()).toBe('full full unready')
+    expect(textOf(page.pods({ node: 'worker-2' })[0]!)).toContain('evicted in')
+    expect(page.pods({ new: 'true' })).toEqual([])
+    await page.advance('280s')
+    expect(sockets()).toBe('full full full')
+    expect(page.pods({ new: 'true' })).toHaveLength(1)
+    expect(page.pods({ replaced: 'true' })).toEqual(page.pods({ node: 'worker-2' }))
+    expect(page.text('service', { name: 'web' })).not.toContain('of 4')
   })
 
   it('shows only what is in focus and what fails, until the user leaves', async () => {

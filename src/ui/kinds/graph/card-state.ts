@@ -12,6 +12,8 @@ import type { PodView } from '../pod/state'
 export interface CardState {
   readonly text: string
   readonly tone: Tone
+  /** True if the text only counts pods, which sockets can show instead. */
+  readonly isCount?: boolean
 }
 
 /** Counts a ReplicaSet's pods. The caller counts the terminating ones, which `replicas` omits. */
@@ -52,7 +54,7 @@ export function workloadState(
     object.kind === 'Deployment' ? updatedReplicas < replicas : brief.startsWith('rolling')
   if (isRollingOut) return { text: 'rolling out', tone: 'blue' }
   const suffix = progress.label === 'ready' ? '' : ' done'
-  return { text: `${progress.done} of ${progress.desired}${suffix}`, tone }
+  return { text: `${progress.done} of ${progress.desired}${suffix}`, tone, isCount: true }
 }
 
 /** Returns the status on the card of an object without pods. Undefined if its kind shows none. */

@@ -84,12 +84,13 @@ export function portsText(service: Service): string {
     .join(', ')
 }
 
+/** Beside ready endpoints, terminating ones don't count, as in a workload's sockets. */
 export function endpointsText(endpoints: readonly ServiceEndpoint[]): string {
   const ready = endpoints.filter((e) => e.ready).length
-  const rest = endpoints.length - ready
+  const rest = endpoints.filter((e) => !e.ready && !e.terminating).length
   if (endpoints.length === 0) return 'no endpoints'
-  if (ready === 0) return `0 of ${rest} ready`
-  return rest === 0 ? `${ready} ready` : `${ready} of ${endpoints.length} ready`
+  if (ready === 0) return `0 of ${endpoints.length} ready`
+  return rest === 0 ? `${ready} ready` : `${ready} of ${ready + rest} ready`
 }
 
 /** Replaces `endpointsText` for a user who may not list EndpointSlices. */

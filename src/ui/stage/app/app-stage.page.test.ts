@@ -54,7 +54,8 @@ beforeEach(async () => {
 })
 
 it('shows a rollout, loose ends and a dead pod, and stays selected after a reload', async () => {
-  expect(textOf('Deployment/web')).toContain('3 of 3')
+  expect(textOf('Deployment/web')).toContain('wants 3')
+  expect(page.all('socket', { state: 'full' })).toHaveLength(3)
   expect(page.get('app-wire', { from: 'Service/web' }).dataset.to).toBe('Deployment/web')
 
   await rollOut('nginx:no-such')

@@ -1,4 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react'
+import { kindOf } from '../../kinds/built-in-kinds'
 import { viewsOf } from '../../kinds/cluster/views'
 import { type CardState, workloadState } from '../../kinds/graph/card-state'
 import type { WorkloadRow } from '../../kinds/graph/graph'
@@ -10,6 +11,7 @@ import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
 import { requestCounts } from '../requests/flow-context'
+import { replicasOf } from '../workloads/sockets'
 import type { ObjectCard } from './app-map'
 import { useLiveObject } from './card-parts'
 import { failuresIn, relationsOf, TROUBLE_WORDS, troubleOf } from './trouble'
@@ -59,5 +61,14 @@ export function useWorkload({ id, node, title, problem }: ObjectCard) {
   const state: CardState = problem ? { text: problem.brief, tone: 'red' } : ownState
   const { trouble, onlyPod } = live ?? {}
   const label = [`${node.kind} ${title}`, trouble && TROUBLE_WORDS[trouble], state.text]
-  return { object, rows, state, trouble, onlyPod, label: label.filter(Boolean).join(', ') }
+  const replicas = object && replicasOf(object, kindOf(object).progress?.(object))
+  return {
+    object,
+    replicas,
+    rows,
+    state,
+    trouble,
+    onlyPod,
+    label: label.filter(Boolean).join(', '),
+  }
 }

@@ -25,8 +25,10 @@ import { PodRow } from '../pods/pod-row'
 import { usePodRate } from '../requests/pod-rate'
 import { StageItem } from '../stage-item'
 import { positionOf } from '../surface/placement'
+import { SOCKET_PITCH_MIN, SocketRow } from '../workloads/socket-row'
+import { SOCKETS_MAX } from '../workloads/sockets'
 import type { ObjectCard } from './app-map'
-import { CardTitle, useLiveObject, useNodeHue } from './card-parts'
+import { CardTitle, roomFor, TITLE_FONT_SIZE, useLiveObject, useNodeHue } from './card-parts'
 import type { Size } from './layout/map'
 import { layOutRows, NAMED_WIDTH_MIN, type RowItem } from './layout/pod-rows'
 import { useWorkload } from './use-workload'
@@ -35,21 +37,29 @@ import { StandInMark, WorkloadFrame } from './workload-frame'
 /** The width of the header's icon, gaps and padding. */
 const CHROME_WIDTH = 52
 const STAND_IN_WIDTH = 20
+const SOCKET_PITCH = 21
 /** A narrower pod shows its rate in place of its node. */
 const NODE_AND_RATE_WIDTH = 230
 
 /** A workload, with its ReplicaSets or Jobs and their pods. */
 export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
   const { node } = card
-  const { object, rows, state, trouble, label } = useWorkload(card)
+  const { object, replicas, rows, state, trouble, label } = useWorkload(card)
   const { items } = useMemo(() => layOutRows(rows, slot), [rows, slot])
   const hue = useNodeHue(node)
   const gap = useGap(PODS)
-  const titleWidth =
-    slot.width -
-    CHROME_WIDTH -
-    (node.isStandIn ? STAND_IN_WIDTH : 0) -
-    widthOf(state.text, 600) * 12
+  const wanted = replicas?.wanted ?? 0
+  const room = slot.width - CHROME_WIDTH - (node.isStandIn ? STAND_IN_WIDTH : 0)
+  const besideSockets = state.isCount ? '' : state.text
+  const textWidth = (text: string) => widthOf(text, 600) * 12
+  const wantsWidth = textWidth(`wants ${wanted}`) + 14
+  const free =
+    room - wantsWidth - textWidth(besideSockets) - roomFor(card.title, 600, TITLE_FONT_SIZE)
+  const places = Math.min(wanted, SOCKETS_MAX) + 1
+  const socketsWidth = Math.min(free, places * SOCKET_PITCH)
+  const hasSockets = replicas && socketsWidth >= places * SOCKET_PITCH_MIN
+  const text = hasSockets ? besideSockets : state.text
+  const titleWidth = room - textWidth(text) - (hasSockets ? socketsWidth + wantsWidth : 0)
   const hasFailed = applyFailureStore.use((state) => state.failure !== undefined)
   const draftText = hasFailed ? 'The last Apply failed' : 'Apply the manifest to create it'
   const emptyText = object
@@ -61,7 +71,15 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
       <p className="app-header" title={label}>
         <KindIcon kind={node.kind} />
         <CardTitle card={card} width={titleWidth} /> {node.isStandIn && <StandInMark />}
-        <span className={`app-state ${toneTextClass[state.tone]}`}>{state.text}</span>
+        <span className={`app-state ${toneTextClass[state.tone]}`}>{text}</span>
+        {hasSockets && (
+          <>
+            <SocketRow replicas={replicas} width={socketsWidth} height={SOCKET_PITCH} />
+            <span className="text-muted">
+              wants <b className="text-ink">{wanted}</b>
+            </span>
+          </>
+        )}
       </p>
       {items.length === 0 && (
         <p className="app-detail px-2.5">{emptyText.filter(Boolean).join(' · ')}</p>
@@ -156,7 +174,7 @@ export const AppPod = memo(function AppPod({ podKey, width, hue }: PodProps) {
       ) : (
         <StageItem
           subject={{ kind: 'pod', key: podKey }}
-          {...podAttributes({ pod, view, hue })}
+          {...podAttributes({ ...found, hue })}
           title={podTitle({ pod, view, hue })}
           className={`pod-cell pod-row app-tile ${podToneClass(view.state)}`}
         >

@@ -9,7 +9,7 @@ import { StageGroup } from '../stage-item'
 import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
 import { EtcdRole, EtcdTerm, SlowDiskBadge } from './etcd-role'
-import { PowerButton } from './power-button'
+import { MachineHead } from './machine-head'
 
 /** The card of a dedicated etcd machine (external etcd topology). */
 export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) {
@@ -48,7 +48,7 @@ export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) 
       className={slots ? 'machine-card' : 'entrance'}
       title={view.sentence}
     >
-      <div className="machine-head fitting">
+      <MachineHead machine={machine}>
         <b className="machine-name">
           <bdi>{id}</bdi>
         </b>
@@ -56,8 +56,7 @@ export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) 
         <PowerBadge view={view} />
         <SlowDiskBadge machine={machine} />
         {member && <EtcdTerm etcd={member} />}
-      </div>
-      <PowerButton machine={machine} />
+      </MachineHead>
       {slots?.has('etcd') && <div className="components">{chip}</div>}
     </StageGroup>
   )

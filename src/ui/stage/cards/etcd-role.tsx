@@ -12,18 +12,11 @@ function useShowsRaft(): boolean {
   return xrayStore.use((state) => state.on) || !isSteady
 }
 
-/** An etcd member's Raft role, inside its component chip. The leader has a crown. */
+/** The leader's crown, inside its component chip. */
 export function EtcdRole({ etcd }: { readonly etcd: EtcdState }) {
   const isDeposed = useDeposed(etcd)
-  const showsRaft = useShowsRaft()
-  const { word } = etcdRoleView(etcd, isDeposed)
   return (
-    <span className="etcd-role" data-role={etcd.role} data-deposed={isDeposed}>
-      <span className="fitting">
-        {etcd.role === 'leader' && <Crown aria-hidden />}
-        {showsRaft && <span>{word}</span>}
-      </span>
-    </span>
+    etcd.role === 'leader' && <Crown className="etcd-crown" data-deposed={isDeposed} aria-hidden />
   )
 }
 
@@ -34,17 +27,19 @@ export function SlowDiskBadge({ machine }: { readonly machine: MachineState }) {
   )
 }
 
-/** An etcd member's term while it matters, and its revision in X-ray. */
+/** An etcd member's role and term while they matter, and its revision in X-ray. */
 export function EtcdTerm({ etcd }: { readonly etcd: EtcdState }) {
   const xray = xrayStore.use((state) => state.on)
+  const { word } = etcdRoleView(etcd, useDeposed(etcd))
   if (!useShowsRaft()) return null
   return (
     <>
+      <span className="text-xs font-semibold">etcd {word}</span>
       <span
         className="text-xs text-muted"
         title="Each election of an etcd leader starts a new term"
       >
-        etcd term {etcd.term}
+        term {etcd.term}
       </span>
       {xray && (
         <span

@@ -17,8 +17,8 @@ import { StageGroup } from '../stage-item'
 import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
 import { EtcdRole, EtcdTerm, SlowDiskBadge } from './etcd-role'
+import { MachineHead } from './machine-head'
 import { OffBadge } from './off-badge'
-import { PowerButton } from './power-button'
 
 /** The card of a master. Shows its power state and the four control plane components. */
 export const MasterCard = memo(function MasterCard({ id }: { readonly id: string }) {
@@ -53,7 +53,7 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
       className="machine-card"
       title={view.sentence}
     >
-      <div className="machine-head fitting">
+      <MachineHead machine={machine}>
         <b className="machine-name" title={machine.id} data-long={isLongName(view.label)}>
           <bdi>{view.label}</bdi>
         </b>
@@ -76,9 +76,8 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
         )}
         <SlowDiskBadge machine={machine} />
         {member && slots.has('etcd') && <EtcdTerm etcd={member} />}
-      </div>
+      </MachineHead>
       <MachineTraits facts={facts} />
-      <PowerButton machine={machine} />
       <div className="components">
         {components
           .filter(({ name }) => slots.has(name))

@@ -31,8 +31,8 @@ import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
 import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
+import { MachineHead } from './machine-head'
 import { OffBadge } from './off-badge'
-import { PowerButton } from './power-button'
 
 /**
  * The card of a worker. Shows the Node's status, the machine's actual state, its kubelet, runtime
@@ -57,8 +57,8 @@ interface CardProps {
   readonly detail: number
 }
 
-/** The width of a card's padding, power button and gaps, and of a badge without its word. */
-const HEAD_SPACING = 52
+/** The width of a card's padding, power light and button and gaps, and of a badge without its word. */
+const HEAD_SPACING = 62
 const NAME_SIZE = 14
 const BADGE_SPACING = 20
 const POWER_BUTTON_WIDTH = 26
@@ -109,7 +109,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
         <HeartbeatLabel facts={facts} />
         {!isOn && !hasSlimWorkers && <MachineTimer id={machine.id} view={view} />}
       </div>
-      <div className="machine-head fitting">
+      <MachineHead machine={machine}>
         <b
           className="machine-name"
           title={machine.zone ? `${machine.id}, zone ${machine.zone}` : machine.id}
@@ -139,9 +139,8 @@ function WorkerCardContent({ facts, detail }: CardProps) {
             <span className="ml-auto text-xs text-muted">zone {machine.zone}</span>
           )
         )}
-      </div>
+      </MachineHead>
       <MachineTraits facts={facts} />
-      <PowerButton machine={machine} />
       <div className="components">
         {isMaster && <MasterComponents machine={machine} slots={slots} />}
         {components.map(([id, rect]) => (

@@ -30,16 +30,17 @@ interface SizeRule {
 
 export type RowSize = Exclude<CellSize, 'tall'>
 
-/** Large and medium cells are wide enough for the full name of a Deployment's pod. */
+/** A large cell has room for a status line, and a medium one for the full name of a pod. */
 const RULES: { readonly [size in RowSize]: SizeRule } = {
   large: { height: 44, widthMin: 240 },
+  tile: { height: 36, widthMin: 116 },
   medium: { height: 24, widthMin: 220 },
   long: { height: 20, widthMin: 170 },
   narrow: { height: 34, widthMin: 86 },
   slim: { height: 24, widthMin: 112 },
   small: { height: 24, widthMin: 86 },
 }
-const CELL_SIZES: readonly RowSize[] = ['large', 'medium', 'slim', 'small']
+const CELL_SIZES: readonly RowSize[] = ['large', 'tile', 'medium', 'slim', 'small']
 const APP_CELL_SIZES: readonly RowSize[] = ['medium', 'long', 'slim', 'small']
 /** The minimum size of a tall cell: one line of text and one row of pod icons. */
 const TALL: SizeRule = { height: 62, widthMin: 124 }
@@ -47,6 +48,9 @@ const TALL: SizeRule = { height: 62, widthMin: 124 }
 /** A worker has this many rows of pods before its cells or the wires get spare height. */
 export const COMFORT_ROWS = 5
 const MEDIUM_HEIGHT_MAX = 30
+const TILE_HEIGHT_MAX = 50
+/** The gap above each row of tiles, which holds their tags. */
+const TILE_ROW_GAP = 8
 
 export const CELL_GAP = 10
 const CELL_ROW_GAP = 4
@@ -100,6 +104,13 @@ export function cellRect(grid: CellGrid, slot: number): Rect {
 /** Returns the cell grid of a worker card's body for a cell size. */
 export function workerGrid(body: Rect, size: RowSize): CellGrid {
   const rule = RULES[size]
+  if (size === 'large' || size === 'tile') {
+    const spare = Math.min(TILE_HEIGHT_MAX, body.height / 2 - TILE_ROW_GAP)
+    const height = Math.max(rule.height, Math.floor(spare))
+    const rows = Math.floor(body.height / (height + TILE_ROW_GAP))
+    const grid = cardGrid(body, maxCells(body, rule).columns)
+    return { ...grid, y: body.y + TILE_ROW_GAP, rows, height, gapY: TILE_ROW_GAP }
+  }
   const stretched = Math.min(
     MEDIUM_HEIGHT_MAX,
     Math.floor((body.height + CELL_ROW_GAP) / COMFORT_ROWS) - CELL_ROW_GAP,
@@ -213,12 +224,16 @@ export function waitingGrid(layout: StageLayout): CellGrid {
 }
 
 /**
- * Returns the cell sizes for a worker's card, largest first. Cells of two lines are for a stage that
- * is enlarged, or that is so reduced that a single line would be too low for a label.
+ * Returns the cell sizes for a worker's card, largest first. Large cells are for a stage that is
+ * enlarged, and narrow ones for one that is so reduced that a single line would be too low for a label.
  */
 export function cellSizesFor(body: Rect, layout: StageLayout): readonly RowSize[] {
   const { scale, tiers, hasLongCells } = layout
-  const usual = CELL_SIZES.slice(body.width < NARROW_CARD ? 2 : scale === 1 ? 1 : 0)
+  const isNarrow = body.width < NARROW_CARD
+  const usual = CELL_SIZES.filter((size) => {
+    if (size === 'tile') return body.width >= RULES.tile.widthMin
+    return size === 'large' ? !isNarrow && scale !== 1 : !isNarrow || size !== 'medium'
+  })
   const forApp = APP_CELL_SIZES.filter((size) => RULES[size].widthMin <= body.width)
   const sizes: readonly RowSize[] =
     tiers && body.width < RULES.slim.widthMin ? ['narrow', 'small'] : hasLongCells ? forApp : usual

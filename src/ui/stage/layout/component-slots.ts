@@ -2,7 +2,7 @@
 import type { Rect } from '../../base/rect'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
 import type { Tier } from '../focus/focus-input'
-import { CARD_PADDING, type Density, SPACING, TRAIT_LINE } from './sizes'
+import { type Density, SPACING, TRAIT_LINE } from './sizes'
 import type { StageLayout } from './stage-layout'
 
 /** The components' rectangles, relative to the card's corner and before magnification. */
@@ -14,7 +14,7 @@ const MASTER: Rows[number] = ['kube-apiserver', 'etcd', 'kube-controller-manager
 export const WORKER_COMPONENTS: Rows[number] = ['kubelet', 'runtime', 'kube-proxy']
 /** The widths of a component's icon, name and padding. They must match machine.css. */
 const WIDTHS: { readonly [id in ComponentId]?: number } = {
-  etcd: 62,
+  etcd: 60,
   kubelet: 62,
   runtime: 64,
   'kube-scheduler': 75,
@@ -22,19 +22,17 @@ const WIDTHS: { readonly [id in ComponentId]?: number } = {
 }
 const DEFAULT_WIDTH = 79
 const GAP = 3
+const PADDING = 4
 
 const widthOf = (ids: Rows[number]): number =>
   ids.reduce((sum, id) => sum + (WIDTHS[id] ?? DEFAULT_WIDTH), 0)
 
-const paddingAt = (density: Density): number => (density === 'tight' ? 6 : CARD_PADDING)
-
-/** Returns the rows of a master's components. Only a tight card has all four in one row. */
-export function masterRows(cardWidth: number, density: Density): Rows {
-  return wrap(MASTER, density === 'tight' ? [4, 2] : [2], cardWidth - 2 * paddingAt(density))
+export function masterRows(cardWidth: number): Rows {
+  return wrap(MASTER, [4, 2], cardWidth - 2 * PADDING)
 }
 
-export function workerRows(cardWidth: number, density: Density): Rows {
-  return wrap(WORKER_COMPONENTS, [3, 2], cardWidth - 2 * paddingAt(density))
+export function workerRows(cardWidth: number): Rows {
+  return wrap(WORKER_COMPONENTS, [3, 2], cardWidth - 2 * PADDING)
 }
 
 /** Wraps components at the first of the column counts that fits, or else into one column. */
@@ -56,7 +54,7 @@ export function tierSlots(
   density: Density,
 ) {
   const { head, componentRow } = SPACING[density]
-  const inner = cardWidth - 2 * paddingAt(density)
+  const inner = cardWidth - 2 * PADDING
   const hasWords = named.length > 0
   const counts = hasWords ? [inner > 2 * WORDED_WIDTH + GAP ? 2 : 1] : [components.length, 2]
   const rows = wrap(components, counts, inner)
@@ -64,7 +62,7 @@ export function tierSlots(
     ? SPACING.compact.componentRow + (inner < WORDED_WIDTH ? WORD_LINE - GAP : 0)
     : componentRow
   const top = head + traitLines * TRAIT_LINE
-  const slots = slotsOf(rows, cardWidth, { density, head: top, componentRow: pitch })
+  const slots = slotsOf(rows, cardWidth, { head: top, componentRow: pitch })
   return { slots, head: top + rows.length * pitch + 1 }
 }
 
@@ -77,10 +75,10 @@ export function masterSlots(layout: StageLayout, id: string): ComponentSlots {
   const width = layout.machines.get(id)!.width / layout.magnification
   const { components, density } = layout
   // A real cluster may report only some components.
-  const rows = masterRows(width, density)
+  const rows = masterRows(width)
     .map((row) => row.filter((name) => !components || components[id]?.includes(name)))
     .filter((row) => row.length > 0)
-  return slotsOf(rows, width, spacingAt(density))
+  return slotsOf(rows, width, SPACING[density])
 }
 
 export function workerSlots(layout: StageLayout, id: string): ComponentSlots {
@@ -88,23 +86,17 @@ export function workerSlots(layout: StageLayout, id: string): ComponentSlots {
   if (layout.workerComponentRows === 0) return new Map()
   if (layout.components) return masterSlots(layout, id)
   const { width } = layout.machines.get(id)!
-  return slotsOf(workerRows(width, layout.density), width, spacingAt(layout.density))
-}
-
-function spacingAt(density: Density) {
-  const { head, componentRow } = SPACING[density]
-  return { density, head, componentRow }
+  return slotsOf(workerRows(width), width, SPACING[layout.density])
 }
 
 function slotsOf(
   rows: Rows,
   cardWidth: number,
-  spacing: ReturnType<typeof spacingAt>,
+  { head, componentRow }: Record<'head' | 'componentRow', number>,
 ): ComponentSlots {
-  const { density, head, componentRow } = spacing
   const slots = new Map<ComponentId, Rect>()
   rows.forEach((ids, row) => {
-    let x = paddingAt(density)
+    let x = PADDING
     const available = cardWidth - 2 * x - (ids.length - 1) * GAP
     for (const id of ids) {
       // Pairs are equally wide, so that they line up in columns.

@@ -57,7 +57,7 @@ export function placeControlPlane(
   const curtain = input.hasCurtain ? placeCurtain(input, row, top) : undefined
   if (curtain) bottom = curtain.y + curtain.height
   const masterWidth = widthAt(masterColumns)
-  const masterHead = head + masterRows(masterWidth / m, density).length * componentRow + padding - 2
+  const masterHead = head + masterRows(masterWidth / m).length * componentRow + padding / 2
   placeGrid(masters, masterColumns, {
     y: bottom + (bottom > top.bottom ? GAP : wireRow) * m,
     width: masterWidth,

@@ -22,6 +22,8 @@ interface Spacing {
   /** The distance from one row of components to the next. */
   readonly componentRow: number
   readonly chip: number
+  /** The height of a workload's card, which has two lines. */
+  readonly workload: number
   /** The gap above the workers, which holds the labels of their heartbeats. */
   readonly aboveWorkers: number
   /** The height of a disk's card below a worker, and its distance from the worker. */
@@ -33,9 +35,9 @@ interface Spacing {
 
 // biome-ignore format: one row per density
 export const SPACING: { readonly [density in Density]: Spacing } = {
-  roomy: { padding: 10, line: 32, wireRow: 22, head: 34, componentRow: 29, chip: 28, aboveWorkers: 22, disk: 40, diskCable: 8, channel: 30 },
-  compact: { padding: 8, line: 28, wireRow: 16, head: 30, componentRow: 26, chip: 26, aboveWorkers: 18, disk: 24, diskCable: 6, channel: 24 },
-  tight: { padding: 4, line: 24, wireRow: 8, head: 25, componentRow: 21, chip: 22, aboveWorkers: 15, disk: 20, diskCable: 3, channel: 16 },
+  roomy: { padding: 10, line: 32, wireRow: 22, head: 34, componentRow: 26, chip: 28, workload: 48, aboveWorkers: 22, disk: 40, diskCable: 8, channel: 30 },
+  compact: { padding: 8, line: 28, wireRow: 16, head: 30, componentRow: 24, chip: 26, workload: 40, aboveWorkers: 18, disk: 24, diskCable: 6, channel: 24 },
+  tight: { padding: 4, line: 24, wireRow: 8, head: 25, componentRow: 21, chip: 22, workload: 32, aboveWorkers: 15, disk: 20, diskCable: 3, channel: 16 },
 }
 
 /** A narrower stage is laid out for a phone. */
@@ -64,7 +66,7 @@ export const DISK_HEIGHT = 42
 export const CARD_PADDING = 12
 export const CARD_WIDTH_MAX = 520
 /** Below these widths, a machine's card has no room beside its name for a fault, or for any badge. */
-export const SLIM_CARD = 264
+export const SLIM_CARD = 274
 export const NARROW_CARD = 170
 
 /** Returns the room left of a worker's pods and disks, through which the Services' wires run. */

@@ -297,7 +297,7 @@ describe('chooseCellSize', () => {
   const card = { x: 0, y: 0, width: 272, height: 174 }
   it.each([
     [2, 'large'],
-    [5, 'medium'],
+    [5, 'tile'],
     [12, 'slim'],
     [99, 'small'],
   ] as const)('with %d pods, chooses %s', (pods, size) => {

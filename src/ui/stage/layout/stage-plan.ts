@@ -189,7 +189,7 @@ export function workerSizes(input: StageInput, plan: StagePlan) {
   const hasComponents =
     plan.hasWorkerComponents && (!components || workers.some((id) => components[id]?.length))
   const rowsOf = components ? masterRows : workerRows
-  const componentRows = hasComponents ? rowsOf(width, plan.density).length : 0
+  const componentRows = hasComponents ? rowsOf(width).length : 0
   const diskRow = input.hasDisks ? diskCable + disk : 0
   const hasOneMeterLine = plan.density !== 'roomy' && width >= METER_LINE_WIDTH
   const meterLines = plan.hasRoomForMeters ? (hasOneMeterLine ? 1 : 2) : 0

@@ -11,6 +11,8 @@ export interface ChipOutline {
   readonly width: number
   /** The width without the name of the kind, or without an autoscaler's next step and chart. */
   readonly briefWidth: number
+  /** True if the chip is a card of two lines unless it is brief. */
+  readonly isCard?: boolean
 }
 
 export interface ChainOutline {
@@ -89,9 +91,12 @@ export function steadyRowHeight({ chains, hasOneChipLine }: Input, row: RowGeome
 export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
   const { chains = [], hasWaitingReason = false } = input
   const { y, m } = row
-  const { padding, chip: height, aboveWorkers } = SPACING[row.density]
+  const { padding, chip: chipHeight, workload, aboveWorkers } = SPACING[row.density]
   const inner = (row.width - 2 * MARGIN) / m - INDENT
   const shown = chooseChains(input, row, inner)
+  // An empty row has room for a card, so that the first Apply moves no machine.
+  const hasCard = shown.some(([{ root }, form]) => root.isCard && form !== 'brief')
+  const height = hasCard || (chains.length === 0 && row.density !== 'tight') ? workload : chipHeight
   const flowed = flow(shown, chains, inner)
   const indent = INDENT + (input.isBare ? centeringShift(flowed, inner) : 0)
   const slots = flowed.map(({ line, x, width }) => ({
@@ -107,7 +112,9 @@ export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
     const scale = slot.width / slotWidth(chain, form)
     let x = slot.x
     for (const { chip, gap, width } of partsOf(chain, form)) {
-      const rect = { ...slot, x: x + gap * scale, width: width * scale }
+      const own = chip.isCard ? slot.height : chipHeight * m
+      const y = slot.y + (slot.height - own) / 2
+      const rect = { x: x + gap * scale, y, width: width * scale, height: own }
       const [hasArrow, isBrief] = [gap === ARROW_WIDTH, width < chip.width]
       chips.set(chip.id, { label: chip.label, rect, hasArrow, isBrief })
       x = rect.x + rect.width
@@ -120,7 +127,10 @@ export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
     const below = { x, y: last.y + (height + LINE_GAP) * m, width: inner * m }
     const needsOwnLine = last.x > x && waiting.width < REASON.width * m
     const lines = row.width / m < PHONE_WIDTH ? 4 : 2
-    waiting = { ...(needsOwnLine ? below : waiting), height: lines * REASON.line * m }
+    waiting = {
+      ...(needsOwnLine ? below : waiting),
+      height: Math.max(needsOwnLine ? 0 : height, lines * REASON.line) * m,
+    }
   }
   const bottom = waiting.y + waiting.height + aboveWorkers * m
   return { chips, more: slots[shown.length], slots, waiting, bottom }

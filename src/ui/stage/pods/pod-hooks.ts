@@ -1,19 +1,19 @@
 import { useMemo, useSyncExternalStore } from 'react'
-import type { Pod } from '../../../api/generated/core-v1'
 import { shownPodView } from '../../kinds/cluster/symptoms'
 import { viewsOf } from '../../kinds/cluster/views'
 import { offMachinesOf, offView } from '../../kinds/pod/off'
-import type { PodView } from '../../kinds/pod/state'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useDerived, useObject } from '../../session/sources/hooks'
 import { spoilersStore } from '../../session/teaching/spoilers'
+import type { ShownPod } from './pod-index'
+import { podMarksOf } from './pod-marks'
 
 /**
  * Returns a pod and its display state, and re-renders only when the pod or its node's readiness
  * or power changes. Undefined if the pod doesn't exist.
  */
-export function usePodView(key: string): { readonly pod: Pod; readonly view: PodView } | undefined {
+export function usePodView(key: string): Pick<ShownPod, 'pod' | 'view' | 'mark'> | undefined {
   const session = useSession()
   const { cluster } = session
   const views = viewsOf(session)
@@ -30,10 +30,12 @@ export function usePodView(key: string): { readonly pod: Pod; readonly view: Pod
   )
   const off = offMachinesOf(session)
   const isOff = useSyncExternalStore(off.subscribe, () => off.get().includes(node ?? ''))
+  const marks = podMarksOf(session)
+  const mark = useSyncExternalStore(marks.subscribe, () => marks.get()[key])
   const spoilers = spoilersStore.use()
   return useMemo(() => {
     if (!pod) return undefined
     const view = shownPodView(spoilers, pod, { nodeReady })
-    return { pod, view: isOff ? offView(view) : view }
-  }, [pod, nodeReady, isOff, spoilers])
+    return { pod, view: isOff ? offView(view) : view, mark }
+  }, [pod, nodeReady, isOff, spoilers, mark])
 }

@@ -25,6 +25,7 @@ import { filterStore } from '../../session/view/filter-state'
 import { xrayStore } from '../../session/view/xray-state'
 import { Slots } from '../layout/slots'
 import { machineOnlyPod, physicalView } from './physical-view'
+import { type PodMark, type PodMarks, podMarksOf } from './pod-marks'
 import { type RevisionMark, type RevisionMarks, revisionMarks, templateOf } from './pod-revisions'
 
 /** The location id of the waiting area, which holds the pods that are not bound to a node. */
@@ -53,6 +54,7 @@ export interface StagePod {
   readonly matchesFilter: boolean
   /** The pod's revision. Undefined unless its workload has pods of several revisions. */
   readonly revision?: RevisionMark
+  readonly mark?: PodMark
   /**
    * The X-ray's finding: the pod exists only in the API, exists only on the machine, or has
    * different states in the two. Undefined if they agree or the X-ray is off.
@@ -61,7 +63,7 @@ export interface StagePod {
 }
 
 /** The part of a `StagePod` that both views draw. */
-export type ShownPod = Pick<StagePod, 'pod' | 'view' | 'hue' | 'revision'>
+export type ShownPod = Pick<StagePod, 'pod' | 'view' | 'hue' | 'revision' | 'mark'>
 
 /**
  * The pods on one machine or in the waiting area, sorted by slot. The object is replaced whenever
@@ -119,6 +121,7 @@ export function podIndexSource(session: Session, showSystem: boolean): PodIndexS
         cluster.gateways.subscribe(listener),
         views.nodeReady.subscribe(listener),
         revisionMarks(session).subscribe(listener),
+        podMarksOf(session).subscribe(listener),
         huesOf(session).subscribe(listener),
         volumeWaits.subscribe(listener),
         lab.subscribe(listener),
@@ -143,6 +146,7 @@ class PodIndexer {
   readonly #dirty = new Set<string>()
   readonly #volumeWaitSource: Derived<VolumeWaits>
   #volumeWaits: VolumeWaits = {}
+  #podMarks: PodMarks = {}
   #index: PodIndex
   #podsVersion = -1
   #hidesExplanations = false
@@ -171,7 +175,7 @@ class PodIndexer {
     this.#syncSpoilers()
     this.#syncMarks()
     this.#syncPods()
-    this.#syncVolumeWaits()
+    this.#syncDetails()
     this.#syncNodes()
     this.#syncFilter()
     this.#syncPhysical()
@@ -217,12 +221,18 @@ class PodIndexer {
     else this.#resyncPods()
   }
 
-  #syncVolumeWaits(): void {
-    const [before, waits] = [this.#volumeWaits, this.#volumeWaitSource.get()]
-    if (waits === before) return
-    this.#volumeWaits = waits
-    for (const key of Object.keys({ ...before, ...waits })) {
-      if (before[key] !== waits[key]) this.#put(key, this.#session.cluster.pods.get(key))
+  /** Updates the pods whose volume wait or mark has changed. */
+  #syncDetails(): void {
+    const changes = [
+      [this.#volumeWaits, this.#volumeWaitSource.get()],
+      [this.#podMarks, podMarksOf(this.#session).get()],
+    ] as const
+    this.#volumeWaits = changes[0][1]
+    this.#podMarks = changes[1][1]
+    for (const [before, now] of changes) {
+      for (const key of before === now ? [] : Object.keys({ ...before, ...now })) {
+        if (before[key] !== now[key]) this.#put(key, this.#session.cluster.pods.get(key))
+      }
     }
   }
 
@@ -362,6 +372,7 @@ class PodIndexer {
       ownerName: workloadNameOf(pod),
       hue: this.#hues[owner] ?? 0,
       revision: this.#revisions.get(templateOf(pod)),
+      mark: this.#podMarks[parts.key],
       matchesFilter: this.#matches(pod, view),
     }
   }
@@ -371,7 +382,7 @@ class PodIndexer {
     if (!isShown || componentOf(pod)) return undefined
     const node = pod.spec?.nodeName
     if (node) return node
-    return isPodTerminal(pod) ? undefined : WAITING
+    return isPodTerminal(pod) || this.#podMarks[keyOf(pod)] === 'born' ? undefined : WAITING
   }
 
   #isNamespaceShown(namespace: string | undefined): boolean {

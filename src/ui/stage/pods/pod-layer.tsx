@@ -9,6 +9,7 @@ import { placedAt } from '../surface/placement'
 import type { Cell, Cells } from './cell-allocator'
 import { PodCell } from './pod-cell'
 import { MOVING_PODS_MAX, WAITING } from './pod-index'
+import { useTravel } from './use-travel'
 
 const FADE_MS = 220
 
@@ -32,15 +33,17 @@ export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
   const ghosts = useGhosts(cells, animated)
   const samples = usePodSamples(useMemo(() => namespacesOf(animated), [animated]))
   const timers = useTimers()
+  const layer = useTravel(animated)
   return (
-    <div className="pod-layer" data-animated={isAnimated}>
+    <div ref={layer} className="pod-layer" data-animated={isAnimated}>
       {ghosts.map(({ id, rect }) => (
         <div key={id} className="pod-ghost" aria-hidden style={placedAt(rect)} />
       ))}
       {visible.map(({ cell, detail }) =>
         cell.name === undefined ? (
           <PodCell
-            key={cell.id}
+            // A StatefulSet's new pod has the old one's name, and must not slide from its place.
+            key={`${cell.id} ${cell.pods[0]!.pod.metadata.uid}`}
             cell={cell}
             detail={detail}
             timer={timers.get(`pod:${cell.id}`)}

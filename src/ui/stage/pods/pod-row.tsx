@@ -28,13 +28,14 @@ export const PodRow = memo(function PodRow({ podKey, width, note }: Props) {
   const hue = useHue('workloads', found ? workloadKeyOf(found.pod) : '')
   const marks = useValue(revisionMarks(useSession()))
   if (!found) return null
-  const { pod, view } = found
+  const { pod, view, mark } = found
   const namesNode = view.state === 'off' && width >= OFF_NODE_WIDTH_MIN
   const size = width < SLIM_WIDTH_MIN ? 'small' : 'slim'
   const entry = {
     pod,
     view: namesNode ? { ...view, word: `${pod.spec?.nodeName} off · ${view.word}` } : view,
     hue,
+    mark,
     revision:
       width >= TAGGED_WIDTH_MIN && !namesNode ? marks.get(templateOf(found.pod)) : undefined,
   }

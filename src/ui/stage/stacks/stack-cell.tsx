@@ -81,13 +81,16 @@ function StackLabel({ cell, counts }: LabelProps) {
   const maxWidth = availableNameWidth(metrics, rect.width, beside) - (mixed ? SHARES_WIDTH : 0)
   const { reported } = counts[0]!
   const showsReported =
-    reported && size !== 'large' && textWidth(`${head}${tail} · ${reported}`, metrics) <= maxWidth
+    reported &&
+    size !== 'large' &&
+    size !== 'tile' &&
+    textWidth(`${head}${tail} · ${reported}`, metrics) <= maxWidth
   const label = <PodName head={head} tail={tail} maxWidth={maxWidth} metrics={metrics} />
   return (
     <>
       <PodIcon view={worst.view} size={metrics.iconSize} />
       {revision && <RevisionTag {...revision} />}
-      {size === 'large' ? (
+      {size === 'large' || size === 'tile' ? (
         <span className="pod-words">
           {label}
           <span className="pod-word">{formatStateCounts(counts)}</span>

@@ -19,6 +19,7 @@ import { byAge } from '../by-age'
 import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
 import { type ChainOutline, type ChipOutline, SIBLING_GAP } from '../layout/workload-row'
 import { subjectId } from '../surface/surface-geometry'
+import { type Replicas, replicasOf } from './sockets'
 
 /** One object in the workload row. */
 export interface Chip {
@@ -38,6 +39,7 @@ export interface Chip {
   /** Undefined for an object that has no state, such as a ConfigMap. */
   readonly tone?: Tone
   readonly progress?: Progress
+  readonly replicas?: Replicas
   /** The key of a HorizontalPodAutoscaler, whose chip has a chart. Undefined for other kinds. */
   readonly autoscalerKey?: string
   /** A ReplicaSet's revision. Undefined unless its Deployment has several that are in use. */
@@ -194,6 +196,7 @@ function chipOf(object: KubeObject, { kinds, troubles }: ChainInput): Chip {
     note,
     tone: hasState ? tone : undefined,
     progress,
+    replicas: replicasOf(object, progress),
     autoscalerKey: object.apiVersion === 'autoscaling/v2' ? keyOf(object) : undefined,
   }
 }
@@ -222,7 +225,10 @@ const NAME_WIDTH_MAX = 190
 const TEXT_WIDTH_MAX = 230
 const CHIP_SPACING = 40
 /** Counts have room for two digits, so that scaling moves no chip. */
-const COUNT_WIDTH = 52
+export const COUNT_WIDTH = 52
+/** A workload's card: the room for its sockets, and for the wanted number, gaps and padding. */
+export const SOCKETS_WIDTH = 124
+const CARD_SPACING = 84
 /** An autoscaler's widths are fixed, because its text counts down. */
 const AUTOSCALER = { label: 'HPA', width: 370, briefWidth: 122 }
 /** The room for a Deployment's ReplicaSets or a CronJob's Jobs, which come and go. */
@@ -241,13 +247,18 @@ function countsWidth({ done, desired }: Progress): number {
   return count < 100 ? COUNT_WIDTH : estimateWidth(`${count} of ${count}`)
 }
 
-function chipOutline(chip: Chip): ChipOutline {
+function chipOutline(chip: Chip, isRoot = false): ChipOutline {
   const { kind, shortName, briefText, note, progress } = chip
   const id = subjectId(chip.subject)
   if (chip.autoscalerKey) return { id, ...AUTOSCALER }
   const text = progress ? countsWidth(progress) + estimateWidth(note) : estimateWidth(briefText)
   const name = Math.min(NAME_WIDTH_MAX, estimateWidth(shortName))
   const withoutKind = CHIP_SPACING + name + Math.min(TEXT_WIDTH_MAX, text)
+  if (isRoot && chip.replicas) {
+    const title = Math.max(estimateWidth(kind + note), (name * 14) / DEFAULT_TEXT_SIZE)
+    const width = Math.ceil(title) + SOCKETS_WIDTH + CARD_SPACING
+    return { id, label: shortName, width, briefWidth: withoutKind, isCard: true }
+  }
   const width = withoutKind + estimateWidth(`${kind} `)
   return { id, label: shortName || kind, width, briefWidth: rankOf(chip) > 1 ? withoutKind : width }
 }
@@ -263,12 +274,12 @@ function rankOf({ kind, progress }: Chip): number {
 
 /** Reduces a chain to what the stage layout needs, which changes far less often than its counts. */
 export function outlineOf({ autoscaler, root, owned }: Chain): ChainOutline {
-  const outlines = owned.map(chipOutline)
+  const outlines = owned.map((chip) => chipOutline(chip))
   const widest = Math.max(0, ...outlines.map(({ width }) => width + SIBLING_GAP))
   const hasFixedRoom = root.kind === 'Deployment' || root.kind === 'CronJob'
   return {
     autoscaler: autoscaler && chipOutline(autoscaler),
-    root: chipOutline(root),
+    root: chipOutline(root, true),
     owned: outlines,
     ownedWidth: hasFixedRoom ? OWNED_WIDTH : widest * owned.length,
     rank: Math.max(rankOf(root), ...owned.map(rankOf)),

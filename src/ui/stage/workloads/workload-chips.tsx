@@ -16,7 +16,8 @@ import { ARROW_WIDTH, MORE_BUTTON } from '../layout/workload-row'
 import { useStageContext } from '../stage-context'
 import { StageButton, StageItem } from '../stage-item'
 import { subjectId } from '../surface/surface-geometry'
-import type { Chain, Chip } from './workload-chains'
+import { SOCKET_PITCH_MIN, SocketRow } from './socket-row'
+import { type Chain, type Chip, COUNT_WIDTH, SOCKETS_WIDTH } from './workload-chains'
 
 const AutoscalerChip = lazyComponent(() => import('../load/autoscaler-chip'))
 
@@ -30,7 +31,6 @@ export const WorkloadChips = memo(function WorkloadChips() {
     <>
       {layout.moreChips && <MoreButton chains={hidden} rect={layout.moreChips} />}
       {chains.flatMap(({ autoscaler, root, owned }) => {
-        const textOfRoot = rootText(root, owned, owned.some(placeOf))
         return [...(autoscaler ? [autoscaler] : []), root, ...owned].map((chip) => {
           const place = placeOf(chip)
           return (
@@ -49,7 +49,8 @@ export const WorkloadChips = memo(function WorkloadChips() {
                   <WorkloadChip
                     chip={chip}
                     isBrief={place.isBrief}
-                    rootText={chip === root ? textOfRoot : undefined}
+                    isRoot={chip === root}
+                    height={place.rect.height / layout.magnification}
                   />
                 )}
                 {chip === root && <WeakSpot id={`${root.kind} ${root.key}`} />}
@@ -70,25 +71,18 @@ function Arrow() {
   )
 }
 
-/** A Deployment leaves the counts to its ReplicaSets' chips. Without them, it shows its rollout. */
-function rootText(root: Chip, owned: readonly Chip[], showsOwned: boolean): string {
-  if (root.kind !== 'Deployment') return root.briefText
-  if (showsOwned) return `wants ${root.progress?.desired}${root.note}`
-  const [from, to] = [owned[0]?.revision, owned.at(-1)?.revision]
-  return from && to ? `${from.text} → ${to.text}${root.note}` : root.briefText
-}
-
 interface ChipProps {
   readonly chip: Chip
   readonly isBrief: boolean
-  /** The state to show. Undefined for an owned object. */
-  readonly rootText: string | undefined
+  readonly isRoot: boolean
+  readonly height: number
 }
 
-const WorkloadChip = memo(function WorkloadChip({ chip, isBrief, rootText }: ChipProps) {
-  const { subject, kind, name, shortName, tone, progress, revision } = chip
+const WorkloadChip = memo(function WorkloadChip(props: ChipProps) {
+  const { chip, isBrief, isRoot, height } = props
+  const { subject, kind, name, tone, progress, replicas } = chip
   const hue = useHue('workloads', chip.key)
-  const isCalm = tone === undefined || tone === 'green' || tone === 'grey'
+  const isCard = isRoot && !isBrief && replicas
   return (
     <StageItem
       subject={subject}
@@ -103,7 +97,37 @@ const WorkloadChip = memo(function WorkloadChip({ chip, isBrief, rootText }: Chi
       data-tone={tone}
       data-wanted={progress?.desired}
       data-ready={progress?.done}
+      data-card={isCard ? '' : undefined}
     >
+      {isCard ? (
+        <>
+          <span className="workload-lines">
+            <span className="truncate">{kind + chip.note}</span>
+            <b className="truncate">{name}</b>
+          </span>
+          <SocketRow replicas={replicas} width={SOCKETS_WIDTH} height={Math.min(32, height - 11)} />
+          <span className="workload-lines workload-wants">
+            wants <b>{replicas.wanted}</b>
+          </span>
+        </>
+      ) : (
+        <ChipLine {...props} />
+      )}
+    </StageItem>
+  )
+})
+
+function ChipLine({ chip, isBrief, isRoot }: ChipProps) {
+  const { kind, shortName, tone, replicas, revision, note } = chip
+  const isCalm = tone === undefined || tone === 'green' || tone === 'grey'
+  const wanted = replicas?.wanted ?? 0
+  const hasSockets = isRoot && wanted > 0 && wanted * SOCKET_PITCH_MIN <= COUNT_WIDTH
+  // A Deployment's card has the sockets, so its ReplicaSets only say how they share a rollout.
+  const isOfDeployment = !isRoot && !shortName
+  const share = revision ? `wants ${wanted}` : ''
+  const counts = isRoot || isBrief ? chip.briefText : chip.text
+  return (
+    <>
       {revision ? (
         <RevisionTag {...revision} />
       ) : isCalm ? (
@@ -112,11 +136,14 @@ const WorkloadChip = memo(function WorkloadChip({ chip, isBrief, rootText }: Chi
         <ToneIcon tone={tone} size={14} />
       )}
       {!isBrief && <span>{kind}</span>}
-      {shortName && (rootText !== undefined || !isBrief) && <b className="truncate">{shortName}</b>}
-      <span className="truncate">{rootText ?? (isBrief ? chip.briefText : chip.text)}</span>
-    </StageItem>
+      {shortName && (isRoot || !isBrief) && <b className="truncate">{shortName}</b>}
+      {hasSockets && <SocketRow replicas={replicas!} width={COUNT_WIDTH + 3} height={18} />}
+      <span className="truncate empty:hidden">
+        {hasSockets ? note.slice(2) : isOfDeployment ? share : counts}
+      </span>
+    </>
   )
-})
+}
 
 function labelOf({ kind, name, text }: Chip): string {
   return `${kind} ${name}, ${text}`

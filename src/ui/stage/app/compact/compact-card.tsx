@@ -10,6 +10,8 @@ import { sameSubject } from '../../../session/subject'
 import { select, uiStore } from '../../../session/view/ui-state'
 import { StageButton, StageItem } from '../../stage-item'
 import { positionOf } from '../../surface/placement'
+import { SOCKET_PITCH_MIN, SocketRow } from '../../workloads/socket-row'
+import { SOCKETS_MAX } from '../../workloads/sockets'
 import type { Mark, ObjectCard } from '../app-map'
 import { linkAttributes } from '../app-wire'
 import { CardTitle, kindLabel, roomFor, useCardAttributes, useNodeHue } from '../card-parts'
@@ -23,7 +25,7 @@ import { cardItems, repeatedMarkId } from './card-items'
 /** A workload with its Services at its left end, its pods as tiles, and marks for what it uses. */
 export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
   const { node } = card
-  const { object, rows, trouble, onlyPod, label, ...workload } = useWorkload(card)
+  const { object, replicas, rows, trouble, onlyPod, label, ...workload } = useWorkload(card)
   const state: CardState =
     onlyPod?.state === 'off' ? { text: `${onlyPod.node} off`, tone: 'red' } : workload.state
   const items = useMemo(() => cardItems(card, rows, slot), [card, rows, slot])
@@ -38,7 +40,12 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
   const text = isCalm
     ? [state.tone === 'green' ? onlyPod?.node : '', state.text].find(fits)
     : state.text
-  const coversMarks = !isCalm && !layout.kind && !fits(text)
+  const wanted = replicas?.wanted ?? 0
+  const hasSockets =
+    state.isCount &&
+    wanted > 1 &&
+    wanted <= Math.min(SOCKETS_MAX, (layout.state.width - 6) / SOCKET_PITCH_MIN)
+  const coversMarks = !hasSockets && !isCalm && !layout.kind && !fits(text)
   const stateRect = coversMarks
     ? { ...layout.state, width: slot.width - 4 - layout.state.x }
     : layout.state
@@ -78,7 +85,7 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
         className={`app-text ${isCalm ? 'text-muted' : `font-semibold ${toneTextClass[state.tone]}`}`}
         style={positionOf(stateRect)}
       >
-        {text}
+        {hasSockets ? <SocketRow replicas={replicas!} width={stateRect.width} height={16} /> : text}
       </p>{' '}
       <div className="app-marks" data-covered={coversMarks || undefined}>
         {drawn.slice(0, layout.shownMarks)}

@@ -1,0 +1,82 @@
+// Marks the pods that are new or have been replaced. The marks follow from the pods' timestamps and
+// the cluster's time, so a paused or recorded moment has them too.
+import type { Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
+import { controllerOf, keyOf } from '../../../api/object'
+import { groupBy } from '../../../std/group-by'
+import { viewsOf } from '../../kinds/cluster/views'
+import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
+import { offMachinesOf } from '../../kinds/pod/off'
+import { isNodeNotReady } from '../../kinds/pod/state'
+import { workloadKeyOf } from '../../kinds/workloads/hues'
+import { perSession } from '../../session/owners/stores'
+import { derive, deriveAsIs } from '../../session/sources/derive'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
+
+/** A pod is `born` until the scheduler has had time to see it. Machines shows it only in its socket. */
+export type PodMark = 'born' | 'new' | 'replaced'
+export type PodMarks = { readonly [key: string]: PodMark }
+
+const BORN_MS = 2000
+const NEW_MS = 45_000
+/** A pod is no longer new once its workload has created another one this much later. */
+const GENERATION_MS = 10_000
+/** If more pods than this are new, and most pods are, a mark would tell none apart. */
+const NEW_PODS_MAX = 8
+/** With more pods, marks couldn't be followed. */
+const MARKED_PODS_MAX = 300
+/** The controllers that replace a pod before it is gone, and those that have sockets. */
+const REPLACING = ['ReplicaSet', 'ReplicationController', 'Job']
+const WITH_SOCKETS = ['ReplicaSet', 'ReplicationController', 'StatefulSet']
+
+const createdMs = ({ metadata }: Pod) => Date.parse(metadata.creationTimestamp ?? '')
+const deletedMs = ({ metadata }: Pod) =>
+  Date.parse(metadata.deletionTimestamp ?? '') - (metadata.deletionGracePeriodSeconds ?? 0) * 1000
+const isOwnedBy = (pod: Pod, kinds: string[]) => kinds.includes(controllerOf(pod)?.kind ?? '')
+
+/** Returns the marks by `namespace/name`. `isLost` is true for a pod on a dead machine. */
+export function marksOf(all: readonly Pod[], nowMs: number, isLost: (pod: Pod) => boolean) {
+  const marks: Record<string, PodMark> = {}
+  for (const pods of groupBy(all, workloadKeyOf).values()) {
+    const live = pods.filter((pod) => !pod.metadata.deletionTimestamp && !isLost(pod))
+    const newestMs = Math.max(...live.map(createdMs))
+    for (const pod of live) {
+      const { spec, status } = pod
+      const [first] = status?.containerStatuses ?? []
+      // After a long pull or wait, a pod is new from its first start.
+      const startedAt = first?.restartCount === 0 && first.state?.running?.startedAt
+      const ageMs = nowMs - (startedAt ? Date.parse(startedAt) : createdMs(pod))
+      const isUnseen = !spec.nodeName && !status?.conditions?.length
+      if (isUnseen && ageMs < BORN_MS && isOwnedBy(pod, WITH_SOCKETS)) marks[keyOf(pod)] = 'born'
+      else if (ageMs < NEW_MS && newestMs - createdMs(pod) < GENERATION_MS && !isPodTerminal(pod))
+        marks[keyOf(pod)] = 'new'
+    }
+    const successors = new Set(live.filter(({ spec }) => spec.nodeName))
+    for (const lost of pods.filter((pod) => isLost(pod) && isOwnedBy(pod, REPLACING))) {
+      const successor = [...successors].find((pod) => createdMs(pod) >= deletedMs(lost))
+      if (successor && successors.delete(successor)) marks[keyOf(lost)] = 'replaced'
+    }
+  }
+  const fresh = Object.keys(marks).filter((key) => marks[key] === 'new')
+  if (fresh.length > Math.max(NEW_PODS_MAX, all.length / 2))
+    for (const key of fresh) delete marks[key]
+  return marks
+}
+
+/** The session's marks, which change at most once per virtual second unless a pod changes. */
+export const podMarksOf = perSession((session) => {
+  const { lab, cluster } = session
+  const [{ nodeReady }, off] = [viewsOf(session), offMachinesOf(session)]
+  const spoilers = spoilersStore(session.page)
+  const nowMs = deriveAsIs([lab], () => {
+    const { epochMs = 0, time = 0 } = lab.get() ?? {}
+    return Math.floor(epochMs / 1000 + time / 1e6) * 1000
+  })
+  return derive<PodMarks>([cluster.pods, nowMs, nodeReady, off, spoilers], () => {
+    const pods = cluster.pods.all().filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
+    const isLost = ({ spec: { nodeName = '' } }: Pod) =>
+      !hidesExplanations(spoilers.getState()) &&
+      (off.get().includes(nodeName) || isNodeNotReady(nodeReady.get()[nodeName]))
+    return pods.length > MARKED_PODS_MAX ? {} : marksOf(pods, nowMs.get(), isLost)
+  })
+})

@@ -1,0 +1,46 @@
+import { useLayoutEffect, useRef } from 'react'
+import { useSession } from '../../session/owners/contexts'
+import { prefersReducedMotion } from '../surface/reduced-motion'
+import type { Cell } from './cell-allocator'
+
+const TRAVEL = { duration: 550, easing: 'cubic-bezier(0.45, 0, 0.2, 1)' }
+/** More pods than this at once just appear. */
+const TRAVELING_PODS_MAX = 12
+
+/**
+ * Moves each pod that has just been bound from its socket to its cell. A pod from the waiting area
+ * slides there by itself. Returns the ref for the layer of the cells.
+ */
+export function useTravel(visible: readonly { readonly cell: Cell }[]) {
+  const table = useSession().cluster.pods
+  const layer = useRef<HTMLDivElement>(null)
+  const previous = useRef({ table, visible, pods: table.all() })
+  useLayoutEffect(() => {
+    const before = previous.current
+    previous.current = { table, visible, pods: table.all() }
+    if (before.table !== table || before.pods.length === 0) return
+    const fresh = visible.filter(({ cell }) => !cell.name && cell.pods[0]!.mark === 'new')
+    if (fresh.length === 0) return
+    const drawn = before.visible.map(({ cell }) => cell.pods[0]!.pod)
+    const bound = before.pods.filter(({ spec }) => spec.nodeName)
+    const known = new Set([...drawn, ...bound].map(({ metadata }) => metadata.uid))
+    const arrived = fresh.filter(({ cell }) => !known.has(cell.pods[0]!.pod.metadata.uid))
+    if (arrived.length > TRAVELING_PODS_MAX) return
+    for (const { cell } of arrived) travel(layer.current!, cell)
+  }, [table, visible])
+  return layer
+}
+
+function travel(layer: HTMLElement, { id, rect }: Cell): void {
+  const element = layer.querySelector(`[data-subject="pod:${id}"]`)
+  const from = layer
+    .closest('.surface')
+    ?.querySelector(`[data-pod="${id}"]`)
+    ?.getBoundingClientRect()
+  if (!element || !from?.width || prefersReducedMotion()) return
+  const to = element.getBoundingClientRect()
+  const zoom = to.width / rect.width
+  const [x, y] = [rect.x + (from.x - to.x) / zoom, rect.y + (from.y - to.y) / zoom]
+  const transform = `translate(${x}px, ${y}px) scale(${from.height / to.height})`
+  element.animate([{ transform, offset: 0 }], TRAVEL)
+}

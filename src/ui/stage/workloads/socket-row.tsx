@@ -1,0 +1,84 @@
+import './workloads.css'
+import { controllerOf } from '../../../api/object'
+import { groupBy } from '../../../std/group-by'
+import { Cube } from '../../marks/pod-cube'
+import { useSession } from '../../session/owners/contexts'
+import { perSession } from '../../session/owners/stores'
+import { derive, deriveAsIs } from '../../session/sources/derive'
+import { useDerived } from '../../session/sources/hooks'
+import { revisionMarks, templateOf } from '../pods/pod-revisions'
+import { type Replicas, SOCKETS_MAX, socketsOf } from './sockets'
+
+/** The least width of a socket with its gap, in pixels. */
+export const SOCKET_PITCH_MIN = 13
+const WORDS = { full: 'ready', starting: 'starting', unready: 'not ready', empty: 'missing' }
+
+/** Pods by the UID of their controller, or of their ReplicaSet's Deployment. */
+const podsByWorkload = perSession(({ cluster: { pods, replicaSets } }) =>
+  deriveAsIs([pods, replicaSets], () => {
+    const owners = new Map(replicaSets.all().map((set) => [set.metadata.uid, controllerOf(set)]))
+    return groupBy(pods.all(), (pod) => {
+      const uid = controllerOf(pod)?.uid
+      return owners.get(uid)?.kind === 'Deployment' ? owners.get(uid)?.uid : uid
+    })
+  }),
+)
+
+interface Props {
+  readonly replicas: Replicas
+  /** The room for the sockets, which shrink or wrap to fit, in pixels. */
+  readonly width: number
+  readonly height: number
+}
+
+/** A workload's sockets, or a bar of its ready pods if it wants many. */
+export function SocketRow(props: Props) {
+  const { ready, wanted } = props.replicas
+  if (wanted <= SOCKETS_MAX) return <Sockets {...props} />
+  return (
+    <span className="socket-bar" data-testid="socket-bar" style={{ width: props.width }}>
+      <span style={{ backgroundSize: `${(100 * ready) / wanted}%` }} />
+      {ready} ready
+    </span>
+  )
+}
+
+function Sockets({ replicas: { kind, uid, wanted, firstOrdinal }, width, height }: Props) {
+  const session = useSession()
+  const sockets = useDerived(() => {
+    const [pods, marks] = [podsByWorkload(session), revisionMarks(session)]
+    return derive([pods, marks], () =>
+      socketsOf(
+        { kind, wanted, firstOrdinal },
+        pods.get().get(uid) ?? [],
+        (pod) => marks.get().get(templateOf(pod))?.latest === false,
+      ).slice(0, 2 * SOCKETS_MAX),
+    )
+  }, [session, kind, uid, wanted, firstOrdinal])
+  const pitchIn = (lines: number) =>
+    Math.min(height / lines, (width - 3) / Math.ceil(sockets.length / lines))
+  const size = Math.floor(Math.max(pitchIn(1), pitchIn(2))) - 3
+  const counts = [...groupBy(sockets, ({ state }) => WORDS[state])]
+  const label = counts.map(([word, { length }]) => `${length} ${word}`).join(', ')
+  return (
+    <span
+      className="sockets"
+      style={{ maxWidth: width }}
+      role="img"
+      aria-label={label || 'no pods'}
+    >
+      {sockets.map(({ state, pod, isOld }, index) => (
+        <Cube
+          // biome-ignore lint/suspicious/noArrayIndexKey: a socket is its position
+          key={index}
+          state={state}
+          width={size}
+          data-testid={index < wanted ? 'socket' : 'extra-pod'}
+          data-first-extra={index === wanted || undefined}
+          data-pod={pod}
+          data-old={isOld || undefined}
+        />
+      ))}
+    </span>
+  )
+}

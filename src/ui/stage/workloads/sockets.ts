@@ -1,0 +1,75 @@
+// A workload's sockets: one for each replica that it wants, filled as its controller sees them.
+import type { StatefulSet } from '../../../api/generated/apps-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
+import { type KubeObject, keyOf } from '../../../api/object'
+import type { Progress } from '../../kinds/kind'
+import { podView } from '../../kinds/pod/state'
+import type { CubeState } from '../../marks/pod-cube'
+import { byAge } from '../by-age'
+
+/** A workload that wants more replicas has a bar instead. */
+export const SOCKETS_MAX = 10
+
+export interface Replicas {
+  readonly kind: string
+  readonly uid: string
+  readonly wanted: number
+  readonly ready: number
+  readonly firstOrdinal: number
+}
+
+export interface Socket {
+  readonly state: CubeState
+  /** The pod's `namespace/name`. Undefined if the socket is empty. */
+  readonly pod?: string
+  /** True if a rollout is replacing the pod's revision. */
+  readonly isOld?: boolean
+}
+
+/** Undefined unless the object keeps a number of pods running. */
+export function replicasOf(object: KubeObject, progress?: Progress): Replicas | undefined {
+  if (progress?.label !== 'ready') return undefined
+  const { kind = '', metadata, spec } = object as StatefulSet
+  const counts = { wanted: progress.desired, ready: progress.done }
+  return { kind, uid: metadata.uid ?? '', ...counts, firstOrdinal: spec?.ordinals?.start ?? 0 }
+}
+
+/**
+ * Returns the `wanted` sockets, followed by the pods beyond them, such as a rollout's surge. A
+ * terminating pod keeps a StatefulSet's ordinal or a DaemonSet's node, but no ReplicaSet counts it.
+ */
+export function socketsOf(
+  { kind, wanted, firstOrdinal }: Pick<Replicas, 'kind' | 'wanted' | 'firstOrdinal'>,
+  pods: readonly Pod[],
+  isOld: (pod: Pod) => boolean,
+): readonly Socket[] {
+  const isActive = (pod: Pod) => !pod.metadata.deletionTimestamp && !isPodTerminal(pod)
+  const counted = kind === 'StatefulSet' || kind === 'DaemonSet' ? pods : pods.filter(isActive)
+  const rank = ({ state, isOld }: Socket) => (state === 'full' ? 0 : 2) + Number(isOld)
+  const filled = counted
+    .toSorted(byAge)
+    .map((pod): Socket => ({ state: stateOf(pod), pod: keyOf(pod), isOld: isOld(pod) }))
+    .sort((a, b) => rank(a) - rank(b))
+  const at = (index: number) =>
+    kind === 'StatefulSet'
+      ? filled.find(({ pod }) => pod?.endsWith(`-${firstOrdinal + index}`))
+      : filled[index]
+  const sockets = Array.from({ length: wanted }, (_, i): Socket => at(i) ?? { state: 'empty' })
+  return [...sockets, ...filled.filter((one) => !sockets.includes(one))]
+}
+
+function stateOf(pod: Pod): CubeState {
+  const ready = readyCondition(pod)
+  if (pod.metadata.deletionTimestamp) return 'unready'
+  if (ready?.status === 'True') return 'full'
+  const { state, word, restarts } = podView(pod, { nodeReady: 'True' })
+  // The condition changes after the containers have started only if the pod has been ready.
+  const wasReady = pod.status?.containerStatuses?.every(
+    ({ state }) =>
+      state?.running && (state.running.startedAt ?? '') < (ready?.lastTransitionTime ?? ''),
+  )
+  const isOnItsWay = word === 'Pending' || state === 'creating' || state === 'running'
+  return isOnItsWay && restarts === 0 && !wasReady ? 'starting' : 'unready'
+}
