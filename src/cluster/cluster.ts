@@ -12,6 +12,7 @@ import type {
 } from '../lab/commands/commands'
 import type { DownloadResponse } from '../lab/host/download'
 import type { HelmRequest } from '../lab/inspections/charts'
+import type { HistoryRequest } from '../lab/inspections/history'
 import type {
   CompletionInspection,
   ComponentRequest,
@@ -103,7 +104,7 @@ export class Cluster {
   observation: Observation = {}
   /** Called after each `perform`, when the command has taken effect. It must only read. */
   onPerformed: (() => void) | undefined
-  onVisit: VisitListener | undefined
+  readonly visitListeners = new Set<VisitListener>()
   readonly #machineDeps: MachineDeps
   readonly #readiness: Readiness
   readonly #machineStateCache: MachineStateCache
@@ -167,7 +168,9 @@ export class Cluster {
       findBrokenLink: (hops) =>
         spec.calls ? findBrokenLink(hops, this.sim, storedObjects(this.sim, spec)) : undefined,
     }
-    this.#traffic = new TrafficGenerator(this.#trafficDeps, (visit) => this.onVisit?.(visit))
+    this.#traffic = new TrafficGenerator(this.#trafficDeps, (visit) => {
+      for (const listener of this.visitListeners) listener(visit)
+    })
     this.#split = new NetworkSplit(this.sim)
     this.#readiness = new Readiness(this.sim, spec)
     this.sim.inject('cluster.start', () => {
@@ -460,7 +463,12 @@ export class Cluster {
   inspect(
     request: Exclude<
       InspectRequest,
-      CompletionRequest | ComponentRequest | LastKnownRequest | HelmRequest | { kind: 'controller' }
+      | CompletionRequest
+      | ComponentRequest
+      | LastKnownRequest
+      | HelmRequest
+      | HistoryRequest
+      | { kind: 'controller' }
     >,
   ): Inspection | undefined {
     if (request.kind === 'scripts') return this.scripts.inspect()

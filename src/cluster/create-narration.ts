@@ -5,13 +5,17 @@ import type { MachineRole } from '../lab/state'
 import type { Cluster } from './cluster'
 import { memberOn, voterMachines } from './etcd-members'
 import { isLinkCut } from './observe/deadlines'
-import { leaderInspectors } from './observe/programs'
+import { runtimeOf } from './observe/inspection'
+import { electionOf, leaderInspectors } from './observe/programs'
 
 /** Starts to write the captions of a cluster's run. */
 export function createNarration(cluster: Cluster): Narration {
   const { sim } = cluster
   const narration = new Narration(sim.causes, factsOf(cluster), sim.now)
   cluster.onPerformed = () => narration.update(sim.now)
+  cluster.visitListeners.add(({ number, startedAt, failure }) =>
+    narration.addVisit({ number, startedAt, endedAt: sim.now, isSuccess: !failure }),
+  )
   return narration
 }
 
@@ -35,6 +39,16 @@ function factsOf(cluster: Cluster): ClusterFacts {
       const role = (machine.spec.role as MachineRole | undefined) ?? 'client'
       return { role, power: machine.power, since: machine.powerSince, zone: machine.spec.zone }
     },
+    machinesOf: (...roles) =>
+      sim.machines
+        .filter(({ spec }) => roles.includes(spec.role as MachineRole))
+        .map(({ id }) => id),
+    leads: (machine, component) => electionOf(sim.machine(machine), component)?.leading === true,
+    podUsage() {
+      const pods = sim.machines.flatMap((machine) => runtimeOf(machine)?.stats().pods ?? [])
+      return new Map(pods.map((pod) => [`${pod.namespace}/${pod.name}`, pod]))
+    },
+    observeAt: (time, observe) => sim.observeAt(time, observe),
     isRunning: (machine, process) => sim.machine(machine)?.process(process)?.status === 'running',
     leadsEtcd: (machine) => memberOn(sim.machine(machine))?.isLeader === true,
     rescaleForecast: (key) => leaderInspectors(sim, spec).autoscaler?.(key)?.forecast,

@@ -29,6 +29,8 @@ const requestTimeout: Micros = seconds(5)
 
 /** A request of a stream that has ended, with a response for each of the stream's URLs. */
 export interface EndedVisit {
+  /** Its position among the visits of all streams, in the order in which they began. */
+  readonly number: number
   readonly startedAt: Micros
   readonly responses: readonly TrafficResponse[]
   /** The first response that failed. Undefined if all succeeded. */
@@ -46,6 +48,7 @@ export class TrafficGenerator {
   #list: readonly TrafficState[] = []
   /** The failed requests of the streams that have been stopped. */
   #earlierFailedCount = 0
+  #visitCount = 0
 
   constructor(deps: TrafficDeps, onVisit: VisitListener) {
     this.#deps = deps
@@ -80,6 +83,7 @@ export class TrafficGenerator {
         { ...command, name },
         {
           send: (target, options) => sendTraffic(deps, from, target, options),
+          numberVisit: () => ++this.#visitCount,
           onVisit: this.#onVisit,
           diagnose: this.#deps.diagnose,
           findBrokenLink: deps.findBrokenLink,
@@ -153,6 +157,7 @@ function addResponses(counts: Map<string, number>, key: string, count: number): 
 
 interface StreamDeps extends OutageLookups {
   readonly onVisit: VisitListener
+  numberVisit(): number
   send(url: string, options: SendOptions): Future<TrafficResponse> | string
 }
 
@@ -225,6 +230,7 @@ class RequestStream implements Process {
   #send(startedAt: Micros, options: SendOptions): void {
     const urls = [this.#settings.url, ...(this.#settings.otherUrls ?? [])]
     const responses: TrafficResponse[] = []
+    const number = this.#deps.numberVisit()
     let pendingCount = urls.length
     for (const [index, url] of urls.entries()) {
       const receive = (response: TrafficResponse) => {
@@ -232,7 +238,7 @@ class RequestStream implements Process {
         if (--pendingCount > 0) return
         const failedIndex = responses.findIndex((one) => !succeeded(one))
         const counted = Math.max(0, failedIndex)
-        this.#deps.onVisit({ startedAt, responses, failure: responses[failedIndex] })
+        this.#deps.onVisit({ number, startedAt, responses, failure: responses[failedIndex] })
         this.#count(startedAt, urls[counted] as string, responses[counted] as TrafficResponse)
       }
       const result = this.#deps.send(url, options)

@@ -1,3 +1,4 @@
+import type { PodStats } from '../../api/kubelet-stats'
 import type { KubeObject } from '../../api/object'
 import type { DetachWait } from '../../api/storage/attachments'
 import type { MachineRole, Power } from '../../lab/state'
@@ -10,6 +11,15 @@ export interface MachineFacts {
   readonly since: Micros
   /** Undefined if the machine is in no zone. */
   readonly zone?: string | undefined
+}
+
+/** A request of a traffic stream that has ended. */
+export interface Visit {
+  /** Its position among the visits of all streams, in the order in which they began. */
+  readonly number: number
+  readonly startedAt: Micros
+  readonly endedAt: Micros
+  readonly isSuccess: boolean
 }
 
 /** The physical state of a cluster at the instant of a step. Reading it never affects the run. */
@@ -26,6 +36,13 @@ export interface ClusterFacts {
   countMachines(): { readonly workers: number; readonly nodes: number }
   /** Undefined if there is no such machine. */
   machine(id: string): MachineFacts | undefined
+  machinesOf(...roles: readonly MachineRole[]): readonly string[]
+  /** Whether a machine's controller manager or scheduler considers itself the leader. */
+  leads(machine: string, component: string): boolean
+  /** Returns the usage of the running pods, by `namespace/name`. */
+  podUsage(): ReadonlyMap<string, PodStats>
+  /** Calls `observe` at exactly `time`. A narrator's timers run later, so they can't read facts. */
+  observeAt(time: Micros, observe: () => void): void
   isRunning(machine: string, process: string): boolean
   /** Whether the etcd member on a machine considers itself the leader. */
   leadsEtcd(machine: string): boolean

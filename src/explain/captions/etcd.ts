@@ -3,7 +3,7 @@ import type { CauseStep } from '../../sim/causes'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
 import { machineSubjects, type Narrator } from './narrator'
-import { hasQuorum, votesAt, votesLeft, votesNeeded } from './quorum'
+import { etcdLeader, hasQuorum, votesAt, votesLeft, votesNeeded } from './quorum'
 
 /** A loss of the quorum. */
 interface Outage {
@@ -33,9 +33,7 @@ export class EtcdNarrator implements Narrator {
     this.#checkQuorum()
     if (!this.#outage) return
     // After a short outage, the old leader may not have stepped down.
-    const leader = facts.etcdMachines.find(
-      (machine) => facts.leadsEtcd(machine) && votesAt(facts, machine) >= votesNeeded(facts),
-    )
+    const leader = etcdLeader(facts)
     if (leader) this.#endOutage(leader, 'etcd has a quorum again')
   }
 

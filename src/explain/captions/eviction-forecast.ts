@@ -1,6 +1,7 @@
 // Predicts when the taint eviction controller deletes the pods of NotReady Nodes.
 import type { Job } from '../../api/generated/batch-v1'
 import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { isReplacedWhileTerminating } from '../../api/machinery/replacement'
 import { noExecuteTaints, toleratedSeconds } from '../../api/machinery/toleration'
@@ -16,6 +17,11 @@ function userPodsOn({ index }: Context, node: string): readonly Pod[] {
   return index
     .podsOn(node)
     .filter((pod) => isPodActive(pod) && !isSystemNamespace(pod.metadata.namespace))
+}
+
+/** Whether any worker's Node is Ready. True for a real cluster, whose workers aren't known. */
+export function hasReadyWorker({ facts, index }: Context): boolean {
+  return facts?.machinesOf('worker').some((worker) => isReady(index.node(worker))) ?? true
 }
 
 /** Returns the user's pods on a node that their controllers would replace after an eviction. */
@@ -46,7 +52,8 @@ export function evictionForecast(
       : `${formatCount(times.length, 'pod')} on ${namesOrCount(affected, 'node')}`
   const endMicros = times.reduce((a, b) => Math.min(a, b))
   const isStaggered = times.some((time) => time - endMicros > seconds(1))
-  return { text: `${pods} will be replaced${isStaggered ? ', the first' : ''}`, endMicros }
+  const verb = hasReadyWorker(context) ? 'replaced' : 'evicted'
+  return { text: `${pods} will be ${verb}${isStaggered ? ', the first' : ''}`, endMicros }
 }
 
 function evictionTimes(context: Context, node: string): readonly Micros[] {

@@ -7,17 +7,24 @@ import type { KubeObject } from '../../api/object'
 import { refusalOf, type Write, writeOf } from '../../client/causes'
 import type { LabCommand } from '../../lab/commands/commands'
 import { formatCount } from '../../lab/explanations/words'
+import type {
+  HistoryInspection,
+  HistoryRequest,
+  IncidentsInspection,
+} from '../../lab/inspections/history'
 import type { CauseRecord, CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import { AutoscalerNarrator } from './autoscalers'
 import { BarePodNarrator } from './bare-pods'
 import type { CaptionList } from './caption-list'
-import type { ClusterFacts } from './cluster-facts'
+import type { ClusterFacts, Visit } from './cluster-facts'
 import { ComponentNarrator } from './components'
 import { Context } from './context'
 import { EtcdNarrator } from './etcd'
 import { FaultNarrator } from './faults'
+import { History } from './history'
 import { HotLoopFilter } from './hot-loops'
+import { Incidents } from './incidents'
 import { JobNarrator } from './jobs'
 import { KubeadmNarrator } from './kubeadm'
 import { KubeletNarrator } from './kubelets'
@@ -64,10 +71,12 @@ function createNarrators(context: Context<ClusterFacts>): readonly Narrator[] {
   ]
 }
 
-/** Writes the captions of one run, from the moment of its construction on. */
+/** Writes the captions and the history of one run, from the moment of its construction on. */
 export class Narration {
   readonly #context: Context<ClusterFacts>
   readonly #hotLoops: HotLoopFilter
+  readonly #history: History
+  readonly #incidents: Incidents
   #narrators: readonly Narrator[]
   /** A lab command that the cluster is still performing, followed by the steps that it has caused. */
   readonly #deferred: CauseStep[] = []
@@ -80,7 +89,9 @@ export class Narration {
     const context = new Context(record, facts)
     this.#context = context
     this.#hotLoops = new HotLoopFilter(context)
-    this.#narrators = createNarrators(context)
+    this.#history = new History(context)
+    this.#incidents = new Incidents(context)
+    this.#narrators = [...createNarrators(context), this.#history, this.#incidents]
     this.#loadObjects(facts.objects(), now)
     record.subscribe((step) => {
       if (this.#deferred.length > 0 || isPerformed(step)) this.#deferred.push(step)
@@ -90,6 +101,16 @@ export class Narration {
 
   get captions(): CaptionList {
     return this.#context.captions
+  }
+
+  inspect(request: HistoryRequest, now: Micros): HistoryInspection | IncidentsInspection {
+    if (request.kind === 'incidents') return this.#incidents.inspect(now)
+    return this.#history.inspect(request.workload)
+  }
+
+  addVisit(visit: Visit): void {
+    this.#history.onVisit(visit)
+    this.#incidents.onVisit(visit)
   }
 
   /** Brings the captions up to `now`. Call it after each lab command, and before reading them. */
@@ -145,7 +166,7 @@ export class Narration {
     context.index.replace(context.facts.objects())
     context.leaders.clear()
     this.#raftIndex = 0
-    this.#narrators = createNarrators(context)
+    this.#narrators = [...createNarrators(context), this.#history, this.#incidents]
   }
 
   /** A restore changes objects without writes. It starts a new Raft log, so the index goes back. */

@@ -21,3 +21,9 @@ export function votesLeft(facts: ClusterFacts): number {
 export function hasQuorum(facts: ClusterFacts): boolean {
   return votesLeft(facts) >= votesNeeded(facts)
 }
+
+/** Undefined if etcd has no leader that a majority can reach. */
+export function etcdLeader(facts: ClusterFacts): string | undefined {
+  const leads = (one: string) => facts.leadsEtcd(one) && votesAt(facts, one) >= votesNeeded(facts)
+  return facts.etcdMachines.find(leads)
+}

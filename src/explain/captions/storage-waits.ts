@@ -27,6 +27,28 @@ interface Waiter {
   readonly wait: StorageWait
 }
 
+export function storageObjectsOf(context: Context<ClusterFacts>): StorageObjects {
+  const { index, facts } = context
+  const { namespace, controller, node: plugin } = driverWorkloads
+  return {
+    claim: (key) => index.get(`PersistentVolumeClaim ${key}`),
+    volume: (name) => index.get(`PersistentVolume ${name}`),
+    storageClass: (name) => index.get(`StorageClass ${name}`),
+    driver: (name) => index.get(`CSIDriver ${name}`),
+    node: (name) => index.node(name),
+    attachmentsOf: (volume) => index.attachmentsOf(volume),
+    podsOf: (key) => index.podsOfClaim(key).filter((pod) => !isPodTerminal(pod)),
+    isDriverDown(driver, node) {
+      if (driver !== facts.storageDriver) return false
+      const pods = node ? index.podsOn(node) : index.podsOf(`Deployment ${namespace}/${controller}`)
+      return !pods.some((pod) => isReady(pod) && (!node || pod.metadata.labels?.app === plugin))
+    },
+    // The cause record has no Events.
+    provisioningError: () => undefined,
+    forcedDetachAt: (attachment) => forcedDetachTime(facts.detachWaits(), attachment),
+  }
+}
+
 /** Narrates the claims that stay Pending, and the scheduled pods that can't get their volumes. */
 export class StorageWaitNarrator implements Narrator {
   readonly #context: Context<ClusterFacts>
@@ -38,27 +60,7 @@ export class StorageWaitNarrator implements Narrator {
 
   constructor(context: Context<ClusterFacts>) {
     this.#context = context
-    const { index, facts } = context
-    const { namespace, controller, node: plugin } = driverWorkloads
-    this.#objects = {
-      claim: (key) => index.get(`PersistentVolumeClaim ${key}`),
-      volume: (name) => index.get(`PersistentVolume ${name}`),
-      storageClass: (name) => index.get(`StorageClass ${name}`),
-      driver: (name) => index.get(`CSIDriver ${name}`),
-      node: (name) => index.node(name),
-      attachmentsOf: (volume) => index.attachmentsOf(volume),
-      podsOf: (key) => index.podsOfClaim(key).filter((pod) => !isPodTerminal(pod)),
-      isDriverDown(driver, node) {
-        if (driver !== facts.storageDriver) return false
-        const pods = node
-          ? index.podsOn(node)
-          : index.podsOf(`Deployment ${namespace}/${controller}`)
-        return !pods.some((pod) => isReady(pod) && (!node || pod.metadata.labels?.app === plugin))
-      },
-      // The cause record has no Events.
-      provisioningError: () => undefined,
-      forcedDetachAt: (attachment) => forcedDetachTime(facts.detachWaits(), attachment),
-    }
+    this.#objects = storageObjectsOf(context)
   }
 
   onWrite({ kind, object }: Change): void {

@@ -4,6 +4,10 @@ import { imagesOf, shortImage } from '../../lab/explanations/pod-names'
 
 export type Workload = Deployment | StatefulSet | DaemonSet
 
+export function isWorkloadKind(kind: string): boolean {
+  return kind === 'Deployment' || kind === 'StatefulSet' || kind === 'DaemonSet'
+}
+
 /** The rollout progress of a Deployment, StatefulSet or DaemonSet, in one common shape. */
 export interface WorkloadProgress {
   readonly kind: string

@@ -23,7 +23,12 @@ import {
 } from './narrator'
 import { idOf } from './object-index'
 import { type Trouble, troubleOf, troubleReasons, watchReadiness } from './pod-trouble'
-import { type Workload, type WorkloadProgress, workloadProgress } from './workload-progress'
+import {
+  isWorkloadKind,
+  type Workload,
+  type WorkloadProgress,
+  workloadProgress,
+} from './workload-progress'
 import {
   changeClause,
   doneText,
@@ -82,9 +87,7 @@ export class WorkloadNarrator implements Narrator {
   onWrite(change: Change): void {
     const { kind } = change
     if (kind === 'Pod') this.#trackPod(change as Change<Pod>)
-    else if (kind === 'Deployment' || kind === 'StatefulSet' || kind === 'DaemonSet') {
-      this.#trackWorkload(change as Change<Workload>)
-    }
+    else if (isWorkloadKind(kind)) this.#trackWorkload(change as Change<Workload>)
   }
 
   #trackWorkload(change: Change<Workload>): void {

@@ -1,5 +1,7 @@
 import type { Narration } from '../../explain/captions/narration'
 import type { Caption } from '../../lab/explanations/caption'
+import type { HistoryRequest } from '../../lab/inspections/history'
+import type { Inspection } from '../../lab/inspections/inspection'
 import type { Micros } from '../../sim/time'
 
 type Listener = (captions: readonly Caption[]) => void
@@ -40,6 +42,11 @@ export class CaptionFeed {
   all(now: Micros): readonly Caption[] {
     this.#narration?.update(now)
     return this.#narration?.captions.all() ?? []
+  }
+
+  /** Undefined unless captions are being written. */
+  inspect(request: HistoryRequest, now: Micros): Inspection | undefined {
+    return this.#narration?.inspect(request, now)
   }
 
   /** Publishes the captions up to `now` if they have changed, and `intervalMs` has passed. */

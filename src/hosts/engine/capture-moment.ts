@@ -19,6 +19,8 @@ const inspectionKinds = new Map<string, 'pod' | 'service' | 'autoscaler'>([
   ['HorizontalPodAutoscaler', 'autoscaler'],
 ])
 
+const timelineRequests = [{ kind: 'history' }, { kind: 'incidents' }] as const
+
 type Request = Parameters<Cluster['inspect']>[0] | Extract<InspectRequest, { kind: 'controller' }>
 
 /**
@@ -40,7 +42,10 @@ export function captureMoment(driver: Driver, anchor?: StoryAnchor): () => Momen
     request.kind === 'controller'
       ? inspectController(cluster, driver.stories, request.object)
       : cluster.inspect(request)
-  const results = stageRequests(own).map((one) => [one, inspect(one)] as const)
+  const results = [
+    ...stageRequests(own).map((one) => [one, inspect(one)] as const),
+    ...timelineRequests.map((one) => [one, driver.captions.inspect(one, time)] as const),
+  ]
   return () => ({
     spec: cluster.spec,
     past: { inputs: journal.inputs.filter(({ at }) => at <= time), time },

@@ -129,6 +129,9 @@ export class Engine implements LabChannel {
     if (request.kind === 'controller') {
       return inspectController(this.cluster, this.driver.stories, request.object)
     }
+    if (request.kind === 'history' || request.kind === 'incidents') {
+      return this.driver.captions.inspect(request, this.cluster.sim.now)
+    }
     if (request.kind === 'lastKnown') return this.driver.apiProbe.lastKnown(request)
     if (isHelmRequest(request)) {
       await this.#queue.whenWritable

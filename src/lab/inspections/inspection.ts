@@ -5,6 +5,7 @@ import type { StepId, StepObject } from '../../sim/causes'
 import type { StoryAnchor } from '../explanations/story'
 import type { UserObjectsInspection } from '../runs/user-objects'
 import type { ChartFilesRequest, ChartInspection, HelmRequest } from './charts'
+import type { HistoryInspection, HistoryRequest, IncidentsInspection } from './history'
 import type { ScriptsInspection } from './scripts'
 import type { ApiRequestsInspection, RaftInspection } from './store-inspection'
 
@@ -37,6 +38,7 @@ export type InspectRequest =
   | { readonly kind: 'files' }
   | ChartFilesRequest
   | HelmRequest
+  | HistoryRequest
   /**
    * Requests Tab completions for the end of `line`, in the shell that was opened under the name
    * `shell`.
@@ -325,6 +327,8 @@ export type Inspection =
   | ControllerInspection
   | FilesInspection
   | ChartInspection
+  | HistoryInspection
+  | IncidentsInspection
   | LastKnownList
   | ScriptsInspection
   | MachineInspection

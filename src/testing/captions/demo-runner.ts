@@ -15,21 +15,21 @@ const readInterval = millis(500)
 /** Runs a demo on a cluster without the page, and collects the captions that the page would show. */
 export class DemoRunner {
   readonly scenario: Scenario
-  readonly #narration: Narration
+  readonly narration: Narration
   /** By caption id, the caption's text with its last forecast, and that forecast's first countdown. */
   readonly #forecasts = new Map<number, { readonly text: string; readonly displayed: string }>()
 
   constructor(spec: Partial<ClusterSpec> = {}) {
     this.scenario = scenario(spec)
-    this.#narration = createNarration(this.scenario.cluster)
+    this.narration = createNarration(this.scenario.cluster)
     this.scenario.boot()
     this.scenario.advance(Math.max(0, demoStart - this.scenario.now))
   }
 
   /** Returns the captions so far, without those about system namespaces. */
   captions(): readonly Caption[] {
-    this.#narration.update(this.scenario.now)
-    return this.#narration.captions.all().filter(({ namespace }) => !isSystemNamespace(namespace))
+    this.narration.update(this.scenario.now)
+    return this.narration.captions.all().filter(({ namespace }) => !isSystemNamespace(namespace))
   }
 
   /** Returns the captions as the page would display them now, with their progress and countdowns. */

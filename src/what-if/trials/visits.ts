@@ -17,7 +17,7 @@ export class VisitLog {
     this.#cluster = cluster
     this.#since = sim.now
     this.#troubleAt = sim.now
-    cluster.onVisit = (visit) => {
+    cluster.visitListeners.add((visit) => {
       const { startedAt, failure } = visit
       const isSuccess = !failure
       if (startedAt < this.#since) return
@@ -25,7 +25,7 @@ export class VisitLog {
       if (!isSuccess) this.#troubleAt = sim.now
       if (!isSuccess) this.#failedCount++
       onEnd(visit)
-    }
+    })
   }
 
   /** Whether no visit has failed for a while. */

@@ -1,0 +1,115 @@
+import { isReady } from '../../api/machinery/conditions'
+import { isPodActive } from '../../api/machinery/pod-phase'
+import { keyOf } from '../../api/object'
+import type { HistoryInspection, VisitBucket, WorkloadSample } from '../../lab/inspections/history'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import { type Micros, seconds } from '../../sim/time'
+import type { ClusterFacts, Visit } from './cluster-facts'
+import type { Context } from './context'
+import type { Change, Narrator } from './narrator'
+import { idOf } from './object-index'
+import { isWorkloadKind, type Workload, workloadProgress } from './workload-progress'
+
+/** A run has at most this many buckets. When it outgrows them, every two are merged. */
+export const bucketsMax = 512
+const workloadsMax = 100
+/** With more pods than this, their usage isn't measured. */
+const measuredPodsMax = 300
+const sampleInterval = seconds(5)
+
+/** Records a run's visits, and the pods and usage of the user's workloads, in bounded memory. */
+export class History implements Narrator {
+  readonly #context: Context<ClusterFacts>
+  #bucketMicros = seconds(1)
+  /** By the bucket's number. Sparse. */
+  #visits: VisitBucket[] = []
+  /** At most one sample for each bucket, by the id of an existing workload. */
+  readonly #samples = new Map<string, WorkloadSample[]>()
+  #isSampling = false
+
+  constructor(context: Context<ClusterFacts>) {
+    this.#context = context
+  }
+
+  inspect(workload = ''): HistoryInspection {
+    const [visits, samples] = [this.#visits.flat(), [...(this.#samples.get(workload) ?? [])]]
+    return { kind: 'history', bucketMicros: this.#bucketMicros, visits, samples }
+  }
+
+  onVisit({ startedAt, endedAt, isSuccess }: Visit): void {
+    this.#makeRoom(endedAt)
+    const [succeeded, failed] = isSuccess ? [1, 0] : [0, 1]
+    this.#addVisits({ at: startedAt, succeeded, failed, totalMicros: endedAt - startedAt })
+  }
+
+  onWrite({ kind, object, after, step }: Change): void {
+    if (!isWorkloadKind(kind) || isSystemNamespace(object.metadata.namespace)) return
+    const id = idOf(object)
+    if (!after) this.#samples.delete(id)
+    else if (this.#samples.has(id)) {
+      const last = this.#samples.get(id)?.at(-1)
+      this.#sample(id, step.time, this.#context.index.pods.size <= measuredPodsMax ? last : {})
+    } else if (this.#samples.size < workloadsMax) {
+      this.#samples.set(id, [])
+      this.#sample(id, step.time)
+      if (!this.#isSampling) this.#measureAfter(step.time)
+    }
+  }
+
+  #addVisits(added: VisitBucket): void {
+    const index = Math.floor(added.at / this.#bucketMicros)
+    const { succeeded = 0, failed = 0, totalMicros = 0 } = this.#visits[index] ?? {}
+    this.#visits[index] = {
+      at: index * this.#bucketMicros,
+      succeeded: succeeded + added.succeeded,
+      failed: failed + added.failed,
+      totalMicros: totalMicros + added.totalMicros,
+    }
+  }
+
+  #makeRoom(now: Micros): void {
+    while (now >= bucketsMax * this.#bucketMicros) {
+      this.#bucketMicros *= 2
+      const visits = this.#visits.flat()
+      this.#visits = []
+      for (const bucket of visits) this.#addVisits(bucket)
+      for (const samples of this.#samples.values()) {
+        for (const sample of samples.splice(0)) this.#addSample(samples, sample)
+      }
+    }
+  }
+
+  #addSample(samples: WorkloadSample[], sample: WorkloadSample): void {
+    const bucketOf = ({ at }: WorkloadSample) => Math.floor(at / this.#bucketMicros)
+    const last = samples.at(-1)
+    if (last && bucketOf(last) === bucketOf(sample)) samples.pop()
+    samples.push(sample)
+  }
+
+  #sample(id: string, at: Micros, usage?: Partial<WorkloadSample>): void {
+    const { index } = this.#context
+    const workload = index.get<Workload>(id)
+    if (!workload) return
+    const ready = index.podsOf(id).filter((pod) => isReady(pod) && isPodActive(pod)).length
+    this.#makeRoom(at)
+    const sample = { ...usage, at, ready, wanted: workloadProgress(workload).desired }
+    this.#addSample(this.#samples.get(id) as WorkloadSample[], sample)
+  }
+
+  #measureAfter(now: Micros): void {
+    this.#isSampling = this.#samples.size > 0
+    if (!this.#isSampling) return
+    const { facts, index } = this.#context
+    const at = now + Math.max(sampleInterval, this.#bucketMicros)
+    facts.observeAt(at, () => {
+      const usage = index.pods.size <= measuredPodsMax ? facts.podUsage() : undefined
+      for (const id of usage ? this.#samples.keys() : []) {
+        const pods = index.podsOf(id).flatMap((pod) => usage?.get(keyOf(pod)) ?? [])
+        const cpuMillis = pods.reduce((sum, pod) => sum + pod.cpuMillis, 0)
+        const memoryBytes = pods.reduce((sum, pod) => sum + pod.workingSetBytes, 0)
+        this.#sample(id, at, { cpuMillis, memoryBytes })
+      }
+      this.#measureAfter(at)
+    })
+  }
+}

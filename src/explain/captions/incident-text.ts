@@ -1,0 +1,40 @@
+// The sentences of an incident's result.
+import { durationText, formatCount } from '../../lab/explanations/words'
+import { type Micros, seconds } from '../../sim/time'
+import type { Visit } from './cluster-facts'
+
+/** The failed visits of an incident, with the two that began first and last. */
+export interface Failures {
+  readonly count: number
+  readonly first: Visit
+  readonly last: Visit
+}
+
+const fractions = [
+  ['A quarter', 1 / 4],
+  ['A third', 1 / 3],
+  ['Half', 1 / 2],
+  ['Two thirds', 2 / 3],
+  ['Three quarters', 3 / 4],
+] as const
+/** A share gets the name of a fraction that is at most this far from it. */
+const fractionTolerance = 0.04
+/** Fewer failures than this are counted, because their share would mean little. */
+const shareCountMin = 10
+
+/** Describes the failed visits of an incident that began at `from`. */
+export function failuresText({ count, first, last }: Failures, from: Micros): string {
+  if (count < shareCountMin) return `${formatCount(count, 'visit')} failed.`
+  const share = count / (last.number - first.number + 1)
+  const [fraction] = fractions.find(([, one]) => Math.abs(one - share) <= fractionTolerance) ?? []
+  const percent = `${Math.max(1, Math.floor(share * 100))}%`
+  const which = share === 1 ? 'All' : `${fraction ?? percent} of the`
+  const isFromStart = first.startedAt - from < seconds(3)
+  const length = Math.max(seconds(1), last.startedAt - (isFromStart ? from : first.startedAt))
+  return `${which} visits failed ${isFromStart ? 'during the first' : 'for'} ${durationText(length)}.`
+}
+
+/** Formats the time until the cluster was whole again. */
+export function healingTimeText(micros: Micros): string {
+  return micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)
+}

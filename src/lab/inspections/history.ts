@@ -1,0 +1,61 @@
+// The history of a run, which the timeline draws. All times are virtual microseconds.
+
+export type HistoryRequest =
+  | { readonly kind: 'incidents' }
+  /** `workload` is such as `Deployment default/web`. */
+  | { readonly kind: 'history'; readonly workload?: string | undefined }
+
+/** A part of an incident, which lasts from a fault of the user's until the cluster is whole again. */
+export interface Phase {
+  /** A few words: `unnoticed`, `waiting for worker-2`. */
+  readonly label: string
+  readonly tone: 'bad' | 'warn' | 'busy'
+  readonly from: number
+  /** Undefined while the phase lasts. */
+  readonly to?: number
+}
+
+export interface IncidentResult {
+  /** False if something is missing, without which the cluster can't heal. */
+  readonly isWhole: boolean
+  readonly text: string
+  readonly detail: string
+  /** Since when the result has held. */
+  readonly since: number
+}
+
+export interface IncidentsInspection {
+  readonly kind: 'incidents'
+  /** The latest phases of all incidents, oldest first. */
+  readonly phases: readonly Phase[]
+  /** The latest incident's. Undefined while it is healing, and once the result has stopped being true. */
+  readonly result: IncidentResult | undefined
+}
+
+/** The visits of all traffic streams that began in one bucket of time, and have ended. */
+export interface VisitBucket {
+  readonly at: number
+  readonly succeeded: number
+  readonly failed: number
+  /** The sum of their durations. */
+  readonly totalMicros: number
+}
+
+export interface WorkloadSample {
+  readonly at: number
+  readonly ready: number
+  readonly wanted: number
+  /** The usage of all its pods. Undefined in a cluster with too many pods to measure. */
+  readonly cpuMillis?: number
+  readonly memoryBytes?: number
+}
+
+export interface HistoryInspection {
+  readonly kind: 'history'
+  /** The length of a bucket. It doubles as the run grows. */
+  readonly bucketMicros: number
+  /** Oldest first, without the empty buckets. */
+  readonly visits: readonly VisitBucket[]
+  /** The requested workload's, oldest first. Each holds until the next. */
+  readonly samples: readonly WorkloadSample[]
+}

@@ -1,0 +1,177 @@
+// The phases and results of incidents, and the run's history, against the cluster's own figures.
+import { expect, it } from 'vitest'
+import { readyCondition } from '../../api/machinery/conditions'
+import { NODES, PODS } from '../../api/resources'
+import { bucketsMax } from '../../explain/captions/history'
+import { durationText } from '../../lab/explanations/words'
+import type { HistoryInspection, IncidentsInspection } from '../../lab/inspections/history'
+import type { ClusterSpec } from '../../lab/spec/spec'
+import { minutes, seconds } from '../../sim/time'
+import { webDeployment } from '../scenario/manifest'
+import { podsOf } from '../scenario/queries'
+import { type Scenario, scenario } from '../scenario/scenario'
+import { workload } from './demo'
+import { DemoRunner } from './demo-runner'
+
+const visitors = { type: 'startTraffic', from: 'outside', url: 'http://web.default' } as const
+
+function start(manifest: string, spec: Partial<ClusterSpec> = {}) {
+  const runner = new DemoRunner({ masters: 1, ...spec })
+  const { scenario: c, narration } = runner
+  c.apply(manifest)
+  c.advance(seconds(30))
+  const incidents = () => narration.inspect({ kind: 'incidents' }, c.now) as IncidentsInspection
+  const result = () =>
+    `${incidents().result?.text ?? ''} ${incidents().result?.detail ?? ''}`.trim()
+  return {
+    c,
+    runner,
+    result,
+    phases: () => incidents().phases.map(({ label }) => label),
+    history: () =>
+      narration.inspect(
+        { kind: 'history', workload: 'Deployment default/web' },
+        c.now,
+      ) as HistoryInspection,
+    /** Advances, and fails if any result in between claims a healing. */
+    stayBroken(duration: number) {
+      for (const end = c.now + duration; c.now < end; c.advance(seconds(1))) {
+        expect(result()).not.toMatch(/healed|recovered/i)
+      }
+    },
+  }
+}
+
+const firstPod = (c: Scenario) => c.list(PODS, 'default')[0]!
+const powerOffFirstPod = (c: Scenario) => c.machine(firstPod(c).spec.nodeName!).powerOff()
+
+it("agrees with the pods' conditions and the traffic counters about a dead worker", () => {
+  const { c, result, phases, history } = start(webDeployment('web', 3))
+  c.perform({ ...visitors, perSecond: 5 })
+  c.advance(seconds(5))
+  const from = c.now
+  c.machine('worker-2').powerOff()
+  c.advance(minutes(5))
+  expect(result()).toBe('')
+  const isNewAndReady = () =>
+    c
+      .view(PODS)
+      .all.filter(
+        (pod) => pod.metadata.namespace === 'default' && readyCondition(pod)?.status === 'True',
+      ).length === 3
+  c.until('three pods are ready', isNewAndReady)
+  const to = c.now
+  c.advance(seconds(2))
+  const { failed, answered, lastFailure } = c.state.traffic![0]!
+  const [, healed, failing] =
+    /^Healed after (.*)\. A third of the visits failed during the first (\d+) s\.$/.exec(
+      result(),
+    ) ?? [result()]
+  expect(healed).toBe(durationText(to - from))
+  expect(Math.abs(seconds(Number(failing)) - (lastFailure!.at - from))).toBeLessThan(seconds(1.5))
+  expect(failed / (5 * Number(failing))).toBeCloseTo(1 / 3, 1)
+  expect(phases()).toEqual(['unnoticed', 'waiting for worker-2', 'starting'])
+
+  c.advance(minutes(1))
+  const { visits, samples } = history()
+  expect(visits.reduce((sum, bucket) => sum + bucket.failed, 0)).toBe(failed)
+  expect(visits.reduce((sum, bucket) => sum + bucket.succeeded, 0)).toBe(answered + 300)
+  const counts = samples.filter(({ at }) => at > from).map(({ ready }) => ready)
+  expect(counts.filter((count, index) => count !== counts[index - 1])).toEqual([3, 2, 3])
+  expect(samples.at(-1)?.memoryBytes).toBeGreaterThan(0)
+})
+
+it('keeps a bounded history, and leaves the trace as it is', () => {
+  const { c, history } = start(webDeployment('web', 1))
+  const plain = scenario({ masters: 1 })
+  plain.boot()
+  plain.advance(seconds(70) - plain.now)
+  plain.apply(webDeployment('web', 1))
+  plain.advance(seconds(30))
+  for (const one of [c, plain]) {
+    one.perform({ ...visitors, perSecond: 1 })
+    one.machine('worker-3').restart()
+    one.advance(minutes(9))
+  }
+  expect(c.sim.traceHash()).toBe(plain.sim.traceHash())
+  const { visits, bucketMicros } = history()
+  expect([bucketMicros, visits.length <= bucketsMax]).toEqual([seconds(2), true])
+  expect(visits.reduce((sum, { succeeded }) => sum + succeeded, 0)).toBe(
+    c.state.traffic![0]!.answered,
+  )
+})
+
+const claimOnly = `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`
+
+it.each([
+  [
+    'a StatefulSet',
+    workload('StatefulSet', 'db', 'image: nginx'),
+    {},
+    "db can't heal yet. Nothing confirms that db-0 stopped.",
+  ],
+  [
+    'a bare pod',
+    '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: nginx}]}}',
+    {},
+    'Pod a is lost. It has no controller',
+  ],
+  [
+    'a cluster without room',
+    workload(
+      'Deployment',
+      'web',
+      'image: nginx, ports: [{containerPort: 80, hostPort: 80}]',
+      'replicas: 3',
+    ),
+    {},
+    'is Pending because 2 nodes have its port in use.',
+  ],
+  ['the last worker', webDeployment('web', 1), { workers: 1 }, 'No worker is Ready.'],
+  [
+    'a stuck volume',
+    `${claimOnly}\n---${workload('Deployment', 'web', 'image: nginx').replace('{ containers', '{ volumes: [{name: data, persistentVolumeClaim: {claimName: data}}], containers').replace('image: nginx', 'image: nginx, volumeMounts: [{name: data, mountPath: /data}]')}`,
+    { storage: true },
+    'attached',
+  ],
+] as const)('says what is missing for %s', (_, manifest, spec, missing) => {
+  const { c, runner, result, stayBroken } = start(manifest, spec as Partial<ClusterSpec>)
+  powerOffFirstPod(c)
+  runner.observe(seconds(70))
+  if ('workers' in spec) expect(runner.displayed().join()).toContain('Its pod will be evicted')
+  stayBroken(minutes(6))
+  expect(result()).toContain(missing)
+})
+
+it("doesn't credit Kubernetes with what the user has repaired", () => {
+  const { c, result, stayBroken } = start(workload('StatefulSet', 'db', 'image: nginx'))
+  const node = firstPod(c).spec.nodeName!
+  c.machine(node).powerOff()
+  stayBroken(seconds(20))
+  c.machine(node).powerOn()
+  c.advance(seconds(30))
+  expect(result()).toMatch(/^Recovered after 2\d s, with your help\.$/)
+  c.machine(node).powerOff()
+  stayBroken(minutes(1))
+  c.delete(NODES, node)
+  c.advance(minutes(2))
+  expect(result()).toMatch(/^Recovered after/)
+})
+
+it('reports a dead master, a lost quorum, and a deleted pod', () => {
+  const { c, result, phases, stayBroken } = start(webDeployment('web', 1), { masters: 3 })
+  const leader = c.expectLeader()
+  c.machine(leader).powerOff()
+  c.advance(seconds(30))
+  expect(result()).toMatch(new RegExp(`^Healed after \\d+ s\\. ${c.etcdLeader} now leads etcd\\.`))
+  expect(phases()[0]).toBe('electing')
+  c.delete(PODS, `default/${podsOf(c, 'web')[0]!.metadata.name}`)
+  c.advance(seconds(10))
+  expect(result()).toMatch(/^Healed after \d s\.$/)
+  c.machine(c.expectLeader()).powerOff()
+  stayBroken(seconds(10))
+  expect([result(), phases().at(-1)]).toEqual([
+    expect.stringContaining('without a quorum'),
+    'no quorum',
+  ])
+})
