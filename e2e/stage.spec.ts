@@ -264,7 +264,7 @@ async function checkInspectors(playground: Playground): Promise<void> {
   await playground.run(`kubectl apply -f - <<EOF\n${otto}EOF`)
   await playground.run('kubectl delete octopus otto --wait=false')
   for (const [item, section] of [
-    [chip('HorizontalPodAutoscaler'), 'autoscaler-chart'],
+    [chip('HorizontalPodAutoscaler'), 'show-chart'],
     [chip('Octopus'), 'deletion-hold'],
     [playground.machine('master-1').locator('[data-name="etcd"]'), 'etcd-members'],
   ] as const) {

@@ -6,7 +6,7 @@
  * | `page` | the whole page |
  * | `clock` | `data-time` (virtual µs), `data-speed` (number or `max`; 0 is paused), `data-activity`, `data-settled` |
  * | `bottom-bar`, `api` | the bar below the stage; in it, `data-state`: `starting`, `answering`, `silent`; `data-tone`: `calm`, `starting`, `degraded`, `silent` |
- * | `narrator` | the one line, whose message has its own test id: `caption`, `status`, `notice`, `welcome`, `remedies`, `drain`, `outage`, `apply-failure`, `keeping-warning`, …; `more-messages` opens `message-list` |
+ * | `narrator` | the one line, whose message has its own test id: `caption`, `result`, `status`, `notice`, `welcome`, `remedies`, `drain`, `outage`, `apply-failure`, `keeping-warning`, …; `more-messages` opens `message-list` |
  * | `explain`, `show-details` | the narrator's Explain; opens the side panel on the selection |
  * | `graph` | `data-stale`: `true` while the API is silent; `data-level`: `overview`, `cards`, `detail` |
  * | `overview` | the canvas that, at zoom level `overview`, replaces the `machine`, `pod` and `service` elements: `data-machines`, `data-pods` (counts), `data-current` (id of the item that the arrow keys have reached; the label is its name) |
@@ -54,7 +54,7 @@
  * | `inspector` | `data-kind`, `data-key`; inside: `verdict`, `actions` (buttons with `data-action`), `next`, `comparison`, `api-mismatch`, `gone`, `container`, `program-source`, `probe` (`data-type`, `data-passing`), `events`, `owners`, `owned` (`data-kind`, `data-count`), `label`, `endpoint`, `send-request`, `answer` (`data-status`, `data-pod`) with its `answer-text` and `show-steps`, `lease`, `process`, `link`, `inspector-back` |
  * | `connection-test` | the panel that tests a connection: `connection-from`, `connection-to`, `connection-run`; `connection-edit` unfolds the form after a test; `connection-answer` (`data-status`) with `connection-mend` and a `hop` for each step (`data-type`, `data-fault`); `traffic-start`, and `traffic` (`data-name`, `data-answered`, `data-failed`) with `traffic-stop` for continuous traffic; `way-mark` on the stage (`data-stop`, `data-fault`) |
  * | `tab-overview`, `tab-logs`, `tab-scheduling`, `tab-etcd`, `tab-yaml` | tabs of the inspector; in them `log`, `log-previous`, `log-follow`, `log-error`; `decision` (`data-node`), `needed`, `rejected`, `score`; `etcd` (`data-role`, `data-term`), `members`, `raft-log` (items with `data-index`, `data-term`, `data-committed`), `follower`; `yaml`, `yaml-edit`, `yaml-text`, `yaml-apply`, `yaml-discard`, `yaml-changed`, `yaml-keep`, `yaml-reload`, `yaml-refused` |
- * | `autoscaler-chart`, `autoscaler-traffic`, `latency` | in an autoscaler's inspector; `latency` has the median in `data-micros` |
+ * | `show-chart`, `autoscaler-traffic`, `latency` | in an autoscaler's inspector; `latency` has the median in `data-micros` |
  * | `folded-tier`, `focus-toggle` | the line for healthy machines that aren't in focus; Show everything |
  * | `plane`, `heartbeat`, `heartbeat-label`, `folded-masters` | a tinted plane (`data-plane`); a worker's line (`data-state`) and its label; the masters' card on a phone |
  * | `meter`, `pressure` | on a worker; `data-meter` is `requested` or `used`, and the resource |
@@ -66,6 +66,7 @@
  * | `palette` | the command palette; its options have `data-command` |
  * | `terminal`, `terminal-toggle` | the terminals below the stage, and the button that opens them; `terminal-screen` is the active one, `terminal-end` explains why it ended |
  * | `feed` | the transcript; each `feed-line` has `data-reason`, and `data-pointed` when a timeline mark refers to it |
+ * | `phase`, `enlarge-timeline`, `chart` | a phase of an incident on the timeline; opens `chart`, the enlarged timeline |
  * | `strip`, `mark`, `ahead` | the time axis and its marks (`data-kind`: `you`, `fault`, `failure`, `election`, `rollout`, `recovery`; `data-count`), and the pending timers |
  * | `exam-restoring` | the replay of a running exam, with its paused timer |
  * | `cluster-chip`, `share-menu`, `set-up`, `quorum` | the cluster's menu and Share; the form of New cluster, and its quorum line |

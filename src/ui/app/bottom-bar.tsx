@@ -22,6 +22,7 @@ import { visitStore } from '../session/runs/visit'
 import { useValue } from '../session/sources/hooks'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { storyStore } from '../session/teaching/story-state'
+import { chartStore } from '../session/view/chart-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
 import { whatIfStore } from '../session/work/what-if'
@@ -36,6 +37,7 @@ import { DetailsButton, ManifestButton } from './panel-buttons'
 import { isPanelShown, toggleTerminal, useOpenPanels } from './panels'
 
 const FeedDrawer = lazyComponent(() => import('../timeline/feed-drawer'))
+const ChartDrawer = lazyComponent(() => import('../timeline/chart-drawer'))
 const WatchBar = lazyComponent(() => import('../what-if/watch-bar'))
 
 const deployDemo = async (session: Session) => (await import('./deploy-demo')).deployDemo(session)
@@ -49,9 +51,12 @@ export default function BottomBar() {
   const isPresenting = presenterStore.use((state) => state.on)
   const feedOpen = viewStore.use((state) => state.feedOpen) && !isPresenting
   useEffect(() => (supports(session, 'clock') ? paceSession(session) : undefined), [session])
+  const isChartOpen = chartStore.use((state) => state.isOpen)
   return (
     <footer className="shrink-0 border-t border-line bg-surface" data-testid="bottom-bar">
-      <Suspense fallback={<div className="h-40" />}>{feedOpen && <FeedDrawer />}</Suspense>
+      <Suspense fallback={<div className="h-40" />}>
+        {feedOpen ? <FeedDrawer /> : isChartOpen && <ChartDrawer />}
+      </Suspense>
       <div className="bottom-bar enlarged" data-testid="api" data-state={state} data-tone={tone}>
         <Narrator />
         <div className="bar-story">

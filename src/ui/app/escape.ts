@@ -8,6 +8,7 @@ import type { Session } from '../session/owners/session'
 import type { Source } from '../session/sources/derive'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
+import { chartStore, showChart } from '../session/view/chart-state'
 import { directionStore, openCloseUp } from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { select, uiStore } from '../session/view/ui-state'
@@ -28,6 +29,7 @@ function layersOf(session: Session): readonly Layer[] {
   return [
     [presenter, () => presenter.getState().on, presenter.getState().toggle],
     [shell, hasTerminal, shell.getState().hide],
+    [chartStore(page), () => chartStore(page).getState().isOpen, () => showChart(page, false)],
     [view, () => view.getState().feedOpen, () => view.setState({ feedOpen: false })],
     [story, () => story.getState().request, story.getState().close],
     [direction, () => direction.getState().shown.open?.kind, () => openCloseUp(page, undefined)],

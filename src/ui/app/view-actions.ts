@@ -1,6 +1,7 @@
 import { inGroup, type PageAction } from '../commands/action'
 import type { Page } from '../session/owners/page'
 import { type Arrangement, arrangements } from '../session/view/arrangement-state'
+import { showChart } from '../session/view/chart-state'
 import {
   chooseView,
   nextArrangement,
@@ -91,6 +92,7 @@ function panelActions(page: Page): readonly ViewAction[] {
       binding: 'e',
       run: () => view.set({ feedOpen: !view.feedOpen }),
     },
+    { id: 'chart', label: 'Enlarge the timeline', needs: 'runs', run: () => showChart(page) },
     {
       id: 'system',
       label: view.showSystem ? 'Hide system objects' : 'Show system objects',

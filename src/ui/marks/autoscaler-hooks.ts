@@ -1,7 +1,5 @@
-import { useMemo } from 'react'
 import type { AutoscalerReport } from '../../api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
-import { type AutoscalerChart, chartOf } from '../kinds/load/autoscaler-chart'
 import {
   currentOutlook,
   type Outlook,
@@ -17,9 +15,8 @@ import { useDerived } from '../session/sources/hooks'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
 
 interface AutoscalerFacts {
-  /** Undefined, like `chart`, until the active controller manager has synced the autoscaler. */
+  /** Undefined until the active controller manager has synced the autoscaler. */
   readonly report: AutoscalerReport | undefined
-  readonly chart: AutoscalerChart | undefined
   readonly outlook: Outlook
 }
 
@@ -29,10 +26,8 @@ export function useAutoscaler(autoscaler: HorizontalPodAutoscaler): AutoscalerFa
   const session = useSession()
   const { namespace = '', name } = autoscaler.metadata
   const report = useInspection<AutoscalerReport>({ kind: 'autoscaler', namespace, name })
-  const chart = useMemo(() => report && chartOf(report.decisions), [report])
   return {
     report,
-    chart,
     outlook: useDerived(
       () =>
         derive([session.lab, spoilersStore(page)], () =>

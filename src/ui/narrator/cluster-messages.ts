@@ -1,5 +1,6 @@
 // Decides how the cluster's status and its latest caption share the narrator's line.
 import type { Caption } from '../../lab/explanations/caption'
+import type { IncidentResult } from '../../lab/inspections/history'
 import type { CurrentStatus } from '../kinds/cluster/current-status'
 import type { Message } from '../session/view/offer'
 
@@ -11,6 +12,8 @@ export interface ClusterNews {
   readonly isRead: boolean
   /** What the cluster's next timer will do. Undefined if there is none, or the caption counts down. */
   readonly forecast?: string | undefined
+  /** Undefined unless the latest incident has a result that still holds. */
+  readonly result?: IncidentResult | undefined
 }
 
 const STATUS_TONES = { calm: 'plain', starting: 'busy', degraded: 'warn', silent: 'bad' } as const
@@ -18,8 +21,12 @@ const STATUS_TONES = { calm: 'plain', starting: 'busy', degraded: 'warn', silent
 /** The reasons of the good news that may come first while a machine is still down. */
 const HEALING = ['Replaced', 'Requests work', 'Quorum']
 
-/** A present fault is shown as its latest caption. Other news only follows the fault's sentence. */
-export function clusterMessages({ status, latest, isRead, forecast }: ClusterNews): Message[] {
+/**
+ * A present fault is shown as its result, or else as its latest caption. Other news only follows the
+ * fault's sentence.
+ */
+export function clusterMessages(cluster: ClusterNews): Message[] {
+  const { status, latest, isRead, forecast, result } = cluster
   const tone = STATUS_TONES[status.tone]
   const state: Message = { id: 'status', rank: 'fault', tone, text: status.sentence }
   const news: Message | undefined = latest && {
@@ -29,6 +36,20 @@ export function clusterMessages({ status, latest, isRead, forecast }: ClusterNew
     text: latest.text,
     subjects: latest.subjects,
     detail: forecast,
+  }
+  if (result && status.tone === 'silent') {
+    return [{ ...state, text: result.text, detail: status.sentence }]
+  }
+  if (result) {
+    const { text, detail, isWhole } = result
+    const lead: Message = {
+      id: 'result',
+      rank: 'fault',
+      tone: isWhole ? 'good' : 'bad',
+      text,
+      detail,
+    }
+    return status.tone === 'calm' ? [lead] : [lead, { ...state, rank: 'news' }]
   }
   if (status.tone === 'calm') return [news ?? { ...state, rank: 'idle', detail: forecast }]
   if (!latest || !news || status.tone === 'starting') return [{ ...state, detail: forecast }]

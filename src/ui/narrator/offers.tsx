@@ -18,6 +18,7 @@ import { Offer } from '../session/view/offer'
 import type { Notice } from '../session/view/ui-state'
 import { applyFailureStore } from '../session/work/apply-failure'
 import { clusterMessages } from './cluster-messages'
+import { useResult } from './use-result'
 
 /** After this long, the latest caption makes way for the guide. */
 const READING_TIME_MS = 5000
@@ -31,6 +32,7 @@ export function ClusterOffers() {
   const text = useLab((lab) => latest && textAt(latest, lab?.time ?? 0), [latest])
   const countsDown = useLab((lab) => (latest?.ahead?.endMicros ?? 0) > (lab?.time ?? 0), [latest])
   const forecast = useForecast()
+  const result = useResult()
   const isRead = useIsRead(latest?.id)
   const reply = notice && <NoticeOffer notice={notice} />
   // Even a symptom, such as an API server that doesn't respond, can be a question's answer.
@@ -49,9 +51,15 @@ export function ClusterOffers() {
     latest: latest && text && notice?.sessionId === undefined ? { ...latest, text } : undefined,
     isRead: isRead || isBoot(latest),
     forecast: countsDown ? undefined : forecast,
+    result,
   })
   // `ActivityAnnouncer` reads the captions out, at a pace that a screen reader can follow.
-  return [reply, ...messages.map((message) => <Offer key={message.id} {...message} isSilent />)]
+  return [
+    reply,
+    ...messages.map((message) => (
+      <Offer key={message.id} {...message} isSilent={message.id !== 'result'} />
+    )),
+  ]
 }
 
 const isBoot = (caption?: ActivityItem) => caption?.reason === 'Ready' && !caption.subjects[0]

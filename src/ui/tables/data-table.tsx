@@ -43,6 +43,7 @@ const EMPTY_TEXT: { readonly [table in Props['table']]: string } = {
   disks: 'No claims or volumes match the filter.',
   relations: 'No object refers to another.',
   requests: 'No requests in the last minute.',
+  history: 'No visits or workloads yet.',
   events: 'No events',
   custom: 'No objects of this kind',
 }
@@ -55,7 +56,7 @@ const EMPTY_ADVICE: { readonly [table in Props['table']]?: string } = {
 }
 
 interface Props {
-  readonly table: TableName | 'custom'
+  readonly table: TableName | 'custom' | 'history'
   readonly label: string
   readonly columns: readonly ColumnData[]
   readonly rows: readonly RowData[]
@@ -70,7 +71,9 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
   const gaps = gapsText(access, kinds)
   const advice = useCapability('lessons') ? EMPTY_ADVICE[table] : undefined
   const emptyText = gaps ? 'Nothing is visible.' : [EMPTY_TEXT[table], advice].join(' ').trim()
-  const [sort, setSort] = useState(table === 'events' ? NEWEST_FIRST : BY_NAME)
+  const [sort, setSort] = useState(
+    table === 'events' || table === 'history' ? NEWEST_FIRST : BY_NAME,
+  )
   const [rowLimit, setRowLimit] = useState(PAGE_ROWS)
   const ordered = useMemo(() => {
     const column = columns.findIndex(({ id }) => id === sort.column)

@@ -1,7 +1,7 @@
 import { savedStore, sessionStore } from '../session/owners/stores'
 import type { TableName } from './columns'
 
-export type TablesTab = 'tree' | 'custom' | TableName
+export type TablesTab = 'tree' | 'custom' | 'history' | TableName
 
 interface TablesState {
   readonly tablesTab: TablesTab

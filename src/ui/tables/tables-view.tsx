@@ -21,6 +21,7 @@ import { columnsOf, type TableName } from './columns'
 import { CustomTable } from './custom-table'
 import { DataTable } from './data-table'
 import { TABLE_KINDS } from './gaps'
+import { HistoryTable } from './history-table'
 import { rowsOf, type TableOptions } from './rows'
 import { type TablesTab, tablesStore, treeStore } from './tables-state'
 import { treeOf } from './tree-model'
@@ -34,6 +35,7 @@ const TABS: readonly { readonly id: TablesTab; readonly title: string }[] = [
   { id: 'workloads', title: 'Workloads' },
   { id: 'relations', title: 'Relations' },
   { id: 'requests', title: 'Requests' },
+  { id: 'history', title: 'Timeline' },
   { id: 'disks', title: 'Disks' },
   { id: 'custom', title: 'Custom resources' },
   { id: 'events', title: 'Events' },
@@ -52,6 +54,7 @@ export default function TablesView() {
     custom: kinds.length > 0,
     disks: hasDisks,
     requests: !session.attachment,
+    history: !session.attachment,
   }
   const tabs = TABS.filter(({ id }) => hasTab[id] ?? true)
   return (
@@ -76,7 +79,8 @@ export default function TablesView() {
           <TabPanel key={id} id={id} className="flex min-h-0 flex-1 flex-col outline-none">
             {id === 'tree' && <TreePanel />}
             {id === 'custom' && <CustomTable kinds={kinds} options={options} />}
-            {id !== 'tree' && id !== 'custom' && <TablePanel table={id} />}
+            {id === 'history' && <HistoryTable />}
+            {id !== 'tree' && id !== 'custom' && id !== 'history' && <TablePanel table={id} />}
           </TabPanel>
         ))}
       </Tabs>

@@ -47,8 +47,6 @@ describe('marks', () => {
 describe('the visible time range', () => {
   it.each([
     ['starts at two minutes', 0, {}, [0, 2]],
-    ['grows in steps', 2 * MINUTE, {}, [0, 5]],
-    ['follows the clock at a span of one minute', 10 * MINUTE, { span: MINUTE }, [9.1, 10.1]],
     ['stays fixed when its end is set', 90 * MINUTE, { span: MINUTE, end: 5 * MINUTE }, [4, 5]],
   ])('%s', (_name, now, view, minutes) => {
     const { from, to } = windowOf(now, view)

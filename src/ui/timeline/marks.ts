@@ -24,7 +24,10 @@ export interface TimelineMark {
 }
 
 const MINUTE = 60_000_000
-const SPANS = [2, 5, 10, 20, 60, 180, 720, 1440].map((minutes) => minutes * MINUTE)
+/** The default range's length at first. */
+const SPAN_START = 2 * MINUTE
+/** The default range grows by this factor at a time, which moves nothing by more than a few pixels. */
+const GROWTH = 1.004
 export const SPAN_MIN = 10_000_000
 export const SPAN_MAX = 1440 * MINUTE
 const TITLES_MAX = 6
@@ -36,19 +39,20 @@ interface RangeChoice {
 
 /**
  * Returns the time range to show: the one that the user chose, or else everything from `start`,
- * up to a day. The range moves in steps so that marks seldom shift, and its last tenth stays free
- * for new marks.
+ * up to a day. Its last tenth stays free for what comes next.
  */
 export function windowOf(now: number, view: RangeChoice = {}, start = 0): TimeRange {
   if (view.span !== undefined && view.end !== undefined) {
     return { from: view.end - view.span, to: view.end }
   }
-  const elapsed = now - start
-  const span = view.span ?? SPANS.find((candidate) => elapsed < candidate * 0.9) ?? SPANS.at(-1)!
-  if (elapsed < span * 0.9) return { from: start, to: start + span }
-  const step = span / 10
-  const to = Math.ceil((now + step) / step) * step
-  return { from: to - span, to }
+  const needed = Math.max(SPAN_START, (now - start) / 0.9)
+  if (needed > SPAN_MAX) {
+    const to = Math.ceil((now + SPAN_MAX / 10) / MINUTE) * MINUTE
+    return { from: to - SPAN_MAX, to }
+  }
+  const steps = Math.ceil(Math.log(needed / SPAN_START) / Math.log(GROWTH))
+  const to = start + Math.round(SPAN_START * GROWTH ** steps)
+  return { from: start, to }
 }
 
 /** Scales the range's length by a factor. The moment at `anchor` (0 to 1) keeps its position. */

@@ -2,6 +2,7 @@ import { ZoomIn } from 'lucide-react'
 import { type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react'
 import { MenuButton, type MenuEntry } from '../base/menu-button'
 import { clockText } from '../base/time'
+import { useHistory } from '../kinds/activity/history'
 import type { ActivityItem } from '../kinds/activity/item'
 import { timersOf } from '../kinds/cluster/timers'
 import { useSession } from '../session/owners/contexts'
@@ -10,6 +11,7 @@ import { derive } from '../session/sources/derive'
 import { useLab, useValue } from '../session/sources/hooks'
 import { select } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
+import { type Axis, PhaseLane, VisitLane, visitBars } from './lanes'
 import { MARK_STYLES } from './mark-styles'
 import {
   marksOf,
@@ -26,8 +28,8 @@ const MARK_PX = 18
 const TIMERS_MAX = 24
 
 /**
- * The timeline: virtual time from left to right, with a mark for each notable caption. It is a single
- * slider, whose value is the moment that Go back shows.
+ * The timeline: virtual time from left to right, with the phases of incidents, the visits, and a
+ * mark for each notable caption. It is a single slider, whose value is the moment that Go back shows.
  */
 export function Strip({ session, lines }: { session: Session; lines: readonly ActivityItem[] }) {
   const range = useRange()
@@ -54,12 +56,14 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
       aria-valuenow={Math.min(to, Math.max(from, selectedTime ?? to))}
       aria-valuetext={selected?.title ?? moment}
       title={`${clockText(from, 0)} to ${clockText(to, 0)}. Scroll or press + and - to zoom, and 0 to show all.`}
-      className="relative h-7 min-w-0 flex-1 cursor-pointer touch-none overflow-hidden rounded-lg border border-line bg-stage"
+      className="relative flex h-9 min-w-0 flex-1 flex-col cursor-pointer touch-none overflow-hidden rounded-lg border border-line bg-stage"
       data-testid="strip"
       onKeyDown={(event) => handleKey(session, event, marks, range)}
       onDoubleClick={() => timelineStore(session).getState().setRange({})}
       {...drag}
     >
+      <PhaseLane range={range} width={width} />
+      <Visits range={range} width={width} />
       <UpcomingTimers session={session} range={range} />
       <NowMarker session={session} range={range} width={width} />
       {marks.map((mark) => (
@@ -68,6 +72,10 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
       <SelectedTimeMarker session={session} range={range} />
     </div>
   )
+}
+
+function Visits(axis: Axis) {
+  return <VisitLane {...visitBars(useHistory(), axis)} range={axis.range} />
 }
 
 /** On a touch screen, the menu that takes the place of the timeline's wheel, keys and double click. */
@@ -142,7 +150,7 @@ function handleKey(
   action()
 }
 
-function useRange(): TimeRange {
+export function useRange(): TimeRange {
   const span = timelineStore.use((state) => state.span)
   const end = timelineStore.use((state) => state.end)
   return useLab(
@@ -154,7 +162,7 @@ function useRange(): TimeRange {
   )
 }
 
-function useWidth(box: React.RefObject<HTMLDivElement | null>): number {
+export function useWidth(box: React.RefObject<HTMLDivElement | null>): number {
   const [width, setWidth] = useState(900)
   useEffect(() => {
     const element = box.current
@@ -170,7 +178,7 @@ function useWidth(box: React.RefObject<HTMLDivElement | null>): number {
  * Makes the mouse wheel zoom the timeline around the pointer. Horizontal scrolling, or Shift, pans
  * it.
  */
-function useWheel(box: React.RefObject<HTMLDivElement | null>, range: TimeRange): void {
+export function useWheel(box: React.RefObject<HTMLDivElement | null>, range: TimeRange): void {
   const session = useSession()
   const latest = useRef(range)
   latest.current = range
@@ -306,7 +314,7 @@ function UpcomingTimers({
         .map((timer) => (
           <span
             key={timer.id}
-            className="absolute inset-y-1.5 w-0.5 rounded-full bg-line-strong"
+            className="absolute bottom-0.5 h-3.5 w-0.5 rounded-full bg-line-strong"
             style={{ left: `${positionInRange(timer.endMicros, range) * 100}%` }}
             title={`${clockText(timer.endMicros, 0)} ${timer.description}`}
           />
@@ -332,7 +340,7 @@ const StripMark = memo(function StripMark({ mark }: { readonly mark: TimelineMar
   const { icon: Icon, tone } = MARK_STYLES[mark.kind]
   return (
     <span
-      className={`absolute top-1/2 grid size-4 -translate-x-1/2 -translate-y-1/2 place-items-center rounded-full hover:ring-1 hover:ring-current ${tone}`}
+      className={`absolute bottom-0 grid size-4 -translate-x-1/2 place-items-center rounded-full hover:ring-1 hover:ring-current ${tone}`}
       style={{ left: `clamp(11px, ${mark.at * 100}%, 100% - 11px)` }}
       title={mark.title}
       data-testid="mark"

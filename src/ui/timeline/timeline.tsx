@@ -1,10 +1,12 @@
-import { History } from 'lucide-react'
+import { ChartLine, History } from 'lucide-react'
 import { Button } from '../base/button'
 import { clockText } from '../base/time'
 import { Tip } from '../base/tip'
 import { useCapability } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { goBack } from '../session/runs/visit'
+import { chartStore, showChart } from '../session/view/chart-state'
+import { viewStore } from '../session/view/view-settings'
 import { Strip, ZoomMenu } from './strip'
 import { timelineStore, useVisibleLines } from './timeline-state'
 
@@ -13,9 +15,24 @@ export function Timeline() {
   const session = useSession()
   const time = timelineStore.use((state) => state.selectedTime)
   const canGoBack = useCapability('runs')
+  const isFeedOpen = viewStore.use((state) => state.feedOpen)
+  const isEnlarged = chartStore.use((state) => state.isOpen) && !isFeedOpen
   return (
     <>
       <Strip session={session} lines={useVisibleLines()} />
+      {canGoBack && (
+        <Tip text="Enlarge the timeline">
+          <Button
+            variant="quiet"
+            icon={ChartLine}
+            className="timeline-enlarge"
+            aria-label="Enlarge the timeline"
+            aria-pressed={isEnlarged}
+            data-testid="enlarge-timeline"
+            onClick={() => showChart(session.page, !isEnlarged)}
+          />
+        </Tip>
+      )}
       {canGoBack && time !== undefined && time < (session.lab.get()?.time ?? 0) && (
         <Tip text="See the cluster as it was then">
           <Button

@@ -14,3 +14,9 @@ it('the time range of a real cluster starts when the page attached', () => {
   const start = 1.8e15
   expect(windowOf(start + 1e6, {}, start)).toEqual({ from: start, to: start + 120_000_000 })
 })
+
+it('the time range grows without a jump', () => {
+  for (let now = 0; now < 1e9; now += 1e6) {
+    expect(windowOf(now + 1e6).to / windowOf(now).to).toBeLessThan(1.013)
+  }
+})

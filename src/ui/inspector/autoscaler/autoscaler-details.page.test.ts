@@ -43,5 +43,6 @@ it('shows how traffic adds pods until the latency falls, and when they are remov
   expect(readyReplicas()).toBe(4)
   await page.advance('1m')
   expect(readyReplicas()).toBe(1)
-  expect(page.get('autoscaler-chart').ariaLabel).toMatch(/Replicas: 1, then .*4, then (.* )?1\.$/)
+  await page.click('show-chart')
+  await page.shows(() => expect(page.text('chart')).toMatch(/1 of 1peak 4.*target 50%/))
 })

@@ -171,7 +171,7 @@ describe('continuous traffic', () => {
     expect(page.text('traffic')).toContain('% answered')
     await page.advance('2m')
     expect(page.get('service', { name: 'web' }).dataset.endpoints).toBe('1')
-    expect(page.within('traffic').roles('img', /^Latest 60 seconds: 0 failed/)).toHaveLength(1)
+    expect(page.get('traffic').querySelector('.text-green')).not.toBeNull()
 
     await page.act(page.machine('worker-2'), 'Power on zone b')
     await page.advance('30s')

@@ -8,7 +8,7 @@ import { metricFailureOf } from '../../../lab/explanations/metric-failures'
 import { formatCount } from '../../base/words'
 import type { Tone } from '../kind'
 import { type ConditionLike, conditionOf } from '../objects/conditions'
-import { decidingMetric, metricValueText } from './autoscaler-chart'
+import { decidingMetric, metricValueText } from './autoscaler-metric'
 import { horizontalPodAutoscaler } from './horizontal-pod-autoscaler'
 
 export interface Outlook {

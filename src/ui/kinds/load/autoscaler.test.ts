@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import type { AutoscalerDecision } from '../../../api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import { chartOf, chartText } from './autoscaler-chart'
 import { outlookOf } from './autoscaler-outlook'
 
 const SECOND = 1_000_000
@@ -14,23 +13,6 @@ function sync(seconds: number, current: number | undefined, replicas: number): A
 
 const autoscalerWith = (...conditions: readonly object[]) =>
   ({ status: { conditions } }) as unknown as HorizontalPodAutoscaler
-
-it('charts the last 15 minutes, and describes them in words', () => {
-  const chart = chartOf([
-    sync(0, 900, 9),
-    sync(300, undefined, 1),
-    sync(750, 250, 4),
-    sync(1200, 48, 5),
-  ])!
-  expect(chart.points.map(({ x, load }) => [x, load])).toEqual([
-    [0, undefined],
-    [0.5, 250],
-    [1, 48],
-  ])
-  expect(chartText(chart)).toBe(
-    'Since 00:05:00. CPU, % of requests: now 48%, peak 250%, target 50%. Replicas: 1, then 4, then 5.',
-  )
-})
 
 it('counts down to a scale-down, and explains the wait', () => {
   const last = { ...sync(50, 10, 8), recommendation: 2, limit: 'ScaleDownStabilized' } as const

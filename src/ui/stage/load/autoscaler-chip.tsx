@@ -1,8 +1,6 @@
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import { chartText } from '../../kinds/load/autoscaler-chart'
 import { loadText, targetsText } from '../../kinds/load/autoscaler-outlook'
 import { useAutoscaler } from '../../marks/autoscaler-hooks'
-import { AutoscalerPlot, loadMaxOf, replicasMaxOf } from '../../marks/autoscaler-plot'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'
@@ -17,7 +15,7 @@ interface Props {
   readonly isBrief: boolean
 }
 
-/** An autoscaler in the workload row: its load and target, its next step, and a small chart. */
+/** An autoscaler in the workload row: its load and target, and its next step. */
 export default function AutoscalerChip({ autoscalerKey, ...rest }: Props) {
   const autoscaler = useObject(useSession().cluster.horizontalPodAutoscalers, autoscalerKey)
   return autoscaler && <Content {...rest} autoscaler={autoscaler} />
@@ -28,7 +26,7 @@ interface ContentProps extends Omit<Props, 'autoscalerKey'> {
 }
 
 function Content({ subject, autoscaler, isBrief }: ContentProps) {
-  const { report, chart, outlook } = useAutoscaler(autoscaler)
+  const { report, outlook } = useAutoscaler(autoscaler)
   const { name } = autoscaler.metadata
   const { minReplicas = 1, maxReplicas } = autoscaler.spec
   const measured = useCapability('xray') ? loadText(report) : targetsText(autoscaler)
@@ -39,7 +37,7 @@ function Content({ subject, autoscaler, isBrief }: ContentProps) {
       subject={subject}
       className="workload"
       aria-description={label}
-      title={[label, chart && chartText(chart)].filter(Boolean).join('\n')}
+      title={label}
       data-testid="workload"
       data-kind="HorizontalPodAutoscaler"
       data-object={`HorizontalPodAutoscaler/${name}`}
@@ -53,14 +51,6 @@ function Content({ subject, autoscaler, isBrief }: ContentProps) {
           ? (measured?.split(',')[0] ?? `${minReplicas} to ${maxReplicas}`)
           : `${load} · ${outlook.brief}`}
       </span>
-      {chart && !isBrief && (
-        <AutoscalerPlot
-          className="autoscaler-plot"
-          points={chart.points}
-          loadMax={loadMaxOf(chart.points)}
-          replicasMax={replicasMaxOf(chart.points)}
-        />
-      )}
     </StageItem>
   )
 }
