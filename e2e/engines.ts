@@ -20,7 +20,6 @@ async function walkThrough(tab: Tab, site: string): Promise<void> {
 
   await test.step('power off a worker, and see the app heal', async () => {
     await tab.click(`${worker('')} ${id('power')}`)
-    await tab.click([`${id('narrator')} button`, 'Speed up'])
     await tab.expect(id('welcome-step', '[data-step="healed"]'))
     await tab.expect(worker('[data-ready="Unknown"]'))
   })

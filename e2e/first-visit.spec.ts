@@ -151,7 +151,7 @@ test('one click deploys an app with visitors, which heals after a power cut', as
   await page.getByRole('button', { name: 'Deploy an app' }).click()
   await expect(welcome).toHaveAttribute('data-step', 'invite')
   await expect(page.getByRole('tab', { name: /\.yaml/ })).toHaveText([/web/, /two-tiers/])
-  await expect(playground.clock).toHaveAttribute('data-speed', '1')
+  await expect(playground.clock).toHaveAttribute('data-speed', 'auto')
 
   await playground.pause()
   await playground.machine('worker-2').getByTestId('power').click()
@@ -160,9 +160,10 @@ test('one click deploys an app with visitors, which heals after a power cut', as
   await playground.advance('15s')
   await expect(page.getByTestId('visitors')).toContainText('% succeed')
 
-  await page.getByRole('button', { name: 'Speed up' }).click()
+  await playground.speed('Auto')
+  await expect(page.getByTestId('skipping')).toBeVisible()
   await expect(welcome).toHaveAttribute('data-step', 'healed')
-  await expect(playground.clock).toHaveAttribute('data-speed', '1')
+  await expect(playground.clock).toHaveAttribute('data-speed', 'auto')
   await playground.advance('10s')
   await expect(page.getByTestId('visitors')).toContainText('All succeed')
 

@@ -76,6 +76,8 @@ export class Playground {
     if (!isFirstVisit) {
       await this.page.addInitScript(storeDefaultSettings, {
         tour: { seen: true, step: 0 },
+        // Auto's holds would add seconds to every change. The journeys of Auto turn it on.
+        auto: false,
         spec: { seed: SEED, ...spec },
         editorOpen: hasEditor,
       })

@@ -99,6 +99,8 @@ async function checkMessages(playground: Playground): Promise<void> {
   const { page } = playground
   await playground.speed('1/100×')
   const messages = page.getByTestId('moving-messages')
+  await expect(messages).toHaveCount(0)
+  await choose(page, 'clock-menu', 'packets')
   await expect.poll(async () => Number(await messages.getAttribute('data-seen'))).toBeGreaterThan(4)
   const raft = page.locator('.message-kind[data-kind="raft"]')
   await expect(raft).toHaveAttribute('aria-pressed', 'true')

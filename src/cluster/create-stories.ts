@@ -7,7 +7,7 @@ import { balancerName, masterNames, outsideName } from './addresses'
 import type { Cluster } from './cluster'
 import { memberOn } from './etcd-members'
 
-function topologyOf(spec: ClusterSpec): Topology {
+export function topologyOf(spec: ClusterSpec): Topology {
   return {
     userMachine: outsideName(spec),
     balancer: balancerName(spec),

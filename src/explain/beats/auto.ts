@@ -6,7 +6,7 @@ import type { LabState } from '../../lab/state'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import { BeatQueue, type BeatSources } from './beat-queue'
-import { nextStop, type Pace, planPace, type Wait } from './plan'
+import { nextStop, type Pace, planPace, type Wait, waitMin } from './plan'
 import { type Action, type PodWait, UserActions } from './user-actions'
 
 /** A goal without a timer is skipped toward slowly at first. The lessons' bot allows ten minutes. */
@@ -117,11 +117,14 @@ export class Auto {
     const isSkipOver = this.#skip && now >= this.stopTime
     if (this.#held || isSkipOver || this.#actions.latest !== this.#plannedAction) {
       this.#quietSinceMs = wallMs
+      // A skip that only stopped for a beat goes on after it.
+      const remaining = isSkipOver ? (this.#skip?.wait.until ?? 0) - now : 0
+      if (remaining >= waitMin && this.#beats.pending.length > 0) this.#isWaitRequested = true
       this.#held = this.#skip = undefined
     }
     this.#plannedAction = this.#actions.latest
     const pace = this.#skip ?? this.#planPace(now, wallMs)
-    this.#isWaitRequested &&= pace.type !== 'skip' && this.#beats.pending.length > 0
+    this.#isWaitRequested &&= this.#beats.pending.length > 0
     if (pace.type === 'hold') {
       const { beat } = pace.pending
       this.#beats.shift()

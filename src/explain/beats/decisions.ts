@@ -34,10 +34,10 @@ export interface Decision {
 }
 
 /** A longer reason would make the label a sentence. */
-const reasonLengthMax = 44
+const reasonLengthMax = 32
 
-/** These actors fill every new namespace, or report on the API servers themselves. */
-const silentActors = /^(kube-apiserver|serviceaccount-controller|root-ca-.*|http-client)$/
+/** These actors fill every new namespace, or keep the cluster itself going. */
+const silentActors = /^(kube-apiserver|kubeadm|serviceaccount-controller|root-ca-.*|http-client)$/
 
 /** Returns the decision in a component's step. Undefined if the step gets no beat. */
 export function decisionOf(step: CauseStep): Decision | undefined {
@@ -48,7 +48,7 @@ export function decisionOf(step: CauseStep): Decision | undefined {
   const write = writeOf(step)
   if (object.kind === 'Lease') {
     const isTakeover = write && object.name === step.actor && describeStep(step).topic
-    const text = () => 'took over from the silent leader'
+    const text = () => 'got the Lease: is now the active one'
     return isTakeover === `Lease ${step.actor}` ? { topic: 'lease', text } : undefined
   }
   if (isSystemNamespace(object.namespace)) return undefined
@@ -65,7 +65,7 @@ function electionOf({ verb, detail }: CauseStep): Decision | undefined {
   const { memberCount = 1 } = (detail ?? {}) as { readonly memberCount?: number }
   const majority = Math.floor(memberCount / 2) + 1
   const texts: { readonly [verb: string]: string } = {
-    timeout: `lost its leader: asked for ${majority} of ${memberCount} votes`,
+    timeout: 'lost its leader: asked for votes',
     elect: `got ${majority} of ${memberCount} votes: became the leader`,
     stepDown: 'stepped down as the leader',
   }
@@ -132,11 +132,12 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decisio
   if (!before || isRemoval) {
     const isEviction = step.verb === 'evict' || step.actor === 'taint-eviction-controller'
     const did = isEviction ? 'evicted' : before ? 'deleted' : 'created'
+    const from = isEviction && owner?.kind === 'Node' ? ` from ${owner.name}` : ''
     const field = object.kind === 'Pod' ? 'replicas' : 'template'
     const isForOwner = owner !== undefined && owner.kind !== 'Node'
     return {
-      topic: `${did} ${object.kind}`,
-      text: (count) => withReason(step, `${did} ${countOf(count, object.kind)}`, count),
+      topic: `${did} ${object.kind}${from}`,
+      text: (count) => withReason(step, `${did} ${countOf(count, object.kind)}${from}`, count),
       target: before ? object : owner,
       source: isForOwner ? { object: owner, field } : undefined,
       repeats: object.kind === 'Pod',
@@ -164,8 +165,13 @@ function endpointsOf(slice: KubeObject | undefined, clause: Clause): Decision | 
     source: { object: service, field: 'selector' },
   } as const
   return clause.text.startsWith('added')
-    ? { ...common, topic: 'added', awaits: 'unready', text: (n) => `added ${pods(n)} as ready` }
-    : { ...common, topic: 'removed', text: (n) => `stopped traffic to ${pods(n)}` }
+    ? {
+        ...common,
+        topic: 'added',
+        awaits: 'unready',
+        text: (n) => `added ${pods(n)} to the Service`,
+      }
+    : { ...common, topic: 'removed', text: (n) => `took ${pods(n)} out of the Service` }
 }
 
 function podChangeOf(step: CauseStep, before: Pod, after: Pod): Decision | undefined {

@@ -13,7 +13,7 @@ const skipSpeedMin = 10
 /** The end of a wait for a goal is unknown, so the stage must still be able to show what happens. */
 const goalSpeedMax = 60
 /** A shorter wait runs in real time. */
-export const waitMin = seconds(5)
+export const waitMin = seconds(6)
 /** How often one action's waits of one type are skipped, because a series can be endless. */
 export const skipsMax = 2
 

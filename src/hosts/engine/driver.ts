@@ -133,6 +133,7 @@ export class Driver {
 
   set activity(activity: Activity) {
     this.#activity = activity
+    this.#startAuto()
     this.updateTap()
   }
 
@@ -159,7 +160,16 @@ export class Driver {
 
   pace(request: AutoRequest): void {
     this.#clock.request(request)
+    this.#startAuto()
     this.wake()
+  }
+
+  /** Auto starts before the first input after a boot or a replay, because it must read that input. */
+  #startAuto(): void {
+    const canStart = this.#activity !== 'booting' && this.#activity !== 'replaying'
+    if (canStart && this.#clock.isAwaited && this.#extras) {
+      this.#clock.start(this.#extras.createAuto(this.cluster))
+    }
   }
 
   /** Publishes the state and the captions without waiting for their interval. */
@@ -325,9 +335,6 @@ export class Driver {
       this.pendingRequests.size > 0 ||
       performance.now() - this.#lastTerminalInputMs < typingWindowMs
     let waitMs = 0
-    if (this.#clock.isAwaited && this.#activity === 'steady' && this.#extras) {
-      this.#clock.start(this.#extras.createAuto(this.cluster))
-    }
     const [steps, auto] = [this.cluster.stepStatuses, this.#clock.auto?.state]
     if (!this.guard(() => (waitMs = this.#clock.slice(isUserWaiting)))) return
     this.downloads.sync()

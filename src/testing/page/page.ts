@@ -24,7 +24,7 @@ export interface RenderOptions {
   readonly spec?: Partial<ClusterSpec>
   /** Changes to the first run, such as a `past` to replay. */
   readonly run?: Partial<RunStart>
-  /** The saved settings, by their keys in `localStorage`. By default, the user has seen the welcome. */
+  /** The saved settings, by their keys in `localStorage`. By default, the user has seen the welcome, and Auto is off. */
   readonly settings?: { readonly [name: string]: unknown }
   /** The URL's fragment, with its `#`. */
   readonly hash?: string
@@ -44,7 +44,7 @@ export async function renderPage({
   await clearBrowserStorage()
   Object.assign(window, { innerWidth: 1280, innerHeight: 720 })
   history.replaceState(null, '', `/${hash}`)
-  for (const [name, value] of Object.entries({ tour: { seen: true }, ...settings })) {
+  for (const [name, value] of Object.entries({ tour: { seen: true }, auto: false, ...settings })) {
     localStorage.setItem(`kubarium.${name}`, JSON.stringify(value))
   }
   return new TestPage(

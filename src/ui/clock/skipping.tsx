@@ -1,5 +1,7 @@
 // What the page shows of the wait that Auto skips, or offers to skip.
+
 import { FastForward } from 'lucide-react'
+import type { WaitType } from '../../lab/explanations/auto'
 import { durationText } from '../../lab/explanations/words'
 import { useSession } from '../session/owners/contexts'
 import { useLab } from '../session/sources/hooks'
@@ -29,25 +31,47 @@ function roundedText(micros: number): string {
   return durationText(Math.round(micros / step) * step)
 }
 
-/** The narrator's button for the next wait. */
+/** What each wait is for: a sentence, and what follows it in lighter type. */
+const WAIT_TEXTS: { readonly [type in WaitType]: readonly [string, string?] } = {
+  nodeNotReady: ["Kubernetes hasn't noticed yet.", 'It waits for heartbeats that no longer come.'],
+  nodeTaint: ['Kubernetes taints only one lost node at a time.'],
+  podEviction: [
+    'Kubernetes waits before it evicts the lost pods,',
+    'in case their node comes back.',
+  ],
+  pressureEnd: ['The kubelet waits before it reports that the pressure has ended.'],
+  leaseExpiry: ["A standby waits for the leader's Lease to expire."],
+  detach: ['Kubernetes waits for the volume to be unmounted,', 'before it detaches it by force.'],
+  rescale: ['The autoscaler waits before it changes the number of pods.'],
+  gracePeriod: ['A container gets its grace period to exit,', 'before it is killed.'],
+  backOff: ['The kubelet waits before it restarts the container.'],
+  probeDelay: ["The kubelet waits for the probe's initial delay."],
+  goal: ["The clock skips ahead until the step's goals hold."],
+}
+
+/** The narrator's button for the next wait. During the skip, it also explains the wait. */
 export function SkipOffer() {
   const { lab } = useSession().engine
-  const state = useLab((lab) => lab?.auto?.wait?.state, [])
-  if (!state) return null
+  const wait = useLab((lab) => lab?.auto?.wait, [])
+  if (!wait) return null
+  const isSkipping = wait.state === 'skipping'
   const action =
-    state === 'offered'
+    wait.state === 'offered'
       ? { label: 'Skip ahead', run: () => lab.pace({ type: 'skip' }) }
       : { label: 'Watch in real time', run: () => lab.pace({ type: 'watch' }) }
-  const text = state === 'skipping' ? 'Auto is skipping a wait.' : 'The cluster waits for a timer.'
+  const [text, detail] = WAIT_TEXTS[wait.type]
   return (
     <Offer
+      // A new key makes the message the newest of its rank.
+      key={wait.from}
       id="wait"
-      rank="guide"
-      tone="plain"
+      rank={isSkipping ? 'fault' : 'guide'}
+      tone="warn"
       text={text}
+      detail={detail}
       action={action}
       lendsAction
-      isSilent={state !== 'skipping'}
+      isSilent={!isSkipping}
     />
   )
 }

@@ -6,6 +6,7 @@ import { Tip } from '../base/tip'
 import { useIsSlow } from '../base/use-is-slow'
 import { reviewStore } from '../commands/review/review-state'
 import { supported, supports } from '../session/capabilities'
+import { useBeat } from '../session/engine/auto-state'
 import { clockModeOf } from '../session/engine/clock-mode'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
@@ -161,6 +162,7 @@ function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void })
   const { lab } = useSession()
   const paused = clockModeOf(useValue(lab)) === 'paused'
   const isInReview = reviewStore.use((state) => state.review !== undefined)
+  const isHeld = useBeat() !== undefined
   const isSlow = useIsSlow(true)
   const { action, done, total } = busy
   let text = 'Waiting for the API server…'
@@ -169,6 +171,7 @@ function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void })
   else if (isInReview) text = 'Waiting for your review…'
   else if (paused) text = 'The clock is paused. Resume it to get an answer.'
   else if (total > 1) text = `${done} of ${total} objects done`
+  else if (isHeld) text = ''
   return (
     <div
       className="flex min-h-8 items-center gap-2 px-3 pt-1 text-xs text-muted"

@@ -1,0 +1,97 @@
+import { expect, it } from 'vitest'
+import type { Beat } from '../../lab/explanations/auto'
+import { millis, seconds } from '../../sim/time'
+import type { PendingBeat } from './beat-queue'
+import { leadMs, type PaceFacts, planPace, type Wait } from './plan'
+
+const now = seconds(100)
+const beat = (changes: Partial<PendingBeat> = {}): PendingBeat => ({
+  beat: {} as Beat,
+  visibleAt: now,
+  ...changes,
+})
+const wait = (lengthSeconds: number, changes: Partial<Wait> = {}): Wait => ({
+  type: 'podEviction',
+  until: now + seconds(lengthSeconds),
+  actionTime: seconds(50),
+  skipCount: 0,
+  isWatched: false,
+  ...changes,
+})
+const gathering = { gathersUntil: now + millis(40) }
+const step = { beganAt: seconds(40), hasOpenGoal: true }
+
+function plan(changes: Partial<PaceFacts>): string {
+  const facts = { now, beats: [], waits: [], quietMs: leadMs, skipsWaits: 'always' } as const
+  const pace = planPace({ ...facts, ...changes })
+  if (pace.type === 'hold') return `hold ${pace.durationMs} ms`
+  if (pace.type === 'skip') return `skip ${pace.wait.type} at ${pace.speed}×`
+  if (!pace.wait) return 'play'
+  return pace.skipsInMs === undefined ? `offer ${pace.wait.type}` : `skip in ${pace.skipsInMs} ms`
+}
+
+it.each<[string, Partial<PaceFacts>, string]>([
+  ['nothing', {}, 'play'],
+  ['a decision', { beats: [beat()] }, 'hold 700 ms'],
+  ['a later round', { beats: [beat({ isRepeat: true })] }, 'hold 500 ms'],
+  ["a write that the stage doesn't show yet", { beats: [beat({ visibleAt: now + 1 })] }, 'play'],
+  ['more like decisions to come', { beats: [beat(gathering)] }, 'play'],
+  ['an unlike decision meanwhile', { beats: [beat(gathering), beat()] }, 'hold 700 ms'],
+  ['a sync in progress', { beats: [beat({ ...gathering, isMidSync: true }), beat()] }, 'play'],
+  ['a decision during a wait', { beats: [beat(gathering)], waits: [wait(300)] }, 'play'],
+])('holds: %s', (_, facts, expected) => expect(plan(facts)).toBe(expected))
+
+it.each<[string, Partial<PaceFacts>, string]>([
+  ['five minutes take four seconds', { waits: [wait(300)] }, 'skip podEviction at 75×'],
+  ['a short wait', { waits: [wait(12)] }, 'skip podEviction at 10×'],
+  ['a very short wait', { waits: [wait(4)] }, 'play'],
+  ['the situation comes first', { waits: [wait(300)], quietMs: 1000 }, 'skip in 2000 ms'],
+  [
+    'the earliest of two',
+    { waits: [wait(300), wait(40, { type: 'nodeNotReady' })] },
+    'skip nodeNotReady at 10×',
+  ],
+  ['a busy user', { waits: [wait(300)], skipsWaits: 'onRequest' }, 'offer podEviction'],
+  [
+    'a busy user who asks',
+    { waits: [wait(300)], skipsWaits: 'onRequest', request: 'wait', quietMs: 0 },
+    'skip podEviction at 75×',
+  ],
+  ['hidden explanations', { waits: [wait(300)], skipsWaits: 'never', request: 'wait' }, 'play'],
+  ['real time by choice', { waits: [wait(300, { isWatched: true })] }, 'offer podEviction'],
+  [
+    'a wait from before a reload',
+    { waits: [wait(300, { actionTime: undefined })] },
+    'offer podEviction',
+  ],
+  [
+    'the third of a series',
+    { waits: [wait(40, { type: 'backOff', skipCount: 2 })] },
+    'offer backOff',
+  ],
+  [
+    'an eviction beside an endless series',
+    { waits: [wait(40, { type: 'backOff', skipCount: 2 }), wait(300)] },
+    'skip podEviction at 75×',
+  ],
+])('skips: %s', (_, facts, expected) => expect(plan(facts)).toBe(expected))
+
+it.each<[string, Partial<PaceFacts>, string]>([
+  ["the step's own wait", { step, waits: [wait(300)] }, 'skip podEviction at 75×'],
+  ['all goals hold', { step: { ...step, hasOpenGoal: false }, waits: [wait(300)] }, 'play'],
+  [
+    "an earlier step's wait",
+    { step: { ...step, beganAt: seconds(60) }, waits: [wait(300)] },
+    'offer podEviction',
+  ],
+  [
+    'a goal without a timer',
+    { step, waits: [wait(600, { type: 'goal' })], skipsWaits: 'never', request: 'goal' },
+    'skip goal at 60×',
+  ],
+  [
+    'a goal with a timer',
+    { step, waits: [wait(30, { type: 'goal' }), wait(300)], skipsWaits: 'never', request: 'goal' },
+    'skip podEviction at 75×',
+  ],
+])('in a lesson: %s', (_, facts, expected) => expect(plan(facts)).toBe(expected))

@@ -1,0 +1,205 @@
+// Runs whole engines under Auto, on a fake wall clock.
+
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import type { Pod } from '../../api/generated/core-v1'
+import type { ApiRequest } from '../../client/request'
+import { topologyOf } from '../../cluster/create-stories'
+import { BeatQueue, changedPodsMax } from '../../explain/beats/beat-queue'
+import { type Action, UserActions } from '../../explain/beats/user-actions'
+import type { LabCommand } from '../../lab/commands/commands'
+import type { Beat } from '../../lab/explanations/auto'
+import { defaultSpec } from '../../lab/spec/spec'
+import { randomStream } from '../../sim/random'
+import { seconds } from '../../sim/time'
+import { randomFault, randomWrite } from '../../testing/fixtures/random-inputs'
+import { Engine } from './engine'
+
+const tickMs = 50
+const open: Engine[] = []
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }))
+afterEach(() => {
+  for (const engine of open.splice(0)) engine.close()
+  vi.useRealTimers()
+})
+
+/** An engine under Auto, and what a page would have seen of it. */
+class Watched {
+  readonly engine: Engine
+  readonly beats: { readonly beat: Beat; readonly time: number }[] = []
+  /** The beats' labels and the skips' types, in order. */
+  readonly shown: string[] = []
+
+  constructor(seed = defaultSpec.seed) {
+    this.engine = new Engine({ spec: { ...defaultSpec, seed }, speed: 0, onFailure: expect.fail })
+    open.push(this.engine)
+    let skipFrom: number | undefined
+    this.engine.subscribe(({ auto: { beat, wait } = {}, time }) => {
+      if (beat && beat !== this.beats.at(-1)?.beat) {
+        this.beats.push({ beat, time })
+        this.shown.push(`${beat.actor} ${beat.text}`.replace(/(worker|master)-\d|-…-\w+/g, '…'))
+      }
+      if (wait?.from !== undefined && wait.from !== skipFrom) this.shown.push(`skip ${wait.type}`)
+      skipFrom = wait?.from
+    })
+  }
+
+  get now(): number {
+    return this.engine.cluster.sim.now
+  }
+
+  get nodeOfWeb(): string {
+    const isWeb = ({ kind, metadata }: Pod) => kind === 'Pod' && metadata.labels?.app === 'web'
+    return (this.engine.cluster.objects() as Pod[]).find(isWeb)!.spec.nodeName!
+  }
+
+  /** Boots, runs `setup` at full speed, and turns Auto on. */
+  async start(setup = 'true'): Promise<this> {
+    await this.engine.command([{ type: 'typeLine', session: 'setup', line: setup }])
+    await this.engine.command([{ type: 'advance', by: '30s' }])
+    this.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always' })
+    await this.perform({ type: 'speed', speed: 1 })
+    return this
+  }
+
+  async perform(command: LabCommand): Promise<void> {
+    await this.engine.command([command])
+  }
+
+  /** Runs a program without the lab's fast-forward, as the page's terminal does. */
+  run(line: string): void {
+    const request = { method: 'POST', path: '/lab/v1/shell', command: ['sh', '-c', line] } as const
+    this.engine.transport.connect(request, () => {})
+  }
+
+  send(request: ApiRequest): void {
+    void this.engine.transport.send(request)
+  }
+
+  /** Lets wall time pass. Returns what was shown meanwhile, and when the last of it ended. */
+  async watch(wallSeconds: number) {
+    const from = this.shown.length
+    let lastSeconds = 0
+    for (let ms = 0; ms < wallSeconds * 1000; ms += tickMs) {
+      for (let turn = 0; turn < 3; turn++) await new Promise(setImmediate)
+      vi.advanceTimersByTime(tickMs)
+      const { beat, wait } = this.engine.driver.state().auto ?? {}
+      if (beat || wait?.state === 'skipping') lastSeconds = ms / 1000
+    }
+    return { shown: this.shown.slice(from), lastSeconds }
+  }
+}
+
+const web =
+  'kubectl create deploy web --image=nginx:1.27 --replicas=3; kubectl expose deploy web --port=80'
+
+it('shows an Apply, a rollout, a dead worker and a dead master in a few beats each', async () => {
+  const run = await new Watched().start()
+  run.run(web)
+  const applied = await run.watch(12)
+  run.run('kubectl set image deploy/web nginx=nginx:1.28')
+  const rolledOut = await run.watch(20)
+  await run.perform({ type: 'powerOff', machine: run.nodeOfWeb })
+  const healed = await run.watch(30)
+  const { machine } = run.engine.driver.state().etcd.find(({ role }) => role === 'leader')!
+  await run.perform({ type: 'powerOff', machine })
+  const elected = await run.watch(25)
+  const stories = [applied, rolledOut, healed, elected]
+  await expect(stories.map(({ shown }) => `${shown.join('\n')}\n`).join('\n')).toMatchFileSnapshot(
+    'testdata/beats.txt',
+  )
+  expect(applied.lastSeconds).toBeLessThan(8)
+  expect(rolledOut.lastSeconds).toBeLessThan(15)
+  expect(healed.lastSeconds).toBeLessThan(21)
+})
+
+it('skips nothing for a busy user until they ask, and nothing that they want to watch', async () => {
+  const run = await new Watched().start(web)
+  run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'onRequest' })
+  await run.perform({ type: 'powerOff', machine: run.nodeOfWeb })
+  expect((await run.watch(10)).shown).toEqual([])
+  run.engine.pace({ type: 'skip' })
+  const skipped = (await run.watch(15)).shown
+  expect(skipped.filter((text) => text.startsWith('skip'))).toEqual(['skip nodeNotReady'])
+
+  run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always' })
+  expect((await run.watch(3.5)).shown).toEqual(['skip podEviction'])
+  run.engine.pace({ type: 'watch' })
+  await run.watch(0.1)
+  const before = run.now
+  expect((await run.watch(10)).shown).toEqual([])
+  expect((run.now - before) / seconds(10)).toBeCloseTo(1, 1)
+})
+
+const backgrounds = {
+  'a crash loop': 'kubectl create deploy bad --image=busybox -- false',
+  'a CronJob of every minute':
+    'kubectl create cronjob tick --image=busybox --schedule="* * * * *" -- date',
+  'an autoscaler under load': [
+    'kubectl create deploy php --image=registry.k8s.io/hpa-example',
+    'kubectl set resources deploy php --requests=cpu=200m',
+    'kubectl expose deploy php --port=80 --type=NodePort',
+    'kubectl autoscale deploy php --cpu=50% --max=5',
+    'lab startTraffic --from worker-3 --url http://$(kubectl get svc php -o jsonpath={.spec.clusterIP}) --per-second 3',
+  ].join('; '),
+  'a pod that stays Pending': `kubectl run stuck --image=nginx --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'`,
+  '300 pods': 'kubectl create deploy many --image=registry.k8s.io/pause:3.10 --replicas=300',
+}
+const seedCount = Number(process.env.KUBARIUM_AUTO_SEEDS ?? 1)
+
+describe.each(Object.entries(backgrounds))('random actions beside %s', (name, background) => {
+  const seeds = Array.from({ length: seedCount }, (_, index) => name.length + 100 * index)
+  it.each(seeds)('are only paced, with seed %i', { timeout: 600_000 }, async (seed) => {
+    const run = await new Watched(seed).start()
+    const { causes } = run.engine.cluster.sim
+    const decisions = recordDecisions(run.engine)
+    const random = randomStream(seed, name)
+    run.run(background)
+    for (let count = 0; count < 10; count++) {
+      await run.watch(1 + random.below(12))
+      if (random.chance(300)) run.engine.pace({ type: 'interrupt' })
+      if (random.chance(500)) run.send(randomWrite(random))
+      else await run.perform(randomFault(random, defaultSpec.masters))
+    }
+
+    // Each action has a limited number of beats and skips, so a quiet stretch must come.
+    const isRealTime = async () => {
+      const before = run.now
+      const { shown } = await run.watch(70)
+      return shown.length === 0 && Math.abs(run.now - before - seconds(70)) < seconds(1)
+    }
+    for (let tries = 0; !(await isRealTime()); tries++) expect(tries).toBeLessThan(8)
+
+    for (const { beat, time } of run.beats) {
+      const delay = time - causes.step(beat.step)!.time
+      expect(delay, `${beat.actor} ${beat.text}`).toBeLessThan(seconds(1.1))
+    }
+    const held = new Set(run.beats.map(({ beat }) => beat.step))
+    const passed = [...decisions].filter(
+      ([id, { size }]) => !held.has(id) && size <= changedPodsMax,
+    )
+    expect(passed.map(([id]) => causes.step(id))).toEqual([])
+    expect([...held].filter((id) => !decisions.has(id))).toEqual([])
+
+    const { spec, inputs, time, traceHash } = await run.engine.run()
+    const replay = new Engine({ spec, speed: 0, past: { inputs, time }, onFailure: expect.fail })
+    open.push(replay)
+    expect((await replay.run()).traceHash).toBe(traceHash)
+    expect(
+      inputs.filter((input) => 'command' in input && input.command.type === 'speed'),
+    ).toHaveLength(2)
+  })
+})
+
+/** Collects the steps that deserve a beat, whatever the clock does, each with its action. */
+function recordDecisions({ cluster }: Engine): ReadonlyMap<number, Action> {
+  const actions = new UserActions()
+  const queue = new BeatQueue({ actions, topology: topologyOf(cluster.spec), votersOf: () => [] })
+  const decisions = new Map<number, Action>()
+  cluster.sim.causes.subscribe((step) => {
+    const action = actions.read(step)
+    queue.read(step, action)
+    if (queue.pending.length > 0) decisions.set(step.id, action)
+    queue.clear()
+  })
+  return decisions
+}

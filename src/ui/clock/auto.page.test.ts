@@ -1,0 +1,80 @@
+// Auto in the page: its beats, its skips, and when it keeps out of the user's way.
+import { beforeEach, expect, it } from 'vitest'
+import { seconds } from '../../sim/time'
+import { web } from '../../testing/page/manifests'
+import { renderPage, type TestPage } from '../../testing/page/page'
+import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
+import { setExercise } from '../session/teaching/spoilers'
+
+let page: TestPage
+
+beforeEach(async () => {
+  page = await renderPage({ spec: { masters: 1 }, settings: { auto: true } })
+  await page.apply(web(3, 'nginx:1.27'))
+  await page.untilReady('web', 3)
+  await page.choose('clock-menu', 'speed Auto')
+})
+
+/** Lets page time pass, and returns the components that had a beat meanwhile. */
+async function beatsWithin(wallSeconds: number): Promise<readonly string[]> {
+  const beats: string[] = []
+  for (let ms = 0; ms < wallSeconds * 1000; ms += 250) {
+    const { beat } = page.get('graph').dataset
+    if (beat && beat !== beats.at(-1)) beats.push(beat)
+    await page.wait(250)
+  }
+  return beats
+}
+
+async function scale(): Promise<readonly string[]> {
+  await page.write(web(4, 'nginx:1.27'))
+  await page.user.click(page.get('apply'))
+  return beatsWithin(7)
+}
+
+const cutPower = () => page.act(page.machine(page.pods()[0]!.dataset.node!), 'Power off')
+const button = (name: string) => page.within('narrator').role('button', name)
+
+it('shows who decides, until the user chooses 1×', async () => {
+  expect(page.get('clock').dataset.speed).toBe('auto')
+  const components = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler']
+  expect((await scale()).slice(0, 5)).toEqual([...components, 'kubelet'])
+
+  await page.press('1', page.get('page-menu-toggle'))
+  expect(page.get('clock').dataset.speed).toBe('1')
+  const before = page.time
+  await cutPower()
+  await page.wait(6000)
+  expect(page.time - before).toBeLessThan(seconds(10))
+})
+
+it('holds nothing for an outside client, or in an exercise', async () => {
+  kubectlBridgeStore(page.owner).setState({ isActive: true })
+  expect(await scale()).toEqual([])
+  kubectlBridgeStore(page.owner).setState({ isActive: false })
+  setExercise(page.owner, 1)
+  await page.act(page.pods()[0]!, 'Delete')
+  expect(await beatsWithin(3)).toEqual([])
+})
+
+it('only offers to skip while the terminal is open', async () => {
+  await page.click('terminal-toggle')
+  const before = page.time
+  await cutPower()
+  await page.wait(8000)
+  expect(page.time - before).toBeLessThan(seconds(12))
+  await page.click(button('Skip ahead'))
+  expect(page.text('skipping')).toMatch(/^skipping \d\d s$/)
+})
+
+it('stops a skip at any key, and for good if the user wants real time', async () => {
+  await cutPower()
+  await page.shows(() => page.get('skipping'))
+  await page.press('{Shift}')
+  expect(page.has('skipping')).toBe(false)
+  await page.click(button('Watch in real time'))
+  const before = page.time
+  await page.wait(6000)
+  expect(page.time - before).toBeLessThan(seconds(7))
+  expect(button('Skip ahead')).toBeDefined()
+})
