@@ -1,5 +1,4 @@
-import { isReady } from '../../api/machinery/conditions'
-import { isPodActive } from '../../api/machinery/pod-phase'
+import type { DaemonSet, Deployment } from '../../api/generated/apps-v1'
 import { keyOf } from '../../api/object'
 import type { HistoryInspection, VisitBucket, WorkloadSample } from '../../lab/inspections/history'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
@@ -8,7 +7,7 @@ import type { ClusterFacts, Visit } from './cluster-facts'
 import type { Context } from './context'
 import type { Change, Narrator } from './narrator'
 import { idOf } from './object-index'
-import { isWorkloadKind, type Workload, workloadProgress } from './workload-progress'
+import { isWorkloadKind, workloadProgress } from './workload-progress'
 
 /** A run has at most this many buckets. When it outgrows them, every two are merged. */
 export const bucketsMax = 512
@@ -87,10 +86,9 @@ export class History implements Narrator {
   }
 
   #sample(id: string, at: Micros, usage?: Partial<WorkloadSample>): void {
-    const { index } = this.#context
-    const workload = index.get<Workload>(id)
+    const workload = this.#context.index.get<Deployment & DaemonSet>(id)
     if (!workload) return
-    const ready = index.podsOf(id).filter((pod) => isReady(pod) && isPodActive(pod)).length
+    const ready = workload.status?.readyReplicas ?? workload.status?.numberReady ?? 0
     this.#makeRoom(at)
     const sample = { ...usage, at, ready, wanted: workloadProgress(workload).desired }
     this.#addSample(this.#samples.get(id) as WorkloadSample[], sample)
@@ -105,7 +103,7 @@ export class History implements Narrator {
       const usage = index.pods.size <= measuredPodsMax ? facts.podUsage() : undefined
       for (const id of usage ? this.#samples.keys() : []) {
         const pods = index.podsOf(id).flatMap((pod) => usage?.get(keyOf(pod)) ?? [])
-        const cpuMillis = pods.reduce((sum, pod) => sum + pod.cpuMillis, 0)
+        const cpuMillis = Math.round(pods.reduce((sum, pod) => sum + pod.cpuMillis, 0))
         const memoryBytes = pods.reduce((sum, pod) => sum + pod.workingSetBytes, 0)
         this.#sample(id, at, { cpuMillis, memoryBytes })
       }

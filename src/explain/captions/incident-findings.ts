@@ -11,7 +11,6 @@ import type { Phase } from '../../lab/inspections/history'
 import { volumeWait } from '../storage/volume-wait'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
-import { hasReadyWorker } from './eviction-forecast'
 import { leaderRoles } from './leaders'
 import { troubleOf } from './pod-trouble'
 import { etcdLeader, hasQuorum, votesAt, votesNeeded } from './quorum'
@@ -85,6 +84,7 @@ export function controlPlaneFinding(facts: ClusterFacts): Finding | undefined {
 
 /** What the faults have done, which the API may not report yet. */
 export interface Damage {
+  readonly hasReadyWorker: boolean
   /** Whether a machine is not on, or is cut off from the API. */
   isDown(machine: string): boolean
   /** Whether a pod's status still lists a container that has been killed. */
@@ -134,14 +134,14 @@ function podFinding(
   context: Context<ClusterFacts>,
   pod: Pod,
   workload: string,
-  { isDown }: Damage,
+  { isDown, hasReadyWorker }: Damage,
 ): Finding | undefined {
   const { index, facts } = context
   const { name } = pod.metadata
   const { nodeName = '', tolerations } = pod.spec
   const node = index.node(nodeName)
   const because = (detail: string) => [`${workload} can't heal yet.`, detail] as const
-  const noWorker = () => (hasReadyWorker(context) ? undefined : because('No worker is Ready.'))
+  const noWorker = hasReadyWorker ? undefined : because('No worker is Ready.')
   const isLost = nodeName !== '' && (isDown(nodeName) || !isReady(node))
   const isOver = !isPodActive(pod)
   if (isOver && isReplacedWhileTerminating(pod, (key) => index.get(`Job ${key}`))) return undefined
@@ -158,7 +158,7 @@ function podFinding(
     const how = controllerOf(pod)?.kind === 'DaemonSet' ? 'is tied to' : 'is never evicted from'
     const unconfirmed = `Nothing confirms that ${name} stopped. It is replaced once ${nodeName} is back, or its Node is deleted or marked out of service.`
     const reason = isOver ? unconfirmed : isTied && `${name} ${how} ${nodeName}.`
-    return { ...waiting, obstacle: reason ? because(reason) : noWorker() }
+    return { ...waiting, obstacle: reason ? because(reason) : noWorker }
   }
   const wait = nodeName ? volumeWait(pod, storageObjectsOf(context)) : undefined
   if (wait?.isBlocked) {
@@ -166,7 +166,7 @@ function podFinding(
   }
   const { kind, cause = '' } = troubleOf(pod, context) ?? {}
   if (kind === 'pending') {
-    const obstacle = noWorker() ?? because(`${name} is Pending because ${cause}.`)
+    const obstacle = noWorker ?? because(`${name} is Pending because ${cause}.`)
     return { phase: 'Pending', obstacle }
   }
   if (kind === undefined || kind === 'unready') return undefined

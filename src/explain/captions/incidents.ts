@@ -12,6 +12,7 @@ import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { ClusterFacts, Visit } from './cluster-facts'
 import type { Context } from './context'
+import { hasReadyWorker } from './eviction-forecast'
 import {
   apiEntrances,
   controlPlaneFinding,
@@ -158,7 +159,7 @@ export class Incidents implements Narrator {
       const begun = this.#begin(step.time)
       begun.isDrain ||= step.verb === 'evict'
       this.#hit(begun, [pod])
-      this.#assess(step.time)
+      if (!this.#openPhase()) this.#assess(step.time)
       return
     }
     const isCordon = kind === 'Node' && (after as Node | undefined)?.spec.unschedulable
@@ -199,6 +200,7 @@ export class Incidents implements Narrator {
     const { facts } = this.#context
     const entrances = apiEntrances(facts)
     return {
+      hasReadyWorker: hasReadyWorker(this.#context),
       isDown: (machine) =>
         facts.machine(machine)?.power !== 'on' ||
         entrances.every((entrance) => facts.isLinkCut(machine, entrance)),

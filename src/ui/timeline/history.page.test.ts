@@ -14,7 +14,7 @@ it("leads with the result until the user's next action, and charts its phases", 
   expect(page.text('narrator')).toMatch(/^Healed after 5 min \d+ s\./)
   expect(page.has('undo')).toBe(true)
   expect(page.all('phase').map(textOf).join()).toMatch(
-    /^starting \d s,waiting for worker-2, 5 min.*,unnoticed \d+ s$/,
+    /^unnoticed \d+ s,waiting for worker-2, 5 min.*,starting \d s$/,
   )
   await page.click('enlarge-timeline')
   await page.shows(() => expect(page.text('chart')).toContain('Ready pods of web 2 of 2'))

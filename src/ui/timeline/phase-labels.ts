@@ -3,28 +3,29 @@ import { durationText } from '../base/time'
 import { positionInRange, type TimeRange } from './marks'
 
 /** A phase on the timeline. All positions are in pixels. */
-export interface PlacedPhase extends Phase {
+interface PlacedPhase extends Phase {
   readonly text: string
   readonly left: number
   readonly right: number
   /** Undefined if the label has no room. */
-  readonly labelLeft: number | undefined
+  labelLeft?: number | undefined
 }
 
 /** The mean width of a character of a label, and the gap between two labels. */
 const CHARACTER_PX = 6.3
 const GAP_PX = 10
 /** A label is never further than this from its phase. */
-const DISTANCE_MAX_PX = 240
+const DISTANCE_MAX_PX = 160
+const LABELS_MAX = 20
 
-export function phaseText({ label, from, to }: Phase, now: number): string {
+function phaseText({ label, from, to }: Phase, now: number): string {
   const length = durationText(Math.max(1_000_000, (to ?? now) - from))
   return `${label}${label.startsWith('waiting for') ? ',' : ''} ${length}`
 }
 
 /**
- * Centers each label on its phase. Where phases are too narrow, the labels keep their order and move
- * to the left, and the newest get the room first.
+ * Centers each label on its phase. Labels that collide move apart and keep their order. If that takes
+ * one too far, the shortest phase among them loses its label.
  */
 export function placePhases(
   phases: readonly Phase[],
@@ -32,17 +33,44 @@ export function placePhases(
   { width, now }: { readonly width: number; readonly now: number },
 ): readonly PlacedPhase[] {
   const xOf = (time: number) => Math.min(1, Math.max(0, positionInRange(time, range))) * width
-  const shown = phases.filter(({ from, to = now }) => to >= range.from && from <= range.to)
-  let limit = width - 4
-  return shown.toReversed().map((phase) => {
-    const [left, right] = [xOf(phase.from), xOf(phase.to ?? now)]
-    const text = phaseText(phase, now)
-    const labelWidth = text.length * CHARACTER_PX
-    const x = Math.min(Math.max(4, (left + right - labelWidth) / 2), limit - labelWidth)
-    const fits = x >= 0 && left - x - labelWidth < DISTANCE_MAX_PX
-    // A phase of a moment would only push the others' labels away.
-    const isShown = fits && (phase.to ?? now) - phase.from >= 500_000
-    if (isShown) limit = x - GAP_PX
-    return { ...phase, text, left, right, labelLeft: isShown ? x : undefined }
-  })
+  const lengthOf = ({ from, to = now }: Phase) => to - from
+  const placed = phases
+    .filter(({ from, to = now }) => to >= range.from && from <= range.to)
+    .map(
+      (phase): PlacedPhase => ({
+        ...phase,
+        text: phaseText(phase, now),
+        left: xOf(phase.from),
+        right: xOf(phase.to ?? now),
+      }),
+    )
+  const labeled = placed
+    .filter((phase) => !phase.to || lengthOf(phase) >= 500_000)
+    .slice(-LABELS_MAX)
+  const shiftOf = (phase: PlacedPhase) => Math.abs(phase.labelLeft! - centeredLeft(phase))
+  for (;;) {
+    spread(labeled, width)
+    if (labeled.every((one) => one.labelLeft! >= 0 && shiftOf(one) < DISTANCE_MAX_PX)) return placed
+    const moved = labeled.filter((one) => shiftOf(one) > 0)
+    const [shortest = labeled[0]!] = moved.sort((a, b) => lengthOf(a) - lengthOf(b))
+    shortest.labelLeft = undefined
+    labeled.splice(labeled.indexOf(shortest), 1)
+  }
+}
+
+const widthOf = ({ text }: PlacedPhase) => text.length * CHARACTER_PX + GAP_PX
+const centeredLeft = (phase: PlacedPhase) =>
+  (phase.left + phase.right + GAP_PX - widthOf(phase)) / 2
+
+function spread(phases: readonly PlacedPhase[], width: number): void {
+  let edge = 4
+  for (const phase of phases) {
+    phase.labelLeft = Math.max(edge, centeredLeft(phase))
+    edge = phase.labelLeft + widthOf(phase)
+  }
+  edge = width
+  for (const phase of phases.toReversed()) {
+    edge = Math.min(phase.labelLeft!, edge - widthOf(phase))
+    phase.labelLeft = edge
+  }
 }

@@ -56,7 +56,7 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
       aria-valuenow={Math.min(to, Math.max(from, selectedTime ?? to))}
       aria-valuetext={selected?.title ?? moment}
       title={`${clockText(from, 0)} to ${clockText(to, 0)}. Scroll or press + and - to zoom, and 0 to show all.`}
-      className="relative flex h-9 min-w-0 flex-1 flex-col cursor-pointer touch-none overflow-hidden rounded-lg border border-line bg-stage"
+      className="relative flex h-9 min-w-0 flex-1 flex-col cursor-pointer touch-none overflow-hidden rounded-lg border border-line bg-stage max-[720px]:hidden"
       data-testid="strip"
       onKeyDown={(event) => handleKey(session, event, marks, range)}
       onDoubleClick={() => timelineStore(session).getState().setRange({})}

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { windowOf } from './marks'
+import { placePhases } from './phase-labels'
 
 it('the visible time range includes the present and extends beyond it', () => {
   expect(windowOf(0)).toEqual({ from: 0, to: 120_000_000 })
@@ -19,4 +20,20 @@ it('the time range grows without a jump', () => {
   for (let now = 0; now < 1e9; now += 1e6) {
     expect(windowOf(now + 1e6).to / windowOf(now).to).toBeLessThan(1.013)
   }
+})
+
+it('the longest phases keep their labels where the timeline is narrow', () => {
+  const phase = (label: string, from: number, to: number) =>
+    ({ label, tone: 'warn', from: from * 1e6, to: to * 1e6 }) as const
+  const phases = [
+    phase('unnoticed', 0, 50),
+    phase('waiting for a', 50, 350),
+    phase('starting', 350, 353),
+  ]
+  const labels = (width: number) =>
+    placePhases(phases, { from: 0, to: 4e8 }, { width, now: 4e8 }).flatMap(({ text, labelLeft }) =>
+      labelLeft === undefined ? [] : text,
+    )
+  expect(labels(900)).toEqual(['unnoticed 50 s', 'waiting for a, 5 min', 'starting 3 s'])
+  expect(labels(260)).toEqual(['unnoticed 50 s', 'waiting for a, 5 min'])
 })
