@@ -33,6 +33,7 @@
  * | `wire` | `data-kind` (`entrance`, `link` from a master to an etcd machine, `entry`, `gate`, `endpoint`, `call`, `detour`), `data-ready`; endpoint wires also `data-pod`, `data-service`; wires that carry requests also `data-edge`, and `data-rate` and `data-failed` per second. `failure-mark` (`data-edge`, `data-word`) is where they fail |
  * | `visitors` | the Visitors card (`data-state`), with `visitors-toggle` and `visitors-menu`; `cloud-balancer` is a cloud load balancer's card |
  * | `arrangement` | the switch above the stage; its buttons have `data-arrangement`: `machines`, `app`; `graph` has the same attribute |
+ * | `socket`, `extra-pod`, `socket-bar` | on a workload's card: a wanted replica and a pod beyond those have `data-state` (`full`, `starting`, `unready`, `empty`), `data-pod` (`namespace/name`) and `data-old`. A `pod` may have `data-new` or `data-replaced` |
  * | `app-card`, `app-row`, `app-wire` | in App: a card, and a ReplicaSet or Job in it, have `data-object` (`Kind/name`), a card also `data-presence`; a relation has `data-from`, `data-to`, `data-broken`; `app-group` opens a folded group; `app-stale` appears while the API is silent |
  * | `dns` | the cluster's name servers, beside the Services: `data-ready` (how many), `data-state` |
  * | `gate` | an Ingress or a Gateway: `data-kind`, `data-name`, `data-state` (`open` once it has an address, `closed`) |

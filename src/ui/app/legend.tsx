@@ -1,5 +1,6 @@
 import type { PodState } from '../kinds/pod/state'
 import { type Mark, MarkChip } from '../marks/mark'
+import { Cube } from '../marks/pod-cube'
 import { PodIcon, podToneClass } from '../marks/pod-icon'
 import { UsageBar } from '../marks/usage-bar'
 import { supports } from '../session/capabilities'
@@ -55,6 +56,14 @@ export function PodLegend() {
           <span className="text-muted">{meaning}</span>
         </li>
       ))}
+      <li className="flex items-center gap-3">
+        <span className="flex w-32 shrink-0 gap-2 px-1.5" data-hue={1}>
+          {(['full', 'starting', 'unready', 'empty'] as const).map((state) => (
+            <Cube key={state} state={state} width={20} />
+          ))}
+        </span>
+        <span className="text-muted">a workload's sockets: ready, starting, not ready, empty</span>
+      </li>
       <li className="flex items-center gap-3">
         <span className="w-32 shrink-0 px-1.5 text-(--hue)" data-hue={1}>
           <UsageBar use={{ resource: 'cpu', used: 3, request: 2, limit: 5 }} />

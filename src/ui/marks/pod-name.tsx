@@ -4,11 +4,10 @@ import { REVISION_TAG_EM } from './revision-tag'
 
 /**
  * The size of a pod's cell on the stage: the fewer pods, the larger their cells. `large` and `tile`
- * have two lines, and `small` fits only short names. `tall` is for stacked pods, where a few cells fill the
- * card and show an icon per pod. `narrow` breaks the name into two lines. `long` is low, and
- * leaves room for a long workload name.
+ * have two lines, and `small` fits only short names. `tall` is for stacked pods, where a few cells
+ * fill the card and show an icon per pod. `long` is low, and leaves room for a long workload name.
  */
-export type CellSize = 'tall' | 'large' | 'tile' | 'medium' | 'long' | 'narrow' | 'slim' | 'small'
+export type CellSize = 'tall' | 'large' | 'tile' | 'medium' | 'long' | 'slim' | 'small'
 
 /** The font metrics of a pod name. They must match pod-cell.css. */
 export interface NameMetrics {
@@ -29,12 +28,11 @@ export interface CellMetrics extends NameMetrics {
 /** The metrics of each cell size. They must match pod-cell.css. */
 export const CELL_METRICS: { readonly [size in CellSize]: CellMetrics } = {
   tall: { size: 14, weight: 550, spacing: -0.02, iconSize: 15, reservedWidth: 30 },
-  large: { size: 14, weight: 600, spacing: -0.02, iconSize: 16, reservedWidth: 49 },
-  tile: { size: 14, weight: 600, spacing: -0.02, iconSize: 14, reservedWidth: 49 },
+  large: { size: 14, weight: 550, spacing: -0.02, iconSize: 16, reservedWidth: 36 },
+  tile: { size: 14, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
   medium: { size: 13, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 39 },
   long: { size: 12, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
   slim: { size: 12, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
-  narrow: { size: 12, weight: 550, spacing: -0.02, iconSize: 12, reservedWidth: 27 },
   small: { size: 12, weight: 550, spacing: -0.02, iconSize: 12, reservedWidth: 27 },
 }
 /** The font metrics of the status line below a pod name. They must match pod-cell.css. */

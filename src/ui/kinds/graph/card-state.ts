@@ -1,4 +1,4 @@
-import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
+import type { Deployment } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
@@ -14,17 +14,6 @@ export interface CardState {
   readonly tone: Tone
   /** True if the text only counts pods, which sockets can show instead. */
   readonly isCount?: boolean
-}
-
-/** Counts a ReplicaSet's pods. The caller counts the terminating ones, which `replicas` omits. */
-export function replicasText({ spec, status }: ReplicaSet, terminating: number): string {
-  const [ready, desired] = [status?.readyReplicas ?? 0, spec.replicas ?? 1]
-  if (ready < desired) return `${ready} of ${desired} ready`
-  const parts = [
-    desired > 0 && formatCount(desired, 'pod'),
-    terminating > 0 && `${terminating} terminating`,
-  ]
-  return parts.filter(Boolean).join(', ') || 'scaled to 0'
 }
 
 /** Returns the few words in a workload's header: the worst news, or else how many pods are ready. */

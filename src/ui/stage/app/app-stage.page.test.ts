@@ -60,12 +60,12 @@ it('shows a rollout, loose ends and a dead pod, and stays selected after a reloa
 
   await rollOut('nginx:no-such')
   expect(page.texts('app-row')).toEqual([
-    'ReplicaSet, revision 1 · nginx:1.27 3 pods',
-    'ReplicaSet, revision 2 · nginx:no-such 0 of 1 ready',
+    'ReplicaSet, revision 1 · nginx:1.27 wants 3',
+    'ReplicaSet, revision 2 · nginx:no-such wants 1',
   ])
   expect(page.pods({ revision: 'v2' })).toHaveLength(1)
   await rollOut('nginx:1.28')
-  expect(page.texts('app-row')).toEqual(['ReplicaSet, revision 3 · nginx:1.28 3 pods'])
+  expect(page.texts('app-row')).toEqual(['ReplicaSet, revision 3 · nginx:1.28'])
 
   await page.apply(brokenRoutes)
   await page.advance('5s')

@@ -6,7 +6,6 @@ import { widthOf } from '../../base/text-width'
 import { statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
 import { podMatcher } from '../../kinds/cluster/matcher'
 import { useGap } from '../../kinds/cluster/visibility'
-import { replicasText } from '../../kinds/graph/card-state'
 import { objectAttribute, type WorkloadRow } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
 import { imagesOf } from '../../kinds/pod/names'
@@ -15,8 +14,6 @@ import { KindIcon } from '../../marks/kind-icon'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { toneTextClass } from '../../marks/tone-icon'
 import { useSession } from '../../session/owners/contexts'
-import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
 import { filterStore } from '../../session/view/filter-state'
 import { applyFailureStore } from '../../session/work/apply-failure'
 import { usePodView } from '../pods/pod-hooks'
@@ -91,7 +88,7 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
           data-old={(item.type === 'pod' && oldPods.has(item.key)) || undefined}
           style={positionOf(item.rect)}
         >
-          {item.type === 'owner' && <OwnerRow {...item} />}
+          {item.type === 'owner' && <OwnerRow {...item} isOnly={rows.length === 1} />}
           {item.type === 'rest' && <span title={`${item.count} more pods`}>+{item.count}</span>}
           {item.type === 'pod' && <AppPod podKey={item.key} width={item.rect.width} hue={hue} />}
         </div>
@@ -116,15 +113,9 @@ export function useOldPods(object: KubeObject | undefined, rows: readonly Worklo
   }, [objectOf, object, rows])
 }
 
-/** The label above the pods of a ReplicaSet or a Job. */
-function OwnerRow({ owner, pods }: Extract<RowItem, { type: 'owner' }>) {
-  const { lab, cluster } = useSession()
-  const terminating = useValue(
-    useMemo(() => {
-      const isTerminating = (key: string) => cluster.pods.get(key)?.metadata.deletionTimestamp
-      return derive([cluster.pods], () => pods.filter(isTerminating).length)
-    }, [cluster, pods]),
-  )
+/** The label above the pods of a ReplicaSet or a Job. Several ReplicaSets say how they share a rollout. */
+function OwnerRow({ owner, isOnly }: Extract<RowItem, { type: 'owner' }> & { isOnly: boolean }) {
+  const { lab } = useSession()
   const object = useLiveObject(owner.id)
   if (!object) return null
   const revision = revisionOf(object)
@@ -146,7 +137,7 @@ function OwnerRow({ owner, pods }: Extract<RowItem, { type: 'owner' }>) {
         {revision > 0 && <span>· {images.join(', ')}</span>}
       </span>{' '}
       {owner.kind === 'ReplicaSet'
-        ? replicasText(object as ReplicaSet, terminating)
+        ? !isOnly && `wants ${(object as ReplicaSet).spec.replicas}`
         : statusWithoutRelated(object, lab.get()?.epochMs ?? 0).word}
     </StageItem>
   )

@@ -33,10 +33,9 @@ export type RowSize = Exclude<CellSize, 'tall'>
 /** A large cell has room for a status line, and a medium one for the full name of a pod. */
 const RULES: { readonly [size in RowSize]: SizeRule } = {
   large: { height: 44, widthMin: 240 },
-  tile: { height: 36, widthMin: 116 },
+  tile: { height: 36, widthMin: 124 },
   medium: { height: 24, widthMin: 220 },
   long: { height: 20, widthMin: 170 },
-  narrow: { height: 34, widthMin: 86 },
   slim: { height: 24, widthMin: 112 },
   small: { height: 24, widthMin: 86 },
 }
@@ -49,6 +48,8 @@ const TALL: SizeRule = { height: 62, widthMin: 124 }
 export const COMFORT_ROWS = 5
 const MEDIUM_HEIGHT_MAX = 30
 const TILE_HEIGHT_MAX = 50
+/** Tiles get this narrow if a card would otherwise have only one column. */
+const PAIRED_TILE = { ...RULES.tile, widthMin: 100 }
 /** The gap above each row of tiles, which holds their tags. */
 const TILE_ROW_GAP = 8
 
@@ -108,7 +109,8 @@ export function workerGrid(body: Rect, size: RowSize): CellGrid {
     const spare = Math.min(TILE_HEIGHT_MAX, body.height / 2 - TILE_ROW_GAP)
     const height = Math.max(rule.height, Math.floor(spare))
     const rows = Math.floor(body.height / (height + TILE_ROW_GAP))
-    const grid = cardGrid(body, maxCells(body, rule).columns)
+    const paired = size === 'tile' ? Math.min(2, maxCells(body, PAIRED_TILE).columns) : 1
+    const grid = cardGrid(body, Math.max(paired, maxCells(body, rule).columns))
     return { ...grid, y: body.y + TILE_ROW_GAP, rows, height, gapY: TILE_ROW_GAP }
   }
   const stretched = Math.min(
@@ -223,21 +225,12 @@ export function waitingGrid(layout: StageLayout): CellGrid {
   }
 }
 
-/**
- * Returns the cell sizes for a worker's card, largest first. Large cells are for a stage that is
- * enlarged, and narrow ones for one that is so reduced that a single line would be too low for a label.
- */
-export function cellSizesFor(body: Rect, layout: StageLayout): readonly RowSize[] {
-  const { scale, tiers, hasLongCells } = layout
-  const isNarrow = body.width < NARROW_CARD
-  const usual = CELL_SIZES.filter((size) => {
-    if (size === 'tile') return body.width >= RULES.tile.widthMin
-    return size === 'large' ? !isNarrow && scale !== 1 : !isNarrow || size !== 'medium'
-  })
+/** Returns the cell sizes for a worker's card, largest first. Large cells need a scaled stage. */
+export function cellSizesFor(body: Rect, { scale, hasLongCells }: StageLayout): readonly RowSize[] {
+  const usual: readonly RowSize[] =
+    body.width < NARROW_CARD ? ['tile', 'slim', 'small'] : CELL_SIZES.slice(scale === 1 ? 1 : 0)
   const forApp = APP_CELL_SIZES.filter((size) => RULES[size].widthMin <= body.width)
-  const sizes: readonly RowSize[] =
-    tiers && body.width < RULES.slim.widthMin ? ['narrow', 'small'] : hasLongCells ? forApp : usual
-  return sizes.filter((size) => RULES[size].height <= body.height)
+  return (hasLongCells ? forApp : usual).filter((size) => RULES[size].height <= body.height)
 }
 
 /**

@@ -22,19 +22,21 @@ import { usageLines } from '../load/pod-usage'
 import type { ShownPod } from './pod-index'
 import { PodStatusIcon } from './pod-status-icon'
 
-const tagOf = (mark: ShownPod['mark']) => (mark === 'born' ? 'new' : mark)
+/** A pod of a rollout's old revision isn't tagged as new, however young it is. */
+const tagOf = ({ mark, revision }: ShownPod) =>
+  mark === 'replaced' ? mark : mark && revision?.latest !== false ? 'new' : undefined
 
 export function podTitle({ pod: { metadata }, view }: ShownPod): string {
   return `${metadata.namespace}/${metadata.name}\n${view.word}${view.reported ? '.' : ':'} ${view.sentence}`
 }
 
 /** Returns the attributes of a pod's element. `data-state` is the API's state, `data-look` the drawn one. */
-export function podAttributes({ pod, view, hue, revision, mark }: ShownPod, use?: PodUse) {
+export function podAttributes(entry: ShownPod, use?: PodUse) {
+  const { pod, view, hue, revision } = entry
   const { name, namespace } = pod.metadata
   const node = pod.spec?.nodeName ?? ''
   const { state, word } = view.reported ?? view
-  const throttled = use?.isThrottled && 'throttled'
-  const facts = [view.reported && 'off', view.word, throttled, view.waitsFor, tagOf(mark)]
+  const facts = [view.reported && 'off', view.word, use?.isThrottled && 'throttled', view.waitsFor]
   return {
     'aria-description': [`Pod ${name}`, ...facts, node && `on ${node}`].filter(Boolean).join(', '),
     'data-testid': 'pod',
@@ -48,8 +50,8 @@ export function podAttributes({ pod, view, hue, revision, mark }: ShownPod, use?
     'data-look': view.state,
     'data-hue': hue,
     'data-revision': revision?.text,
-    'data-new': tagOf(mark) === 'new' || undefined,
-    'data-replaced': mark === 'replaced' || undefined,
+    'data-new': tagOf(entry) === 'new' || undefined,
+    'data-replaced': entry.mark === 'replaced' || undefined,
     'data-throttled': use?.isThrottled || undefined,
     'data-blocked': view.isBlocked || undefined,
   }
@@ -72,97 +74,88 @@ const NOTE_GAP = 8
 const RECOGNIZABLE_LENGTH = 8
 /** How much wider `2 restarts` is than an icon and the number, in pixels. */
 const RESTARTS_WORD_WIDTH = 36
-
-/** The widths of a tile's suffix, of a tag's padding, and of a line's cubes, in pixels. */
 const SUFFIX_WIDTH = 41
 const TAG_SPACING = 12
-const LINE_CUBES_WIDTH = 14
-/** A narrower line has a bar in place of the cubes. */
-const CUBED_WIDTH_MIN = 200
 
 /** All digits are measured alike, so that a changing rate doesn't change the form of a label. */
 const noteWidth = (text = '') =>
   text ? widthOf(text.replace(/\d/g, '0'), STATUS_FONT.weight) * STATUS_FONT.size + NOTE_GAP : 0
 const wordOf = ({ view }: ShownPod) => (view.word === 'Running' ? 'Not ready' : view.word)
 
-/** The content of a pod's cell or row. */
+/** The content of a pod's cell or row. A narrow one has a bar in place of its cubes. */
 export function PodLabel(props: Props) {
-  return props.size === 'large' || props.size === 'tile' ? <Tile {...props} /> : <Line {...props} />
-}
-
-/** A pod on two lines. A state that doesn't fit beside the suffix becomes a tag on the top edge. */
-function Tile({ entry, size, width, note, timer, use }: Props) {
-  const { pod, view, revision } = entry
-  const metrics = CELL_METRICS[size]
-  const isLarge = size === 'large'
-  const parts = nameParts(pod)
-  // An ordinal is part of a pod's identity, so only a random suffix is set apart.
-  const suffix = pod.metadata.generateName && /\w{5}$/.exec(parts.tail)?.[0]
-  const nameWidth = width - metrics.reservedWidth - (isLarge && suffix ? SUFFIX_WIDTH : 0)
-  const extras = {
-    ring: !!(timer ?? view.countdown),
-    restarts: view.restarts,
-    revision: !!revision,
-  }
-  const icons = metrics.iconSize + (use?.isThrottled ? THROTTLED_ICON_SIZE : 0)
-  const room =
-    availableNameWidth(metrics, width - icons, extras) - (!isLarge && suffix ? SUFFIX_WIDTH : 0)
-  const word = view.state === 'ready' ? undefined : wordOf(entry)
-  const line = isLarge
-    ? statusLine(entry, use, room / STATUS_FONT.size)
-    : [word ?? note ?? (suffix ? '' : view.word)].find((text) => noteWidth(text) <= room + NOTE_GAP)
-  const [tag, stateTag] = [tagOf(entry.mark), line ? undefined : word]
-  const fitsBoth = noteWidth(tag) + noteWidth(stateTag) + TAG_SPACING <= width
-  const prefersTag = tag === 'replaced' || (tag && view.state === 'creating' && !view.isBlocked)
-  const small = suffix && <span className="pod-suffix">{suffix}</span>
+  const { entry, size, width, timer, use } = props
+  const { restarts, countdown } = entry.view
+  const isTile = size === 'large' || size === 'tile'
+  const tileCubes = width >= (restarts > 0 ? 144 : 124) ? 28 : width >= 100 ? 18 : 0
+  const cubes = isTile ? tileCubes : width >= 200 ? 15 : 0
+  const inner = width - cubes - (use?.isThrottled ? THROTTLED_ICON_SIZE : 0)
+  const extras = { ring: !!(timer ?? countdown), restarts, revision: !!entry.revision }
+  const room = availableNameWidth(CELL_METRICS[size], inner, extras)
   return (
     <>
-      <Cubes entry={entry} size={28} />
-      <span className="pod-words">
-        <span>
-          <PodName
-            {...(suffix ? { head: parts.head, tail: '' } : parts)}
-            maxWidth={nameWidth}
-            metrics={metrics}
-          />
-          {isLarge && small}
-          {isLarge && noteWidth(note) + textWidth(parts.head, metrics) <= nameWidth && (
-            <span className="pod-note">{note}</span>
-          )}
-        </span>
-        <span>
-          {!isLarge && small}
-          {revision && <RevisionTag {...revision} />}
-          <span className="pod-word">{line}</span>
-          <Warnings entry={entry} use={use} />
-          <PodStatusIcon entry={entry} timer={timer} size={metrics.iconSize} />
-        </span>
-      </span>
-      <span className="pod-tags">
-        {timer?.id.startsWith('toleration ') ? (
-          <EvictionTag timer={timer} />
-        ) : (
-          stateTag && (fitsBoth || !prefersTag) && <span className="pod-tag">{stateTag}</span>
-        )}
-        {tag && (fitsBoth || prefersTag) && <Tag text={tag} />}
-      </span>
+      {cubes > 0 && <Cubes entry={entry} size={cubes} />}
+      {isTile ? (
+        <Tile {...props} width={width - cubes} room={room} />
+      ) : (
+        <Line {...props} room={room} />
+      )}
     </>
   )
 }
 
-/** A pod on one line. Any state but Ready takes the place of the note. */
-function Line({ entry, size, width, note, timer, use }: Props) {
+/** `room` is the width that the icons leave for text. */
+type TextProps = Props & { readonly room: number }
+
+/** A pod on two lines. A state that doesn't fit beside the suffix becomes a tag on the top edge. */
+function Tile({ entry, size, width, room, note, timer, use }: TextProps) {
   const { pod, view, revision } = entry
   const metrics = CELL_METRICS[size]
-  const hasCubes = width >= CUBED_WIDTH_MIN
-  const icons = (use?.isThrottled ? THROTTLED_ICON_SIZE : 0) + (hasCubes ? LINE_CUBES_WIDTH : 0)
-  const room = availableNameWidth(metrics, width - icons, {
-    ring: timer !== undefined || view.countdown !== undefined,
-    restarts: view.restarts,
-    revision: revision !== undefined,
-  })
   const parts = nameParts(pod)
-  const tag = tagOf(entry.mark)
+  // An ordinal is part of a pod's identity, so only a random suffix is set apart.
+  const suffix = pod.metadata.generateName && /\w{5}$/.exec(parts.tail)?.[0]
+  const name = suffix ? { head: parts.head, tail: '' } : parts
+  const rest = room - (suffix ? SUFFIX_WIDTH : 0) + NOTE_GAP
+  const evictedIn = useCountdown(timer?.id.startsWith('toleration ') ? timer.endMicros : undefined)
+  const word = view.state === 'ready' ? undefined : wordOf(entry)
+  const wanted =
+    size === 'large' ? statusLine(entry, use, (rest - NOTE_GAP) / STATUS_FONT.size) : word
+  const line = noteWidth(wanted) <= rest ? wanted : undefined
+  const state = evictedIn ? `evicted in ${evictedIn}` : line ? undefined : word
+  const tag = tagOf(entry)
+  const isTagFirst = tag === 'replaced' || (view.state === 'creating' && !view.isBlocked)
+  const tags = (isTagFirst ? [tag, state] : [state, tag]).filter(Boolean)
+  if (noteWidth(tag) + noteWidth(state) > width) tags.splice(1)
+  return (
+    <span className="pod-words pod-tile flex-1">
+      <PodName
+        {...name}
+        maxWidth={width - metrics.reservedWidth + metrics.iconSize}
+        metrics={metrics}
+      />
+      <span className="flex h-4 items-center gap-[3px]">
+        {suffix && <span className="font-mono text-xs font-normal text-muted">{suffix}</span>}
+        {revision && <RevisionTag {...revision} />}
+        <span className="pod-word flex-1 empty:-ml-[3px]">{line}</span>
+        {note && noteWidth(line) + noteWidth(note) <= rest && (
+          <span className="pod-word">{note}</span>
+        )}
+        {rest > -NOTE_GAP && <Warnings entry={entry} use={use} isSpelled={false} />}
+        <PodStatusIcon entry={entry} timer={timer} size={metrics.iconSize} />
+      </span>
+      <span className="absolute -top-3 right-1 flex flex-row-reverse gap-0.5">
+        {tags.map(tagElement)}
+      </span>
+    </span>
+  )
+}
+
+/** A pod on one line. Any state but Ready takes the place of the note. */
+function Line({ entry, size, room, note, timer, use }: TextProps) {
+  const { pod, view, revision } = entry
+  const metrics = CELL_METRICS[size]
+  const parts = nameParts(pod)
+  const tag = tagOf(entry)
   const isReady = view.state === 'ready'
   const end = tag === 'replaced' ? undefined : isReady ? note : wordOf(entry)
   const head = isReady ? parts.head : parts.head.slice(0, RECOGNIZABLE_LENGTH)
@@ -175,76 +168,53 @@ function Line({ entry, size, width, note, timer, use }: Props) {
   const hasRoomForBoth = !revision || textWidth(`…${parts.tail}`, metrics) <= room
   return (
     <>
-      {hasCubes && <Cubes entry={entry} size={15} />}
       {(hasRoomForBoth || !isReady) && (
         <PodStatusIcon entry={entry} timer={timer} size={metrics.iconSize} />
       )}
       {revision && (hasRoomForBoth || isReady) && <RevisionTag {...revision} />}
-      {size === 'narrow' && parts.tail ? (
-        <span className="pod-words">
-          <PodName {...parts} tail="" maxWidth={nameWidth} metrics={metrics} />
-          <span className="pod-name">{parts.tail}</span>
-        </span>
-      ) : (
-        <PodName {...parts} maxWidth={nameWidth} metrics={metrics} />
-      )}
-      {hasTag && <Tag text={tag} />}
+      <PodName {...parts} maxWidth={nameWidth} metrics={metrics} />
+      {hasTag && tagElement(tag)}
       {endWidth > 0 && <span className="pod-note">{end}</span>}
       <Warnings entry={entry} use={use} isSpelled={spare >= RESTARTS_WORD_WIDTH} />
     </>
   )
 }
 
-function Tag({ text }: { readonly text: string }) {
-  return (
-    <span className="pod-tag" data-tag={text}>
-      {text}
-    </span>
-  )
-}
-
-function EvictionTag({ timer }: { readonly timer: LabTimer }) {
-  const left = useCountdown(timer.endMicros)
-  return (
-    <span className="pod-tag" data-tag="eviction">
-      {left ? `evicted in ${left}` : 'evicted now'}
-    </span>
-  )
-}
+const tagElement = (text = '') => (
+  <span key={text} className="pod-tag" data-tag={text}>
+    {text}
+  </span>
+)
 
 /** A cube for each container in a square of `size` pixels. It is filled while the container runs. */
 function Cubes({ entry: { pod, view }, size }: Pick<Props, 'entry'> & { readonly size: number }) {
-  const sidecars = pod.spec.initContainers?.filter(({ name }) => isSidecar(pod.spec, name)) ?? []
-  const containers = [...pod.spec.containers, ...sidecars]
+  const { containers, initContainers = [] } = pod.spec
+  const all = [...containers, ...initContainers.filter(({ name }) => isSidecar(pod.spec, name))]
   const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {}
   const running = [...containerStatuses, ...initContainerStatuses].filter((c) => c.state?.running)
   const runs = (name: string) => view.state !== 'off' && running.some((c) => c.name === name)
-  const width = size / Math.ceil(Math.sqrt(containers.length))
+  const width = size / Math.ceil(Math.sqrt(all.length))
   return (
-    <span className="pod-cubes" style={{ width: size }}>
-      {containers.map(({ name }) => (
+    <span className="pod-cubes flex flex-none flex-wrap justify-center" style={{ width: size }}>
+      {all.map(({ name }) => (
         <Cube key={name} state={runs(name) ? 'full' : 'starting'} width={width} />
       ))}
     </span>
   )
 }
 
-function Warnings({
-  entry,
-  use,
-  isSpelled,
-}: Pick<Props, 'entry' | 'use'> & { readonly isSpelled?: boolean }) {
-  const { restarts } = entry.view
+function Warnings(props: Pick<Props, 'entry' | 'use'> & { readonly isSpelled: boolean }) {
+  const { restarts } = props.entry.view
   const text = formatCount(restarts, 'restart')
   return (
     <>
-      {use?.isThrottled && (
+      {props.use?.isThrottled && (
         <Gauge size={THROTTLED_ICON_SIZE} className="pod-throttled" aria-hidden />
       )}
       {restarts > 0 && (
         <span className="pod-restarts" title={text}>
-          {!isSpelled && <RotateCw size={10} {...CELL_ICON} />}
-          {isSpelled ? text : restarts}
+          {!props.isSpelled && <RotateCw size={10} {...CELL_ICON} />}
+          {props.isSpelled ? text : restarts}
         </span>
       )}
     </>

@@ -80,17 +80,15 @@ function StackLabel({ cell, counts }: LabelProps) {
   const [head, tail] = [name || 'other', `\u00a0×${pods.length}`]
   const maxWidth = availableNameWidth(metrics, rect.width, beside) - (mixed ? SHARES_WIDTH : 0)
   const { reported } = counts[0]!
+  const hasTwoLines = size === 'large' || size === 'tile'
   const showsReported =
-    reported &&
-    size !== 'large' &&
-    size !== 'tile' &&
-    textWidth(`${head}${tail} · ${reported}`, metrics) <= maxWidth
+    reported && !hasTwoLines && textWidth(`${head}${tail} · ${reported}`, metrics) <= maxWidth
   const label = <PodName head={head} tail={tail} maxWidth={maxWidth} metrics={metrics} />
   return (
     <>
       <PodIcon view={worst.view} size={metrics.iconSize} />
       {revision && <RevisionTag {...revision} />}
-      {size === 'large' || size === 'tile' ? (
+      {hasTwoLines ? (
         <span className="pod-words">
           {label}
           <span className="pod-word">{formatStateCounts(counts)}</span>

@@ -35,9 +35,12 @@ interface Props {
 export function SocketRow(props: Props) {
   const { ready, wanted } = props.replicas
   if (wanted <= SOCKETS_MAX) return <Sockets {...props} />
+  const percent = (100 * ready) / wanted
   return (
-    <span className="socket-bar" data-testid="socket-bar" style={{ width: props.width }}>
-      <span style={{ backgroundSize: `${(100 * ready) / wanted}%` }} />
+    <span className="grid flex-none text-center" style={{ width: props.width }}>
+      <span className="h-2 rounded-sm border border-(--hue)" data-testid="socket-bar">
+        <span className="block h-full max-w-full bg-(--hue)" style={{ width: `${percent}%` }} />
+      </span>
       {ready} ready
     </span>
   )
@@ -62,10 +65,10 @@ function Sockets({ replicas: { kind, uid, wanted, firstOrdinal }, width, height 
   const label = counts.map(([word, { length }]) => `${length} ${word}`).join(', ')
   return (
     <span
-      className="sockets"
+      className="flex flex-none flex-wrap gap-x-[3px]"
       style={{ maxWidth: width }}
       role="img"
-      aria-label={label || 'no pods'}
+      aria-label={label || 'none'}
     >
       {sockets.map(({ state, pod, isOld }, index) => (
         <Cube

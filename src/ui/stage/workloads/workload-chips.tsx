@@ -101,13 +101,13 @@ const WorkloadChip = memo(function WorkloadChip(props: ChipProps) {
     >
       {isCard ? (
         <>
-          <span className="workload-lines">
-            <span className="truncate">{kind + chip.note}</span>
-            <b className="truncate">{name}</b>
+          <span className="grid leading-3.5">
+            <span className="truncate text-muted">{kind + chip.note}</span>
+            <b className="truncate text-[14px]/[17px]">{name}</b>
           </span>
           <SocketRow replicas={replicas} width={SOCKETS_WIDTH} height={Math.min(32, height - 11)} />
-          <span className="workload-lines workload-wants">
-            wants <b>{replicas.wanted}</b>
+          <span className="grid flex-none text-center leading-3.5 text-muted">
+            wants <b className="text-[16px]/[17px] text-ink">{replicas.wanted}</b>
           </span>
         </>
       ) : (
@@ -123,9 +123,8 @@ function ChipLine({ chip, isBrief, isRoot }: ChipProps) {
   const wanted = replicas?.wanted ?? 0
   const hasSockets = isRoot && wanted > 0 && wanted * SOCKET_PITCH_MIN <= COUNT_WIDTH
   // A Deployment's card has the sockets, so its ReplicaSets only say how they share a rollout.
-  const isOfDeployment = !isRoot && !shortName
   const share = revision ? `wants ${wanted}` : ''
-  const counts = isRoot || isBrief ? chip.briefText : chip.text
+  const counts = !shortName ? share : isRoot || isBrief ? chip.briefText : chip.text
   return (
     <>
       {revision ? (
@@ -138,9 +137,7 @@ function ChipLine({ chip, isBrief, isRoot }: ChipProps) {
       {!isBrief && <span>{kind}</span>}
       {shortName && (isRoot || !isBrief) && <b className="truncate">{shortName}</b>}
       {hasSockets && <SocketRow replicas={replicas!} width={COUNT_WIDTH + 3} height={18} />}
-      <span className="truncate empty:hidden">
-        {hasSockets ? note.slice(2) : isOfDeployment ? share : counts}
-      </span>
+      <span className="truncate empty:hidden">{hasSockets ? note.slice(2) : counts}</span>
     </>
   )
 }

@@ -21,11 +21,7 @@ const TILE_PITCH = 25
 const REST_TILES = 2
 
 export type RowItem = { readonly rect: Rect } & (
-  | {
-      readonly type: 'owner'
-      readonly owner: NonNullable<WorkloadRow['owner']>
-      readonly pods: readonly string[]
-    }
+  | { readonly type: 'owner'; readonly owner: NonNullable<WorkloadRow['owner']> }
   | { readonly type: 'pod'; readonly key: string }
   | { readonly type: 'rest'; readonly count: number }
 )
@@ -98,7 +94,7 @@ function fitRows(labeled: readonly WorkloadRow[], slot: Size, cellsMin: number) 
     const { owner, pods } = row
     if (owner) {
       const rect = { x: SIDE, y: y - 1, width: width - GAP, height: LABEL_HEIGHT }
-      items.push({ type: 'owner', owner, pods, rect })
+      items.push({ type: 'owner', owner, rect })
       y += LABEL_HEIGHT
     }
     const capacity = fits(rows, columns) ? pods.length : Math.min(pods.length, lineShare * columns)
