@@ -138,7 +138,8 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decisio
     return {
       topic: `${did} ${object.kind}${from}`,
       text: (count) => withReason(step, `${did} ${countOf(count, object.kind)}${from}`, count),
-      target: before ? object : owner,
+      // A new pod has no place of its own until it is scheduled.
+      target: !before && object.kind === 'Pod' ? owner : object,
       source: isForOwner ? { object: owner, field } : undefined,
       repeats: object.kind === 'Pod',
     }

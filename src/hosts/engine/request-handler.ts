@@ -57,6 +57,11 @@ export class RequestHandler {
     }
   }
 
+  /** Whether the client has an open watch or connection. */
+  get hasStreams(): boolean {
+    return this.#watches.size + this.#connections.size > 0
+  }
+
   closeWatches(): void {
     for (const watch of this.#watches.values()) watch.close()
     this.#watches.clear()

@@ -12,7 +12,7 @@ import { stepBack, stepFollow, stepForward } from './next'
 import { changeSpeed, chooseSpeed, setSpeed, speedText, togglePause } from './speed'
 
 const SPEED_KEYS = new Map<Speed | 'auto', string>([
-  ['auto', '0'],
+  ['auto', '4'],
   [1, '1'],
   [10, '2'],
   [60, '3'],

@@ -22,6 +22,8 @@ export function deadlineTimer(deadline: Deadline, pods: ObjectTable<Pod>): LabTi
     case 'nodeNotReady':
       return machineTimer(`${machine} becomes NotReady unless its heartbeat resumes`)
     case 'nodeTaint':
+      // A single lost node is tainted at once. Only further ones wait for their turn.
+      if (end - start < SECOND) return undefined
       return machineTimer(`${machine} gets the taint that evicts its pods`)
     case 'pressureEnd':
       return machineTimer(`${machine} stops reporting ${deadline.condition}`)

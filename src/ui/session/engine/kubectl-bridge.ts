@@ -12,7 +12,7 @@ import type { Session } from '../owners/session'
 import { pageStore } from '../owners/stores'
 
 const RETRY_DELAY_MS = 5_000
-/** A client counts as active for this long after the latest message to or from it. */
+/** A client counts as active for this long after its latest request, and while it watches. */
 const ACTIVE_MS = 10_000
 
 interface KubectlBridgeState {
@@ -55,20 +55,21 @@ export function openKubectlBridge({ page, engine }: Session): () => void {
   let socket: WebSocket | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
   let idleTimer: ReturnType<typeof setTimeout> | undefined
+  let hasStreams = () => false
   let isClosed = false
   const setActive = (isActive: boolean) => {
     const store = kubectlBridgeStore(page)
     if (isActive !== store.getState().isActive) store.setState({ isActive })
     clearTimeout(idleTimer)
-    if (isActive) idleTimer = setTimeout(() => setActive(false), ACTIVE_MS)
+    if (isActive) idleTimer = setTimeout(() => setActive(hasStreams()), ACTIVE_MS)
   }
   const open = () => {
     const connection = new WebSocket(url)
     socket = connection
     const handler = new RequestHandler(engine, (message) => {
-      if (!isClosed) setActive(true)
       if (connection.readyState === WebSocket.OPEN) connection.send(JSON.stringify(message))
     })
+    hasStreams = () => handler.hasStreams
     connection.onopen = () => kubectlBridgeStore(page).setState({ hasConnected: true })
     connection.onmessage = ({ data }: MessageEvent<string>) => {
       const message = JSON.parse(data) as ClientRequest | KubectlBridgeGreeting

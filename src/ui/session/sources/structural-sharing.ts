@@ -33,7 +33,7 @@ export function shareStructure<T>(previous: unknown, next: T): T {
   const shared: { [key: string]: unknown } = {}
   for (const key of keys) {
     shared[key] = shareStructure(before[key], after[key])
-    if (shared[key] !== before[key]) same = false
+    if (shared[key] !== before[key] || !(key in before)) same = false
   }
   return (same ? before : shared) as T
 }

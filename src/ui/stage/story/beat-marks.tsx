@@ -47,7 +47,9 @@ export default function BeatMarks({
       const stage = measure()
       if (!stage || !label.current) return
       const locate = (place: Place): Located[] => {
-        const subjects = placeSubjects(place, cluster)
+        const subjects = [...placeSubjects(place, cluster)]
+        // A ReplicaSet's pods are born in the sockets of its Deployment.
+        if (isSocket(beat, place) && subjects.length > 1) subjects.shift()
         const found = stage.locate(
           subjects.filter(({ kind }) => !isOverview || kind !== 'component'),
         )
@@ -103,6 +105,9 @@ export default function BeatMarks({
     </div>
   )
 }
+
+const isSocket = ({ source }: Beat, place: Place): boolean =>
+  source?.field === 'replicas' && place.type === 'object' && place.object.kind === 'ReplicaSet'
 
 function distinct(items: readonly Located[]): readonly Located[] {
   return items.filter(({ id }, index) => items.findIndex((other) => other.id === id) === index)
