@@ -68,7 +68,7 @@ export type ActionVerb =
   | 'exit'
   /** kube-proxy changed the rules of the Service in `object`. `detail` has the `readyCount`. */
   | 'syncRules'
-  /** An etcd member became the leader, or stopped being it. `detail` has the `term`. */
+  /** An etcd member became the leader, or stopped being it. `detail` is an `ElectionDetail`. */
   | 'elect'
   | 'stepDown'
   /** The process of the component in `actor` started, or ended with the `exitCode` in `detail`. */
@@ -164,6 +164,14 @@ export interface ContainerDetail {
   readonly isThrottled?: boolean
   /** For `backOff`: how long the kubelet waits at least before the next try. */
   readonly backOffMicros?: Micros
+}
+
+export interface ElectionDetail {
+  readonly term: number
+  /** The number of voting members. */
+  readonly memberCount: number
+  /** For `stepDown`: whether the member still reached a majority. */
+  readonly hasQuorum?: boolean | undefined
 }
 
 export interface HoldDetail {

@@ -3,7 +3,13 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import { hasCondition, isReady, readyCondition } from '../../api/machinery/conditions'
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { KubeObject } from '../../api/object'
-import { type ContainerDetail, refusalOf, type Write, writeOf } from '../../client/causes'
+import {
+  type ContainerDetail,
+  type ElectionDetail,
+  refusalOf,
+  type Write,
+  writeOf,
+} from '../../client/causes'
 import type { BeatSource } from '../../lab/explanations/auto'
 import { formatCount } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
@@ -46,12 +52,13 @@ export function decisionOf(step: CauseStep): Decision | undefined {
   const { object } = step
   if (!object) return undefined
   const write = writeOf(step)
+  const isControlPlane = /^kube-(scheduler|controller-manager)$/.test(object.name)
+  if (isSystemNamespace(object.namespace) && !isControlPlane) return undefined
   if (object.kind === 'Lease') {
-    const isTakeover = write && object.name === step.actor && describeStep(step).topic
+    const isTakeover = write && !describeStep(step).weight
     const text = () => 'got the Lease: is now the active one'
-    return isTakeover === `Lease ${step.actor}` ? { topic: 'lease', text } : undefined
+    return isTakeover ? { topic: 'lease', text } : undefined
   }
-  if (isSystemNamespace(object.namespace)) return undefined
   if (step.verb === 'markUnhealthy') {
     return { topic: step.verb, text: () => `stopped using ${object.name}` }
   }
@@ -62,12 +69,12 @@ export function decisionOf(step: CauseStep): Decision | undefined {
 }
 
 function electionOf({ verb, detail }: CauseStep): Decision | undefined {
-  const { memberCount = 1 } = (detail ?? {}) as { readonly memberCount?: number }
+  const { memberCount = 1, hasQuorum } = (detail ?? {}) as Partial<ElectionDetail>
   const majority = Math.floor(memberCount / 2) + 1
   const texts: { readonly [verb: string]: string } = {
     timeout: 'lost its leader: asked for votes',
     elect: `got ${majority} of ${memberCount} votes: became the leader`,
-    stepDown: 'stepped down as the leader',
+    stepDown: hasQuorum ? 'stepped down as the leader' : 'lost its majority: stepped down',
   }
   const text = texts[verb]
   return text === undefined || memberCount === 1 ? undefined : { topic: verb, text: () => text }
@@ -115,7 +122,8 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decisio
   const [before, after] = [write.before, write.after] as readonly (Scalable | undefined)[]
   const owner = reconciledObject(step)
   if (object.kind === 'EndpointSlice') return endpointsOf(after, clause)
-  if (object.kind === 'Node' && before && after) {
+  if (object.kind === 'Node') {
+    if (!before || !after) return plainDecisionOf(step, clause)
     const [old, status] = [before, after].map((node) => readyCondition(node as Node)?.status)
     if (status === old) return undefined
     const state = status === 'True' ? 'Ready' : 'NotReady'
@@ -151,8 +159,14 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decisio
 }
 
 /** Puts what the actor observed in front of what it did, if that is short and accounts for all of it. */
-function withReason({ decision }: CauseStep, action: string, count: number): string {
-  if (!decision || decision.reconciled || decision.saw.length > reasonLengthMax) return action
+function withReason({ decision, object }: CauseStep, action: string, count: number): string {
+  if (
+    object?.kind !== 'Pod' ||
+    !decision ||
+    decision.reconciled ||
+    decision.saw.length > reasonLengthMax
+  )
+    return action
   return count === (decision.count ?? 1) ? `${decision.saw}: ${action}` : action
 }
 
