@@ -1,6 +1,6 @@
-import { TipLayer } from '../base/tip-layer'
 import { ActionMenu } from '../commands/action-menu'
 import { ActionDialogs } from '../commands/dialogs/dialogs'
+import { NounTips } from '../marks/noun-tips'
 import { RunsDialog } from '../runs/runs-dialog'
 import { supports } from '../session/capabilities'
 import { usePage, useRun, useSession } from '../session/owners/contexts'
@@ -22,7 +22,7 @@ export default function DialogLayer() {
   return (
     <>
       {supports(session, 'runs') && <RunDialogs />}
-      <TipLayer />
+      <NounTips />
       {menu && <ActionMenu key={`${menu.subject?.key} ${menu.x} ${menu.y}`} menu={menu} />}
       <ActionDialogs onReset={() => restartRun(session.page.run, session.spec)} />
       {dialog === 'keys' && <KeysDialog />}

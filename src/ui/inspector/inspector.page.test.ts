@@ -224,7 +224,7 @@ describe('machines', () => {
 
   it("shows a component's job and latest actions, kills it, and asks why", async () => {
     await inspect(page.select('[data-subject="component:worker-1/kubelet"]'))
-    expect(inspector.text('job')).toContain('The kubelet keeps the containers')
+    expect(inspector.text('definition')).toContain('The kubelet keeps the containers')
     const starts = () => withText('component-action', 'started container nginx')
     expect(starts()).toHaveLength(1)
 

@@ -1,8 +1,11 @@
 import type { ReactNode } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
+import { definitionOf, nounOf } from '../kinds/definitions'
+import { Explanation } from '../marks/explanation'
 import { type NeedsCapability, supported } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { type InspectorTab, inspectorTabStore } from '../session/view/inspector-tab'
+import { uiStore } from '../session/view/ui-state'
 import { Breakable } from './parts'
 
 export interface PanelTab extends NeedsCapability {
@@ -30,7 +33,10 @@ interface Props {
  * several. Falls back to Overview if the subject doesn't have the selected tab.
  */
 export function PanelFrame({ kind, name, subtitle, banner, tabs: all }: Props) {
-  const tabs = supported(useSession(), all)
+  const session = useSession()
+  const tabs = supported(session, all)
+  const selection = uiStore.use((state) => state.selection)
+  const definition = selection && definitionOf(nounOf(session, selection))
   const { tab, show } = inspectorTabStore.use()
   const selectedTab = tabs.some(({ id }) => id === tab) ? tab : 'overview'
   return (
@@ -71,6 +77,13 @@ export function PanelFrame({ kind, name, subtitle, banner, tabs: all }: Props) {
       </header>
       {tabs.map(({ id, content }) => (
         <TabPanel key={id} id={id} className="relative min-h-0 flex-1 overflow-auto px-4 pt-3 pb-5">
+          {id === 'overview' && definition && (
+            <Explanation>
+              <p className="mb-2.5 text-[13px] text-muted" data-testid="definition">
+                {definition}
+              </p>
+            </Explanation>
+          )}
           {id === selectedTab && content()}
         </TabPanel>
       ))}

@@ -1,10 +1,10 @@
 import { type RefObject, useEffect } from 'react'
-import { TipLayer } from '../base/tip-layer'
 import { ActionMenu } from '../commands/action-menu'
 import { actionsFor } from '../commands/actions'
 import { closeUpActions } from '../commands/close-up-actions'
 import { ActionDialogs } from '../commands/dialogs/dialogs'
 import DownloadDialog from '../commands/dialogs/download-dialog'
+import { NounTips } from '../marks/noun-tips'
 import { downloadPromptsStore } from '../session/downloads/prompts'
 import { usePage, useSession } from '../session/owners/contexts'
 import { uiStore } from '../session/view/ui-state'
@@ -33,7 +33,7 @@ export default function PlayerOverlays({ click }: Props) {
   }, [session, subject, click])
   return (
     <>
-      <TipLayer />
+      <NounTips />
       {menu && <ActionMenu key={menu.subject?.key} menu={menu} />}
       <ActionDialogs onReset={() => location.reload()} />
       {prompt && <DownloadDialog key={prompt.id} prompt={prompt} />}

@@ -1,7 +1,6 @@
 import type { MachineState } from '../../../lab/state'
 import {
   type ComponentId,
-  componentCatalog,
   componentProcess,
   parseComponentKey,
 } from '../../kinds/machine/component-catalog'
@@ -18,28 +17,20 @@ import { ComponentFacts } from './component-facts'
 import { componentSummary } from './component-summary'
 import { LatestActions } from './latest-actions'
 
-/** The inspector panel for a component on a machine: its job, its state and its latest actions. */
+/** The inspector panel for a component on a machine: its state and its latest actions. */
 export function ComponentPanel({ subject }: { readonly subject: Subject }) {
   const ref = parseComponentKey(subject.key)
   const machine = useMachine(ref?.machine ?? '')?.machine
   if (!ref) return null
   const { component } = ref
-  const content = () => (
-    <>
-      <Explanation>
-        <p className="mb-3 text-sm" data-testid="job">
-          {componentCatalog[component].job}
-        </p>
-      </Explanation>
-      {machine ? (
-        <Overview subject={subject} machine={machine} component={component} />
-      ) : (
-        <StatusSummary tone="tone-grey" word="Not found">
-          The cluster has no machine {ref.machine}.
-        </StatusSummary>
-      )}
-    </>
-  )
+  const content = () =>
+    machine ? (
+      <Overview subject={subject} machine={machine} component={component} />
+    ) : (
+      <StatusSummary tone="tone-grey" word="Not found">
+        The cluster has no machine {ref.machine}.
+      </StatusSummary>
+    )
   return (
     <PanelFrame
       kind={component === 'runtime' ? 'Container runtime' : 'Component'}

@@ -1,4 +1,4 @@
-// The Kubernetes components that the stage draws on machines: their names, jobs and processes.
+// The Kubernetes components that the stage draws on machines: their names and processes.
 import { type ComponentId, componentIds } from '../../../lab/lessons/stage-direction'
 import type { MachineState, ProcessState } from '../../../lab/state'
 import type { Subject } from '../../session/subject'
@@ -8,39 +8,16 @@ export { type ComponentId, componentIds }
 export interface ComponentInfo {
   /** The short name on the stage. */
   readonly label: string
-  /** What the component is for, in one sentence. */
-  readonly job: string
 }
 
 export const componentCatalog: { readonly [id in ComponentId]: ComponentInfo } = {
-  'kube-apiserver': {
-    label: 'API server',
-    job: 'The API server checks every request to read or change an object, and is the only component that talks to etcd.',
-  },
-  etcd: {
-    label: 'etcd',
-    job: 'etcd stores all objects, and commits a write once a majority of its members have it on disk.',
-  },
-  'kube-controller-manager': {
-    label: 'controllers',
-    job: 'The controller manager runs the controllers, which compare what you asked for with what exists and write the changes that close the gap.',
-  },
-  'kube-scheduler': {
-    label: 'scheduler',
-    job: 'The scheduler chooses a node for each pod that has none.',
-  },
-  kubelet: {
-    label: 'kubelet',
-    job: "The kubelet keeps the containers of this node's pods running, and reports their status and the node's to the API server.",
-  },
-  runtime: {
-    label: 'runtime',
-    job: 'The container runtime pulls images, and starts and stops containers when the kubelet asks it to.',
-  },
-  'kube-proxy': {
-    label: 'kube-proxy',
-    job: "kube-proxy writes the rules by which this node's kernel forwards connections from a Service's address to its pods.",
-  },
+  'kube-apiserver': { label: 'API server' },
+  etcd: { label: 'etcd' },
+  'kube-controller-manager': { label: 'controllers' },
+  'kube-scheduler': { label: 'scheduler' },
+  kubelet: { label: 'kubelet' },
+  runtime: { label: 'runtime' },
+  'kube-proxy': { label: 'kube-proxy' },
 }
 
 /** The processes that serve the kubelet's Container Runtime Interface. A node runs one of them. */

@@ -28,9 +28,9 @@ interface Props {
 const STATE_WORDS = { running: 'Running', starting: 'Not ready', down: 'Down', unknown: 'Unknown' }
 const STATE_ICONS = { running: Circle, starting: CircleDashed, down: Circle, unknown: CircleHelp }
 
-/** A component on a machine's card. Its tooltip gives its job and its state. */
+/** A component on a machine's card. Its title gives its state. */
 export function ComponentChip({ machine, id, status, rect, children }: Props) {
-  const { label, job } = componentCatalog[id]
+  const { label } = componentCatalog[id]
   const { state, active = false, standby, deposed, lapsed } = status
   const isHidden = spoilersStore.use(hidesExplanations)
   const notice = useNotice(machine, id)
@@ -47,7 +47,7 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
       className="component"
       style={rect && positionOf(rect)}
       aria-description={sentence}
-      title={isHidden ? sentence : `${job}\n${sentence}`}
+      title={sentence}
       data-testid="component"
       data-two-lines={hasTwoLines || undefined}
       data-name={id}

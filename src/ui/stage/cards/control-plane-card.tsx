@@ -24,7 +24,12 @@ export function useControlPlaneText(): string {
 export const ControlPlaneCard = memo(function ControlPlaneCard() {
   const text = useControlPlaneText()
   return (
-    <div className="entrance" data-testid="control-plane" title={`The control plane ${text}`}>
+    <div
+      className="entrance"
+      data-testid="control-plane"
+      data-noun="control plane"
+      title={`The control plane ${text}`}
+    >
       <ServerCog size={15} aria-hidden className="text-accent" />
       <span className="client-name truncate text-muted">
         <b className="font-semibold text-ink">Control plane</b> {text}

@@ -16,13 +16,23 @@ export const CurtainCard = memo(function CurtainCard() {
   const { isOpen, toggle } = curtainStore.use()
   const Icon = isOpen ? EyeOff : Eye
   return (
-    <div className="entrance curtain" data-testid="curtain" data-open={isOpen}>
+    <div
+      className="entrance curtain"
+      data-testid="curtain"
+      data-noun="control plane"
+      data-open={isOpen}
+    >
       <CloudCog size={15} aria-hidden className="text-accent" />
       <span className="font-semibold">Control plane</span>
       <span className="truncate text-xs text-muted">
         {managed === 'plain' ? 'run by' : 'run and repaired by'} {managerName(managed)}
       </span>
-      <StageButton id="curtain" className="btn ml-auto h-5 px-2 text-xs" onClick={toggle}>
+      <StageButton
+        id="curtain"
+        className="btn ml-auto h-5 px-2 text-xs"
+        data-noun="control plane"
+        onClick={toggle}
+      >
         <Icon size={13} aria-hidden />
         {isOpen ? 'Hide the masters' : 'Look behind the curtain'}
       </StageButton>

@@ -45,7 +45,6 @@ export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: st
       data-physical={view.physical}
       data-ready=""
       className="entrance"
-      title={`${id} sends each request to an API server that passes its health check.`}
     >
       <div className="machine-head fitting">
         <b className="machine-name">API load balancer</b>

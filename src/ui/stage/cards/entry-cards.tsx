@@ -37,6 +37,7 @@ export default function EntryCards() {
               title={`Cloud load balancer ${ip} for Service ${service}. ${healthy} pass its health check.`}
               onClick={() => showDetails(page, providerSubject)}
               data-testid="cloud-balancer"
+              data-noun="cloud load balancer"
             >
               <Cloud size={14} aria-hidden />
               <span className="pill-words">

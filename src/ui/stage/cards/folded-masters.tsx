@@ -25,6 +25,7 @@ export function FoldedMasters() {
       className="entrance folded-masters nopan"
       aria-expanded={isOpen}
       data-testid="folded-masters"
+      data-noun="master"
       onClick={toggle}
     >
       <span>
@@ -39,7 +40,13 @@ export function FoldedMasters() {
       </span>
       <span hidden={isOpen || layout.hasLongCells}>
         {names.map((name) => (
-          <span key={name} translate="no" className="component grow" data-state="running">
+          <span
+            key={name}
+            translate="no"
+            className="component grow"
+            data-noun={componentCatalog[name].label}
+            data-state="running"
+          >
             <Circle aria-hidden className="component-state" />
             {componentCatalog[name].label}
           </span>

@@ -37,7 +37,7 @@ function Plane({ id, label: { name, note, isDown }, labelRect }: Props) {
       </Card>
       <Card rect={labelRect} isMagnified>
         <p className={`plane-label ${hasTwoLines ? 'flex flex-col justify-center' : 'fitting'}`}>
-          <b>
+          <b className="pointer-events-auto" data-noun={id === 'control' ? 'control plane' : id}>
             {isDown && <OctagonX size={14} aria-hidden />}
             {name}
           </b>

@@ -65,7 +65,7 @@ function ContainerLine({ view }: { readonly view: ContainerView }) {
   const { container, state, word, probes } = view
   const Icon = STATE_ICONS[state]
   return (
-    <span className="detail-line" title={container.image}>
+    <span className="detail-line" title={container.image} data-noun="container">
       <Icon size={11} {...CELL_ICON} />
       <span className="detail-word">{container.name}</span>
       <span className="shrink-0">{word}</span>

@@ -195,7 +195,11 @@ function Cubes({ entry: { pod, view }, size }: Pick<Props, 'entry'> & { readonly
   const runs = (name: string) => view.state !== 'off' && running.some((c) => c.name === name)
   const width = size / Math.ceil(Math.sqrt(all.length))
   return (
-    <span className="pod-cubes flex flex-none flex-wrap justify-center" style={{ width: size }}>
+    <span
+      data-noun="container"
+      className="pod-cubes flex flex-none flex-wrap justify-center"
+      style={{ width: size }}
+    >
       {all.map(({ name }) => (
         <Cube key={name} state={runs(name) ? 'full' : 'starting'} width={width} />
       ))}

@@ -55,6 +55,7 @@ export function VisitorsCard() {
         title={explanation}
         aria-description={explanation}
         data-testid="visitors"
+        data-noun="visitors"
         data-state={summary?.state ?? 'stopped'}
       >
         <span className="visitors-name">

@@ -38,6 +38,7 @@ export const StackCell = memo(function StackCell({ cell, detail }: Props) {
       aria-description={`${pods.length} pods of ${ownerText}: ${formatStateCounts(counts)}`}
       title={`${title}\nClick to show all`}
       data-testid="stack"
+      data-noun="pod"
       data-name={name}
       data-count={pods.length}
       data-state={worst}

@@ -26,7 +26,7 @@ export function ContainerBox({ model, hasFiles }: Props) {
         tone={tone === 'red' ? tone : undefined}
         look={isRunning || tone === 'red' ? undefined : 'absent'}
       >
-        <p className="cu-container-head">
+        <p className="cu-container-head" data-noun="container">
           <Container aria-hidden />
           <b className="truncate">{container.name}</b>
           <small>
