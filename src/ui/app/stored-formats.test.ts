@@ -44,6 +44,7 @@ it('loads the settings saved by 9fb8431', () => {
     timelineOpen: false,
     tablesOpen: true,
     announces: false,
+    isAuto: true,
     vimKeys: false,
     singleKeys: true,
   })
@@ -60,6 +61,11 @@ it('loads the settings saved by 9fb8431', () => {
 it('remembers that Vim keys are on', () => {
   loadLocalStorageOf('036a8bfb')
   expect(viewStore(pageFixture()).getState().vimKeys).toBe(true)
+})
+
+it('remembers that Auto is off', () => {
+  loadLocalStorageOf('auto')
+  expect(viewStore(pageFixture()).getState().isAuto).toBe(false)
 })
 
 it('remembers that single-key shortcuts are off', () => {
