@@ -14,7 +14,7 @@ const goalLimits = [seconds(30), minutes(10)]
 
 export interface AutoSources extends Omit<BeatSources, 'actions'> {
   now(): Micros
-  /** Undefined outside a lesson. */
+  /** The latest step of a lesson that has begun in the run. Undefined if there is none. */
   step(): StepStatus | undefined
 }
 
@@ -89,7 +89,7 @@ export class Auto {
     this.#quietSinceMs = wallMs
     if (request.type === 'interrupt') return
     for (const { action } of this.#waits()) action.isWatched = request.type === 'watch'
-    const step = this.#sources.step()
+    const step = this.#step()
     if (request.type === 'watch') this.#goal = undefined
     else if (request.type === 'skipToGoal' && step) {
       this.#goal = { beganAt: step.beganAt, since: this.#sources.now() }
@@ -135,7 +135,7 @@ export class Auto {
     if (pace.type === 'skip') return this.#runSkip(pace, now)
     const { wait, skipsInMs = Number.POSITIVE_INFINITY } = pace
     const state = pace.skipsInMs === undefined ? 'offered' : 'planned'
-    this.#publish({ wait: wait && { type: wait.type, until: wait.until, state } })
+    this.#publish({ wait: wait && { ...this.#describe(wait), state } })
     return { speed: 1, untilMs: wallMs + skipsInMs }
   }
 
@@ -143,12 +143,18 @@ export class Auto {
     const { type, until, action } = pace.wait as TimedWait
     if (!this.#skip) action.skips.set(type, [...otherSkips(action, type, until), until])
     this.#skip ??= { ...pace, from: now }
-    this.#publish({ wait: { type, until, state: 'skipping', from: this.#skip.from } })
+    this.#publish({
+      wait: { ...this.#describe(pace.wait), state: 'skipping', from: this.#skip.from },
+    })
     return { speed: pace.speed, untilMs: Number.POSITIVE_INFINITY }
   }
 
+  #describe({ type, until }: Wait) {
+    return { type, until: this.#step() ? undefined : until }
+  }
+
   #planPace(now: Micros, wallMs: number): Pace {
-    const step = this.#sources.step()
+    const step = this.#step()
     const hasOpenGoal = this.#hasOpenGoal()
     const isGoalOver = this.#goal?.beganAt !== step?.beganAt || step?.doneAt !== undefined
     if (isGoalOver || now >= (this.#goal?.since ?? 0) + Math.max(...goalLimits)) {
@@ -165,9 +171,14 @@ export class Auto {
     })
   }
 
+  /** The open step of a lesson. Undefined outside a lesson. */
+  #step(): StepStatus | undefined {
+    return this.#options.isInLesson ? this.#sources.step() : undefined
+  }
+
   /** True outside a lesson. */
   #hasOpenGoal(): boolean {
-    const step = this.#sources.step()
+    const step = this.#step()
     return !step || (step.doneAt === undefined && step.goals.some(({ holds }) => !holds))
   }
 

@@ -130,6 +130,27 @@ it('skips nothing for a busy user until they ask, and nothing that they want to 
   expect((run.now - before) / seconds(10)).toBeCloseTo(1, 1)
 })
 
+it("skips toward the goals of a lesson's step, and no further", async () => {
+  const run = await new Watched().start(web)
+  run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always', isInLesson: true })
+  const goals = ["get('deploy web').status.readyReplicas < 3"]
+  await run.perform({ type: 'beginStep', step: 0, goals, mistakes: [], choices: [] })
+  await run.perform({ type: 'powerOff', machine: run.nodeOfWeb })
+  const skips = async () => (await run.watch(20)).shown.filter((text) => text.startsWith('skip'))
+  expect(await skips()).toEqual(['skip nodeNotReady'])
+
+  const later = ['lab.stepSeconds >= 60']
+  await run.perform({ type: 'beginStep', step: 1, goals: later, mistakes: [], choices: [] })
+  expect(await skips()).toEqual([])
+  const before = run.now
+  run.engine.pace({ type: 'skipToGoal' })
+  expect(await skips()).toEqual(['skip podEviction'])
+  expect(run.now - before).toBeLessThan(seconds(60))
+
+  run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always' })
+  expect(await skips()).toEqual(['skip podEviction'])
+})
+
 const backgrounds = {
   'a crash loop': 'kubectl create deploy bad --image=busybox -- false',
   'a CronJob of every minute':

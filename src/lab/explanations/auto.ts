@@ -49,7 +49,8 @@ export interface AutoState {
   readonly wait?:
     | {
         readonly type: WaitType
-        readonly until: number
+        /** When the wait ends. Undefined in a lesson, where the step's goals can end a skip earlier. */
+        readonly until: number | undefined
         /** `offered` means that Auto skips the wait only if the user asks for it. */
         readonly state: 'offered' | 'planned' | 'skipping'
         /** The virtual time at which the skip began. Undefined unless the state is `skipping`. */
@@ -62,6 +63,8 @@ export interface AutoOptions {
   readonly holdsBeats: boolean
   /** With `onRequest`, waits are only offered. With `never`, only `skipToGoal` skips them. */
   readonly skipsWaits: 'always' | 'onRequest' | 'never'
+  /** True while a lesson is open. Its steps stay in the run after it has closed. */
+  readonly isInLesson?: boolean
 }
 
 /** Auto applies while the clock's speed is 1. None of these requests is an input of the run. */

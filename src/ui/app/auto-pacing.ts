@@ -1,9 +1,11 @@
 // Configures Auto from what the user is doing, and reports their input to it.
+
 import type { AutoOptions } from '../../lab/explanations/auto'
 import { jsonEqual } from '../../std/json-equal'
 import { autoOf, autoStore } from '../session/engine/auto-state'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import type { Session } from '../session/owners/session'
+import { lessonStore } from '../session/teaching/open-lesson'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
 import { viewStore } from '../session/view/view-settings'
 import { isPanelShown, openPanelsOf } from './panels'
@@ -15,8 +17,9 @@ const OVERLAYS = 'dialog[open], [role=dialog], [role=menu]'
 
 function optionsOf(session: Session, isTyping: boolean): AutoOptions {
   const { page } = session
+  const isInLesson = lessonStore(page).getState().open !== undefined
   if (!autoStore(page).getState().isOn || hidesExplanations(spoilersOf(page))) {
-    return { holdsBeats: false, skipsWaits: 'never' }
+    return { holdsBeats: false, skipsWaits: 'never', isInLesson }
   }
   const open = openPanelsOf(session).get()
   const hasClient = kubectlBridgeStore(page).getState().isActive === true
@@ -31,6 +34,7 @@ function optionsOf(session: Session, isTyping: boolean): AutoOptions {
   return {
     holdsBeats: hasStage && !hasClient && !open.includes('follow'),
     skipsWaits: isBusy ? 'onRequest' : 'always',
+    isInLesson,
   }
 }
 

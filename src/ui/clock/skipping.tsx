@@ -9,16 +9,21 @@ import { Offer } from '../session/view/offer'
 
 /** Says how much time the racing clock skips, so that nobody takes healing to be instant. */
 export function SkipBadge() {
-  const wait = useLab((lab) => lab?.auto?.wait, [])
-  if (wait?.from === undefined) return null
-  const length = wait.type === 'goal' ? 'ahead' : roundedText(wait.until - wait.from)
+  const text = useLab((lab) => {
+    const { from, until } = lab?.auto?.wait ?? {}
+    if (!lab || from === undefined) return undefined
+    return until
+      ? `skipping ${roundedText(until - from)}`
+      : `skipped ${roundedText(lab.time - from)}`
+  }, [])
+  if (!text) return null
   return (
     <span
       className="skip-badge chip tone-amber whitespace-nowrap font-semibold"
       data-testid="skipping"
     >
       <FastForward size={13} aria-hidden className="fill-current" />
-      skipping {length}
+      {text}
     </span>
   )
 }
@@ -28,7 +33,7 @@ const STEP = 5_000_000
 
 function roundedText(micros: number): string {
   const step = micros > 2 * MINUTE ? MINUTE / 2 : STEP
-  return durationText(Math.round(micros / step) * step)
+  return durationText(Math.round(micros / step) * step || micros)
 }
 
 /** What each wait is for: a sentence, and what follows it in lighter type. */

@@ -173,7 +173,7 @@ export class LessonPlayback {
     const old = before?.session === open.session ? autoOf(before) : undefined
     const { lab } = open.session.engine
     if (holdsBeats !== old?.holdsBeats)
-      lab.pace({ type: 'configure', holdsBeats, skipsWaits: 'never' })
+      lab.pace({ type: 'configure', holdsBeats, skipsWaits: 'never', isInLesson: true })
     if (skipsToGoal !== old?.skipsToGoal) lab.pace({ type: skipsToGoal ? 'skipToGoal' : 'watch' })
   }
 

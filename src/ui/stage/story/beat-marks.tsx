@@ -43,6 +43,7 @@ export default function BeatMarks({
   const [marks, setMarks] = useState<Marks>()
   useLayoutEffect(() => {
     let lastInput = ''
+    let previous: Point | undefined
     const update = () => {
       const stage = measure()
       if (!stage || !label.current) return
@@ -58,14 +59,14 @@ export default function BeatMarks({
       const actors = distinct(beat.actors.flatMap(locate))
       const targets = distinct([...actors, ...beat.targets.flatMap(locate)]).slice(actors.length)
       const stops = beat.routes.slice(0, TOKENS_MAX).map((route) => distinct(route.flatMap(locate)))
-      const input = JSON.stringify([actors, targets, stops])
+      const obstacles = isOverview ? stage.paintedObstacles() : stage.obstacles()
+      const input = JSON.stringify([actors, targets, stops, obstacles])
       if (input === lastInput) return
       lastInput = input
-      const obstacles = isOverview ? stage.paintedObstacles() : stage.obstacles()
       const size = { width: label.current.offsetWidth, height: label.current.offsetHeight }
       const anchors = (actors.length > 0 ? actors : targets).map(({ rect }) => rect)
-      const lit = [...actors, ...targets].map(({ rect }) => rect)
-      const position = placeLabel(size, { anchors, lit, obstacles, bounds: stage.visible })
+      const position = placeLabel(size, { anchors, obstacles, bounds: stage.visible, previous })
+      previous = position
       const avoided = [...obstacles, { ...position, ...size, cost: 60 }]
       const paths = [...new Set(stops.map((route) => pathThrough(route, avoided, stage)))]
       setMarks({ actors, targets, paths: paths.filter(Boolean), label: position })
