@@ -62,6 +62,12 @@ describe('captions', () => {
       'worker-2 has sent no heartbeat for 50 s, so it is NotReady.',
       'web was scaled up from 3 to 4 pods.',
     ])
+    const workload = 'Deployment default/web'
+    for (const request of [{ kind: 'incidents' }, { kind: 'history', workload }] as const) {
+      const replayed = await second.session.inspect(request)
+      expect(replayed?.kind).toBe(request.kind)
+      expect(replayed).toEqual(await first.session.inspect(request))
+    }
     const unobserved = createSession(run)
     expect((await unobserved.run()).traceHash).toBe(run.traceHash)
   })

@@ -32,8 +32,8 @@ export default function ChartDrawer() {
   const { selectedTime, selectTime } = timelineStore.use()
   const time = Math.min(now, pointed ?? selectedTime ?? now)
   const visits = visitBars(history, { range, width })
-  // The latest bucket is still filling up.
-  const visitTime = Math.min(time, now - (history?.bucketMicros ?? 0))
+  // The latest bar is still filling up.
+  const visitTime = Math.min(time, now - visits.barMicros - 1e6)
   const bar = visits.bars.find(({ at }) => at <= visitTime && visitTime < at + visits.barMicros)
   const failed = bar?.failed
     ? `, ${Math.ceil((100 * bar.failed) / (bar.failed + bar.succeeded))}% fail`

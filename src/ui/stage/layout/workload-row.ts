@@ -9,7 +9,7 @@ export interface ChipOutline {
   /** The text that the overview paints in place of the chip. */
   readonly label: string
   readonly width: number
-  /** The width without the name of the kind, or without an autoscaler's next step and chart. */
+  /** The width without the name of the kind, or without an autoscaler's next step. */
   readonly briefWidth: number
   /** True if the chip is a card of two lines unless it is brief. */
   readonly isCard?: boolean
