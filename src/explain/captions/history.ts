@@ -2,7 +2,7 @@ import type { DaemonSet, Deployment } from '../../api/generated/apps-v1'
 import { keyOf } from '../../api/object'
 import type { HistoryInspection, VisitBucket, WorkloadSample } from '../../lab/inspections/history'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
-import { type Micros, seconds } from '../../sim/time'
+import { type Micros, millis, seconds } from '../../sim/time'
 import type { ClusterFacts, Visit } from './cluster-facts'
 import type { Context } from './context'
 import type { Change, Narrator } from './narrator'
@@ -15,6 +15,8 @@ const workloadsMax = 100
 /** With more pods than this, their usage isn't measured. */
 const measuredPodsMax = 300
 const sampleInterval = seconds(5)
+/** Many pods are measured less often, which keeps the cost the same. */
+const intervalPerPod = millis(100)
 
 /** Records a run's visits, and the pods and usage of the user's workloads, in bounded memory. */
 export class History implements Narrator {
@@ -98,7 +100,7 @@ export class History implements Narrator {
     this.#isSampling = this.#samples.size > 0
     if (!this.#isSampling) return
     const { facts, index } = this.#context
-    const at = now + Math.max(sampleInterval, this.#bucketMicros)
+    const at = now + Math.max(sampleInterval, this.#bucketMicros, index.pods.size * intervalPerPod)
     facts.observeAt(at, () => {
       const usage = index.pods.size <= measuredPodsMax ? facts.podUsage() : undefined
       for (const id of usage ? this.#samples.keys() : []) {

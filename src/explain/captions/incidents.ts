@@ -33,10 +33,12 @@ const faults =
   /^(powerOff|restart|isolate|splitNetwork|cutLink|crash\w+|removeWorker|(stop|delete)Instance)$/
 const repairs = /^(powerOn|reconnect|healLink|healNetwork|addWorker|startInstance)$/
 const phasesMax = 200
-/** A burst of steps is assessed once, this long after its first. */
+/** A burst of steps is assessed once, this long after its first, or 1 ms for each pod. */
 const assessDelay = millis(100)
 /** An open incident is also assessed at this interval, because not every change is a step. */
 const assessInterval = seconds(1)
+/** The interval during a long wait, which only a step can end. */
+const waitInterval = seconds(30)
 /** Longer than a visit's timeout, and than a drain's wait before it retries an eviction. */
 const settleTime = seconds(6)
 /** Visits that still fail this long after the last phase have another cause, and void the result. */
@@ -215,7 +217,7 @@ export class Incidents implements Narrator {
   #touch(time: Micros): void {
     if (!this.#incident?.isOpen && !this.#incident?.result?.isWhole) return
     this.#changedAt = time
-    this.#assessAt(time + assessDelay)
+    this.#assessAt(time + Math.max(assessDelay, millis(this.#context.index.pods.size)))
   }
 
   #assessAt(time: Micros): void {
@@ -248,7 +250,8 @@ export class Incidents implements Narrator {
     const { to, isDrain, hasVisits, lastFaultAt } = incident
     const isSettled = now >= ((isDrain && to) || lastFaultAt) + settleTime
     if (isWaiting || !(isSettled || (to && !isDrain && !hasVisits))) {
-      this.#assessAt(now + assessInterval)
+      const isLong = blocked?.phase || findings.some(({ phase }) => phase === 'waiting for')
+      this.#assessAt(now + (isLong ? waitInterval : assessInterval))
       return
     }
     incident.isOpen = false
@@ -257,7 +260,9 @@ export class Incidents implements Narrator {
 
   #find(incident: Incident): readonly Finding[] {
     const context = this.#context
-    const { facts, index } = context
+    const { index } = context
+    // A copy reads etcd's members only once.
+    const facts = { ...context.facts }
     const damage = this.#damage()
     const machines = incident.isOpen ? facts.machinesOf('worker', 'master') : []
     for (const machine of machines.filter((one) => this.#isLost(one, damage))) {
