@@ -1,7 +1,6 @@
 // Finds the line of the manifest from which a beat's decision follows.
 import { controllerOf, type KubeObject } from '../../../api/object'
 import type { BeatSource } from '../../../lab/explanations/auto'
-import type { StepObject } from '../../../sim/causes'
 import { imageFields } from '../../kinds/graph/unpulled'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import type { Draft } from '../../session/work/editor-link'
@@ -49,7 +48,7 @@ export function beatLine(
   return source.field in spec && !isOutdated ? lineOf(['spec', source.field]) : undefined
 }
 
-function isSame({ kind, metadata }: KubeObject, object: StepObject): boolean {
+function isSame({ kind, metadata }: KubeObject, object: BeatSource['object']): boolean {
   const { namespace = '', name } = metadata
   return kind === object.kind && namespace === object.namespace && name === object.name
 }
