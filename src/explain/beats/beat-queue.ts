@@ -19,9 +19,9 @@ export const beatsPerActionMax = 15
 const roundsMax = 3
 /** Like decisions that are closer together belong to one round. */
 const roundGapMin = millis(500)
-/** How long a beat waits for the other writes of the same sync, or for the other pods. */
+/** How long a beat waits for the next write of a burst, and for the other pods to start. */
 const burstWindow = millis(50)
-const startWindow = seconds(1)
+const gatherMax = seconds(1)
 const placesMax = 6
 const textLengthMax = 80
 
@@ -32,7 +32,7 @@ export interface PendingBeat {
   readonly visibleAt: Micros
   /** Until when more like decisions are expected. Undefined if the beat is complete. */
   readonly gathersUntil?: Micros | undefined
-  /** True if the actor is known to be in the middle of a sync, whatever others do meanwhile. */
+  /** True if the actor is known to be in the middle of a burst, whatever others do meanwhile. */
   readonly isMidSync?: boolean
   readonly isRepeat?: boolean
 }
@@ -91,16 +91,20 @@ export class BeatQueue {
     const key = `${step.actor} ${decision.topic}`
     const index = this.#entries.findIndex((entry) => entry.key === key && entry.action === action)
     const old = this.#entries[index]
-    const rounds = action.rounds.get(key) ?? []
     if (old) {
       // The label of a user's write names one object.
       if (step.actor !== 'user') this.#entries[index] = this.#gather(old, step, decision)
       return
     }
-    const isNewRound = decision.repeats && step.time - (rounds.at(-1) ?? 0) >= roundGapMin
+    const subject = (decision.source?.object ?? step.object)?.name ?? ''
+    const { subject: firstSubject, times: rounds = [] } = action.rounds.get(key) ?? {}
+    const isNewRound =
+      decision.repeats &&
+      subject === firstSubject &&
+      step.time - (rounds.at(-1) ?? 0) >= roundGapMin
     const isAllowed = rounds.length === 0 || (isNewRound && rounds.length < roundsMax)
     if (!isAllowed || action.beatCount >= beatsPerActionMax) return
-    action.rounds.set(key, [...rounds, step.time])
+    action.rounds.set(key, { subject, times: [...rounds, step.time] })
     action.beatCount++
     const beat = { ...this.#beatOf(step, decision), actors: [], targets: [], routes: [] }
     const entry = { key, action, first: step, decision, count: 0, beat, visibleAt: step.time }
@@ -113,16 +117,18 @@ export class BeatQueue {
     const count = entry.count + (decision.count ?? 1)
     const added = this.#beatOf(step, decision)
     const actors = merge(beat.actors, added.actors)
-    const isMidSync = count < (first.decision?.count ?? 0) && step.actor !== 'user'
+    const lostCount = decision.followsLoss && !entry.isRepeat ? entry.action.pods.lost : 0
+    const isMidSync =
+      count < Math.max(first.decision?.count ?? 0, lostCount) && step.actor !== 'user'
     const { awaits } = decision
-    const window = isMidSync || awaits === 'unscheduled' ? burstWindow : startWindow
+    const window = isMidSync || awaits === 'unscheduled' ? burstWindow : gatherMax
     const expectsMore = isMidSync || (awaits && this.#sources.actions.hasPods(entry.action, awaits))
     return {
       ...entry,
       count,
       isMidSync,
       visibleAt: momentOf(step, this.#sources.topology),
-      gathersUntil: expectsMore ? first.time + window : undefined,
+      gathersUntil: expectsMore ? Math.min(step.time + window, first.time + gatherMax) : undefined,
       beat: {
         ...beat,
         actor: actors.length > 1 && step.actor === 'kubelet' ? 'Kubelets' : beat.actor,

@@ -35,6 +35,8 @@ export interface Decision {
   readonly source?: BeatSource | undefined
   /** More like decisions will follow while pods are in this stage. */
   readonly awaits?: PodStage
+  /** True if each pod of a lost node leads to a like decision. */
+  readonly followsLoss?: boolean
   /** True if a later round, as of a rollout or a crash loop, gets a beat again. */
   readonly repeats?: boolean
 }
@@ -150,6 +152,7 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decisio
       target: !before && object.kind === 'Pod' ? owner : object,
       source: isForOwner ? { object: owner, field } : undefined,
       repeats: object.kind === 'Pod',
+      followsLoss: object.kind === 'Pod',
     }
   }
   const [from, to] = [before.spec?.replicas, after?.spec?.replicas]
@@ -186,7 +189,12 @@ function endpointsOf(slice: KubeObject | undefined, clause: Clause): Decision | 
         awaits: 'unready',
         text: (n) => `added ${pods(n)} to the Service`,
       }
-    : { ...common, topic: 'removed', text: (n) => `took ${pods(n)} out of the Service` }
+    : {
+        ...common,
+        topic: 'removed',
+        followsLoss: true,
+        text: (n) => `took ${pods(n)} out of the Service`,
+      }
 }
 
 function podChangeOf(step: CauseStep, before: Pod, after: Pod): Decision | undefined {

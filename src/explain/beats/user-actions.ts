@@ -1,6 +1,8 @@
 // Attributes each step of the cause record to the user's action that it follows from.
+
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { controllerOf } from '../../api/object'
 import { type ContainerDetail, type Write, writeOf } from '../../client/causes'
 import type { WaitType } from '../../lab/explanations/auto'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
@@ -19,8 +21,10 @@ export interface Action {
   /** The number of pods that the action changes, as far as it is known. */
   size: number
   beatCount: number
-  /** The times of the beats so far, by actor and topic. */
-  readonly rounds: Map<string, readonly Micros[]>
+  /** The numbers of pods that it has created and deleted, and that a lost node has made unready. */
+  readonly pods: { created: number; deleted: number; lost: number }
+  /** The beats so far, by actor and topic: what the first was about, and the times of all. */
+  readonly rounds: Map<string, { readonly subject: string; readonly times: readonly Micros[] }>
   /** The ends of the waits that Auto has skipped. */
   readonly skips: Map<WaitType, readonly Micros[]>
   /** Whether the user watches the action's waits in real time. */
@@ -44,6 +48,7 @@ const newAction = (time: Micros | undefined): Action => ({
   time,
   size: 0,
   beatCount: 0,
+  pods: { created: 0, deleted: 0, lost: 0 },
   rounds: new Map(),
   skips: new Map(),
   isWatched: false,
@@ -58,8 +63,6 @@ export class UserActions {
   readonly #actions: (Action | undefined)[] = []
   readonly #pods = new Map<string, PodProgress>()
   readonly #waits = new Map<string, PodWait>()
-  /** The pods that each action has created, and those that it has deleted. */
-  readonly #counts = new WeakMap<Action, { created: number; deleted: number }>()
   #latest = this.#earlier
   #lastWriteTime = Number.NEGATIVE_INFINITY
 
@@ -78,6 +81,7 @@ export class UserActions {
     const write = writeOf(step)
     if (write && step.actor === 'user') action.size += declaredSize(write)
     if (step.object?.kind !== 'Pod' || isSystemNamespace(step.object.namespace)) return action
+    if (write && isLoss(step, write)) action.pods.lost++
     if (write) this.#readPodWrite(podKey(step), write, action)
     else this.#readPodAction(step, action)
     return action
@@ -116,9 +120,7 @@ export class UserActions {
     const [before, pod] = [write.before, write.after] as readonly (Pod | undefined)[]
     const isDeleted = pod?.metadata.deletionTimestamp && !before?.metadata.deletionTimestamp
     if (pod && (!before || isDeleted)) {
-      const counts = this.#counts.get(action) ?? { created: 0, deleted: 0 }
-      this.#counts.set(action, counts)
-      action.size = Math.max(action.size, ++counts[before ? 'deleted' : 'created'])
+      action.size = Math.max(action.size, ++action.pods[before ? 'deleted' : 'created'])
       this.#pods.set(key, { action, pod, stage: before ? 'stopping' : 'unscheduled' })
       this.#waits.delete(key)
     }
@@ -151,6 +153,14 @@ export class UserActions {
     )
     wait('probeDelay', seconds(Math.max(...delays)))
   }
+}
+
+/** Whether the node controller gives up on a pod that it will evict later, unlike a DaemonSet's. */
+function isLoss({ actor }: CauseStep, { before, after }: Write): boolean {
+  const isEvictable = after !== undefined && controllerOf(after)?.kind !== 'DaemonSet'
+  return (
+    actor === 'node-controller' && isEvictable && isReady(before as Pod) && !isReady(after as Pod)
+  )
 }
 
 const stageOrder: readonly PodProgress['stage'][] = ['unscheduled', 'starting', 'unready']

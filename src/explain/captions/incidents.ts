@@ -94,7 +94,15 @@ export class Incidents implements Narrator {
   }
 
   inspect(now: Micros): IncidentsInspection {
-    const { result, isOpen, failures, hasVisits, from = 0 } = this.#incident ?? {}
+    const {
+      result,
+      isOpen,
+      failures,
+      hasVisits,
+      isHelped = false,
+      from = 0,
+      to,
+    } = this.#incident ?? {}
     const base = { kind: 'incidents', phases: [...this.#phases] } as const
     const isEarly = result?.isWhole
       ? failures && now - failures.last.startedAt < seconds(recentSeconds)
@@ -102,7 +110,12 @@ export class Incidents implements Narrator {
     if (!result || isEarly) return { ...base, result: undefined }
     if (!result.isWhole || !hasVisits) return { ...base, result }
     const visits = failures ? failuresText(failures, from) : 'No visit failed.'
-    return { ...base, result: { ...result, detail: `${visits} ${result.detail}`.trim() } }
+    const detail = `${visits} ${result.detail}`.trim()
+    // Visits can go on failing for a moment after the pods are back, and the app isn't whole before.
+    const endedAt = failures?.last.startedAt ?? 0
+    const text =
+      to !== undefined && endedAt > to ? verdictOf(endedAt - from, isHelped) : result.text
+    return { ...base, result: { ...result, text, detail } }
   }
 
   onCommand(command: LabCommand, { machine, object, time }: CauseStep): void {
@@ -319,10 +332,14 @@ export class Incidents implements Narrator {
       roles.length > 0 && `${capitalize(formatList(roles))} ${be} active again.`,
     ].filter(Boolean)
     if (notes.length === 0 && crashed.length === 1) notes.push(`${crashed[0]?.process} runs again.`)
-    const after = `after ${healingTimeText(to - from)}`
-    const text = isHelped ? `Recovered ${after}, with your help.` : `Healed ${after}.`
+    const text = verdictOf(to - from, isHelped)
     return { isWhole: true, text, detail: notes.join(' '), since: to }
   }
+}
+
+function verdictOf(micros: Micros, isHelped: boolean): string {
+  const after = `after ${healingTimeText(micros)}`
+  return isHelped ? `Recovered ${after}, with your help.` : `Healed ${after}.`
 }
 
 /** Returns the phase of the most serious findings. Undefined if none has a phase. */

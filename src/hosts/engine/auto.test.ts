@@ -112,6 +112,17 @@ it('shows an Apply, a rollout, a dead worker and a dead master in a few beats ea
   expect(healed.lastSeconds).toBeLessThan(21)
 })
 
+it("folds the pods of a dead worker's workloads into one beat for each decision", async () => {
+  const create = (name: string) => `kubectl create deploy ${name} --image=nginx:1.27 --replicas=3`
+  const run = await new Watched().start(['web', 'api', 'db'].map(create).join('; '))
+  await run.perform({ type: 'powerOff', machine: run.nodeOfWeb })
+  const { shown } = await run.watch(25)
+  const count = Number(/evicted (\d+) pods/.exec(shown.join())?.[1])
+  expect(count).toBeGreaterThan(2)
+  expect(shown).toContain(`ReplicaSet controller created ${count} pods`)
+  expect(shown).toContain(`Scheduler chose a node for each of ${count} pods`)
+})
+
 it('skips nothing for a busy user until they ask, and nothing that they want to watch', async () => {
   const run = await new Watched().start(web)
   run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'onRequest' })
