@@ -5,6 +5,8 @@ import { useDeposed } from '../../marks/machine-hooks'
 import { useLab } from '../../session/sources/hooks'
 import { hidesMachineFaults, spoilersStore } from '../../session/teaching/spoilers'
 import { xrayStore } from '../../session/view/xray-state'
+import { tierOf } from '../layout/component-slots'
+import { useStageContext } from '../stage-context'
 
 /** Returns whether Raft's details are shown: in X-ray, and until all members follow one leader. */
 function useShowsRaft(): boolean {
@@ -31,10 +33,11 @@ export function SlowDiskBadge({ machine }: { readonly machine: MachineState }) {
 export function EtcdTerm({ etcd }: { readonly etcd: EtcdState }) {
   const xray = xrayStore.use((state) => state.on)
   const { word } = etcdRoleView(etcd, useDeposed(etcd))
+  const hasWord = tierOf(useStageContext().layout, etcd.machine)?.named.includes('etcd')
   if (!useShowsRaft()) return null
   return (
     <>
-      <span className="text-xs font-semibold">etcd {word}</span>
+      {!hasWord && <span className="text-xs font-semibold">etcd {word}</span>}
       <span
         className="text-xs text-muted"
         title="Each election of an etcd leader starts a new term"
