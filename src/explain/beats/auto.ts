@@ -126,8 +126,7 @@ export class Auto {
     const pace = this.#skip ?? this.#planPace(now, wallMs)
     this.#isWaitRequested &&= this.#beats.pending.length > 0
     if (pace.type === 'hold') {
-      const { beat } = pace.pending
-      this.#beats.shift()
+      const beat = this.#beats.shift()
       this.#held = { beat, time: now, untilMs: wallMs + pace.durationMs }
       this.#publish({ beat })
       return { speed: 0, untilMs: this.#held.untilMs }

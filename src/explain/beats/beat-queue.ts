@@ -1,15 +1,17 @@
 // Folds like decisions into beats, and keeps those that have yet to be shown.
+
 import { refusalOf, writeOf } from '../../client/causes'
 import type { Beat } from '../../lab/explanations/auto'
 import type { Place } from '../../lab/explanations/story'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
+import { assert } from '../../std/assert'
 import { actorPlace, actorTitle, processPlace } from '../stories/actors'
 import { shorten, shortenVolumeNames } from '../stories/names'
 import { etcdOf, momentOf, objectPlace } from '../stories/rows'
 import type { Topology } from '../stories/topology'
 import { type Decision, decisionOf, userDecisionsOf } from './decisions'
-import type { Action, UserActions } from './user-actions'
+import { type Action, podKey, type UserActions } from './user-actions'
 
 /** An action that changes more pods than this gets no beats. */
 export const changedPodsMax = 30
@@ -43,6 +45,7 @@ interface Entry extends PendingBeat {
   readonly first: CauseStep
   readonly decision: Decision
   readonly count: number
+  readonly boundPods: readonly string[]
 }
 
 export interface BeatSources {
@@ -65,8 +68,12 @@ export class BeatQueue {
     return this.#entries
   }
 
-  shift(): void {
-    this.#entries = this.#entries.slice(1)
+  /** Removes the first beat, and returns it. */
+  shift(): Beat {
+    const [first, ...later] = this.#entries
+    assert(first, 'no beat is pending')
+    this.#entries = later
+    return { ...first.beat, unplaced: later.flatMap(({ boundPods }) => boundPods) }
   }
 
   clear(): void {
@@ -108,7 +115,8 @@ export class BeatQueue {
     action.beatCount++
     const beat = { ...this.#beatOf(step, decision), actors: [], targets: [], routes: [] }
     const entry = { key, action, first: step, decision, count: 0, beat, visibleAt: step.time }
-    this.#entries.push(this.#gather({ ...entry, isRepeat: rounds.length > 0 }, step, decision))
+    const isRepeat = rounds.length > 0
+    this.#entries.push(this.#gather({ ...entry, isRepeat, boundPods: [] }, step, decision))
   }
 
   /** Returns the entry with one more step. */
@@ -126,6 +134,7 @@ export class BeatQueue {
     return {
       ...entry,
       count,
+      boundPods: step.verb === 'bind' ? [...entry.boundPods, podKey(step)] : [],
       isMidSync,
       visibleAt: momentOf(step, this.#sources.topology),
       gathersUntil: expectsMore ? Math.min(step.time + window, first.time + gatherMax) : undefined,
@@ -174,7 +183,8 @@ export class BeatQueue {
     }
     if (write && step.actor === 'user') {
       const [accepting = actor] = server
-      if (decision.topic !== 'store') return [accepting, [actor, accepting]]
+      const balancer = { type: 'machine', machine: topology.balancer } as const
+      if (decision.topic !== 'store') return [accepting, [actor, balancer, accepting]]
       const { leader, confirmedBy } = write.commit
       const member = leader ? processPlace(leader, 'etcd') : etcdOf(write, topology)
       const followers = confirmedBy.filter((machine) => machine !== leader)

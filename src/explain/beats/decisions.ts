@@ -58,7 +58,7 @@ export function decisionOf(step: CauseStep): Decision | undefined {
   if (isSystemNamespace(object.namespace) && !isControlPlane) return undefined
   if (object.kind === 'Lease') {
     const isTakeover = write && !describeStep(step).weight
-    const text = () => 'got the Lease: is now the active one'
+    const text = () => 'got the Lease: took over as the active one'
     return isTakeover ? { topic: 'lease', text } : undefined
   }
   if (step.verb === 'markUnhealthy') {
@@ -139,26 +139,40 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decisio
   if (object.kind === 'Pod' && before && after && !isRemoval) {
     return podChangeOf(step, before as Pod, after as Pod)
   }
+  if (object.kind === 'ReplicaSet' && !before && owner?.kind === 'Deployment') {
+    const text = (count: number) =>
+      `created ${count > 1 ? countOf(count, object.kind) : replicaSetName(after)}`
+    return { topic: 'created', text, source: { object: owner, field: 'template' } }
+  }
   if (!before || isRemoval) {
     const isEviction = step.verb === 'evict' || step.actor === 'taint-eviction-controller'
     const did = isEviction ? 'evicted' : before ? 'deleted' : 'created'
     const from = isEviction && owner?.kind === 'Node' ? ` from ${owner.name}` : ''
-    const field = object.kind === 'Pod' ? 'replicas' : 'template'
-    const isForOwner = owner !== undefined && owner.kind !== 'Node'
+    const isForOwner = object.kind === 'Pod' && owner !== undefined && owner.kind !== 'Node'
     return {
       topic: `${did} ${object.kind}${from}`,
       text: (count) => withReason(step, `${did} ${countOf(count, object.kind)}${from}`, count),
       // A new pod has no place of its own until it is scheduled.
       target: !before && object.kind === 'Pod' ? owner : object,
-      source: isForOwner ? { object: owner, field } : undefined,
+      source: isForOwner ? { object: owner, field: 'replicas' } : undefined,
       repeats: object.kind === 'Pod',
       followsLoss: object.kind === 'Pod',
     }
   }
   const [from, to] = [before.spec?.replicas, after?.spec?.replicas]
   if (from === undefined || to === undefined || from === to) return plainDecisionOf(step, clause)
-  const what = object.kind === 'ReplicaSet' ? 'a ReplicaSet' : object.name
+  const what = object.kind === 'ReplicaSet' ? replicaSetName(after, to) : object.name
   return { topic: `scaled ${to > from}`, text: () => `scaled ${what} from ${from} to ${to}` }
+}
+
+/** Names a ReplicaSet by its revision, as the stage does, if it may be one of several. */
+function replicaSetName(set: KubeObject | undefined, size?: number): string {
+  const annotation = (name: string) =>
+    set?.metadata.annotations?.[`deployment.kubernetes.io/${name}`]
+  const revision = annotation('revision') ?? '1'
+  const isOnly =
+    revision === '1' && (size === undefined || `${size}` === annotation('desired-replicas'))
+  return isOnly ? 'a ReplicaSet' : `ReplicaSet v${revision}`
 }
 
 /** Puts what the actor observed in front of what it did, if that is short and accounts for all of it. */
@@ -243,7 +257,10 @@ export function userDecisionsOf(step: CauseStep): readonly [Decision, Decision?]
       text: () => `accepted ${write.before ? 'the change to ' : ''}${label}`,
       source: changedSource(object, write),
     },
-    { topic: 'store', text: () => (isMajority ? `stored it on ${members}` : 'stored it') },
+    {
+      topic: 'store',
+      text: () => (isMajority ? `stored it, as soon as ${members} had it` : 'stored it'),
+    },
   ]
 }
 

@@ -43,7 +43,7 @@ export interface PaceFacts {
 }
 
 export type Pace =
-  | { readonly type: 'hold'; readonly pending: PendingBeat; readonly durationMs: number }
+  | { readonly type: 'hold'; readonly durationMs: number }
   | { readonly type: 'skip'; readonly wait: Wait; readonly speed: number }
   /** Real time. `wait` is the next one, and `skipsInMs` is undefined unless Auto will skip it. */
   | { readonly type: 'play'; readonly wait?: Wait; readonly skipsInMs?: number }
@@ -61,7 +61,7 @@ export function planPace(facts: PaceFacts): Pace {
   const [pending] = beats
   if (pending) {
     const durationMs = pending.isRepeat ? repeatHoldMs : holdMs
-    return now >= (nextStop(beats) ?? 0) ? { type: 'hold', pending, durationMs } : { type: 'play' }
+    return now >= (nextStop(beats) ?? 0) ? { type: 'hold', durationMs } : { type: 'play' }
   }
   if (step?.hasOpenGoal === false || (facts.skipsWaits === 'never' && request !== 'goal')) {
     return { type: 'play' }

@@ -54,7 +54,7 @@ const newAction = (time: Micros | undefined): Action => ({
   isWatched: false,
 })
 
-const podKey = ({ object }: CauseStep) => `${object?.namespace}/${object?.name}`
+export const podKey = ({ object }: CauseStep): string => `${object?.namespace}/${object?.name}`
 
 /** Follows the user's actions, and the pods that are still starting or stopping because of them. */
 export class UserActions {

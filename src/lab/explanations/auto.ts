@@ -18,6 +18,8 @@ export interface Beat {
   readonly targets: readonly Place[]
   /** The ways of the tokens, each a list of stops. A write passes through an API server. */
   readonly routes: readonly (readonly Place[])[]
+  /** The pods, as `namespace/name`, that the scheduler has bound meanwhile, and whose beat comes later. */
+  readonly unplaced?: readonly string[]
   /** The field of a manifest from which the decision follows. Undefined if there is none. */
   readonly source?: BeatSource | undefined
 }

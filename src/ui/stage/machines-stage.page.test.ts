@@ -39,7 +39,7 @@ describe('with three pods', () => {
     expect(sockets()).toBe('full full full')
     await page.advance('1m')
     expect(sockets()).toBe('full full unready')
-    expect(textOf(page.pods({ node: 'worker-2' })[0]!)).toContain('evicted in')
+    expect(textOf(page.pods({ node: 'worker-2' })[0]!)).toContain('eviction in')
     expect(page.pods({ new: 'true' })).toEqual([])
     await page.advance('280s')
     expect(sockets()).toBe('full full full')

@@ -264,7 +264,7 @@ function NowMarker({ session, range, width }: NowMarkerProps) {
   if (at < 0 || at > 1) return null
   return (
     <span
-      className="pointer-events-none absolute inset-y-0 w-0.5 bg-accent"
+      className="pointer-events-none absolute top-3.5 bottom-0 w-0.5 bg-accent"
       style={{ left: Math.round(at * width) }}
       aria-hidden
     />

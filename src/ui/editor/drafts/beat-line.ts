@@ -36,6 +36,9 @@ export function beatLine(
   if (!draft) {
     const owner = live && controllerOf(live)
     const object = owner && { kind: owner.kind, namespace, name: owner.name }
+    // During a rollout, a ReplicaSet wants only a share of its Deployment's replicas.
+    const wanted = object && deployments.get(`${namespace}/${object.name}`)?.spec?.replicas
+    if (source.field === 'replicas' && wanted !== live?.spec?.replicas) return undefined
     return object && beatLine({ ...source, object }, drafts, tables)
   }
   const lineOf = (path: readonly (string | number)[] = []) => draft.fieldLines?.[path.join('.')]

@@ -380,9 +380,8 @@ class PodIndexer {
   #locationOf(pod: Pod): string | undefined {
     const isShown = isInFocus(this.#focus, pod) ?? this.#isNamespaceShown(pod.metadata.namespace)
     if (!isShown || componentOf(pod)) return undefined
-    const node = pod.spec?.nodeName
-    if (node) return node
-    return isPodTerminal(pod) || this.#podMarks[keyOf(pod)] === 'born' ? undefined : WAITING
+    if (this.#podMarks[keyOf(pod)] === 'born') return undefined
+    return pod.spec?.nodeName || (isPodTerminal(pod) ? undefined : WAITING)
   }
 
   #isNamespaceShown(namespace: string | undefined): boolean {

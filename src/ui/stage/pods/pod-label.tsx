@@ -74,7 +74,7 @@ const NOTE_GAP = 8
 const RECOGNIZABLE_LENGTH = 8
 /** How much wider `2 restarts` is than an icon and the number, in pixels. */
 const RESTARTS_WORD_WIDTH = 36
-const SUFFIX_WIDTH = 41
+const SUFFIX_WIDTH = 44
 const TAG_SPACING = 12
 
 /** All digits are measured alike, so that a changing rate doesn't change the form of a label. */
@@ -121,7 +121,7 @@ function Tile({ entry, size, width, room, note, timer, use }: TextProps) {
   const wanted =
     size === 'large' ? statusLine(entry, use, (rest - NOTE_GAP) / STATUS_FONT.size) : word
   const line = noteWidth(wanted) <= rest ? wanted : undefined
-  const state = evictedIn ? `evicted in ${evictedIn}` : line ? undefined : word
+  const state = evictedIn ? `eviction in ${evictedIn}` : line ? undefined : word
   const tag = tagOf(entry)
   const isTagFirst = tag === 'replaced' || (view.state === 'creating' && !view.isBlocked)
   const tags = (isTagFirst ? [tag, state] : [state, tag]).filter(Boolean)

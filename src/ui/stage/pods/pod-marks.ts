@@ -13,7 +13,10 @@ import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 
-/** A pod is `born` until the scheduler has had time to see it. Machines shows it only in its socket. */
+/**
+ * A pod is `born` until the scheduler has had time to see it, or has had its beat. Machines shows it
+ * only in its socket.
+ */
 export type PodMark = 'born' | 'new' | 'replaced'
 export type PodMarks = { readonly [key: string]: PodMark }
 
@@ -72,11 +75,18 @@ export const podMarksOf = perSession((session) => {
     const { epochMs = 0, time = 0 } = lab.get() ?? {}
     return Math.floor(epochMs / 1000 + time / 1e6) * 1000
   })
-  return derive<PodMarks>([cluster.pods, nowMs, nodeReady, off, spoilers], () => {
+  const unplaced = deriveAsIs([lab], () => lab.get()?.auto?.beat?.unplaced)
+  return derive<PodMarks>([cluster.pods, nowMs, nodeReady, off, spoilers, unplaced], () => {
     const pods = cluster.pods.all().filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
     const isLost = ({ spec: { nodeName = '' } }: Pod) =>
       !hidesExplanations(spoilers.getState()) &&
       (off.get().includes(nodeName) || isNodeNotReady(nodeReady.get()[nodeName]))
-    return pods.length > MARKED_PODS_MAX ? {} : marksOf(pods, nowMs.get(), isLost)
+    if (pods.length > MARKED_PODS_MAX) return {}
+    const marks = marksOf(pods, nowMs.get(), isLost)
+    for (const key of unplaced.get() ?? []) {
+      const pod = cluster.pods.get(key)
+      if (pod && isOwnedBy(pod, WITH_SOCKETS)) marks[key] = 'born'
+    }
+    return marks
   })
 })

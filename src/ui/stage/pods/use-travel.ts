@@ -1,7 +1,9 @@
 import { useLayoutEffect, useRef } from 'react'
+import { keyOf } from '../../../api/object'
 import { useSession } from '../../session/owners/contexts'
 import { prefersReducedMotion } from '../surface/reduced-motion'
 import type { Cell } from './cell-allocator'
+import { podMarksOf } from './pod-marks'
 
 const TRAVEL = { duration: 550, easing: 'cubic-bezier(0.45, 0, 0.2, 1)' }
 /** More pods than this at once just appear. */
@@ -12,22 +14,26 @@ const TRAVELING_PODS_MAX = 12
  * slides there by itself. Returns the ref for the layer of the cells.
  */
 export function useTravel(visible: readonly { readonly cell: Cell }[]) {
-  const table = useSession().cluster.pods
+  const session = useSession()
+  const table = session.cluster.pods
   const layer = useRef<HTMLDivElement>(null)
-  const previous = useRef({ table, visible, pods: table.all() })
+  const marks = podMarksOf(session)
+  const previous = useRef({ table, visible, pods: table.all(), marks: marks.get() })
   useLayoutEffect(() => {
     const before = previous.current
-    previous.current = { table, visible, pods: table.all() }
+    previous.current = { table, visible, pods: table.all(), marks: marks.get() }
     if (before.table !== table || before.pods.length === 0) return
     const fresh = visible.filter(({ cell }) => !cell.name && cell.pods[0]!.mark === 'new')
     if (fresh.length === 0) return
     const drawn = before.visible.map(({ cell }) => cell.pods[0]!.pod)
-    const bound = before.pods.filter(({ spec }) => spec.nodeName)
+    const bound = before.pods.filter(
+      (pod) => pod.spec.nodeName && before.marks[keyOf(pod)] !== 'born',
+    )
     const known = new Set([...drawn, ...bound].map(({ metadata }) => metadata.uid))
     const arrived = fresh.filter(({ cell }) => !known.has(cell.pods[0]!.pod.metadata.uid))
     if (arrived.length > TRAVELING_PODS_MAX) return
     for (const { cell } of arrived) travel(layer.current!, cell)
-  }, [table, visible])
+  }, [table, visible, marks])
   return layer
 }
 

@@ -77,9 +77,11 @@ export default function BeatMarks({
   return (
     <div className="story-layer" aria-hidden>
       <div {...frame}>
-        {marks?.targets.map(({ id, rect }) => (
-          <div key={id} className="beat-target" style={positionOf(rect)} />
-        ))}
+        {marks?.targets
+          .filter(({ id }) => !id.startsWith('machine:'))
+          .map(({ id, rect }) => (
+            <div key={id} className="beat-target" style={positionOf(rect)} />
+          ))}
         {marks?.actors.map(({ id, rect }) => (
           <div key={id} className="story-actor" style={positionOf(rect)} data-actor={id}>
             <style>{fillRule(id)}</style>
@@ -87,7 +89,10 @@ export default function BeatMarks({
         ))}
         <svg className="story-arrow" aria-hidden>
           {marks?.paths.map((path) => (
-            <path key={path} className="beat-trail" d={path} />
+            <g key={path}>
+              <path className="beat-trail-halo" d={path} />
+              <path className="beat-trail" d={path} />
+            </g>
           ))}
         </svg>
         {marks?.paths.map((path, index) => (

@@ -68,7 +68,7 @@ export class StageMeasure {
       add(range.getBoundingClientRect(), TEXT_COST)
     }
     for (const item of this.#root.querySelectorAll(
-      '[data-subject]:not([data-subject^="wire:"]), .lucide',
+      '[data-subject]:not([data-subject^="wire:"]), .lucide, .machine-band',
     )) {
       const isCard = item.matches('[data-subject^="machine:"]')
       add(item.getBoundingClientRect(), isCard ? CARD_COST : ITEM_COST)
@@ -92,10 +92,19 @@ export class StageMeasure {
   #rectOf(id: string): Rect | undefined {
     const element = this.#root.querySelector(`[data-subject="${CSS.escape(id)}"]`)
     const box = element?.getBoundingClientRect()
-    return box && box.width > 0 ? this.#fromScreen(box) : undefined
+    if (!box?.width) return undefined
+    // A tile's tags stand on its top edge.
+    const tag = id.startsWith('pod:') && element?.querySelector('.pod-tag')?.getBoundingClientRect()
+    const top = tag ? Math.min(tag.top, box.top) : box.top
+    return this.#fromScreen({ left: box.left, top, width: box.width, height: box.bottom - top })
   }
 
-  #fromScreen({ left, top, width, height }: DOMRect): Rect {
+  #fromScreen({
+    left,
+    top,
+    width,
+    height,
+  }: Pick<DOMRect, 'left' | 'top' | 'width' | 'height'>): Rect {
     const zoom = this.#origin.width
     return {
       x: Math.round((left - this.#origin.left) / zoom),

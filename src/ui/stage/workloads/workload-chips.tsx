@@ -80,7 +80,8 @@ interface ChipProps {
 
 const WorkloadChip = memo(function WorkloadChip(props: ChipProps) {
   const { chip, isBrief, isRoot, height } = props
-  const { subject, kind, name, tone, progress, replicas } = chip
+  const { subject, kind, name, progress, replicas } = chip
+  const tone = shownTone(props)
   const hue = useHue('workloads', chip.key)
   const isCard = isRoot && !isBrief && replicas
   return (
@@ -117,8 +118,15 @@ const WorkloadChip = memo(function WorkloadChip(props: ChipProps) {
   )
 })
 
-function ChipLine({ chip, isBrief, isRoot }: ChipProps) {
-  const { kind, shortName, tone, replicas, revision, note } = chip
+/** A Deployment's sockets show which pods are missing, so its ReplicaSets stand out only if they fail. */
+function shownTone({ chip: { kind, tone }, isRoot }: ChipProps) {
+  return kind === 'ReplicaSet' && !isRoot && tone !== 'red' ? undefined : tone
+}
+
+function ChipLine(props: ChipProps) {
+  const { chip, isBrief, isRoot } = props
+  const { kind, shortName, replicas, revision, note } = chip
+  const tone = shownTone(props)
   const isCalm = tone === undefined || tone === 'green' || tone === 'grey'
   const wanted = replicas?.wanted ?? 0
   const hasSockets = isRoot && wanted > 0 && wanted * SOCKET_PITCH_MIN <= COUNT_WIDTH
