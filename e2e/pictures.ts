@@ -119,22 +119,20 @@ test('presenter mode without quorum, in dark', async ({ browser }) => {
 })
 
 test('a worker dies, and the app heals', async ({ browser }) => {
-  const playground = await openWelcomeApp(browser, 'light')
+  const playground = await open(browser, 'light')
   const { page } = playground
-  await page.keyboard.press('m')
-  await page.setViewportSize({ width: 1100, height: 720 })
+  await page.setViewportSize({ width: 1280, height: 660 })
+  await page.locator('[data-testid="editor"][data-state="ready"]').waitFor()
+  await page.getByTestId('apply').click()
+  await page.getByTestId('visitors').getByRole('button', { name: /^Start/ }).click()
   await playground.advance('1m')
-  await page.waitForTimeout(DOTS_MS)
+  await playground.speed('Auto')
+  await page.waitForTimeout(4 * DOTS_MS)
   const gif = await recordGif(page, async () => {
-    await page.waitForTimeout(2000)
+    await page.waitForTimeout(1500)
     await powerOff(playground, 'worker-2')
-    await page.waitForTimeout(2000)
-    await page.getByRole('button', { name: 'Speed up' }).click()
-    await page.mouse.move(0, 0)
-    await page
-      .locator('[data-testid="welcome-step"][data-step="healed"]')
-      .waitFor({ state: 'attached' })
-    await page.waitForTimeout(5000)
+    await page.getByTestId('result').waitFor()
+    await page.waitForTimeout(4000)
   })
   expect(gif.length).toBeLessThan(ANIMATION_BYTES_MAX)
   fs.writeFileSync(path.join(directory, 'healing.gif'), gif)
