@@ -24,7 +24,7 @@ export interface RenderOptions {
   readonly spec?: Partial<ClusterSpec>
   /** Changes to the first run, such as a `past` to replay. */
   readonly run?: Partial<RunStart>
-  /** The saved settings, by their keys in `localStorage`. By default, the user has seen the welcome, and Auto is off. */
+  /** The saved settings, by their keys in `localStorage`. By default, the welcome is seen and Auto is off. */
   readonly settings?: { readonly [name: string]: unknown }
   /** The URL's fragment, with its `#`. */
   readonly hash?: string
