@@ -125,6 +125,7 @@ export class BeatQueue {
     const count = entry.count + (decision.count ?? 1)
     const added = this.#beatOf(step, decision)
     const actors = merge(beat.actors, added.actors)
+    const targets = merge(beat.targets, added.targets)
     const lostCount = decision.followsLoss && !entry.isRepeat ? entry.action.pods.lost : 0
     const isMidSync =
       count < Math.max(first.decision?.count ?? 0, lostCount) && step.actor !== 'user'
@@ -141,9 +142,12 @@ export class BeatQueue {
       beat: {
         ...beat,
         actor: actors.length > 1 && step.actor === 'kubelet' ? 'Kubelets' : beat.actor,
-        text: shorten(shortenVolumeNames(entry.decision.text(count)), textLengthMax),
+        text: shorten(
+          shortenVolumeNames(entry.decision.text(count, targets.length)),
+          textLengthMax,
+        ),
         actors,
-        targets: merge(beat.targets, added.targets),
+        targets,
         routes: merge(beat.routes, added.routes),
       },
     }

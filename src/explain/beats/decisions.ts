@@ -26,8 +26,8 @@ export type PodStage = 'unscheduled' | 'starting' | 'unready'
 export interface Decision {
   /** Decisions of one actor with the same topic are alike, even in different workloads. */
   readonly topic: string
-  /** Returns the label's text for this number of like decisions. */
-  text(count: number): string
+  /** Returns the label's text for this number of like decisions, and of different targets. */
+  text(count: number, targetCount: number): string
   /** The number of decisions that the step stands for. Defaults to 1. */
   readonly count?: number
   /** What the decision changed. Defaults to the step's object. */
@@ -43,6 +43,7 @@ export interface Decision {
 
 /** A longer reason would make the label a sentence. */
 const reasonLengthMax = 32
+const plainLengthMax = 64
 
 /** These actors fill every new namespace, or keep the cluster itself going. */
 const silentActors = /^(kube-apiserver|kubeadm|serviceaccount-controller|root-ca-.*|http-client)$/
@@ -196,19 +197,16 @@ function endpointsOf(slice: KubeObject | undefined, clause: Clause): Decision | 
     target: service,
     source: { object: service, field: 'selector' },
   } as const
-  return clause.text.startsWith('added')
-    ? {
-        ...common,
-        topic: 'added',
-        awaits: 'unready',
-        text: (n) => `added ${pods(n)} to the Service`,
-      }
-    : {
-        ...common,
-        topic: 'removed',
-        followsLoss: true,
-        text: (n) => `took ${pods(n)} out of the Service`,
-      }
+  const isAdded = clause.text.startsWith('added')
+  const text = (count: number, targetCount: number) => {
+    const services = targetCount > 1 ? 'their Services' : 'the Service'
+    return isAdded
+      ? `added ${pods(count)} to ${services}`
+      : `took ${pods(count)} out of ${services}`
+  }
+  return isAdded
+    ? { ...common, topic: 'added', text, awaits: 'unready' }
+    : { ...common, topic: 'removed', text, followsLoss: true }
 }
 
 function podChangeOf(step: CauseStep, before: Pod, after: Pod): Decision | undefined {
@@ -227,12 +225,14 @@ function podChangeOf(step: CauseStep, before: Pod, after: Pod): Decision | undef
   return { topic: 'ready', text: () => 'saw the readiness probe pass' }
 }
 
-/** Any other write or refusal keeps the words that it has in Explain. */
+/** Any other write or refusal keeps the words that it has in Explain, unless they are too many. */
 function plainDecisionOf(step: CauseStep, { topic, kind, text, plural }: Clause): Decision {
   const isRefused = refusalOf(step) !== undefined
+  const isLong = !isRefused && text.length > plainLengthMax
+  const single = isLong ? `updated ${labelOf(step.object as StepObject)}` : text
   return {
     topic: isRefused ? `refused ${kind}` : topic,
-    text: (count) => (count > 1 && plural ? plural(countOf(count, kind)) : text),
+    text: (count) => (count > 1 && plural ? plural(countOf(count, kind)) : single),
   }
 }
 

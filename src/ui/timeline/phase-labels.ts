@@ -15,7 +15,7 @@ interface PlacedPhase extends Phase {
 const CHARACTER_PX = 6.3
 const GAP_PX = 10
 /** A label is never further than this from its phase. */
-const DISTANCE_MAX_PX = 160
+const DISTANCE_MAX_PX = 50
 const LABELS_MAX = 20
 
 function phaseText({ label, from, to }: Phase, now: number): string {

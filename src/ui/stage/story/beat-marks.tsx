@@ -8,7 +8,7 @@ import { roundedPath } from '../layout/polyline'
 import { positionOf } from '../surface/placement'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
 import { fillRule, GAP, OVERHANG, useMarksFrame } from './marks-frame'
-import type { StageMeasure } from './measure'
+import { type StageMeasure, TEXT_COST } from './measure'
 import { placeLabel } from './place-label'
 import { placeSubjects } from './place-subjects'
 import { type Obstacle, routeArrow } from './route'
@@ -67,7 +67,7 @@ export default function BeatMarks({
       const anchors = (actors.length > 0 ? actors : targets).map(({ rect }) => rect)
       const position = placeLabel(size, { anchors, obstacles, bounds: stage.visible, previous })
       previous = position
-      const avoided = [...obstacles, { ...position, ...size, cost: 60 }]
+      const avoided = [...obstacles, { ...position, ...size, cost: TEXT_COST }]
       const paths = [...new Set(stops.map((route) => pathThrough(route, avoided, stage)))]
       setMarks({ actors, targets, paths: paths.filter(Boolean), label: position })
     }

@@ -4,7 +4,7 @@ import type { Subject } from '../../session/subject'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
 import type { Obstacle } from './route'
 
-const TEXT_COST = 60
+export const TEXT_COST = 60
 const ITEM_COST = 12
 /** The cost of a machine's card, which makes the arrow prefer the gaps between the cards. */
 const CARD_COST = 1

@@ -1,5 +1,6 @@
 // Finds the place for a beat's label: near its actor, and over as little text as possible.
 import type { Point, Rect } from '../../base/rect'
+import { TEXT_COST } from './measure'
 import type { Obstacle } from './route'
 
 interface Surroundings {
@@ -16,6 +17,8 @@ const STEP_X = 12
 const STEP_Y = 4
 /** The cost of one pixel of distance, in covered square pixels at cost 1. */
 const DISTANCE_COST = 60
+/** An arrow avoids cards and items too. A label may lie on them, rather than far from its actor. */
+const weightOf = ({ cost }: Obstacle) => (cost >= TEXT_COST ? cost : cost / 16)
 /** Moving the label costs as much as this distance. */
 const MOVE_DISTANCE = 80
 
@@ -46,7 +49,7 @@ export function placeLabel(
     let cost = distance * DISTANCE_COST
     if (cost >= best.cost) break
     const label = { x, y, width, height }
-    for (const obstacle of obstacles) cost += obstacle.cost * sharedArea(obstacle, label)
+    for (const obstacle of obstacles) cost += weightOf(obstacle) * sharedArea(obstacle, label)
     if (cost < best.cost) best = { x, y, cost }
   }
   return { x: best.x, y: best.y }
