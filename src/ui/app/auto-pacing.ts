@@ -2,6 +2,7 @@
 
 import type { AutoOptions } from '../../lab/explanations/auto'
 import { jsonEqual } from '../../std/json-equal'
+import { small } from '../base/window-width'
 import { autoOf, autoStore } from '../session/engine/auto-state'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import type { Session } from '../session/owners/session'
@@ -30,7 +31,8 @@ function optionsOf(session: Session, isTyping: boolean): AutoOptions {
     BUSY_PANELS.some((panel) => isPanelShown(page, panel, open)) ||
     // Menus have no store. The lab's state changes often enough to notice them before a skip.
     (autoOf(session).wait !== undefined && document.querySelector(OVERLAYS) !== null)
-  const hasStage = !document.hidden && !viewStore(page).getState().tablesOpen
+  const isCovered = small.matches() && !isInLesson && open.some((panel) => panel !== 'terminal')
+  const hasStage = !document.hidden && !isCovered && !viewStore(page).getState().tablesOpen
   return {
     holdsBeats: hasStage && !hasClient && !open.includes('follow'),
     skipsWaits: isBusy ? 'onRequest' : 'always',

@@ -48,6 +48,17 @@ it('shows who decides, until the user chooses 1×', async () => {
   expect(page.time - before).toBeLessThan(seconds(10))
 })
 
+it('finishes an Apply whose editor is closed during a beat', async () => {
+  await page.write(
+    ['one', 'two'].map((name) => web(1, 'nginx:1.27').replaceAll('web', name)).join('\n---\n'),
+  )
+  await page.user.click(page.get('apply'))
+  await page.shows(() => expect(page.get('graph').dataset.beat).toBeDefined())
+  await page.press('m', page.get('page-menu-toggle'))
+  expect(page.has('editor')).toBe(false)
+  await page.untilReady('two', 1)
+})
+
 it('holds nothing for an outside client, or in an exercise', async () => {
   kubectlBridgeStore(page.owner).setState({ isActive: true })
   expect(await scale()).toEqual([])

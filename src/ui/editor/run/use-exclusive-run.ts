@@ -1,6 +1,4 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { usePage } from '../../session/owners/contexts'
-import { storyStore } from '../../session/teaching/story-state'
 
 export type RunAction = 'apply' | 'dry-run' | 'delete'
 
@@ -20,24 +18,20 @@ interface ExclusiveRun {
 }
 
 /**
- * Runs at most one editor action at a time, and aborts it when the panel unmounts. An action that the
- * user is following continues, because kubectl is only paused.
+ * Runs at most one editor action at a time, and aborts it when the panel unmounts. An Apply continues,
+ * because Auto or Explain may hold the clock halfway through its objects.
  */
 export function useExclusiveRun(): ExclusiveRun {
-  const page = usePage()
   const controller = useRef<AbortController>(undefined)
   const [busy, setBusy] = useState<Busy>()
   const cancel = useCallback(() => controller.current?.abort(), [])
-  useEffect(
-    () => () => {
-      if (!storyStore(page).getState().request) cancel()
-    },
-    [cancel],
-  )
+  const isApplying = useRef(false)
+  useEffect(() => () => void (isApplying.current || cancel()), [cancel])
   const runExclusive = useCallback<ExclusiveRun['runExclusive']>(async (action, work) => {
     if (controller.current) return
     const abortController = new AbortController()
     controller.current = abortController
+    isApplying.current = action === 'apply'
     setBusy({ action, done: 0, total: 0 })
     try {
       await work(abortController.signal)

@@ -89,6 +89,7 @@ export function useRuns(
     const notes = action === 'apply' ? noteMessages(await notesOn(work, accepted)) : []
     const failure = action === 'apply' ? failureText(messages, work) : undefined
     setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? { previews } : { failure })
+    if (failure && !viewStore(page).getState().editorOpen) notify(page, failure, 'bad')
     if (action === 'apply' && accepted.length > 0 && !needsAttention([...messages, ...notes]))
       uncoverStage(page)
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')

@@ -70,6 +70,11 @@ export class StageMeasure {
     for (const item of this.#root.querySelectorAll(
       '[data-subject]:not([data-subject^="wire:"]), .lucide, .machine-band',
     )) {
+      const key = /^pod:(.*)/.exec(item.getAttribute('data-subject') ?? '')?.[1]
+      // A pod on its way to a worker is about to have its name in its cell.
+      const cell =
+        key && item.getAnimations?.().length > 0 && this.#geometry.rectOf({ kind: 'pod', key })
+      if (cell) obstacles.push({ ...this.#fromLayout(cell), cost: TEXT_COST })
       const isCard = item.matches('[data-subject^="machine:"]')
       add(item.getBoundingClientRect(), isCard ? CARD_COST : ITEM_COST)
     }
