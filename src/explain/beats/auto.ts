@@ -4,13 +4,16 @@ import type { StepStatus } from '../../lab/lessons/lesson-step'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { LabState } from '../../lab/state'
 import type { CauseStep } from '../../sim/causes'
-import { type Micros, minutes, seconds } from '../../sim/time'
+import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { BeatQueue, type BeatSources } from './beat-queue'
 import { nextStop, type Pace, planPace, type Wait, waitMin } from './plan'
 import { type Action, type PodWait, UserActions } from './user-actions'
 
 /** A goal without a timer is skipped toward slowly at first. The lessons' bot allows ten minutes. */
 const goalLimits = [seconds(30), minutes(10)]
+
+/** Deferred beats also wait for the controllers to act on the last object. */
+const lastSyncs = millis(100)
 
 export interface AutoSources extends Omit<BeatSources, 'actions'> {
   now(): Micros
@@ -35,6 +38,7 @@ export class Auto {
   #options: AutoOptions = { holdsBeats: false, skipsWaits: 'never' }
   #timers: Timers = {}
   #isPacing = false
+  #deferredUntil: Micros = 0
   #quietSinceMs = 0
   #held: { readonly beat: Beat; readonly time: Micros; readonly untilMs: number } | undefined
   #skip: (Extract<Pace, { type: 'skip' }> & { readonly from: Micros }) | undefined
@@ -60,12 +64,17 @@ export class Auto {
     const skip = this.#skip
     const endsSkip = skip && (this.#beats.pending.length > 0 || !this.#hasOpenGoal())
     if (endsSkip) return this.#sources.now()
-    return nextStop(this.#beats.pending) ?? skip?.wait.until ?? Number.POSITIVE_INFINITY
+    const stop = nextStop(this.#beats.pending)
+    if (stop !== undefined) return Math.max(stop, this.#deferredUntil)
+    return skip?.wait.until ?? Number.POSITIVE_INFINITY
   }
 
   read(step: CauseStep): void {
     const action = this.#actions.read(step)
-    if (this.#isPacing && this.#options.holdsBeats) this.#beats.read(step, action)
+    const { holdsBeats, defersBeats } = this.#options
+    // A later object of the same manifest often removes the reason for a refusal.
+    if (defersBeats && step.verb === 'refuse') return
+    if (this.#isPacing && holdsBeats) this.#beats.read(step, action)
   }
 
   setTimers({ deadlines, rescales, detachWaits }: Timers): void {
@@ -77,6 +86,8 @@ export class Auto {
       const isStricter = request.skipsWaits !== 'always' && this.#options.skipsWaits === 'always'
       if (request.skipsWaits !== this.#options.skipsWaits) this.#quietSinceMs = wallMs
       if (!this.#goal && (isStricter || request.skipsWaits === 'never')) this.#skip = undefined
+      if (request.defersBeats) this.#deferredUntil = Number.POSITIVE_INFINITY
+      else if (this.#options.defersBeats) this.#deferredUntil = this.#sources.now() + lastSyncs
       this.#options = request
       if (request.holdsBeats) return
       this.#beats.clear()
@@ -153,6 +164,7 @@ export class Auto {
   }
 
   #planPace(now: Micros, wallMs: number): Pace {
+    if (now < this.#deferredUntil) return { type: 'play' }
     const step = this.#step()
     const hasOpenGoal = this.#hasOpenGoal()
     const isGoalOver = this.#goal?.beganAt !== step?.beganAt || step?.doneAt !== undefined

@@ -99,8 +99,7 @@ export class BeatQueue {
     const index = this.#entries.findIndex((entry) => entry.key === key && entry.action === action)
     const old = this.#entries[index]
     if (old) {
-      // The label of a user's write names one object.
-      if (step.actor !== 'user') this.#entries[index] = this.#gather(old, step, decision)
+      this.#entries[index] = this.#gather(old, step, decision)
       return
     }
     const subject = (decision.source?.object ?? step.object)?.name ?? ''
@@ -157,14 +156,14 @@ export class BeatQueue {
     const [from, ...routes] = this.#waysOf(step, decision)
     const isUser = step.actor === 'user'
     const component = from.type === 'component' ? from.component : step.actor
+    const marksObject = step.verb === 'bind' || (isUser && component !== 'etcd')
     return {
       step: step.id,
       component,
       actor: actorTitle(isUser ? component : step.actor),
       text: '',
       actors: [from],
-      targets:
-        isUser && component !== 'etcd' ? [objectPlace(step.object!)] : this.#ends(routes, from),
+      targets: marksObject ? [objectPlace(step.object!)] : this.#ends(routes, from),
       routes,
       source: decision.source,
     }

@@ -65,10 +65,14 @@ export function decisionOf(step: CauseStep): Decision | undefined {
   if (step.verb === 'markUnhealthy') {
     return { topic: step.verb, text: () => `stopped using ${object.name}` }
   }
-  if (!write && !refusalOf(step)) return podActionOf(step, object)
+  const refusal = refusalOf(step)
+  if (!write && !refusal) return podActionOf(step, object)
   const clause = describeStep(step)
   if (clause.weight) return undefined
-  return write ? writeDecisionOf(step, write, clause) : plainDecisionOf(step, clause)
+  if (write) return writeDecisionOf(step, write, clause)
+  const text = () =>
+    `couldn't ${refusal?.info.verb} ${countOf(1, object.kind)}: the API server refused`
+  return { topic: `refused ${object.kind}`, text }
 }
 
 function electionOf({ verb, detail }: CauseStep): Decision | undefined {
@@ -126,7 +130,7 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decisio
   const owner = reconciledObject(step)
   if (object.kind === 'EndpointSlice') return endpointsOf(after, clause)
   if (object.kind === 'Node') {
-    if (!before || !after) return plainDecisionOf(step, clause)
+    if (!before || !after) return plainDecisionOf(clause)
     const [old, status] = [before, after].map((node) => readyCondition(node as Node)?.status)
     if (status === old) return undefined
     const state = status === 'True' ? 'Ready' : 'NotReady'
@@ -161,7 +165,7 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decisio
     }
   }
   const [from, to] = [before.spec?.replicas, after?.spec?.replicas]
-  if (from === undefined || to === undefined || from === to) return plainDecisionOf(step, clause)
+  if (from === undefined || to === undefined || from === to) return plainDecisionOf(clause)
   const what = object.kind === 'ReplicaSet' ? replicaSetName(after, to) : object.name
   return { topic: `scaled ${to > from}`, text: () => `scaled ${what} from ${from} to ${to}` }
 }
@@ -225,15 +229,10 @@ function podChangeOf(step: CauseStep, before: Pod, after: Pod): Decision | undef
   return { topic: 'ready', text: () => 'saw the readiness probe pass' }
 }
 
-/** Any other write or refusal keeps the words that it has in Explain, unless they are too many. */
-function plainDecisionOf(step: CauseStep, { topic, kind, text, plural }: Clause): Decision {
-  const isRefused = refusalOf(step) !== undefined
-  const isLong = !isRefused && text.length > plainLengthMax
-  const single = isLong ? `updated ${labelOf(step.object as StepObject)}` : text
-  return {
-    topic: isRefused ? `refused ${kind}` : topic,
-    text: (count) => (count > 1 && plural ? plural(countOf(count, kind)) : single),
-  }
+/** Any other write keeps the words that it has in Explain. Undefined if they are too many. */
+function plainDecisionOf({ topic, kind, text, plural }: Clause): Decision | undefined {
+  if (text.length > plainLengthMax) return undefined
+  return { topic, text: (count) => (count > 1 && plural ? plural(countOf(count, kind)) : text) }
 }
 
 /** Returns the two decisions in a write of the user: the API server accepts it, and etcd stores it. */
@@ -243,23 +242,24 @@ export function userDecisionsOf(step: CauseStep): readonly [Decision, Decision?]
   const isPreparation = write?.subresource === 'eviction' && step.verb !== 'evict'
   if (!write || isPreparation || writtenRevision(step)) return undefined
   const object = step.object as StepObject
-  const label = labelOf(object)
+  const label = (count: number) => (count > 1 ? `${count} objects` : labelOf(object))
   if (step.verb === 'delete' || step.verb === 'evict') {
     const what = step.verb === 'evict' ? 'eviction' : 'deletion'
-    return [{ topic: what, text: () => `accepted the ${what} of ${label}` }]
+    return [{ topic: what, text: (count) => `accepted the ${what} of ${label(count)}` }]
   }
   const { confirmedBy, memberCount } = write.commit
-  const members = `${confirmedBy.length} of ${memberCount} members`
+  const when = `, as soon as ${confirmedBy.length} of ${memberCount} members had it`
   const isMajority = memberCount > 1 && confirmedBy.length > memberCount / 2
   return [
     {
       topic: 'write',
-      text: () => `accepted ${write.before ? 'the change to ' : ''}${label}`,
+      text: (count) =>
+        `accepted ${write.before && count === 1 ? 'the change to ' : ''}${label(count)}`,
       source: changedSource(object, write),
     },
     {
       topic: 'store',
-      text: () => (isMajority ? `stored it, as soon as ${members} had it` : 'stored it'),
+      text: (count) => (count > 1 ? 'stored them' : `stored it${isMajority ? when : ''}`),
     },
   ]
 }

@@ -63,6 +63,8 @@ export interface AutoState {
 
 export interface AutoOptions {
   readonly holdsBeats: boolean
+  /** If true, beats only gather. They are held once it is false again. */
+  readonly defersBeats?: boolean
   /** With `onRequest`, waits are only offered. With `never`, only `skipToGoal` skips them. */
   readonly skipsWaits: 'always' | 'onRequest' | 'never'
   /** True while a lesson is open. Its steps stay in the run after it has closed. */

@@ -9,10 +9,13 @@ import type { Session } from '../session/owners/session'
 import { lessonStore } from '../session/teaching/open-lesson'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
 import { viewStore } from '../session/view/view-settings'
+import { editorLinkOf } from '../session/work/editor-link'
 import { isPanelShown, openPanelsOf } from './panels'
 
 /** The user counts as typing for this long after a key in the editor. */
 const TYPING_MS = 10_000
+/** A larger manifest is applied whole before its beats, so that they show no half of an app. */
+const PACED_OBJECTS_MAX = 4
 const BUSY_PANELS = ['terminal', 'inspector', 'follow', 'connection'] as const
 const OVERLAYS = 'dialog[open], [role=dialog], [role=menu]'
 
@@ -32,9 +35,13 @@ function optionsOf(session: Session, isTyping: boolean): AutoOptions {
     // Menus have no store. The lab's state changes often enough to notice them before a skip.
     (autoOf(session).wait !== undefined && document.querySelector(OVERLAYS) !== null)
   const isCovered = small.matches() && !isInLesson && open.some((panel) => panel !== 'terminal')
-  const hasStage = !document.hidden && !isCovered && !viewStore(page).getState().tablesOpen
+  const applying = editorLinkOf(session).applying.get()
+  const defersBeats = applying > (isCovered ? 0 : PACED_OBJECTS_MAX)
+  const hasStage =
+    !document.hidden && (!isCovered || defersBeats) && !viewStore(page).getState().tablesOpen
   return {
     holdsBeats: hasStage && !hasClient && !open.includes('follow'),
+    defersBeats,
     skipsWaits: isBusy ? 'onRequest' : 'always',
     isInLesson,
   }
@@ -70,6 +77,7 @@ export function paceSession(session: Session): () => void {
     openPanelsOf(session),
     autoStore(page),
     spoilersStore(page),
+    editorLinkOf(session).applying,
     kubectlBridgeStore(page),
   ]
   const unsubscribes = sources.map((source) => source.subscribe(update))

@@ -32,6 +32,8 @@ async function scale(): Promise<readonly string[]> {
   return beatsWithin(7)
 }
 
+const manifestOf = (...names: string[]) =>
+  names.map((name) => web(1, 'nginx:1.27').replaceAll('web', name)).join('\n---\n')
 const cutPower = () => page.act(page.machine(page.pods()[0]!.dataset.node!), 'Power off')
 const button = (name: string) => page.within('narrator').role('button', name)
 
@@ -48,10 +50,23 @@ it('shows who decides, until the user chooses 1×', async () => {
   expect(page.time - before).toBeLessThan(seconds(10))
 })
 
+it('applies a large manifest whole, and then shows one beat for each decision', async () => {
+  await page.write(manifestOf('a', 'b', 'c', 'd', 'e'))
+  await page.user.click(page.get('apply'))
+  const labels = new Set<string>()
+  for (let ms = 0; ms < 6000; ms += 250) {
+    for (const label of page.texts('beat-label')) labels.add(label)
+    await page.wait(250)
+  }
+  expect([...labels].slice(2, 5)).toEqual([
+    'Deployment controller created 5 ReplicaSets',
+    'ReplicaSet controller created 5 pods',
+    'Scheduler chose a node for each of 5 pods',
+  ])
+})
+
 it('finishes an Apply whose editor is closed during a beat', async () => {
-  await page.write(
-    ['one', 'two'].map((name) => web(1, 'nginx:1.27').replaceAll('web', name)).join('\n---\n'),
-  )
+  await page.write(manifestOf('one', 'two'))
   await page.user.click(page.get('apply'))
   await page.shows(() => expect(page.get('graph').dataset.beat).toBeDefined())
   await page.press('m', page.get('page-menu-toggle'))

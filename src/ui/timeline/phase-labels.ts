@@ -51,7 +51,8 @@ export function placePhases(
   for (;;) {
     spread(labeled, width)
     if (labeled.every((one) => one.labelLeft! >= 0 && shiftOf(one) < DISTANCE_MAX_PX)) return placed
-    const moved = labeled.filter((one) => shiftOf(one) > 0)
+    const isMoved = (one?: PlacedPhase) => one !== undefined && shiftOf(one) > 0
+    const moved = labeled.filter((one, index) => isMoved(one) || isMoved(labeled[index + 1]))
     const [shortest = labeled[0]!] = moved.sort((a, b) => lengthOf(a) - lengthOf(b))
     shortest.labelLeft = undefined
     labeled.splice(labeled.indexOf(shortest), 1)

@@ -12,6 +12,7 @@ import { storyStore } from '../../session/teaching/story-state'
 import { announce } from '../../session/view/announce'
 import { notify } from '../../session/view/ui-state'
 import { viewStore } from '../../session/view/view-settings'
+import { editorLinkOf } from '../../session/work/editor-link'
 import { lastApplyOf } from '../../session/work/last-apply'
 import { appOf, chartsStore } from '../chart/charts'
 import { controllerNames, isScriptName } from '../controller/names'
@@ -82,7 +83,14 @@ export function useRuns(
   })
   useEffect(() => lastApplyOf(session).subscribe(clearOutdated), [session])
 
-  const send = async (action: RunAction, { tab, ...work }: ActionInput, signal: AbortSignal) => {
+  const send = async (action: RunAction, input: ActionInput, signal: AbortSignal) => {
+    const { applying } = editorLinkOf(session)
+    applying.set(action === 'apply' ? input.objects.length : 0)
+    await sendAndReport(action, input, signal).finally(() => applying.set(0))
+  }
+
+  const sendAndReport = async (action: RunAction, input: ActionInput, signal: AbortSignal) => {
+    const { tab, ...work } = input
     const onProgress = progressOf(action, work)
     const run = { ...work, action, signal, onProgress }
     const { messages, previews, accepted } = await submit(session, run)

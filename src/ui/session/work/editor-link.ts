@@ -19,6 +19,8 @@ export const editorLinkOf = perSession(() => ({
   /** The number of subscribers to the graph. Without any, the first example has no drafts. */
   viewers: new MutableSource(0),
   drafts: new MutableSource<readonly Draft[]>([]),
+  /** The number of objects that the editor is applying, or 0. */
+  applying: new MutableSource(0),
   /** Undefined unless the editor has the focus. */
   cursorLine: new MutableSource<number | undefined>(undefined),
 }))

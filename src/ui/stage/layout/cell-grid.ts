@@ -48,6 +48,8 @@ const TALL: SizeRule = { height: 62, widthMin: 124 }
 export const COMFORT_ROWS = 5
 const MEDIUM_HEIGHT_MAX = 30
 const TILE_HEIGHT_MAX = 50
+/** Tiles get spare height only if a card still has room for this many. */
+const TILES_MIN = 3
 /** Tiles get this narrow if a card would otherwise have only one column. */
 const PAIRED_TILE = { ...RULES.tile, widthMin: 100 }
 /** The gap above each row of tiles, which holds their tags. */
@@ -106,11 +108,11 @@ export function cellRect(grid: CellGrid, slot: number): Rect {
 export function workerGrid(body: Rect, size: RowSize): CellGrid {
   const rule = RULES[size]
   if (size === 'large' || size === 'tile') {
-    const spare = Math.min(TILE_HEIGHT_MAX, body.height / 2 - TILE_ROW_GAP)
-    const height = Math.max(rule.height, Math.floor(spare))
-    const rows = Math.floor(body.height / (height + TILE_ROW_GAP))
     const paired = size === 'tile' ? Math.min(2, maxCells(body, PAIRED_TILE).columns) : 1
     const grid = cardGrid(body, Math.max(paired, maxCells(body, rule).columns))
+    const spare = body.height / Math.ceil(TILES_MIN / grid.columns) - TILE_ROW_GAP
+    const height = Math.max(rule.height, Math.floor(Math.min(TILE_HEIGHT_MAX, spare)))
+    const rows = Math.floor(body.height / (height + TILE_ROW_GAP))
     return { ...grid, y: body.y + TILE_ROW_GAP, rows, height, gapY: TILE_ROW_GAP }
   }
   const stretched = Math.min(

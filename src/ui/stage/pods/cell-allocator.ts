@@ -166,7 +166,9 @@ export class CellAllocator {
     // If a worker fails, the others share its pods, though not quite evenly.
     const { lefts, bottoms } = layout.workerGrid
     const others = Math.max(1, lefts.length * bottoms.length - 1)
-    this.#room = steadyRoom(this.#room, Math.max(maxPods, Math.ceil(livePods / others) + 1))
+    // A lesson's few pods need no spare room, which would often cost them their tiles.
+    const spare = layout.tiers && livePods <= others + 1 ? 0 : 1
+    this.#room = steadyRoom(this.#room, Math.max(maxPods, Math.ceil(livePods / others) + spare))
     const size = body && chooseCellSize(body, this.#room, cellSizesFor(body, layout))
     return (location) => {
       if (

@@ -13,6 +13,8 @@ const MARGIN = 2
 /** How much wider a machine's name is in the overview than on its card. */
 const PAINTED_NAME_SCALE = 1.8
 
+const isMoving = (element: Element) => element.getAnimations?.().length > 0
+
 /**
  * Measures the stage relative to `origin`, an element of 1 × 1 pixels at the stage's (0, 0). `scale` converts
  * the layout's stage pixels to the pixels of that element.
@@ -72,8 +74,7 @@ export class StageMeasure {
     )) {
       const key = /^pod:(.*)/.exec(item.getAttribute('data-subject') ?? '')?.[1]
       // A pod on its way to a worker is about to have its name in its cell.
-      const cell =
-        key && item.getAnimations?.().length > 0 && this.#geometry.rectOf({ kind: 'pod', key })
+      const cell = key && isMoving(item) && this.#geometry.rectOf({ kind: 'pod', key })
       if (cell) obstacles.push({ ...this.#fromLayout(cell), cost: TEXT_COST })
       const isCard = item.matches('[data-subject^="machine:"]')
       add(item.getBoundingClientRect(), isCard ? CARD_COST : ITEM_COST)
@@ -97,7 +98,7 @@ export class StageMeasure {
   #rectOf(id: string): Rect | undefined {
     const element = this.#root.querySelector(`[data-subject="${CSS.escape(id)}"]`)
     const box = element?.getBoundingClientRect()
-    if (!box?.width) return undefined
+    if (!box?.width || (id.startsWith('pod:') && isMoving(element!))) return undefined
     // A tile's tags stand on its top edge.
     const tag = id.startsWith('pod:') && element?.querySelector('.pod-tag')?.getBoundingClientRect()
     const top = tag ? Math.min(tag.top, box.top) : box.top
