@@ -139,7 +139,8 @@ export async function openBlankPage({ browser, origin, ...setup }: OpenPageOptio
   await page.addInitScript('globalThis.__name = (what) => what')
   await page.addInitScript(installHooks, {
     ...setup,
-    settings: { tour: { seen: true, step: 0 }, ...setup.settings },
+    // Auto's holds are deliberate, and would hide how long the work takes.
+    settings: { tour: { seen: true, step: 0 }, auto: false, ...setup.settings },
   })
   return page
 }

@@ -3,6 +3,7 @@ import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { kubectl } from '../commands/kubectl'
 import { useCapability } from '../session/capabilities'
+import { useBeat } from '../session/engine/auto-state'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
@@ -218,7 +219,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
 
 /**
  * Whether the editor shares its drafts with the graph. Details and Explain cover the editor without
- * changing the picture. The first example has no mistakes to mark, and so needs no graph.
+ * changing the picture. The first example has no mistakes to mark, and so needs no graph until a beat.
  */
 function useIsLinked(isInFront: boolean, isFirstExample: boolean): boolean {
   const viewers = useValue(editorLinkOf(useSession()).viewers)
@@ -227,7 +228,9 @@ function useIsLinked(isInFront: boolean, isFirstExample: boolean): boolean {
   const isAboveLesson = panelOrderStore.use(
     ({ order }) => order.indexOf('manifest') > order.indexOf('lesson'),
   )
-  const isNeeded = viewers > 0 || hasSelection || !isFirstExample
+  const [hadBeat, setHadBeat] = useState(false)
+  if (useBeat() && !hadBeat) setHadBeat(true)
+  const isNeeded = viewers > 0 || hasSelection || hadBeat || !isFirstExample
   return isNeeded && (isInFront || !hasLesson || isAboveLesson)
 }
 

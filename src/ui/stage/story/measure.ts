@@ -76,7 +76,7 @@ export class StageMeasure {
       // A pod on its way to a worker is about to have its name in its cell.
       const cell = key && isMoving(item) && this.#geometry.rectOf({ kind: 'pod', key })
       if (cell) obstacles.push({ ...this.#fromLayout(cell), cost: TEXT_COST })
-      const isCard = item.matches('[data-subject^="machine:"]')
+      const isCard = item.matches('[data-subject^="machine:"], .machine-band')
       add(item.getBoundingClientRect(), isCard ? CARD_COST : ITEM_COST)
     }
     return obstacles
