@@ -125,7 +125,10 @@ test('a worker dies, and the app heals', async ({ browser }) => {
   await page.locator('[data-testid="editor"][data-state="ready"]').waitFor()
   await page.getByTestId('apply').click()
   await playground.advance('10s')
-  await page.getByTestId('visitors').getByRole('button', { name: /^Start/ }).click()
+  await page
+    .getByTestId('visitors')
+    .getByRole('button', { name: /^Start/ })
+    .click()
   await playground.advance('1m')
   await playground.speed('Auto')
   await page.waitForTimeout(4 * DOTS_MS)
