@@ -140,7 +140,9 @@ export class UserActions {
     const progress = this.#pods.get(key)
     const { container, backOffMicros } = (step.detail ?? {}) as Partial<ContainerDetail>
     const wait = (type: WaitType, micros: Micros) =>
-      this.#waits.set(key, { type, until: step.time + micros, action })
+      micros > 0
+        ? this.#waits.set(key, { type, until: step.time + micros, action })
+        : this.#waits.delete(key)
     if (step.verb === 'backOff' && backOffMicros !== undefined) wait('backOff', backOffMicros)
     if (step.verb === 'stop' && progress?.stage === 'stopping') {
       wait('gracePeriod', seconds(progress.pod.metadata.deletionGracePeriodSeconds ?? 0))
