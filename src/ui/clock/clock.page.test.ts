@@ -56,7 +56,8 @@ it('steps through the captions of a crash loop, and jumps to the next restart', 
     expect(speed()).toBe('0')
   }
   expect(caption()).toMatch(/keeps crashing.*The next try is in \d+ s\./)
-  expect(page.text('pod', { state: 'backing-off' })).toMatch(/\d restarts?/)
+  expect(page.get('pod').dataset.state).toBe('backing-off')
+  expect(page.select('.pod-restarts').title).toMatch(/\d restarts?/)
   const before = page.time
   await page.press('j')
   expect(page.text('notice')).toContain('the kubelet restarts crash')

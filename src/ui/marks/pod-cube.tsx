@@ -1,10 +1,12 @@
 import './pod-cube.css'
 import type { SVGProps } from 'react'
+import type { SocketState } from '../kinds/workloads/sockets'
 
 /** A cube stands for a container in a pod's tile, and for a pod in a socket. */
-export type CubeState = 'full' | 'starting' | 'unready' | 'empty'
-
-export function Cube({ state, ...rest }: SVGProps<SVGSVGElement> & { readonly state: CubeState }) {
+export function Cube({
+  state,
+  ...rest
+}: SVGProps<SVGSVGElement> & { readonly state: SocketState }) {
   return (
     <svg {...rest} className="cube" data-state={state} viewBox="0 0 22 24" aria-hidden>
       <path d="M11 1 21 6.5v11L11 23 1 17.5v-11z" />

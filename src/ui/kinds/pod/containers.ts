@@ -52,3 +52,8 @@ export function hasCrashed({ status }: Pod): boolean {
     ({ state, lastState }) => (state?.waiting ? lastState : state)?.terminated?.exitCode,
   )
 }
+
+export function isContainerRunning({ status }: Pod, name: string): boolean {
+  const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]
+  return all.some((container) => container.name === name && container.state?.running !== undefined)
+}

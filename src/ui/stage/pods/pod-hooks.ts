@@ -1,13 +1,13 @@
 import { useMemo, useSyncExternalStore } from 'react'
 import { shownPodView } from '../../kinds/cluster/symptoms'
 import { viewsOf } from '../../kinds/cluster/views'
+import { podMarksOf } from '../../kinds/pod/marks'
 import { offMachinesOf, offView } from '../../kinds/pod/off'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useDerived, useObject } from '../../session/sources/hooks'
 import { spoilersStore } from '../../session/teaching/spoilers'
 import type { ShownPod } from './pod-index'
-import { podMarksOf } from './pod-marks'
 
 /**
  * Returns a pod and its display state, and re-renders only when the pod or its node's readiness

@@ -4,7 +4,7 @@ import { widthOf } from '../../base/text-width'
 import { formatCount } from '../../base/words'
 import type { LabTimer } from '../../kinds/kind'
 import type { PodUse } from '../../kinds/load/usage'
-import { isSidecar } from '../../kinds/pod/containers'
+import { isContainerRunning, isSidecar } from '../../kinds/pod/containers'
 import { nameParts, shortImages } from '../../kinds/pod/names'
 import { Cube } from '../../marks/pod-cube'
 import { CELL_ICON } from '../../marks/pod-icon'
@@ -190,9 +190,7 @@ const tagElement = (text = '') => (
 function Cubes({ entry: { pod, view }, size }: Pick<Props, 'entry'> & { readonly size: number }) {
   const { containers, initContainers = [] } = pod.spec
   const all = [...containers, ...initContainers.filter(({ name }) => isSidecar(pod.spec, name))]
-  const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {}
-  const running = [...containerStatuses, ...initContainerStatuses].filter((c) => c.state?.running)
-  const runs = (name: string) => view.state !== 'off' && running.some((c) => c.name === name)
+  const runs = (name: string) => view.state !== 'off' && isContainerRunning(pod, name)
   const width = size / Math.ceil(Math.sqrt(all.length))
   return (
     <span

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef } from 'react'
 import { keyOf } from '../../../api/object'
+import { podMarksOf } from '../../kinds/pod/marks'
 import { useSession } from '../../session/owners/contexts'
 import { prefersReducedMotion } from '../surface/reduced-motion'
 import type { Cell } from './cell-allocator'
-import { podMarksOf } from './pod-marks'
 
 const TRAVEL = { duration: 550, easing: 'cubic-bezier(0.45, 0, 0.2, 1)' }
 /** More pods than this at once just appear. */

@@ -1,13 +1,13 @@
 import './workloads.css'
 import { controllerOf } from '../../../api/object'
 import { groupBy } from '../../../std/group-by'
+import { type Replicas, SOCKETS_MAX, socketsOf } from '../../kinds/workloads/sockets'
 import { Cube } from '../../marks/pod-cube'
 import { useSession } from '../../session/owners/contexts'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
 import { useDerived } from '../../session/sources/hooks'
 import { revisionMarks, templateOf } from '../pods/pod-revisions'
-import { type Replicas, SOCKETS_MAX, socketsOf } from './sockets'
 
 /** The least width of a socket with its gap, in pixels. */
 export const SOCKET_PITCH_MIN = 13

@@ -5,10 +5,10 @@ import { controllerOf, type KubeObject } from '../../../../api/object'
 import type { ControllerAction, ControllerInspection } from '../../../../lab/inspections/inspection'
 import { agoText, type Gap, reconcilerOf, scaleTargetOf } from '../../../kinds/cluster/gaps'
 import { findObject, ownedDirectly } from '../../../kinds/cluster/related'
+import { byAge } from '../../../kinds/objects/by-age'
 import { revisionOf } from '../../../kinds/workloads/revisions'
 import { pathOfReference } from '../../../session/objects/object-path'
 import type { Session } from '../../../session/owners/session'
-import { byAge } from '../../by-age'
 
 const LOOPS_MAX = 3
 

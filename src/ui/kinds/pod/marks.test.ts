@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { marksOf } from './marks'
 import { type Life, podWith } from './pod-fixture'
-import { marksOf } from './pod-marks'
 
 const lost = { node: 'dead', started: 1, deleted: 380 }
 const fresh = { created: 380, started: 381 }

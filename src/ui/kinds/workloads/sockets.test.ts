@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type Life, podWith } from '../pods/pod-fixture'
+import { type Life, podWith } from '../pod/pod-fixture'
 import { socketsOf } from './sockets'
 
 const ready = { started: 1, isReady: true }

@@ -4,10 +4,9 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { type KubeObject, keyOf } from '../../../api/object'
-import type { Progress } from '../../kinds/kind'
-import { podView } from '../../kinds/pod/state'
-import type { CubeState } from '../../marks/pod-cube'
-import { byAge } from '../by-age'
+import type { Progress } from '../kind'
+import { byAge } from '../objects/by-age'
+import { podView } from '../pod/state'
 
 /** A workload that wants more replicas has a bar instead. */
 export const SOCKETS_MAX = 10
@@ -20,8 +19,10 @@ export interface Replicas {
   readonly firstOrdinal: number
 }
 
+export type SocketState = 'full' | 'starting' | 'unready' | 'empty'
+
 export interface Socket {
-  readonly state: CubeState
+  readonly state: SocketState
   /** The pod's `namespace/name`. Undefined if the socket is empty. */
   readonly pod?: string
   /** True if a rollout is replacing the pod's revision. */
@@ -60,7 +61,7 @@ export function socketsOf(
   return [...sockets, ...filled.filter((one) => !sockets.includes(one))]
 }
 
-function stateOf(pod: Pod): CubeState {
+function stateOf(pod: Pod): SocketState {
   const ready = readyCondition(pod)
   if (pod.metadata.deletionTimestamp) return 'unready'
   if (ready?.status === 'True') return 'full'
