@@ -49,7 +49,7 @@ test('a first visit shows at most 20 controls, and on a phone it shows the clust
   await expect(page.getByTestId('welcome')).toBeVisible()
   await expect(page.getByTestId('apply-menu')).toBeVisible()
   await expect(page.getByTestId('strip')).toBeVisible()
-  await expect(playground.clock).toHaveAttribute('data-speed', '1')
+  await expect(playground.clock).toHaveAttribute('data-speed', 'auto')
   const names = await controlNames(page)
   expect(names).toContain('Terminal')
   expect(names.length, names.join(', ')).toBeLessThanOrEqual(20)

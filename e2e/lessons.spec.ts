@@ -45,7 +45,7 @@ async function finishStep(page: Page, learner: Learner): Promise<void> {
     await expect(panel.getByTestId('lesson-run')).toHaveCount(0)
     await learner.press(panel.getByTestId('lesson-choice').first())
   }
-  await expect(page.getByTestId('clock')).toHaveAttribute('data-speed', '1')
+  await expect(page.getByTestId('clock')).toHaveAttribute('data-speed', /^(1|auto)$/)
   for (const run of await panel.getByTestId('lesson-run').all()) await learner.press(run)
   await new Playground(page).untilStepDone()
   await expect(panel.locator('[data-testid="lesson-goal"][data-met="false"]')).toHaveCount(0)

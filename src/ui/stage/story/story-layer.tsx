@@ -1,6 +1,6 @@
 import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
-import { useBeat } from '../../session/engine/auto-state'
+import { autoStore, useBeat } from '../../session/engine/auto-state'
 import { useLab } from '../../session/sources/hooks'
 import { storyStore } from '../../session/teaching/story-state'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
@@ -12,7 +12,8 @@ const BeatMarks = lazyComponent(() => import('./beat-marks'))
 export function StoryLayer({ geometry }: { readonly geometry: SurfaceGeometry }) {
   const isOpen = storyStore.use((state) => state.request !== undefined)
   const beat = useBeat()
-  const isPaced = useLab((lab) => lab?.auto !== undefined, [])
+  const isAuto = autoStore.use((state) => state.isOn)
+  const isPaced = useLab((lab) => isAuto && lab?.auto !== undefined, [isAuto])
   useEffect(() => void (isPaced && BeatMarks.preload()), [isPaced])
   return (
     <Suspense>
