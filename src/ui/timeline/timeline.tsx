@@ -2,6 +2,7 @@ import { ChartLine, History } from 'lucide-react'
 import { Button } from '../base/button'
 import { clockText } from '../base/time'
 import { Tip } from '../base/tip'
+import { useChartedWorkload } from '../kinds/workloads/charted-workload'
 import { useCapability } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { goBack } from '../session/runs/visit'
@@ -16,11 +17,12 @@ export function Timeline() {
   const time = timelineStore.use((state) => state.selectedTime)
   const canGoBack = useCapability('runs')
   const isFeedOpen = viewStore.use((state) => state.feedOpen)
+  const hasWorkload = useChartedWorkload() !== undefined
   const isEnlarged = chartStore.use((state) => state.isOpen) && !isFeedOpen
   return (
     <>
       <Strip session={session} lines={useVisibleLines()} />
-      {canGoBack && (
+      {canGoBack && (hasWorkload || isEnlarged) && (
         <Tip text="Enlarge the timeline">
           <Button
             variant="quiet"
