@@ -137,7 +137,7 @@ export class Auto {
     const pace = this.#skip ?? this.#planPace(now, wallMs)
     this.#isWaitRequested &&= this.#beats.pending.length > 0
     if (pace.type === 'hold') {
-      const beat = this.#beats.shift()
+      const beat = this.#beats.shift(now)
       this.#held = { beat, time: now, untilMs: wallMs + pace.durationMs }
       this.#publish({ beat })
       return { speed: 0, untilMs: this.#held.untilMs }

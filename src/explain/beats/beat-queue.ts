@@ -45,7 +45,7 @@ interface Entry extends PendingBeat {
   readonly first: CauseStep
   readonly decision: Decision
   readonly count: number
-  readonly boundPods: readonly string[]
+  readonly binds: readonly CauseStep[]
 }
 
 export interface BeatSources {
@@ -69,11 +69,13 @@ export class BeatQueue {
   }
 
   /** Removes the first beat, and returns it. */
-  shift(): Beat {
+  shift(now: Micros): Beat {
     const [first, ...later] = this.#entries
     assert(first, 'no beat is pending')
     this.#entries = later
-    return { ...first.beat, unplaced: later.flatMap(({ boundPods }) => boundPods) }
+    // A pod that was bound earlier is already on its worker, and must not leave it again.
+    const binds = later.flatMap(({ binds }) => binds).filter(({ time }) => now - time < burstWindow)
+    return { ...first.beat, unplaced: binds.map(podKey) }
   }
 
   clear(): void {
@@ -115,7 +117,7 @@ export class BeatQueue {
     const beat = { ...this.#beatOf(step, decision), actors: [], targets: [], routes: [] }
     const entry = { key, action, first: step, decision, count: 0, beat, visibleAt: step.time }
     const isRepeat = rounds.length > 0
-    this.#entries.push(this.#gather({ ...entry, isRepeat, boundPods: [] }, step, decision))
+    this.#entries.push(this.#gather({ ...entry, isRepeat, binds: [] }, step, decision))
   }
 
   /** Returns the entry with one more step. */
@@ -134,7 +136,7 @@ export class BeatQueue {
     return {
       ...entry,
       count,
-      boundPods: step.verb === 'bind' ? [...entry.boundPods, podKey(step)] : [],
+      binds: step.verb === 'bind' ? [...entry.binds, step] : [],
       isMidSync,
       visibleAt: momentOf(step, this.#sources.topology),
       gathersUntil: expectsMore ? Math.min(step.time + window, first.time + gatherMax) : undefined,
