@@ -63,9 +63,15 @@ export async function requestsByPhase(
   const withheld = [...scripts[visit.withheld], ...scripts.extras]
   const engine = new EventEmitter()
   const released = once(engine, 'release')
+  let isReleased = false
   const { origin, close } = await startStaticHost(dist, {
     onRequest(request) {
-      if (!/\.(woff2|ttf)$/.test(request.file)) requests.push(request)
+      // While a prefetch is withheld, a browser may stop waiting for it and request the file again.
+      const isAskedAgain =
+        !isReleased &&
+        request.file === withheld[0] &&
+        requests.some(({ file }) => file === withheld[0])
+      if (!isAskedAgain && !/\.(woff2|ttf)$/.test(request.file)) requests.push(request)
       // Withholding their imports too would block all of the browser's connections to the host.
       return request.file === withheld[0] ? released : undefined
     },
@@ -80,6 +86,7 @@ export async function requestsByPhase(
     await page.goto(`${origin}/${visit.address}`, { waitUntil: 'commit' })
     await waitForQuiet(visit.first)
     const picture = requests.filter(({ file }) => !withheld.includes(file))
+    isReleased = true
     engine.emit('release')
     await runFirstPod(page)
     const pod = [...new Set([...picture, ...engineRequests(requests, withheld)])]
