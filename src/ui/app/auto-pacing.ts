@@ -17,7 +17,7 @@ const TYPING_MS = 10_000
 /** A larger manifest is applied whole before its beats, so that they show no half of an app. */
 const PACED_OBJECTS_MAX = 4
 const BUSY_PANELS = ['terminal', 'inspector', 'follow', 'connection'] as const
-const OVERLAYS = 'dialog[open], [role=dialog], [role=menu]'
+const OVERLAYS = 'dialog[open], [role=dialog], [role=alertdialog], [role=menu]'
 
 function optionsOf(session: Session, isTyping: boolean): AutoOptions {
   const { page } = session

@@ -93,6 +93,15 @@ it('only offers to skip while the terminal is open', async () => {
   expect(page.text('skipping')).toMatch(/^skipping \d\d s$/)
 })
 
+it('skips nothing behind a confirmation', async () => {
+  await cutPower()
+  await page.press('r', page.get('page-menu-toggle'))
+  expect(page.roles('alertdialog')).toHaveLength(1)
+  const before = page.time
+  await page.wait(6000)
+  expect(page.time - before).toBeLessThan(seconds(7))
+})
+
 it('stops a skip at any key, and for good if the user wants real time', async () => {
   await cutPower()
   await page.shows(() => page.get('skipping'))

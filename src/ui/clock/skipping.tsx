@@ -7,7 +7,7 @@ import { useSession } from '../session/owners/contexts'
 import { useLab } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'
 
-/** Says how much time the racing clock skips, so that nobody takes healing to be instant. */
+/** Shows how much time Auto skips, so that healing doesn't look instant. */
 export function SkipBadge() {
   const text = useLab((lab) => {
     const { from, until } = lab?.auto?.wait ?? {}

@@ -3,7 +3,7 @@ import type { Point, Rect } from '../../base/rect'
 import { TEXT_COST } from './measure'
 import type { Obstacle } from './route'
 
-interface Surroundings {
+interface LabelConstraints {
   /** The label stands near one of these. Without any, it stands at the top of the stage. */
   readonly anchors: readonly Rect[]
   readonly obstacles: readonly Obstacle[]
@@ -25,7 +25,7 @@ const MOVE_DISTANCE = 80
 /** Returns the label's top left corner. */
 export function placeLabel(
   { width, height }: Pick<Rect, 'width' | 'height'>,
-  { anchors, obstacles, bounds, previous }: Surroundings,
+  { anchors, obstacles, bounds, previous }: LabelConstraints,
 ): Point {
   const top = { x: bounds.x + bounds.width / 2, y: bounds.y, width: 0, height: 0 }
   const distanceOf = (x: number, y: number) =>

@@ -40,7 +40,7 @@ export interface Chip {
   readonly tone?: Tone
   readonly progress?: Progress
   readonly replicas?: Replicas
-  /** The key of a HorizontalPodAutoscaler, whose chip has a chart. Undefined for other kinds. */
+  /** The key of a HorizontalPodAutoscaler, which has its own chip. Undefined for other kinds. */
   readonly autoscalerKey?: string
   /** A ReplicaSet's revision. Undefined unless its Deployment has several that are in use. */
   readonly revision?: { readonly text: string; readonly latest: boolean }

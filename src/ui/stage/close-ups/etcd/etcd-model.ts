@@ -12,7 +12,7 @@ export interface PartitionSide {
   readonly tone: 'green' | 'amber' | 'red'
   /** Whether the side has a quorum, and what that means for writes. */
   readonly verdict: string
-  /** Who leads, or how the election stands. */
+  /** The leader, or the state of the election. */
   readonly leadership: string
   /** Whether a member leads that is connected to a majority. */
   readonly hasLeader?: boolean
