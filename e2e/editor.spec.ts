@@ -189,7 +189,7 @@ test('getting text into the editor', async ({ page }) => {
   await test.step("autocomplete offers suggestions and doesn't interfere with typing", async () => {
     const { keyboard } = page
     const suggestions = page.locator('.suggest-widget.visible .monaco-list-row')
-    await choose(page, 'tab-menu', 'new-tab')
+    await page.getByTestId('new-tab').click()
     await expect(page.locator('.monaco-editor.focused')).toBeVisible()
     for (const [typed, suggested] of [
       ['api', 'apiVersion'],
@@ -267,15 +267,16 @@ test('working with tabs', async ({ page }) => {
         await keyboard.press('Tab')
       expect(await hasFocus()).toBe(true)
     }
-    const chooseByKeys = async (name: string, menu = 'apply-menu') => {
-      await tabTo(page.getByTestId(menu))
+    const chooseByKeys = async (name: string) => {
+      await tabTo(page.getByTestId('apply-menu'))
       await keyboard.press('Enter')
       await expect(page.getByRole('menuitem').first()).toBeFocused()
       await keyboard.type(name)
       await expect(page.getByRole('menuitem', { name }).first()).toBeFocused()
       await keyboard.press('Enter')
     }
-    await chooseByKeys('New', 'tab-menu')
+    await tabTo(page.getByTestId('new-tab'))
+    await keyboard.press('Enter')
     await expect(editor.tabs).toHaveCount(2)
     await expect(page.locator('.monaco-editor.focused')).toBeVisible()
     await keyboard.insertText('{apiVersion:   v1, kind: ConfigMap,\n  metadata: {name: keys}}')
@@ -307,7 +308,7 @@ test('working with tabs', async ({ page }) => {
   })
 
   await test.step('tabs can be created, renamed, closed and reopened, and survive a reload', async () => {
-    await choose(page, 'tab-menu', 'new-tab')
+    await page.getByTestId('new-tab').click()
     await expect(editor.tabs).toHaveCount(3)
     await editor.write('kind: ConfigMap # mine\n')
     await editor.tab('untitled.yaml').dblclick()

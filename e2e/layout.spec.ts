@@ -11,7 +11,9 @@ function controlNames(page: Page): Promise<readonly string[]> {
   return page.locator(CONTROLS).evaluateAll((controls) =>
     controls
       .filter((control) => !control.closest('[data-testid="graph"], [data-testid="editor"]'))
-      .filter((control) => control.checkVisibility({ visibilityProperty: true }))
+      .filter((control) =>
+        control.checkVisibility({ visibilityProperty: true, opacityProperty: true }),
+      )
       .map((control) => control.ariaLabel ?? control.textContent),
   )
 }

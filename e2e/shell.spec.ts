@@ -53,16 +53,16 @@ test('the terminal and the editor', async ({ page, context }) => {
   const shell = new TypedShell(page)
 
   await test.step("the history has Apply's command, which runs while the clock is paused", async () => {
-    await playground.apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: tea}\n')
-    await expect(page.getByTestId('messages')).toContainText('configmap/tea created')
+    await playground.apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: milk}\n')
+    await expect(page.getByTestId('messages')).toContainText('configmap/milk created')
     await page.locator('[data-testid="tab"]').first().focus()
     await page.keyboard.press('Backquote')
     await expect(shell.screen).toContainText('~ $')
     await shell.focus()
     await page.keyboard.press('ArrowUp')
-    await expect(shell.screen).toContainText('~ $ kubectl apply -f web.yaml')
+    await expect(shell.screen).toContainText('~ $ kubectl apply -f milk.yaml')
     await page.keyboard.press('Enter')
-    await expect(shell.screen).toContainText('configmap/tea unchanged')
+    await expect(shell.screen).toContainText('configmap/milk unchanged')
   })
 
   await test.step('by keyboard alone: create, edit, exec, curl, paste, proxy', async () => {

@@ -6,6 +6,7 @@ import { openingStore } from '../editor/app/opening'
 import { bindApplyShortcut } from '../editor/apply-shortcut'
 import { chartsStore, watchCharts } from '../editor/chart/charts'
 import { exampleActions } from '../editor/editor-actions'
+import { bindPaste } from '../editor/editor-commands'
 import { DropZone } from '../editor/files/drop-zone'
 import type { NamedFile } from '../editor/files/open-files'
 import { useOpenLinks } from '../editor/files/use-open-links'
@@ -47,6 +48,7 @@ export default function Overlays() {
   useEffect(() => (isExam ? undefined : bindShortcuts(session)), [session, isExam])
   useEffect(() => void typingGuardOf(page), [])
   useEffect(() => (isExam ? undefined : bindApplyShortcut(page)), [isExam])
+  useEffect(() => (isExam ? undefined : bindPaste(page)), [isExam])
   useEffect(() => (supports(session, 'terminal') ? watchCharts(session) : undefined), [session])
   const hideWelcome = useCallback(() => postponeWelcome(page), [])
   useOpenLinks(hideWelcome)

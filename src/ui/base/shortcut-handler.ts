@@ -1,8 +1,12 @@
 // Decides whether a key press triggers a page shortcut or belongs to the focused element.
 import { isFocusedByPointer } from './modality'
 
-const TEXT_INPUT_SELECTOR = 'input, textarea, select, [contenteditable], .monaco-editor'
+const TEXT_INPUT_SELECTOR =
+  'input:not([type="range"]), textarea, select, [contenteditable], .monaco-editor'
 const OVERLAY_SELECTOR = '[role="dialog"], [role="alertdialog"], [role="menu"]'
+
+export const isTextInput = (target: EventTarget | null): boolean =>
+  target instanceof Element && target.closest(TEXT_INPUT_SELECTOR) !== null
 
 /** Whether the event target is inside a dialog or menu, which handles all keys itself. */
 export function isInOverlay(target: EventTarget | null): boolean {
@@ -18,7 +22,7 @@ export function isShortcutAllowed(event: KeyboardEvent): boolean {
   const target = event.target
   if (event.defaultPrevented) return false
   if (!(target instanceof Element)) return true
-  if (target.closest(TEXT_INPUT_SELECTOR) || isInOverlay(target)) return false
+  if (isTextInput(target) || isInOverlay(target)) return false
   if (event.key === 'PageDown' || event.key === 'PageUp') return !isInScrollingList(target)
   return event.key !== ' ' || isFocusedByPointer() || !target.closest('button, [role="button"]')
 }

@@ -13,7 +13,7 @@ const KEY_GAP_MAX_MS = 2000
 const PAUSE_MS = 5000
 
 const TEXT_FIELD_SELECTOR =
-  'input:not([type="radio"], [type="checkbox"]), textarea, [contenteditable], .monaco-editor'
+  'input:not([type="radio"], [type="checkbox"], [type="range"]), textarea, [contenteditable], .monaco-editor'
 const BUTTON_SELECTOR = 'button, a, summary'
 const TYPEAHEAD_SELECTOR = 'select, [role="menu"], [role="listbox"]'
 const NAVIGATION_KEYS = /^(Tab|Escape|Arrow\w+|Page\w+|Home|End|F\d+|ContextMenu)$/

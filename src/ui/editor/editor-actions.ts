@@ -10,6 +10,7 @@ import {
   openNewController,
   openNewTab,
   openUrlDialog,
+  pasteManifest,
   reopenTab,
   requestEditorAction,
 } from './editor-commands'
@@ -104,6 +105,7 @@ export function editorActions(page: Page): readonly PageAction[] {
     },
     { id: 'gallery', needs: 'lessons', label: 'Examples…', run: () => openGallery(page) },
     { id: 'new-tab', label: 'New manifest', run: () => openNewTab(page) },
+    { id: 'paste-manifest', label: 'Paste a manifest', run: () => void pasteManifest(page) },
     {
       id: 'new-controller',
       needs: 'xray',

@@ -28,3 +28,33 @@ it('offers a failed Apply until its text changes, and quotes the line at fault',
   await page.shows(() => expect(page.text('verdict')).toContain('1 failing'))
   expect(page.get('verdict').className).toContain('tone-red')
 })
+
+it('opens a manifest that is pasted on the stage, and names tabs after pasted apps', async () => {
+  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const names = () => page.all('tab').map(({ dataset }) => dataset.name)
+  const app = (name: string) =>
+    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n---\n${web(1, 'nginx').replaceAll('web', name)}`
+  const paste = async (text: string, target = page.machine('worker-1')) => {
+    target.focus()
+    if (target instanceof HTMLTextAreaElement) target.select()
+    await page.user.paste(text)
+  }
+  const [starter] = names()
+  await paste('kubectl get pods')
+  await page.shows(() => expect(page.text('notice')).toContain("isn't a manifest"))
+  await paste(`\`\`\`yaml\n${app('mine')}\n\`\`\``)
+  await page.shows(() => expect(names()).toEqual([starter, 'mine.yaml']))
+  expect(page.text('notice')).toBe("Cleaned up and opened mine.yaml. It isn't applied yet.")
+  await page.click('undo')
+  expect(names()).toEqual([starter])
+
+  const text = () => page.get('editor').querySelector('textarea')!
+  await paste(app('shop'), text())
+  await page.shows(() => expect(names()).toEqual(['shop.yaml']))
+  expect(page.has('example-hint')).toBe(false)
+  page.owner.features.editor!.provideFile('task.yaml', app('task'))
+  await page.wait()
+  await paste(app('solution'), text())
+  await page.wait()
+  expect(names()).toEqual(['shop.yaml', 'task.yaml'])
+})

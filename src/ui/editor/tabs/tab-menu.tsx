@@ -9,8 +9,8 @@ import { presenterStore } from '../../session/view/presenter-mode'
 import { viewStore } from '../../session/view/view-settings'
 import {
   openNewController,
-  openNewTab,
   openUrlDialog,
+  pasteManifest,
   reopenTab,
   requestEditorAction,
 } from '../editor-commands'
@@ -34,7 +34,7 @@ export function TabMenu({ onRename, onClose }: Props) {
   const groups = () => {
     const last = tabsStore(page).getState().closed.at(-1)
     const tabEntries: (MenuEntry & NeedsCapability)[] = [
-      { id: 'new-tab', label: 'New tab', run: () => openNewTab(page) },
+      { id: 'paste-manifest', label: 'Paste a manifest', run: () => void pasteManifest(page) },
       {
         id: 'new-controller',
         needs: 'xray',
@@ -57,7 +57,12 @@ export function TabMenu({ onRename, onClose }: Props) {
   }
   return (
     <>
-      <MenuButton label="Editor menu" groups={groups} className="icon-btn" testId="tab-menu">
+      <MenuButton
+        label="Editor menu"
+        groups={groups}
+        className="icon-btn editor-menu"
+        testId="tab-menu"
+      >
         <Ellipsis size={15} aria-hidden />
       </MenuButton>
       <input

@@ -1,4 +1,4 @@
-import { X } from 'lucide-react'
+import { Plus, X } from 'lucide-react'
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
 import { lazyComponent } from '../../base/lazy-component'
@@ -9,7 +9,7 @@ import { storyStore } from '../../session/teaching/story-state'
 import { type Panel, raisePanel, showManifest } from '../../session/view/panel-order'
 import { notify, select } from '../../session/view/ui-state'
 import { saveChartTabs } from '../chart/charts'
-import { requestEditorAction } from '../editor-commands'
+import { openNewTab, requestEditorAction } from '../editor-commands'
 import { TabMenu } from './tab-menu'
 import { directoryOf, type Tab } from './tab-storage'
 import { findTab, isEdited, tabElementId, tabsStore } from './tabs'
@@ -105,7 +105,7 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
         ref={list}
         role="tablist"
         aria-label="Side panel"
-        className="tab-strip flex min-w-0 flex-1"
+        className="tab-strip flex min-w-0"
         onKeyDown={onKeyDown}
         data-testid="tabs"
       >
@@ -126,7 +126,17 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
           <PanelTab key={tool} panel={tool} selected={front === tool} />
         ))}
       </div>
-      <div className="flex shrink-0 items-center px-1" hidden={!showsManifest}>
+      <div className="flex flex-1 items-center justify-between px-1" hidden={!showsManifest}>
+        <button
+          type="button"
+          className="icon-btn"
+          aria-label="New tab"
+          title="New tab"
+          onClick={() => openNewTab(page)}
+          data-testid="new-tab"
+        >
+          <Plus size={15} aria-hidden />
+        </button>
         <TabMenu onRename={() => requestRename(active)} onClose={() => requestClose(active)} />
       </div>
       <Suspense>

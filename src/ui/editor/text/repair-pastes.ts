@@ -2,6 +2,7 @@ import { repairPasted } from '../../commands/manifest/pasted'
 import type { Page } from '../../session/owners/page'
 import { notify } from '../../session/view/ui-state'
 import { activeTab, tabsStore } from '../tabs/tabs'
+import { renameForPaste } from './pasted-name'
 import type { TextEditor } from './text-editor'
 import { textKind } from './text-kind'
 
@@ -14,12 +15,16 @@ export function repairPastes(page: Page, container: HTMLElement, editor: TextEdi
     const pasted = event.clipboardData?.getData('text/plain').replace(/\r\n?/g, '\n')
     const context = editor.textAroundSelection()
     if (!pasted || !context) return
-    const { name, text: current, chart } = activeTab(tabsStore(page).getState())
+    const tab = activeTab(tabsStore(page).getState())
+    const { name, text: current, chart } = tab
     if (chart) return
     // A lesson's code fences and prose look like leftovers around a manifest.
     if (textKind({ name, text: current || pasted }) === 'lesson') return
     if (textKind({ name, text: context.before + pasted + context.after }) === 'script') return
     const { text, repairs } = repairPasted(pasted, context)
+    // Renaming resets the plain editor's selection, so it waits until the text has been inserted.
+    if ((context.before + context.after).trim() === '')
+      setTimeout(() => renameForPaste(page, tab, text))
     if (repairs.length === 0) return
     event.preventDefault()
     event.stopPropagation()
