@@ -48,6 +48,7 @@ export function StepText({ open, playback }: Props) {
   if (slide !== 'run' && verdict?.type === 'pending') return <p>Checking the result…</p>
   if (showsWhy) return <LessonText text={step.why.length > 0 ? step.why : context} />
   if (isStory(open.lesson)) {
+    const isAtEnd = index === open.lesson.steps.length - 1 && open.activity === 'idle'
     return (
       <>
         <div className="player-sentence">
@@ -60,6 +61,13 @@ export function StepText({ open, playback }: Props) {
         {loadingStatus ? <p className="player-note">{loadingStatus}</p> : <Commands open={open} />}
         {open.isPaused && open.activity === 'idle' && onlyWaits(open.lesson.steps[index + 1]) && (
           <p className="player-note">Paused until Next</p>
+        )}
+        {isAtEnd && (
+          <p className="player-note">
+            {step.show?.view === 'app'
+              ? 'Your turn: press + or − on a workload.'
+              : "Your turn: press a machine's power button."}
+          </p>
         )}
       </>
     )
