@@ -17,3 +17,8 @@ it.each([
 ] as const)('waitOf when %s', (_, speed, status, firstActionAt, expected) => {
   expect(waitOf({ speed, time: 60_000_000 }, status, firstActionAt)).toBe(expected)
 })
+
+it('offers no faster speed for a wait that Auto skips', () => {
+  const auto = { wait: { type: 'goal', until: undefined, state: 'planned' } } as const
+  expect(waitOf({ speed: 1, time: 60_000_000, auto }, unmet, 0)).toBeUndefined()
+})
