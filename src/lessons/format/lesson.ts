@@ -14,6 +14,8 @@ export interface Script {
   readonly text: string
   /** The line of the first command. */
   readonly line: number
+  /** Whether the block begins with `# On the stage`: the learner does this with the stage's buttons. */
+  readonly isGesture?: boolean
 }
 
 /** A block marked like `yaml web.yaml`: a file in the home directory, and a tab in the editor. */

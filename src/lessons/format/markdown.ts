@@ -124,7 +124,10 @@ function convertCode(node: Code, { problems }: ParseContext): Block {
   if (!shellLanguages.includes(node.lang?.toLowerCase() ?? '')) {
     return { type: 'listing', text: node.value }
   }
-  const script = { type: 'script', text: node.value, line } as const
+  // The marker is a comment, so an earlier version shows an ordinary script.
+  const text = node.value.replace(/^# *on the stage *\n/i, '')
+  const gesture = text === node.value ? {} : { isGesture: true, line: line + 1 }
+  const script = { type: 'script', text, line, ...gesture } as const
   const last = splitCommands(script).at(-1)
   if (last && !last.isComplete) {
     const message = "This command isn't complete. Close its quote, loop or here-document."

@@ -1,5 +1,5 @@
 // Collects the files and scripts that a step's sections play.
-import type { LessonFile, Mistake, Move, Step, Text } from './lesson'
+import type { LessonFile, Mistake, Move, Script, Step, Text } from './lesson'
 
 /** Returns the files and scripts of a text in order, including those inside list items. */
 export function movesOf(text: Text): readonly Move[] {
@@ -12,6 +12,14 @@ export function movesOf(text: Text): readonly Move[] {
 export function filesOf(text: Text): readonly LessonFile[] {
   return movesOf(text).filter((move) => move.type === 'file')
 }
+
+/** Returns the commands for what the learner does on the stage. */
+export function gesturesOf({ instructions }: Step): readonly Script[] {
+  return movesOf(instructions).filter(isGesture)
+}
+
+export const isGesture = (move: Move): move is Script & { readonly isGesture: true } =>
+  move.type === 'script' && move.isGesture === true
 
 const introFiles = ({ intro, prediction }: Step): readonly LessonFile[] =>
   filesOf([...intro, ...(prediction?.question ?? [])])

@@ -1,5 +1,6 @@
 // Opens the panels that a step needs. The user's own changes stay until the next step.
 
+import { isGesture, movesOf } from '../../lessons/format/moves'
 import { belowThreeColumns, small } from '../base/window-width'
 import { findIdleShell } from '../commands/shell/shell-keyboard'
 import { shellStore } from '../commands/shell/shell-state'
@@ -7,6 +8,7 @@ import {
   lessonStore,
   type OpenLesson,
   phaseOf,
+  stepOf,
   updateOpenLesson,
 } from '../session/teaching/open-lesson'
 import { raisePanel, showManifest } from '../session/view/panel-order'
@@ -34,6 +36,9 @@ export function arrangeStep(open: OpenLesson): void {
   else raisePanel(page, 'lesson')
   const shell = shellStore(session).getState()
   if (needsTerminal && !shell.isOpen) shell.showWithoutFocus(findIdleShell(session))
+  // An open terminal would take room from the stage, and keep Auto from skipping a wait.
+  const moves = movesOf(stepOf(open).instructions)
+  if (moves.length > 0 && moves.every(isGesture)) shell.hide()
 }
 
 /** After a link to a later step, an earlier step's file is only in the home directory. */

@@ -1,4 +1,4 @@
-import { Check, FileCode, Hourglass, Play, Square } from 'lucide-react'
+import { Check, FileCode, Hourglass, Play, Pointer, Square } from 'lucide-react'
 import type { LessonFile, Move, Script, Text } from '../../lessons/format/lesson'
 import { Button } from '../base/button'
 import { small } from '../base/window-width'
@@ -21,6 +21,8 @@ interface Props {
 export function MoveBlock({ move, section }: Props) {
   const isSmall = small.use()
   if (move.type === 'file') return <FileBlock file={move} />
+  // The step's result shows the command.
+  if (move.isGesture) return <RunButton script={move} section={section} />
   return (
     <div className="lesson-block">
       {isSmall ? <ScriptTranscript script={move} /> : <Listing text={move.text} />}
@@ -37,6 +39,7 @@ const runButtons = {
   running: { icon: Square, label: 'Stop command', className: '' },
   finished: { icon: Check, label: 'Run again', className: '' },
 }
+const gestureButton = { icon: Pointer, label: 'Do it for me', className: 'btn-quiet' }
 
 function RunButton({ script, section }: { readonly script: Script; readonly section: Text }) {
   const page = usePage()
@@ -44,7 +47,8 @@ function RunButton({ script, section }: { readonly script: Script; readonly sect
     if (moves.includes(script)) return moves[0] === script ? 'running' : 'queued'
     return finished.includes(script) ? 'finished' : 'new'
   })
-  const { icon: Icon, label, className } = runButtons[state]
+  const look = script.isGesture && state === 'new' ? gestureButton : runButtons[state]
+  const { icon: Icon, label, className } = look
   return (
     <Button
       className={className}
@@ -52,6 +56,7 @@ function RunButton({ script, section }: { readonly script: Script; readonly sect
       aria-disabled={state === 'queued'}
       data-testid="lesson-run"
       data-state={state}
+      data-gesture={script.isGesture}
       onClick={({ detail: clickCount }) => {
         // The second click of a double click would stop what the first one started.
         if (clickCount > 1 || state === 'queued') return

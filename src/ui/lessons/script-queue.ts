@@ -77,7 +77,7 @@ async function drainQueue(page: Page, signal: AbortSignal): Promise<void> {
 /** Resolves at the prompt after the last line. False if the script was interrupted. */
 function typeScript(page: Page, script: Script, signal: AbortSignal): Promise<boolean> {
   return typeLines(page.shown, script.text.trimEnd().split('\n'), {
-    tab: openIdleShell(page),
+    tab: openIdleShell(page, script),
     signal,
     listenTo: (line, index) => outputRecorder(page, line, script.line + index),
   })
@@ -85,12 +85,12 @@ function typeScript(page: Page, script: Script, signal: AbortSignal): Promise<bo
 
 /**
  * Shows a shell on the user's computer that runs no command, or else a new one. Returns the id of its
- * tab. The keyboard focus stays in the lesson.
+ * tab. The keyboard focus stays in the lesson. A gesture's script doesn't open the terminal.
  */
-function openIdleShell(page: Page): number {
+function openIdleShell(page: Page, { isGesture }: Script): number {
   const { showWithoutFocus, selectWithoutShowing } = shellStore(page.shown).getState()
   // A slide and the bottom sheet show the output themselves, and leave the room to the stage.
   const hasTranscript = presenterStore(page).getState().on || small.matches()
-  const select = hasTranscript ? selectWithoutShowing : showWithoutFocus
+  const select = hasTranscript || isGesture ? selectWithoutShowing : showWithoutFocus
   return select(findIdleShell(page.shown))
 }

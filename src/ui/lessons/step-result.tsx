@@ -1,6 +1,7 @@
 import { Check, Footprints, Lightbulb } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { StoryAnchor } from '../../lab/explanations/story'
+import { gesturesOf } from '../../lessons/format/moves'
 import { trueChoices } from '../../lessons/predictions/solution'
 import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
@@ -8,7 +9,7 @@ import { type OpenLesson, stepOf } from '../session/teaching/open-lesson'
 import { storyStore } from '../session/teaching/story-state'
 import { EvictionNote, SaveResultButton } from './class/class-controls'
 import { coursePositionOf } from './courses'
-import { InlineText, LessonText } from './lesson-text'
+import { InlineText, LessonText, Listing } from './lesson-text'
 import { Revealed } from './revealed'
 import { findLongestStory, useStepActions } from './step-story'
 import { Unjudged } from './unjudged'
@@ -38,6 +39,7 @@ export function StepResult({ open }: Props) {
         </div>
       )}
       <Outcome open={open} />
+      <GestureCommands open={open} />
       <div className="flex h-7 items-center justify-between">
         <h4 className="lesson-label">{why.length > 0 ? 'Why' : 'Done'}</h4>
         <FollowButton open={open} />
@@ -46,6 +48,20 @@ export function StepResult({ open }: Props) {
       {isLast && <LessonEnd open={open} />}
       {isLast && <EvictionNote />}
     </Revealed>
+  )
+}
+
+/** The commands that do the same as the buttons that the learner has pressed on the stage. */
+function GestureCommands({ open }: Props) {
+  const commands = gesturesOf(stepOf(open)).map(({ text }) => text)
+  if (commands.length === 0) return null
+  return (
+    <>
+      <h4 className="lesson-label">The same in the terminal</h4>
+      <div className="lesson-block" data-testid="lesson-command">
+        <Listing text={commands.join('\n')} />
+      </div>
+    </>
   )
 }
 
