@@ -64,7 +64,6 @@ async function walkThrough(tab: Tab, site: string): Promise<void> {
   await test.step('do a step of a lesson', async () => {
     await tab.click(id('learn'))
     await tab.click(id('learn-lesson', '[data-id="cluster"]'))
-    await tab.click(id('lesson-choice'))
     await tab.click(id('lesson-run'))
     await tab.expect(id('lesson', '[data-phase="done"]'))
   })

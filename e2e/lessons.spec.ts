@@ -36,7 +36,7 @@ async function expectStep(page: Page, step: number): Promise<void> {
   await expect(panelOf(page).locator(':focus')).toHaveCount(1)
 }
 
-/** Predicts, if the step has a question, and presses each Run button. */
+/** Predicts, if the step has a question, and presses each Run and "Do it for me". */
 async function finishStep(page: Page, learner: Learner): Promise<void> {
   const panel = panelOf(page)
   const hasQuestion = (await panel.getAttribute('data-phase')) === 'question'

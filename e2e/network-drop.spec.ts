@@ -85,7 +85,7 @@ test('the page and the player wait for a lesson, and download no other', async (
   host.drop(lesson)
   await page.goto(`${origin}/#lesson=cluster`)
   await host.restoreWhenAwaited(lesson, page)
-  await expect(page.getByTestId('lesson')).toHaveAttribute('data-phase', 'question')
+  await expect(page.getByTestId('lesson')).toHaveAttribute('data-phase', 'doing')
 
   const files = [/^lesson-player/, lesson]
   host.drop(...files)

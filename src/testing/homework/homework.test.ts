@@ -1,5 +1,8 @@
 // A step that was earned stays in the result, until the student restarts the lesson and confirms.
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { solutionMoves } from '../../lessons/format/moves'
+import { predictedChoices } from '../../lessons/predictions/stored-choice'
+import { findRevision } from '../../lessons/revisions'
 import { storeRunFile } from '../../ui/lessons/stored-run-file'
 import { allRuns, setRunName } from '../../ui/session/runs/storage'
 import lessonText from '../stored/testdata/0.1.0/lesson.md?raw'
@@ -123,6 +126,34 @@ describe('after an update', () => {
     expect(tab.code.classErrorStore(tab.page).getState().message).toMatch(/couldn't repeat.*draft/)
     await tab.expectEarned([0])
   })
+})
+
+it('a built-in lesson whose tasks have changed keeps the earned steps, and no other', async () => {
+  const tab = await Tab.open()
+  const text = await findRevision('cluster', '7e2c0faff691')!.loadText()
+  await tab.code.openLesson(tab.page, { id: 'cluster', text })
+  await tab.settle()
+  for (const step of [0, 1, 2]) {
+    tab.code.answerQuestion(tab.page, step === 1 ? 2 : 0)
+    const [script] = solutionMoves(tab.lesson.lesson.steps[step]!)
+    await tab.solve(script!.text.replaceAll('\n', '; '))
+    await tab.openStep(step + 1)
+  }
+  await tab.follow('#lesson=cluster')
+  expect(tab.lesson.source.text).not.toBe(text)
+  expect(tab.lesson.status.step).toBe(3)
+  expect(tab.code.classErrorStore(tab.page).getState().message).toBe('')
+  await tab.expectEarned([0, 1, 2])
+  await tab.solve('for n in 1 2 3; do lab powerOff master-$n; done')
+  await tab.expectEarned([0, 1, 2, 3])
+  // Only the second step still has its question.
+  const { steps } = tab.code.progressIn(tab.page, 'cluster')
+  expect(await predictedChoices(tab.lesson.lesson, steps)).toEqual([
+    undefined,
+    2,
+    undefined,
+    undefined,
+  ])
 })
 
 it('opens a progress file of format 2', async () => {

@@ -43,3 +43,15 @@ spec: { containers: [{ name: cache, image: "redis:7", env: [{ name: TZ, value: U
   if (page.has('more-messages')) await page.click('more-messages')
   expect(page.text('status')).toContain("The scheduler isn't running")
 })
+
+it('shows the command of a gesture only once the step is done', async () => {
+  const page = await renderPage({ hash: '#lesson=workers&step=5' })
+  await page.shows(() => expect(page.get('lesson').dataset.phase).toBe('question'))
+  await page.click(page.all('lesson-choice')[2]!)
+  expect(page.text('lesson-run')).toContain('Do it for me')
+  expect(page.text('lesson')).not.toMatch(/lab powerOff/)
+  await page.act(page.machine('worker-1'), 'Power off')
+  await page.advance('6m')
+  await page.shows(() => expect(page.text('lesson-command')).toBe('lab powerOff worker-1'))
+  expect(page.get('lesson-outcome').dataset.right).toBe('true')
+})
