@@ -31,7 +31,7 @@
  * | `disk` | a claim, or a volume without one: `data-name`, `data-node` (empty unless one node has it), `data-tone`, `data-attached`; those that don't fit are in the menu of `more-disks`; `cloud-disk` in the provider's inspector |
  * | `service` | `data-name`, `data-namespace`, `data-endpoints` (ready ones), `data-state` |
  * | `wire` | `data-kind` (`entrance`, `link` from a master to an etcd machine, `entry`, `gate`, `endpoint`, `call`, `detour`), `data-ready`; endpoint wires also `data-pod`, `data-service`; wires that carry requests also `data-edge`, and `data-rate` and `data-failed` per second. `failure-mark` (`data-edge`, `data-word`) is where they fail |
- * | `visitors` | the Visitors card (`data-state`), with `visitors-toggle` and `visitors-menu`; `cloud-balancer` is a cloud load balancer's card |
+ * | `visitors` | the Visitors card (`data-state`), with `visitors-toggle`, `visitors-rate` and `visitors-menu`; `cloud-balancer` is a cloud load balancer's card |
  * | `arrangement` | the switch above the stage; its buttons have `data-arrangement`: `machines`, `app`; `graph` has the same attribute |
  * | `socket`, `extra-pod`, `socket-bar` | on a workload's card: a wanted replica and a pod beyond those have `data-state` (`full`, `starting`, `unready`, `empty`), `data-pod` (`namespace/name`) and `data-old`. A `pod` may have `data-new` or `data-replaced` |
  * | `app-card`, `app-row`, `app-wire` | in App: a card, and a ReplicaSet or Job in it, have `data-object` (`Kind/name`), a card also `data-presence`; a relation has `data-from`, `data-to`, `data-broken`; `app-group` opens a folded group; `app-stale` appears while the API is silent |

@@ -21,6 +21,7 @@ import { isLessonRun } from '../session/teaching/lesson-run'
 import type { ObjectAction, PageAction } from './action'
 import { openConnectionTest, stopTraffic } from './connection-test'
 import { runLab } from './lab'
+import { notifyDone } from './undo-history'
 
 type Visit = Pick<TrafficState, 'name' | 'from' | 'url' | 'otherUrls' | 'perSecond'>
 type Target = Pick<Visit, 'from' | 'url' | 'otherUrls'>
@@ -30,7 +31,6 @@ type Target = Pick<Visit, 'from' | 'url' | 'otherUrls'>
  * not to trigger an autoscaler.
  */
 const DEFAULT_VISIT = { name: 'traffic', from: 'internet', perSecond: 5 }
-const MENU_RATES = [1, 5, 20, 50, 200]
 const MENU_URLS_MAX = 8
 const MENU_MACHINES_MAX = 12
 
@@ -93,17 +93,43 @@ export function nextVisit(session: Session): Visit | undefined {
   )
 }
 
-/** Starts the visitors, or changes the running ones. Does nothing if there is no URL. */
-export async function startVisitors(session: Session, change: Partial<Visit> = {}): Promise<void> {
+/** Starts the visitors, or changes the running ones. Returns their stream's name, unless that failed. */
+export async function startVisitors(
+  session: Session,
+  change: Partial<Visit> = {},
+): Promise<string | undefined> {
   const current = shownStream(session) ?? nextVisit(session)
   const { from, url, perSecond } = { ...DEFAULT_VISIT, ...current, ...change }
-  if (url === undefined) return
+  if (url === undefined) return undefined
   // Another URL never replaces a lesson's stream.
   const name = change.name ?? (current?.url === url ? current : DEFAULT_VISIT).name
   const otherUrls = change.otherUrls ?? (current?.url === url ? current.otherUrls : undefined)
   const others = otherUrls?.length ? { otherUrls } : {}
   visitorChoiceStore(session).setState({ shown: name })
-  await runLab(session, [{ type: 'startTraffic', name, from, url, ...others, perSecond }])
+  const [result] = await runLab(session, [
+    { type: 'startTraffic', name, from, url, ...others, perSecond },
+  ])
+  return result?.ok ? name : undefined
+}
+
+/** Changes the shown stream's rate, which keeps its counts, or else starts the visitors at that rate. */
+export async function setVisitorRate(session: Session, perSecond: number): Promise<void> {
+  const before = shownStream(session)
+  // A command that changes nothing would replace the stream, and so reset its counts.
+  if (before?.perSecond === perSecond) return
+  const name = await startVisitors(session, { perSecond })
+  if (!name) return
+  const undo = async () => {
+    const now = shownStream(session)
+    if (now?.name !== name) return
+    if (!before) await stopVisitors(session)
+    else if (now.perSecond !== before.perSecond)
+      await startVisitors(session, { perSecond: before.perSecond })
+  }
+  notifyDone(session, {
+    text: `Sending ${formatCount(perSecond, 'request')} per second.`,
+    undo: { undoes: before ? `send ${before.perSecond} per second` : 'stop the visitors', undo },
+  })
 }
 
 export async function stopVisitors(session: Session): Promise<void> {
@@ -173,7 +199,7 @@ function machineTargets(session: Session, targets: readonly Target[], { url }: T
   })
 }
 
-/** The card's menu: addresses, including the links of the latest response, rates and other streams. */
+/** The card's menu: addresses, including the links of the latest response, and other streams. */
 export function visitorsMenu(session: Session): MenuGroups {
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
@@ -204,9 +230,6 @@ export function visitorsMenu(session: Session): MenuGroups {
     }),
     atMachines.map(([name, target]) =>
       choice(`Only ${name} (${addressText(target.url)})`, target.url === visit.url, target),
-    ),
-    MENU_RATES.map((perSecond) =>
-      choice(`${perSecond} per second`, perSecond === visit.perSecond, { perSecond }),
     ),
     others.map(({ name, url }) => ({
       id: `stream ${name}`,

@@ -1,3 +1,4 @@
+import { fireEvent } from '@testing-library/dom'
 import { expect, it } from 'vitest'
 import shop from '../../../testing/fixtures/shop.yaml?raw'
 import { renderPage } from '../../../testing/page/page'
@@ -27,6 +28,15 @@ it("shows a shop's visitors at the engine's rates, and where their requests fail
     expect(Number(page.get('wire', { kind }).dataset.rate)).toBeCloseTo(5, 0)
   }
   expect(page.all('wire', { edge: /master/ })).toEqual([])
+
+  const stream = () => page.session.lab.get()!.traffic![0]!
+  const { sent } = stream()
+  for (const value of [3, 4, 5]) fireEvent.change(page.get('visitors-rate'), { target: { value } })
+  await page.wait()
+  expect(stream()).toMatchObject({ perSecond: 50, sent })
+  expect(page.get('visitors-rate').getAttribute('aria-valuetext')).toBe('50 per second')
+  await page.click('undo')
+  expect(stream()).toMatchObject({ perSecond: 5, sent })
 
   await page.apply(shop.replace('[api, report]', '[report]'))
   await page.advance('1m')

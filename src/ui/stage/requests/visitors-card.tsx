@@ -1,6 +1,6 @@
 import './visitors-card.css'
 import { ChevronDown, CircleX, Users } from 'lucide-react'
-import { Suspense, useMemo } from 'react'
+import { Suspense, useMemo, useState } from 'react'
 import type { TrafficState } from '../../../lab/state'
 import { Button } from '../../base/button'
 import { lazyComponent } from '../../base/lazy-component'
@@ -23,6 +23,7 @@ import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { spoilersStore } from '../../session/teaching/spoilers'
 import { openDialog } from '../../session/view/ui-state'
 import { offersWhatIf } from '../../session/work/what-if'
+import { RateSlider } from './rate-slider'
 
 const UnsimulatedCalls = lazyComponent(() => import('../calls/unsimulated-calls'))
 
@@ -36,10 +37,12 @@ export function VisitorsCard() {
   const streams = useValue(useMemo(() => deriveAsIs([lab], () => lab.get()?.traffic), [lab]))
   useValue(visitorsOf(session))
   visitorChoiceStore.use()
+  const [preview, setPreview] = useState<number>()
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
   if (!visit) return null
   const summary = stream && visitSummary(stream)
+  const perSecond = preview ?? visit.perSecond
   const isInside = visit.from !== 'internet'
   const others = (streams?.length ?? 0) - 1
   const address = `${addressText(visit.url)}${others > 0 ? ` +${others}` : ''}`
@@ -65,11 +68,11 @@ export function VisitorsCard() {
             <Users size={15} aria-hidden />
           )}
           <b>{isInside ? 'From inside' : 'Visitors'}</b>
-          {stream && <span className="text-muted">{stream.perSecond}/s</span>}
+          <span className="visitors-rate">{(stream || preview) && `${perSecond}/s`}</span>
           {paths && <span className="visitors-paths">{paths}</span>}
         </span>
         <MenuButton
-          label={`${address}: change the address or rate`}
+          label={`${address}: change the address`}
           className="visitors-address"
           testId="visitors-menu"
           groups={() => visitorsMenu(session)}
@@ -80,6 +83,7 @@ export function VisitorsCard() {
           </span>
           <ChevronDown size={13} aria-hidden />
         </MenuButton>
+        <RateSlider perSecond={perSecond} onPreview={setPreview} />
         <Strip seconds={stream?.seconds ?? []} />
         <span className="visitors-share">{summary?.share ?? 'No requests'}</span>
         <span className="visitors-detail">{summary?.detail}</span>
