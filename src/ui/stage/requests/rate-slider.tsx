@@ -43,11 +43,11 @@ export function RateSlider({ perSecond, onPreview }: Props) {
       value={distances.indexOf(Math.min(...distances))}
       aria-label="Visitors per second"
       aria-valuetext={`${perSecond} per second`}
-      onChange={({ target }) => {
+      onInput={() => {
         clearTimeout(timer.current)
         timer.current = undefined
-        onPreview(TRAFFIC_RATES[target.valueAsNumber])
       }}
+      onChange={({ target }) => onPreview(TRAFFIC_RATES[target.valueAsNumber])}
       onKeyDown={keepSliderKeys}
       data-testid="visitors-rate"
     />
