@@ -110,6 +110,7 @@ export class TypingGuard {
       this.#reset()
       this.#clicked = undefined
     } else if (target.closest(TEXT_FIELD_SELECTOR)) this.#reset()
+    else if (key === 'Delete') this.#onDelete(event)
     else if (isPrintable(event) || (key === 'Enter' && !ctrlKey && !metaKey)) {
       const isRepeat = this.#isRepeatOfClick(event, target)
       if (!isRepeat && this.#admit(event, target)) return
@@ -119,6 +120,14 @@ export class TypingGuard {
       if (isRepeat) this.#delay(() => (target as HTMLElement).click(), SHORTCUT_DELAY_MS)
       else this.#options.onDiscard()
     } else if (key === 'Enter' || key?.length === 1) this.#reset()
+  }
+
+  /** Within a text, Delete is a correction. */
+  #onDelete(event: KeyboardEvent): void {
+    this.#checkLastKey()
+    if (!this.#isTyping) return
+    event.stopImmediatePropagation()
+    this.#options.onDiscard()
   }
 
   /** Whether Enter presses the button that the user has just clicked, unless a text follows. */

@@ -3,6 +3,7 @@
 import type { ProgramBody } from '../../lab/lab'
 import { formatCommandLine } from '../../std/command-line'
 import { anySignal } from '../base/any-signal'
+import { statusOf } from '../kinds/cluster/current-status'
 import type { Session } from '../session/owners/session'
 import { notify } from '../session/view/ui-state'
 import { impersonationFlags } from '../session/work/acting-user'
@@ -22,10 +23,14 @@ import { shellHistoryStore } from './shell/shell-history'
 export async function kubectl(session: Session, args: readonly string[]): Promise<boolean> {
   const { code, stderr, isDeclined } = await startKubectl(session, args).ended
   if (code === 0) return true
-  if (!isDeclined && !session.ended.aborted) {
-    notify(session.page, stripErrorPrefix(stderr), 'bad')
-  }
+  if (!isDeclined && !session.ended.aborted) notifyFailure(session, stripErrorPrefix(stderr))
   return false
+}
+
+/** Shows an action's error. If the API is down, the reason comes first, because no error names it. */
+export function notifyFailure(session: Session, error: string): void {
+  const { tone, sentence } = statusOf(session).get()
+  notify(session.page, tone === 'silent' ? `That failed. ${sentence} (${error})` : error, 'bad')
 }
 
 /** The `-n` arguments for a namespace. */

@@ -36,14 +36,14 @@ export function useNews(): News {
   return { latest, notice: isOld ? undefined : notice }
 }
 
-/** Whether a caption reports the same action as a notice, or later news. An error always stays. */
+/** Whether a caption reports the same action as a notice, or later news. An error or an offer stays. */
 function isSuperseded(
   session: Session,
   notice: Notice,
   latest: ActivityItem | undefined,
   newsAtMs: number,
 ): boolean {
-  if (!latest || notice.tone === 'bad') return false
+  if (!latest || notice.tone === 'bad' || notice.action) return false
   const isLater = newsAtMs > notice.atMs
   const { done } = undoHistoryStore(session).getState()
   if (done?.notice !== notice.id)

@@ -25,7 +25,8 @@ export function useShownNotice(): Notice | undefined {
   const page = usePage()
   const { id } = useSession()
   const notice = noticeStore.use((state) => state.notice)
-  const durationMs = isAccessDenied(notice?.text ?? '') ? SHOWN_WITH_BUTTON_MS : SHOWN_MS
+  const durationMs =
+    notice?.action || isAccessDenied(notice?.text ?? '') ? SHOWN_WITH_BUTTON_MS : SHOWN_MS
   const endMs = notice ? notice.atMs + durationMs : 0
   useEffect(() => {
     if (!notice) return

@@ -5,7 +5,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Session } from '../session/owners/session'
 import { notify } from '../session/view/ui-state'
 import { actingUserStore } from '../session/work/acting-user'
-import { startReviewed } from './kubectl'
+import { notifyFailure, startReviewed } from './kubectl'
 import { stripErrorPrefix } from './program'
 
 /**
@@ -76,7 +76,7 @@ export async function sendApiRequest<T = unknown>(
   const response = await sendAsUser<T>(session, request)
   if (isSuccess(response)) return { body: response.body as T }
   if (session.ended.aborted || response === declinedResponse) return undefined
-  notify(session.page, describeApiError(response), 'bad')
+  notifyFailure(session, describeApiError(response))
   return undefined
 }
 

@@ -1,12 +1,14 @@
 // The messages that every page with a narrator has: the cluster's, the latest notice and an outage.
-import { useEffect, useState, useSyncExternalStore } from 'react'
+import { Suspense, useEffect, useState, useSyncExternalStore } from 'react'
 import { textAt } from '../../lab/explanations/caption'
 import { currentOutage, subscribeToOutage } from '../../site/outage'
+import { lazyComponent } from '../base/lazy-component'
 import { hasOutageLine, outageText } from '../base/outage-notice'
 import { countdownText } from '../base/time'
 import { isAccessDenied } from '../commands/access/forbidden-help'
 import { setDialog } from '../commands/dialog-state'
 import { useNews } from '../commands/news'
+import { undoHistoryStore } from '../commands/undo-history'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
 import { statusOf } from '../kinds/cluster/current-status'
@@ -23,6 +25,8 @@ import { useResult } from './use-result'
 /** After this long, the latest caption makes way for the guide. */
 const READING_TIME_MS = 5000
 
+const ManifestOffer = lazyComponent(() => import('./manifest-offer'))
+
 export function ClusterOffers() {
   const session = useSession()
   const { latest, notice } = useNews()
@@ -34,6 +38,7 @@ export function ClusterOffers() {
   const forecast = useForecast()
   const result = useResult()
   const isRead = useIsRead(latest?.id)
+  const hasActed = undoHistoryStore.use(({ done }) => done !== undefined)
   const reply = notice && <NoticeOffer notice={notice} />
   // Even a symptom, such as an API server that doesn't respond, can be a question's answer.
   if (spoilers.isQuestionOpen) {
@@ -56,6 +61,7 @@ export function ClusterOffers() {
   // `ActivityAnnouncer` reads the captions out, at a pace that a screen reader can follow.
   return [
     reply,
+    <Suspense key="manifest">{hasActed && <ManifestOffer />}</Suspense>,
     ...messages.map((message) => (
       <Offer key={message.id} {...message} isSilent={message.id !== 'result'} />
     )),
@@ -100,10 +106,11 @@ function useIsRead(captionId: string | undefined): boolean {
 }
 
 /** `NoticeText` shows and announces the notice. This only competes for the line. */
-function NoticeOffer({ notice: { text, tone } }: { readonly notice: Notice }) {
+function NoticeOffer({ notice }: { readonly notice: Notice }) {
+  const { text, tone } = notice
   const { page } = useSession()
   const explain = () => setDialog(page, { kind: 'forbidden', message: text })
-  const action = isAccessDenied(text) ? { label: 'Show missing rule', run: explain } : undefined
+  const action = isAccessDenied(text) ? { label: 'Show missing rule', run: explain } : notice.action
   return <Offer id="notice" rank="reply" tone={tone} text={text} action={action} isSilent />
 }
 

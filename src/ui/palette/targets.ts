@@ -3,7 +3,7 @@ import { keyOf } from '../../api/object'
 import type { ObjectAction, PageAction } from '../commands/action'
 import { actionsFor } from '../commands/actions'
 import { leaveFocusFor } from '../commands/go-to'
-import { scaleTo } from '../commands/workloads/rollout'
+import { scaleTo } from '../commands/workloads/scale'
 import { workloadOf } from '../commands/workloads/workload'
 import { providerSubject } from '../kinds/cluster/provider'
 import {

@@ -5,7 +5,7 @@ import type { Subject } from '../session/subject'
 import { sameSubject } from '../session/subject'
 import { openMenu, uiStore } from '../session/view/ui-state'
 import { selectByClick } from './close-ups/double-click'
-import { useRovingProps } from './surface/roving-focus'
+import { rovingStore, useRovingProps } from './surface/roving-focus'
 import { subjectId } from './surface/surface-geometry'
 
 interface ItemProps extends ComponentProps<'div'> {
@@ -40,6 +40,31 @@ interface ButtonProps extends ComponentProps<'button'> {
 /** A button on the stage that takes part in arrow key navigation, like a `StageItem`. */
 export function StageButton({ id, ...rest }: ButtonProps) {
   return <button type="button" {...rest} {...useRovingProps(`button:${id}`)} />
+}
+
+interface ItemButtonProps extends ComponentProps<'button'> {
+  readonly subject: Subject
+  readonly label: string
+  onPress(): unknown
+}
+
+/** A small control of an item. Tab reaches it from that item. */
+export function ItemButton({ subject, label, onPress, ...rest }: ItemButtonProps) {
+  const isAtItem = rovingStore.use(({ at }) => at === subjectId(subject))
+  return (
+    <button
+      {...rest}
+      type="button"
+      className="item-button nopan"
+      tabIndex={isAtItem ? 0 : -1}
+      aria-label={label}
+      title={label}
+      onClick={(event) => {
+        event.stopPropagation()
+        onPress()
+      }}
+    />
+  )
 }
 
 /**

@@ -9,6 +9,7 @@ import type { Subject } from '../session/subject'
 import { placedDisksOf } from './disks/placed-disks'
 import { masterSlots, powerButtonId, powerRect, workerSlots } from './layout/component-slots'
 import { balancerKey, FOLDED_SERVICES } from './layout/service-row'
+import { ADD_WORKER, addWorkerRect } from './layout/worker-area'
 import { MORE_BUTTON } from './layout/workload-row'
 import { overviewGrids } from './overview/overview-scene'
 import { cellsOf, machineRect, type StageContextValue } from './stage-context'
@@ -79,6 +80,8 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
   for (const [id, { rect }] of layout.chips) rects.set(id, rect)
   for (const [id, { rect }] of placedDisksOf(stage)) rects.set(id, rect)
   if (layout.moreChips) rects.set(`button:${MORE_BUTTON}`, layout.moreChips)
+  const addWorker = addWorkerRect(layout, model.workers)
+  if (addWorker) rects.set(`button:${ADD_WORKER}`, addWorker)
   return rects
 }
 

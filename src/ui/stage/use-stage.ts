@@ -1,7 +1,9 @@
 // Chooses between the usual layout of Machines and that of a focus.
 
 import { useMemo } from 'react'
+import { workersMax } from '../../lab/spec/spec'
 import { focusOf } from '../kinds/cluster/focus'
+import { supports } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
 import { useDerived, useValue } from '../session/sources/hooks'
@@ -53,11 +55,14 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     const { hosted, provider } = session.spec
     const ordered = orderBySide(all, split)
     const curtain = { hasCurtain: true, masters: isOpen ? ordered.masters : [] }
+    const canAddWorker =
+      supports(session, 'setup') && !session.page.isPlayer && all.workers.length < workersMax
     const whole: StageInput = {
       ...ordered,
       ...needs,
       ...(hosted && curtain),
       notableServices,
+      canAddWorker,
       zones: new Map(ordered.zones),
       width: width / typeScale,
       height: (height - FOOTER_HEIGHT) / typeScale,
@@ -87,7 +92,11 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     return {
       views,
       model: placedModel(all, layout),
-      layout: { ...layout, scale: layout.scale * typeScale },
+      layout: {
+        ...layout,
+        scale: layout.scale * typeScale,
+        canAddWorker: canAddWorker && all.workers.every((id) => layout.machines.has(id)),
+      },
     }
   }, [
     session,

@@ -218,9 +218,10 @@ export function setLinkCut(
   })
 }
 
+/** Omitted fields default to the cluster's settings. */
 export interface NewWorkerOptions {
-  readonly cpu: string
-  readonly memory: string
+  readonly cpu?: string
+  readonly memory?: string
   readonly zone?: string
   readonly runtime?: RuntimeName
   /** In a cloud cluster, whether the machine is the user's own rather than the provider's. */
@@ -232,7 +233,7 @@ export async function addWorker(session: Session, options: NewWorkerOptions): Pr
   const results = await runLab(session, [{ type: 'addWorker', ...options }])
   if (results.length === 0 || results.some((result) => !result.ok)) return
   const state = await session.engine.lab.state().catch(() => undefined)
-  const machine = state?.machines.find(({ id }) => !before.has(id))?.id
+  const machine = state?.machines.findLast(({ id }) => !before.has(id))?.id
   if (!machine) return
   const subject = subjectOfMachine(machine)
   notifyDone(session, {

@@ -8,33 +8,7 @@ import { notify } from '../../session/view/ui-state'
 import { kubectl } from '../kubectl'
 import { getApiObject, patchApiObject, replaceField, sendApiRequest } from '../requests'
 import { notifyDone } from '../undo-history'
-import { kubectlName, objectOf, replicasOf, type Workload, workloadArgs } from './workload'
-
-/** Runs `kubectl scale`, with an Undo that restores the previous replica count. */
-export async function scaleTo(session: Session, workload: Workload, to: number): Promise<void> {
-  const before = replicasOf(session, workload)
-  if (!(await setReplicas(session, workload, to))) return
-  notifyDone(session, {
-    text: `${kubectlName(workload)} scaled to ${to}`,
-    subject: workload.subject,
-    undo: before === undefined || before === to ? undefined : scaleBack(session, workload, before),
-  })
-}
-
-function scaleBack(session: Session, workload: Workload, before: number) {
-  return {
-    undoes: `scale ${workload.name} to ${before}`,
-    undo: async () => {
-      if (!(await setReplicas(session, workload, before))) return
-      const text = `${kubectlName(workload)} scaled back to ${before}`
-      notifyDone(session, { text, subject: workload.subject })
-    },
-  }
-}
-
-function setReplicas(session: Session, workload: Workload, replicas: number): Promise<boolean> {
-  return kubectl(session, ['scale', ...workloadArgs(workload), `--replicas=${replicas}`])
-}
+import { kubectlName, objectOf, type Workload, workloadArgs } from './workload'
 
 type Templated = KubeObject & { readonly spec?: { readonly template?: unknown } }
 

@@ -19,14 +19,8 @@ import type { ObjectAction } from '../action'
 import { setDialog } from '../dialog-state'
 import { autoscalerOf } from './autoscale'
 import { addCallActions } from './call-actions'
-import {
-  restartRollout,
-  rollBack,
-  rollbackBlockedReason,
-  runNow,
-  scaleTo,
-  setPaused,
-} from './rollout'
+import { restartRollout, rollBack, rollbackBlockedReason, runNow, setPaused } from './rollout'
+import { replicasCount, stepCount } from './scale'
 import { objectOf, replicasOf, type Workload } from './workload'
 
 const ROLLOUT_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet']
@@ -56,7 +50,7 @@ function scaleActions(session: Session, workload: Workload, replicas: number): O
       icon: Plus,
       section: 'scale',
       primary: true,
-      run: () => void scaleTo(session, workload, replicas + 1),
+      run: () => stepCount(session, replicasCount(session, workload), { step: 1 }),
     },
     {
       id: 'scale-down',
@@ -65,7 +59,7 @@ function scaleActions(session: Session, workload: Workload, replicas: number): O
       section: 'scale',
       primary: true,
       disabled: replicas === 0 ? 'No replicas' : undefined,
-      run: () => void scaleTo(session, workload, fewer),
+      run: () => stepCount(session, replicasCount(session, workload), { step: -1 }),
     },
     {
       id: 'scale',

@@ -32,7 +32,8 @@ export function findOrigin(session: Session, { id, path }: CallOrigin) {
       // The editor is hidden until the next frame.
       requestAnimationFrame(() => editor?.goTo(range))
     }
-    return { file: file.path, line: range.startLine, text: quote(file.text, range), show }
+    const text = quote(file.text, range)
+    return { object: draft.object, file: file.path, line: range.startLine, text, show }
   })
 }
 

@@ -53,6 +53,8 @@ export interface Editor {
 }
 
 export interface FoundField {
+  /** The object as the file has it. */
+  readonly object: KubeObject
   readonly file: string
   readonly line: number
   /** The field's line, and the first lines of its value. */

@@ -2,6 +2,7 @@ import { small } from '../../base/window-width'
 import type { Page } from '../owners/page'
 import { pageStore, runStore } from '../owners/stores'
 import type { Subject } from '../subject'
+import type { Message } from './offer'
 import { raisePanel } from './panel-order'
 
 /** A menu item for a subject that did not fit on the stage. */
@@ -28,6 +29,7 @@ export interface Notice {
   readonly id: number
   readonly tone: 'plain' | 'good' | 'bad'
   readonly text: string
+  readonly action?: Message['action']
   /** When the notice was posted, as `performance.now()`. */
   readonly atMs: number
   /** The session in which the reported action happened. Undefined if the notice reports none. */
@@ -106,6 +108,10 @@ export function openDialog(page: Page, dialog: Dialog | undefined): void {
 let lastNoticeId = 0
 
 export function notify(page: Page, text: string, tone: Notice['tone'] = 'plain'): void {
+  postNotice(page, { text, tone })
+}
+
+export function postNotice(page: Page, content: Pick<Notice, 'text' | 'tone' | 'action'>): void {
   lastNoticeId += 1
-  noticeStore(page).setState({ notice: { id: lastNoticeId, tone, text, atMs: performance.now() } })
+  noticeStore(page).setState({ notice: { ...content, id: lastNoticeId, atMs: performance.now() } })
 }

@@ -24,6 +24,7 @@ import { usePodRate } from '../requests/pod-rate'
 import { StageItem } from '../stage-item'
 import { positionOf } from '../surface/placement'
 import { SOCKET_PITCH_MIN, SocketRow } from '../workloads/socket-row'
+import { Stepper, useCounts } from '../workloads/stepper'
 import type { ObjectCard } from './app-map'
 import { CardTitle, roomFor, TITLE_FONT_SIZE, useLiveObject, useNodeHue } from './card-parts'
 import type { Size } from './layout/map'
@@ -35,6 +36,9 @@ import { StandInMark, WorkloadFrame } from './workload-frame'
 const CHROME_WIDTH = 52
 const STAND_IN_WIDTH = 20
 const SOCKET_PITCH = 21
+const STEPPER_WIDTH = 54
+/** The room that a header with − and + needs beside its title, whatever the number of replicas. */
+const STEPPER_ROOM_MIN = 150
 /** A narrower pod shows its rate in place of its node. */
 const NODE_AND_RATE_WIDTH = 230
 
@@ -49,14 +53,25 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
   const room = slot.width - CHROME_WIDTH - (node.isStandIn ? STAND_IN_WIDTH : 0)
   const besideSockets = state.isCount ? '' : state.text
   const textWidth = (text: string) => widthOf(text, 600) * 12
-  const wantsWidth = textWidth(`wants ${wanted}`) + 14
-  const free =
-    room - wantsWidth - textWidth(besideSockets) - roomFor(card.title, 600, TITLE_FONT_SIZE)
+  const besideTitle = room - roomFor(card.title, 600, TITLE_FONT_SIZE)
+  const [count] = useCounts(node.subject)
+  const hasStepper = count?.field === 'replicas' && besideTitle >= STEPPER_ROOM_MIN
+  const wantsWidth = textWidth(`wants ${wanted}`) + 14 + (hasStepper ? STEPPER_WIDTH : 0)
+  const free = besideTitle - wantsWidth - textWidth(besideSockets)
   const places = Math.min(wanted, SOCKETS_MAX) + 1
   const socketsWidth = Math.min(free, places * SOCKET_PITCH)
   const hasSockets = replicas && socketsWidth >= places * SOCKET_PITCH_MIN
   const text = hasSockets ? besideSockets : state.text
-  const titleWidth = room - textWidth(text) - (hasSockets ? socketsWidth + wantsWidth : 0)
+  const titleWidth =
+    room -
+    textWidth(text) -
+    (hasSockets ? socketsWidth : 0) -
+    (hasSockets || hasStepper ? wantsWidth : 0)
+  const wants = (
+    <span className="text-muted">
+      wants <b className="text-ink">{wanted}</b>
+    </span>
+  )
   const hasFailed = applyFailureStore.use((state) => state.failure !== undefined)
   const draftText = hasFailed ? 'The last Apply failed' : 'Apply the manifest to create it'
   const emptyText = object
@@ -69,13 +84,13 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
         <KindIcon kind={node.kind} />
         <CardTitle card={card} width={titleWidth} /> {node.isStandIn && <StandInMark />}
         <span className={`app-state ${toneTextClass[state.tone]}`}>{text}</span>
-        {hasSockets && (
-          <>
-            <SocketRow replicas={replicas} width={socketsWidth} height={SOCKET_PITCH} />
-            <span className="text-muted">
-              wants <b className="text-ink">{wanted}</b>
-            </span>
-          </>
+        {hasSockets && <SocketRow replicas={replicas} width={socketsWidth} height={SOCKET_PITCH} />}
+        {hasStepper ? (
+          <Stepper subject={node.subject} count={count} isOnCard>
+            {wants}
+          </Stepper>
+        ) : (
+          hasSockets && wants
         )}
       </p>
       {items.length === 0 && (

@@ -6,6 +6,7 @@ import { FoldedTiers } from '../focus/folded-tiers'
 import { FOLDED_SERVICES } from '../layout/service-row'
 import { useStageContext } from '../stage-context'
 import { WorkloadChips } from '../workloads/workload-chips'
+import { AddWorkerButton } from './add-worker-button'
 import { Card } from './card'
 import { ControlPlaneCard } from './control-plane-card'
 import { CurtainCard } from './curtain-card'
@@ -64,6 +65,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
           <WorkerCard id={id} detail={mounted.get(id)!} />
         </Card>
       ))}
+      <AddWorkerButton />
       <DiskCards mounted={mounted} />
       {layout.trafficCards.has(FOLDED_SERVICES) && <FoldedServices />}
       {[...services.keys()].filter(isMounted).map((key) => (

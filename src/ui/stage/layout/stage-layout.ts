@@ -11,7 +11,7 @@ import {
   type TrafficLayout,
 } from './service-row'
 import { type Density, NOTE_LINE, PLANE_MARGIN, SPACING } from './sizes'
-import { planStage, screenHeight, workerSizes } from './stage-plan'
+import { besideAddWorker, planStage, screenHeight, workerSizes } from './stage-plan'
 import { type Lane, placeWorkers, type WorkerGrid, workerGaps } from './worker-area'
 import { type ChainOutline, type PlacedChip, placeWorkloads } from './workload-row'
 
@@ -25,6 +25,7 @@ export interface StageInput extends TrafficInput {
   /** The dedicated etcd machines, drawn below the masters. */
   readonly etcd?: readonly string[]
   readonly workers: readonly string[]
+  readonly canAddWorker?: boolean
   /** The zone of each worker, or '' for none. Lanes are sorted by zone name. */
   readonly zones: ReadonlyMap<string, string>
   /** The number of pod rows to reserve on each master card. */
@@ -91,6 +92,8 @@ export interface StageLayout extends TrafficLayout {
   /** The heights of a worker card's parts above and below its pods. */
   readonly workerHead: number
   readonly workerFoot: number
+  /** True if the stage has the button Add worker. */
+  readonly canAddWorker?: boolean
   /** One lane per zone. Empty unless zones are drawn side by side. */
   readonly lanes: readonly Lane[]
   /** The cloud provider's card, at the right end of the top row. Undefined without a cloud. */
@@ -144,7 +147,8 @@ export function layOutStage(input: StageInput): StageLayout {
   const trafficHeight = serviceRowHeight(input, rowAt(0))
 
   // The workers get the height that is left.
-  const card = workerSizes(input, plan)
+  const narrowed = besideAddWorker(input, plan)
+  const card = workerSizes(narrowed, plan)
   const meterLines = input.hasMeters ? card.meterLines : 0
   const { hasSlimWorkers, noteLines } = card
   const workerFoot = padding + Math.max(meterLines, noteLines) * NOTE_LINE
@@ -153,7 +157,8 @@ export function layOutStage(input: StageInput): StageLayout {
     Math.floor((input.height / scale - taken) / plan.workers.rows) - card.diskRow,
     card.head + bodyHeightFor(Math.min(PODS_MIN, plan.pods), card.width) + workerFoot,
   )
-  const workers = placeWorkers(plan.workers, rowAt(workloads.bottom), { ...card, height })
+  const workerRow = { ...rowAt(workloads.bottom), width: narrowed.width / scale }
+  const workers = placeWorkers(plan.workers, workerRow, { ...card, height })
   const serviceRow = rowAt(workers.bottom + channel)
   return {
     ...control,

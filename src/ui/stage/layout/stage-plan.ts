@@ -4,9 +4,10 @@ import { bodyHeightFor } from './cell-grid'
 import { masterRows, workerRows } from './component-slots'
 import { placeControlPlane } from './control-plane'
 import { serviceRowHeight } from './service-row'
-import { type Density, MARGIN, NOTE_LINE, rowWidth, SLIM_CARD, SPACING } from './sizes'
+import { type Density, MARGIN, NOTE_LINE, PHONE_WIDTH, rowWidth, SLIM_CARD, SPACING } from './sizes'
 import type { StageInput } from './stage-layout'
 import {
+  ADD_WORKER_ROOM,
   stageWidthFor,
   type WorkerShape,
   workerGaps,
@@ -208,6 +209,16 @@ export function workerSizes(input: StageInput, plan: StagePlan) {
     head: nameLine + componentRows * componentRow,
     diskRow,
   }
+}
+
+/** Returns the input with room for Add worker, unless the workers' cards would then lose detail. */
+export function besideAddWorker(input: StageInput, plan: StagePlan): StageInput {
+  const narrower = { ...input, width: input.width - ADD_WORKER_ROOM * plan.scale }
+  const isFree =
+    fitsWidth(narrower, plan) &&
+    workersHeight(narrower, plan) <= workersHeight(input, plan) &&
+    workerSizes(narrower, plan).hasSlimWorkers === workerSizes(input, plan).hasSlimWorkers
+  return input.canAddWorker && input.width >= PHONE_WIDTH && isFree ? narrower : input
 }
 
 function workersHeight(input: StageInput, plan: StagePlan): number {

@@ -21,7 +21,7 @@ const MARGIN = 6
 const UNNEEDED_STYLES =
   /^(--|animation|transition|(over)?scroll|view-|offset|corner|caret)|block|inline|(start|end)-radius/
 const CONTROLS =
-  '.close-up-cone, .close-up-close, .cu-chooser > :not(b), .stage-tools, .scroll-bar, .message-legend, .overview-tip, .react-flow__attribution, [role="dialog"]'
+  '.close-up-cone, .close-up-close, .cu-chooser > :not(b), .stage-tools, .item-controls, .item-button, .add-worker, .scroll-bar, .message-legend, .overview-tip, .react-flow__attribution, [role="dialog"]'
 
 /** Downloads the whole stage as a PNG, wherever the user has panned or zoomed. */
 export async function savePicture(page: Page): Promise<void> {

@@ -64,6 +64,13 @@ export function subjectId(subject: Subject): string {
   return `${subject.kind}:${subject.key}`
 }
 
+/** Returns the subject of the stage item that contains an element. Undefined if none does. */
+export function subjectAt(element: EventTarget | null): Subject | undefined {
+  const item = element instanceof Element ? element.closest('.stage [data-subject]') : null
+  const [kind, ...key] = item?.getAttribute('data-subject')?.split(':') ?? []
+  return kind ? ({ kind, key: key.join(':') } as Subject) : undefined
+}
+
 export type Direction = 'left' | 'right' | 'up' | 'down'
 
 /** The distance added to items in another row, so that left and right prefer the same row. */

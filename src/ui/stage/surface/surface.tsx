@@ -7,11 +7,14 @@ import {
   memo,
   type ReactNode,
   type RefObject,
+  Suspense,
   useEffect,
   useMemo,
   useRef,
 } from 'react'
+import { lazyComponent } from '../../base/lazy-component'
 import { bindKeys, shortcutHandler } from '../../commands/keys'
+import { useIsEngineLoaded } from '../../session/engine/engine-loaded'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
@@ -44,6 +47,8 @@ import {
   ZOOM_STEP,
 } from './viewport'
 import { useZoomLevel } from './zoom-level'
+
+const ItemControls = lazyComponent(() => import('./item-controls'))
 
 interface FrameProps {
   readonly label: string
@@ -125,6 +130,7 @@ export function Surface(props: SurfaceProps) {
   useCommands(view, useReveal({ geometry, frameSize, show, expandTo }))
   const isTallerThanFrame = scrolls && geometry.height * geometry.scale > frameSize.height + 1
   const extent = extentOf(geometry, frameSize)
+  const isLoaded = useIsEngineLoaded()
   return (
     <SurfaceBody
       ref={frame}
@@ -143,6 +149,7 @@ export function Surface(props: SurfaceProps) {
         >
           {props.children}
           <TraceMarks geometry={geometry} />
+          <Suspense>{isLoaded && <ItemControls frame={frame} geometry={geometry} />}</Suspense>
         </Pane>
         <RequestLayer geometry={geometry} />
       </FlowProvider>

@@ -226,9 +226,9 @@ const TEXT_WIDTH_MAX = 230
 const CHIP_SPACING = 40
 /** Counts have room for two digits, so that scaling moves no chip. */
 export const COUNT_WIDTH = 52
-/** A workload's card: the room for its sockets, and for the wanted number, gaps and padding. */
+/** A workload's card: the room for its sockets, and for the wanted number, its buttons and padding. */
 export const SOCKETS_WIDTH = 124
-const CARD_SPACING = 84
+const CARD_SPACING = 118
 /** An autoscaler's widths are fixed, because its text counts down. */
 const AUTOSCALER = { label: 'HPA', width: 370, briefWidth: 122 }
 /** The room for a Deployment's ReplicaSets or a CronJob's Jobs, which come and go. */

@@ -17,6 +17,7 @@ import { useStageContext } from '../stage-context'
 import { StageButton, StageItem } from '../stage-item'
 import { subjectId } from '../surface/surface-geometry'
 import { SOCKET_PITCH_MIN, SocketRow } from './socket-row'
+import { Stepper, useCounts } from './stepper'
 import { type Chain, type Chip, COUNT_WIDTH, SOCKETS_WIDTH } from './workload-chains'
 
 const AutoscalerChip = lazyComponent(() => import('../load/autoscaler-chip'))
@@ -84,7 +85,9 @@ const WorkloadChip = memo(function WorkloadChip(props: ChipProps) {
   const tone = shownTone(props)
   const hue = useHue('workloads', chip.key)
   const isCard = isRoot && !isBrief && replicas
-  return (
+  const [count] = useCounts(subject)
+  const hasStepper = isCard && count?.field === 'replicas'
+  const item = (
     <StageItem
       subject={subject}
       className="workload"
@@ -107,7 +110,9 @@ const WorkloadChip = memo(function WorkloadChip(props: ChipProps) {
             <b className="truncate text-[14px]/[17px]">{name}</b>
           </span>
           <SocketRow replicas={replicas} width={SOCKETS_WIDTH} height={Math.min(32, height - 11)} />
-          <span className="grid flex-none text-center leading-3.5 text-muted">
+          <span
+            className={`grid w-9.5 flex-none text-center leading-3.5 text-muted ${hasStepper ? 'mr-4.25 ml-6' : ''}`}
+          >
             wants <b className="text-[16px]/[17px] text-ink">{replicas.wanted}</b>
           </span>
         </>
@@ -115,6 +120,12 @@ const WorkloadChip = memo(function WorkloadChip(props: ChipProps) {
         <ChipLine {...props} />
       )}
     </StageItem>
+  )
+  return (
+    <>
+      {item}
+      {hasStepper && <Stepper subject={subject} count={count} isOnCard />}
+    </>
   )
 })
 

@@ -1,0 +1,113 @@
+// Changes a workload's replicas, or a bound of its autoscaler.
+import type { Count } from '../../kinds/workloads/counts'
+import { subjectOf } from '../../session/objects/object-path'
+import type { Session } from '../../session/owners/session'
+import { perSession, sessionStore } from '../../session/owners/stores'
+import { notify } from '../../session/view/ui-state'
+import { inNamespace, kubectl } from '../kubectl'
+import { notifyDone, undoHistoryStore } from '../undo-history'
+import { objectOf, replicasOf, type Workload } from './workload'
+
+/** Steps that follow each other within this time share one Undo. */
+const BURST_GAP_MS = 1500
+
+interface Burst {
+  /** The count before the first step. */
+  readonly before: Count
+  wanted: number
+  timer?: ReturnType<typeof setTimeout>
+  isSending?: boolean
+  /** When the last command ended. Undefined while one waits or runs. */
+  endedMs?: number | undefined
+  notice?: number | undefined
+}
+
+/** The latest burst of each count, by the object's UID and the field. */
+const burstsOf = perSession(() => new Map<string, Burst>())
+
+/** The count that the user has set last, with the notice that reported it. */
+export const lastCountStore = sessionStore<{ count?: Count; notice?: number }>(() => ({}))
+
+/** Runs `kubectl scale`, with an Undo that restores the previous replica count. */
+export async function scaleTo(session: Session, workload: Workload, to: number): Promise<void> {
+  const count = replicasCount(session, workload)
+  if (await write(session, count, to)) report(session, count, to)
+}
+
+export function replicasCount(session: Session, workload: Workload): Count {
+  const { kind, namespace, name } = workload
+  const unlisted = { apiVersion: 'apps/v1', kind, metadata: { namespace, name } }
+  const object = objectOf(session, workload) ?? unlisted
+  return { object, field: 'replicas', value: replicasOf(session, workload) ?? 1 }
+}
+
+/**
+ * Adds `step` to a count. The page's objects lag behind quick presses, so those count from the last
+ * press. A command waits until no press has come for `waitMs`, and until the previous one has ended.
+ */
+export function stepCount(session: Session, count: Count, { step = 1, waitMs = 0 }): void {
+  const bursts = burstsOf(session)
+  const key = `${count.object.metadata.uid} ${count.field}`
+  const last = bursts.get(key)
+  const isLatest = last?.notice === undoHistoryStore(session).getState().done?.notice
+  const continues =
+    last && (!last.endedMs || (isLatest && performance.now() - last.endedMs < BURST_GAP_MS))
+  const burst: Burst = continues ? last : { before: count, wanted: count.value }
+  const wanted = burst.wanted + step
+  if (wanted < (count.min ?? 0) || wanted > (count.max ?? wanted)) return
+  bursts.set(key, Object.assign(burst, { wanted, endedMs: undefined }))
+  if (!session.attachment) notify(session.page, `Asking for ${count.field}: ${wanted}…`)
+  if (burst.isSending) return
+  const start = async () => (await send(session, burst)) || bursts.delete(key)
+  clearTimeout(burst.timer)
+  if (waitMs > 0) burst.timer = setTimeout(start, waitMs)
+  else void start()
+}
+
+/** Returns false if a command fails, which drops the presses that wait for it. */
+async function send(session: Session, burst: Burst): Promise<boolean> {
+  const { before, wanted } = burst
+  burst.isSending = true
+  if (!(await write(session, before, wanted))) return false
+  undoHistoryStore(session).setState(({ actions }) => ({
+    actions: actions.filter(({ notice }) => notice !== burst.notice),
+  }))
+  burst.notice = report(session, before, wanted)
+  if (burst.wanted !== wanted) return send(session, burst)
+  Object.assign(burst, { isSending: false, endedMs: performance.now() })
+  return true
+}
+
+function write(session: Session, { object, field }: Count, value: number): Promise<boolean> {
+  const { name, namespace = '' } = object.metadata
+  const target = [`${object.kind?.toLowerCase()}/${name}`, ...inNamespace(namespace)]
+  return field === 'replicas'
+    ? kubectl(session, ['scale', ...target, `--replicas=${value}`])
+    : kubectl(session, ['patch', ...target, '-p', JSON.stringify({ spec: { [field]: value } })])
+}
+
+/** Returns the id of the notice. */
+function report(session: Session, before: Count, value: number): number | undefined {
+  const { object, field } = before
+  const { kind = '', apiVersion = '', metadata } = object
+  const subject = subjectOf(object)
+  const type = [kind.toLowerCase(), ...apiVersion.split('/').slice(0, -1)].join('.')
+  const [verb, done] =
+    field === 'replicas' ? ['scale', 'scaled'] : [`set ${field} of`, `${field} set`]
+  const text = `${type}/${metadata.name} ${done}`
+  const undo = {
+    undoes: `${verb} ${metadata.name} to ${before.value}`,
+    async undo() {
+      if (!(await write(session, before, before.value))) return
+      notifyDone(session, { text: `${text} back to ${before.value}`, subject })
+    },
+  }
+  notifyDone(session, {
+    text: `${text} to ${value}`,
+    subject,
+    ...(value !== before.value && { undo }),
+  })
+  const notice = undoHistoryStore(session).getState().done?.notice
+  lastCountStore(session).setState({ count: { ...before, value }, notice })
+  return notice
+}

@@ -1,0 +1,54 @@
+import { useEffect, useState } from 'react'
+import type { Deployment } from '../../api/generated/apps-v1'
+import { notifyDone, undoHistoryStore } from '../commands/undo-history'
+import { lastCountStore } from '../commands/workloads/scale'
+import { idOf } from '../kinds/graph/node-id'
+import type { Count } from '../kinds/workloads/counts'
+import { useSession } from '../session/owners/contexts'
+import type { FoundField } from '../session/owners/features'
+import type { Session } from '../session/owners/session'
+import { useValue } from '../session/sources/hooks'
+import { Offer } from '../session/view/offer'
+import { notify } from '../session/view/ui-state'
+import { editorLinkOf } from '../session/work/editor-link'
+
+/** After the user has scaled a workload, offers to write the number into its manifest. */
+export default function ManifestOffer() {
+  const { count, notice } = lastCountStore.use()
+  const isLatest = undoHistoryStore.use(({ done }) => done?.notice === notice)
+  return count && isLatest && <CountOffer key={idOf(count.object)} count={count} />
+}
+
+function CountOffer({ count }: { readonly count: Count }) {
+  const session = useSession()
+  const { object, field, value } = count
+  const drafts = useValue(editorLinkOf(session).drafts)
+  const [found, setFound] = useState<FoundField>()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: new drafts mean that the text has changed
+  useEffect(() => {
+    const origin = { id: idOf(object), path: ['spec', field] }
+    void session.page.features.editor?.findOrigin(origin).then(setFound)
+  }, [session, object, field, drafts])
+  const written = (found?.object as Deployment | undefined)?.spec?.[field as 'replicas']
+  if (!found || written === undefined || written === value) return null
+  return (
+    <Offer
+      id="manifest-differs"
+      rank="guide"
+      tone="plain"
+      text={`${found.file} still has ${field}: ${written}.`}
+      detail="The next Apply goes back to that number."
+      action={{ label: `Write ${value} in manifest`, run: () => writeCount(session, count) }}
+      lendsAction
+      onClose={() => lastCountStore(session).setState({ count: undefined })}
+    />
+  )
+}
+
+async function writeCount(session: Session, { object, field, value }: Count): Promise<void> {
+  const edit = () => ({ fields: [{ path: ['spec', field], value }] })
+  const result = await session.page.editor.editObjects([{ id: idOf(object), live: object, edit }])
+  if ('advice' in result) return notify(session.page, `${result.advice} ${field}: ${value}`, 'bad')
+  const undo = { undoes: `restore ${result.files[0]}`, undo: result.undo }
+  notifyDone(session, { text: `Wrote ${field}: ${value} in ${result.files[0]}.`, undo })
+}

@@ -1,0 +1,74 @@
+// The small controls of one pod or workload: the item under the pointer, else the focused or selected
+// one. They aren't inside the item, because a button may not contain buttons.
+import './controls.css'
+import { type RefObject, useEffect, useState } from 'react'
+import { useSession } from '../../session/owners/contexts'
+import { useAll } from '../../session/sources/hooks'
+import type { Subject } from '../../session/subject'
+import { uiStore } from '../../session/view/ui-state'
+import { PodControls, usePodGestures } from '../pods/pod-controls'
+import { Stepper, useCounts } from '../workloads/stepper'
+import { type SurfaceGeometry, subjectAt, subjectId } from './surface-geometry'
+import { useZoomLevel } from './zoom-level'
+
+interface Props {
+  readonly frame: RefObject<HTMLElement | null>
+  readonly geometry: SurfaceGeometry
+}
+
+export default function ItemControls({ frame, geometry }: Props) {
+  const hovered = useItemAt(frame, 'pointerover', 'pointerleave')
+  const focused = useItemAt(frame, 'focusin', 'focusout')
+  const selection = uiStore.use((state) => state.selection)
+  const hasCards = useZoomLevel() !== 'overview'
+  usePodGestures(frame)
+  const subject = [hovered, focused, selection].find(
+    (one) => one && ['pod', 'deployment', 'object'].includes(one.kind),
+  )
+  return (
+    hasCards && subject && <Controls key={subjectId(subject)} {...{ frame, geometry, subject }} />
+  )
+}
+
+/** Follows the pointer or the focus. An item stays current while either is on its controls. */
+function useItemAt(
+  frame: Props['frame'],
+  enter: 'pointerover' | 'focusin',
+  leave: 'pointerleave' | 'focusout',
+): Subject | undefined {
+  const [subject, setSubject] = useState<Subject>()
+  useEffect(() => {
+    const onEvent = (event: MouseEvent | FocusEvent) => {
+      const element = event.type === enter ? event.target : event.relatedTarget
+      if (!(element instanceof Element && element.closest('.item-controls')))
+        setSubject(subjectAt(element))
+    }
+    const ended = new AbortController()
+    for (const type of [enter, leave]) frame.current?.addEventListener(type, onEvent, ended)
+    return () => ended.abort()
+  }, [frame, enter, leave])
+  return subject
+}
+
+const FIELD_WORDS = { replicas: '', minReplicas: 'min', maxReplicas: 'max' }
+
+function Controls({ frame, geometry, subject }: Props & { readonly subject: Subject }) {
+  // A pod can get another cell while the geometry stays the same.
+  useAll(useSession().cluster.pods)
+  const counts = useCounts(subject)
+  const id = subjectId(subject)
+  const rect = geometry.rects().has(id) && geometry.rectOf(subject)
+  const isOnCard = frame.current?.querySelector(`[data-stepper="${CSS.escape(id)}"]`)
+  if (!rect || (subject.kind !== 'pod' && (counts.length === 0 || isOnCard))) return null
+  const style = { left: rect.x + Math.max(rect.width, 50), top: rect.y + rect.height }
+  return (
+    <div className="item-controls nopan" style={style}>
+      {subject.kind === 'pod' && <PodControls subject={subject} />}
+      {counts.map((count) => (
+        <Stepper key={count.field} subject={subject} count={count}>
+          {FIELD_WORDS[count.field]} <b>{count.value}</b>
+        </Stepper>
+      ))}
+    </div>
+  )
+}
