@@ -22,7 +22,9 @@ export function createPlainEditor({
   for (const type of ['select', 'keyup', 'click']) area.addEventListener(type, onSelect)
   const lineAt = (offset: number) => area.value.slice(0, offset).split('\n').length
   const show = (next: Tab) => {
+    const isRenamed = next.id === shown.id && next.text === area.value
     shown = next
+    if (isRenamed) return
     area.value = next.text
     const offset = offsetOf(next.text, next.cursor.line, next.cursor.column)
     area.setSelectionRange(offset, offset)

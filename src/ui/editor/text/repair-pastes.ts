@@ -22,9 +22,7 @@ export function repairPastes(page: Page, container: HTMLElement, editor: TextEdi
     if (textKind({ name, text: current || pasted }) === 'lesson') return
     if (textKind({ name, text: context.before + pasted + context.after }) === 'script') return
     const { text, repairs } = repairPasted(pasted, context)
-    // Renaming resets the plain editor's selection, so it waits until the text has been inserted.
-    if ((context.before + context.after).trim() === '')
-      setTimeout(() => renameForPaste(page, tab, text))
+    if ((context.before + context.after).trim() === '') renameForPaste(page, tab, text)
     if (repairs.length === 0) return
     event.preventDefault()
     event.stopPropagation()
