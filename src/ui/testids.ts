@@ -45,6 +45,7 @@
  * | `opening`, `candidate` | the dialog while files open; in it, one way to apply them: `data-path` |
  * | `chart-files`, `left-out`, `app-target` | the heading of the file tree, that of the files that weren't opened, and the line that says what `apply` acts on in an app |
  * | `apply`, `apply-menu`, `manifest-quote` (in Details), `build-image`, `test-lesson`, `open-as-lesson`, `examples`, `cancel` | buttons of the manifest; `editor` also has `data-mode`: `full`, `plain` (without Monaco) |
+ * | `correction` | the button for a "Did you mean …?" |
  * | `tabs`, `tab`, `follow-tab`, `inspector-tab`, `connection-tab`, `new-tab`, `tab-menu` | the side panel's tabs, and the editor's menu; each `tab` has `data-name`, the active tab is `aria-selected` |
  * | `drift` | changes in the cluster that Apply would revert |
  * | `messages` | list of outcomes; each item has `data-tone`: `good`, `plain`, `bad`, `note` (stored, not simulated); `outcome` counts them |

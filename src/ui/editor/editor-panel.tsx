@@ -156,6 +156,11 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
           onChecked={setChecked}
         />
       </div>
+      <Suspense>
+        {isReady && isLinked && !isController && (
+          <GraphLink editor={editor} isInFront={isInFront} />
+        )}
+      </Suspense>
       <MessageList
         messages={outcome?.messages ?? []}
         onGoTo={goTo}
@@ -192,11 +197,6 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
             onConfirm={runs.confirmDeletion}
             onDone={runs.cancelDeletion}
           />
-        )}
-      </Suspense>
-      <Suspense>
-        {isReady && isLinked && !isController && (
-          <GraphLink editor={editor} isInFront={isInFront} />
         )}
       </Suspense>
       <Suspense>

@@ -58,3 +58,19 @@ it('opens a manifest that is pasted on the stage, and names tabs after pasted ap
   await page.wait()
   expect(names()).toEqual(['shop.yaml', 'task.yaml'])
 })
+
+it('corrects a misspelled selector and field by a button, with Undo', async () => {
+  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const text = () => page.get('editor').querySelector('textarea')!.value
+  const right = web(1, 'nginx')
+  const wrong = right.replace(/(kind: Service[\s\S]*app: )web/, '$1wbe')
+  await page.write(wrong)
+  await page.click(await page.shows(() => page.role('button', 'Use app=web')))
+  await page.shows(() => expect(text()).toBe(right))
+  await page.click('undo')
+  await page.shows(() => expect(text()).toBe(wrong))
+
+  await page.apply(right.replace('replicas', 'replica'))
+  await page.click(await page.until(() => page.role('button', 'Use replicas')))
+  await page.shows(() => expect(text()).toBe(right))
+})

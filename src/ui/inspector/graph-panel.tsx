@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import { capitalize } from '../base/words'
+import { CorrectionButton, useCorrection } from '../commands/correction-button'
 import { type GraphEdge, type GraphNode, type Presence, problemText } from '../kinds/graph/graph'
 import { idOf } from '../kinds/graph/node-id'
 import { callSubject } from '../kinds/graph/relation-subject'
@@ -69,6 +70,7 @@ export default function GraphPanel({ subject: { key } }: { readonly subject: Sub
 
 function LooseEnd({ edge, source }: { readonly edge: GraphEdge; readonly source: GraphNode }) {
   const problem = edge.problem!
+  const correction = useCorrection(problem)
   const field = problem.path
     .map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`))
     .join('')
@@ -102,6 +104,7 @@ function LooseEnd({ edge, source }: { readonly edge: GraphEdge; readonly source:
         }
       >
         {problemText(problem)}
+        <CorrectionButton correction={correction} />
       </StatusSummary>
       <Facts facts={facts} />
     </div>

@@ -3,8 +3,12 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import { Button } from '../../base/button'
 import { CloseButton } from '../../base/close-button'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
-import { usePage } from '../../session/owners/contexts'
+import { CorrectionButton } from '../../commands/correction-button'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { showDetails } from '../../session/view/ui-state'
+import { correctionOf } from '../edits/correction'
+import { activeTab, tabsStore } from '../tabs/tabs'
 import { type FileRange, type Message, needsAttention } from './message'
 
 interface Props {
@@ -136,6 +140,7 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
             </button>
           </>
         )}
+        {range && <SpellingButton text={text} range={range} />}
         <ForbiddenHelp message={text} />
         {missingNamespace && onCreateNamespace && (
           <Button
@@ -148,6 +153,19 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
       </div>
     </li>
   )
+}
+
+/** Matches the hints of `hints.ts` for a misspelled field or kind. */
+const MISSPELLING = /(?:field|kind) "(?:[^"]*\.)?([^".]+)".* Did you mean (\w+)\?$/
+
+function SpellingButton({ text, range }: { readonly text: string; readonly range: FileRange }) {
+  const session = useSession()
+  const tab = tabsStore.use(activeTab)
+  const isHidden = spoilersStore.use(hidesExplanations)
+  const [, wrong, right] = MISSPELLING.exec(text) ?? []
+  if (!wrong || !right || isHidden || (range.file ?? tab.name) !== tab.name) return null
+  const typo = { line: range.startLine, wrong, right }
+  return <CorrectionButton correction={correctionOf(session, tab, typo)} />
 }
 
 /** Counts messages by outcome, for example `2 created, 1 refused`. */

@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import type { Call } from '../../../lab/calls/call'
+import { CorrectionButton, useCorrection } from '../../commands/correction-button'
 import { type GraphEdge, type GraphNode, problemText } from '../../kinds/graph/graph'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { graphOf } from '../../kinds/graph/source'
@@ -34,6 +35,7 @@ export default function CallPanel({ subject }: { readonly subject: Subject }) {
   const { nodes, edges } = useValue(graphOf(useSession()).graph)
   const isSimulated = useCapability('xray')
   const edge = edges.find(({ id }) => id === callEdgeId(subject.key))
+  const correction = useCorrection(edge?.problem)
   const isGone = !edge
   useEffect(() => {
     if (isGone) select(page, undefined)
@@ -65,6 +67,7 @@ export default function CallPanel({ subject }: { readonly subject: Subject }) {
           }
         >
           {problemText(problem)}
+          <CorrectionButton correction={correction} />
         </StatusSummary>
       )}
       <StatusSummary tone="tone-grey" word={wordOf(edge, isSimulated)} isObserved>

@@ -213,6 +213,7 @@ function edgesOf(
         ? `${text} It selects ${match.type} ${match.name} once the manifest is applied.`
         : text,
       path,
+      misspelled: mistake.misspelled,
       nearMatch:
         match || isUnapplied || searches > NEAR_MATCHES_MAX ? undefined : mistake.suggest?.(),
       line: written?.mistake && lineOf(written.origin ?? { id: from, path: written.mistake.path }),

@@ -100,6 +100,8 @@ export interface Problem {
   readonly text: string
   /** A similar name, key or selector that would work. Undefined if there is none. */
   readonly nearMatch?: string | undefined
+  /** The name, key or selector that `nearMatch` would replace. */
+  readonly misspelled?: string | undefined
   /** The field of the edge's source that has the mistake. */
   readonly path: readonly (string | number)[]
   /** The field's line in the editor. Undefined if the active tab doesn't have this mistake. */

@@ -12,7 +12,7 @@ import type { Entry, ObjectIndex } from './object-index'
 import type { FieldPath, Part, Reference, SelectorReference } from './reference'
 import { templateOf } from './workloads'
 
-export interface Mistake extends Pick<Problem, 'brief' | 'text' | 'path'> {
+export interface Mistake extends Pick<Problem, 'brief' | 'text' | 'path' | 'misspelled'> {
   /** Searches for a near match, which compares the name with every candidate. */
   suggest?(): string | undefined
 }
@@ -38,6 +38,7 @@ export function missingObject(target: ObjectName, path: FieldPath, index: Object
     brief: `No such ${kind}`,
     text: `${kind} ${name} doesn't exist${where}.${hint}`,
     path,
+    misspelled: name,
     suggest: () =>
       nearMatch(
         name,
@@ -59,7 +60,8 @@ export function unmatchedSelector(
     return nearMatch(selectorText(selector) ?? '', candidates) ?? candidates[0]
   }
   const text = `No pod or pod template in namespace ${namespace} matches ${selectorText(selector)}.`
-  return { brief: 'Matches no pods', text, path, suggest }
+  const terms = Object.entries(selector.matchLabels ?? {}).map((label) => label.join('='))
+  return { brief: 'Matches no pods', text, path, misspelled: terms.join(), suggest }
 }
 
 /** Corrects a selector's spelling so that it matches `labels`. Undefined if they differ by more. */
@@ -92,6 +94,7 @@ export function missingPart(
       brief: `No ${noun} ${value}`,
       text: `${subject} ${targets.length === 1 ? 'has' : 'have'} no ${noun} ${value}${rest}.`,
       path,
+      misspelled: String(value),
       suggest: () =>
         noun !== 'key' && others.length === 1 ? others[0] : nearMatch(String(value), others),
     }

@@ -15,10 +15,19 @@ export interface Draft {
   readonly fieldLines?: { readonly [path: string]: number | undefined }
 }
 
+/** An edit of the active tab that replaces a misspelled word or selector. */
+export interface Correction {
+  readonly line: number
+  readonly wrong: string
+  readonly right: string
+  run(): unknown
+}
+
 export const editorLinkOf = perSession(() => ({
   /** The number of subscribers to the graph. Without any, the first example has no drafts. */
   viewers: new MutableSource(0),
   drafts: new MutableSource<readonly Draft[]>([]),
+  corrections: new MutableSource<readonly Correction[]>([]),
   /** The number of objects that the editor is applying, or 0. */
   applying: new MutableSource(0),
   /** Undefined unless the editor has the focus. */

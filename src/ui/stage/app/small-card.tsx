@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { KubeObject } from '../../../api/object'
+import { CorrectionButton, useCorrection } from '../../commands/correction-button'
 import { statusOf, summaryOf } from '../../kinds/built-in-kinds'
 import { relatedTo } from '../../kinds/cluster/related'
 import { viewsOf } from '../../kinds/cluster/views'
@@ -27,31 +28,40 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
   const hasIcon = slot.width >= WIDTH_WITH_ICON_MIN || slot.height < TWO_LINES
   const textWidth = slot.width - PADDING - (hasIcon ? ICON_WIDTH : 0)
   const suggestion = problem?.nearMatch && `Did you mean ${problem.nearMatch}?`
+  const correction = useCorrection(slot.height > TWO_LINES ? problem : undefined)
   const description = [`${node.kind} ${card.title}`, problem?.text ?? detail, suggestion]
   const hasKind =
     (card.role !== 'attachment' || slot.height < TWO_LINES) && kindFits(card, textWidth)
   const hasKindBelow = !hasKind && !problem && !warning
   return (
-    <StageItem
-      {...useCardAttributes(node)}
-      className="app-card app-small"
-      title={description.filter(Boolean).join('\n')}
-      data-tone={problem ? 'red' : warning && 'amber'}
-    >
-      {hasIcon && (isDefined(node) || !suggestion) && <KindIcon kind={node.kind} />}
-      <span className="app-lines" data-inline={slot.height < TWO_LINES || undefined}>
-        <CardTitle card={card} width={textWidth} hasKind={hasKind} />{' '}
-        <span
-          className="app-detail"
-          data-wraps={(slot.height > TWO_LINES && !suggestion) || undefined}
-        >
-          {[hasKindBelow && kindLabel(node), detail]
-            .filter(Boolean)
-            .join(slot.height > TWO_LINES ? '\n' : ', ')}
-        </span>{' '}
-        {suggestion && slot.height > TWO_LINES && <span className="app-detail">{suggestion}</span>}
-      </span>
-    </StageItem>
+    <>
+      <StageItem
+        {...useCardAttributes(node)}
+        className="app-card app-small"
+        title={description.filter(Boolean).join('\n')}
+        data-tone={problem ? 'red' : warning && 'amber'}
+      >
+        {hasIcon && (isDefined(node) || !suggestion) && <KindIcon kind={node.kind} />}
+        <span className="app-lines" data-inline={slot.height < TWO_LINES || undefined}>
+          <CardTitle card={card} width={textWidth} hasKind={hasKind} />{' '}
+          <span
+            className="app-detail"
+            data-wraps={(slot.height > TWO_LINES && !suggestion) || undefined}
+          >
+            {[hasKindBelow && kindLabel(node), detail]
+              .filter(Boolean)
+              .join(slot.height > TWO_LINES ? '\n' : ', ')}
+          </span>{' '}
+          {suggestion && slot.height > TWO_LINES && (
+            <span className={`app-detail ${correction ? 'invisible' : ''}`}>{suggestion}</span>
+          )}
+        </span>
+      </StageItem>
+      <CorrectionButton
+        correction={correction}
+        className="nopan pointer-events-auto absolute bottom-1 left-2 h-4.5! max-w-[90%]! after:absolute after:-inset-1"
+      />
+    </>
   )
 }
 

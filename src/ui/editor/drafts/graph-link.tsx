@@ -1,4 +1,5 @@
-import { type RefObject, useEffect } from 'react'
+import { type RefObject, useEffect, useMemo } from 'react'
+import { CorrectionButton } from '../../commands/correction-button'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { annotationErrors } from '../../kinds/graph/call-edit'
 import { annotationPath } from '../../kinds/graph/calls'
@@ -18,6 +19,7 @@ import { hidesExplanations, spoilersOf } from '../../session/teaching/spoilers'
 import { uiStore } from '../../session/view/ui-state'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { chartsStore } from '../chart/charts'
+import { correctionOf } from '../edits/correction'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { directoryOf, type Tab } from '../tabs/tab-storage'
 import { activeTab, tabsStore } from '../tabs/tabs'
@@ -75,7 +77,34 @@ export default function GraphLink({
     const lines = canReveal && selection && linesOf(session, selection)
     if (lines) editor.current?.reveal(lines)
   }, [session, editor, selection, canReveal])
-  return null
+  return <Corrections />
+}
+
+/** Publishes the edits for the graph's near matches, and offers the first below the text. */
+function Corrections() {
+  const session = useSession()
+  const { edges } = useValue(graphOf(session).declared)
+  const tab = tabsStore.use(activeTab)
+  const corrections = useMemo(
+    () =>
+      edges.flatMap(({ problem }) => {
+        const { line, misspelled: wrong, nearMatch: right } = problem ?? {}
+        return (line && wrong && right && correctionOf(session, tab, { line, wrong, right })) || []
+      }),
+    [session, edges, tab],
+  )
+  useEffect(() => {
+    editorLinkOf(session).corrections.set(corrections)
+    return () => editorLinkOf(session).corrections.set([])
+  }, [session, corrections])
+  const [first] = corrections
+  if (!first) return null
+  return (
+    <p className="flex items-center justify-between gap-2 border-t border-line px-3 py-1 text-xs text-red">
+      Line {first.line} has {first.wrong}. Did you mean {first.right}?
+      <CorrectionButton correction={first} className="max-w-1/2!" />
+    </p>
+  )
 }
 
 /** Reads a tab now and shortly after each edit. Returns a function that withdraws its drafts. */

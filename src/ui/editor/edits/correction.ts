@@ -1,0 +1,49 @@
+// Turns a "Did you mean …?" into an edit of the active tab.
+import { notifyDone } from '../../commands/undo-history'
+import type { Session } from '../../session/owners/session'
+import { notify } from '../../session/view/ui-state'
+import type { Correction } from '../../session/work/editor-link'
+import type { Tab } from '../tabs/tab-storage'
+
+/** Both spellings are a word, or a selector such as `app=web,tier=db` that begins at or below `line`. */
+interface Typo {
+  readonly line: number
+  readonly wrong: string
+  readonly right: string
+}
+
+/** Returns the corrected text. Undefined if a word is missing, or occurs twice on its line. */
+export function correctText(text: string, { line, wrong, right }: Typo): string | undefined {
+  const lines = text.split('\n')
+  const terms = wrong.split(',')
+  const last = wrong.includes('=') ? line + terms.length + 1 : line
+  for (const [index, term] of terms.entries()) {
+    const words = term.replace(/[^\w=]/g, '\\$&').replace('=', `(["']?: *["']?)`)
+    const pattern = new RegExp(`(?<![\\w.-])${words}(?![\\w-])`, 'g')
+    const at = lines.findIndex((one, at) => at >= line - 1 && at < last && one.match(pattern))
+    if (lines[at]?.match(pattern)?.length !== 1) return undefined
+    const [key = '', value] = right.split(',')[index]?.split('=') ?? []
+    lines[at] = lines[at].replace(pattern, (_, colon) => (value ? key + colon + value : key))
+  }
+  return lines.join('\n')
+}
+
+/** Undefined if the tab's text can't be corrected safely. */
+export function correctionOf(session: Session, tab: Tab, typo: Typo): Correction | undefined {
+  const { name, text: before } = tab
+  const after = correctText(before, typo)
+  if (after === undefined) return undefined
+  const replace = async (texts: readonly [string, string]) => {
+    const { enqueue, replaceText } = await import('./replace-text')
+    return enqueue(session.page, () => replaceText(session, name, texts))
+  }
+  const undo = async () => {
+    if (await replace([after, before])) notify(session.page, `Restored ${typo.wrong} in ${name}.`)
+  }
+  const run = async () => {
+    if (!(await replace([before, after]))) return
+    const text = `Changed ${typo.wrong} to ${typo.right} in ${name}. It takes effect at Apply.`
+    notifyDone(session, { text, undo: { undoes: `restore ${name}`, undo } })
+  }
+  return { ...typo, run }
+}
