@@ -43,6 +43,9 @@ export interface ApiRequest {
   readonly isInput?: true
 }
 
+/** The `userAgent` of what the page does by itself. The cause record then names Kubarium, and not the user. */
+export const ownUserAgent = 'kubarium-itself'
+
 /** The `Impersonate-User`, `Impersonate-Group`, `Impersonate-Uid` and `Impersonate-Extra-*` headers. */
 export interface Impersonation extends Omit<Identity, 'groups'> {
   readonly groups?: readonly string[]

@@ -1,6 +1,6 @@
-import { ApiClient } from '../client/api-client'
+import { ApiClient, type ClientOptions } from '../client/api-client'
 import type { Connection, ConnectionFrame } from '../client/connection'
-import type { ApiRequest, ApiResponse, Identity } from '../client/request'
+import { type ApiRequest, type ApiResponse, type Identity, ownUserAgent } from '../client/request'
 import type { WatchHandle, WatchSink } from '../client/transport'
 import type { Process, ProcessEnv } from '../sim/process'
 import type { Future } from '../sim/task'
@@ -33,6 +33,7 @@ export class Outside implements Process {
   readonly env: ProcessEnv
   readonly #inputClient: ApiClient
   readonly #readOnlyClient: ApiClient
+  readonly #options: ClientOptions
 
   constructor(env: ProcessEnv, server: string) {
     this.env = env
@@ -44,6 +45,7 @@ export class Outside implements Process {
       actor: 'user',
       timeout: requestTimeout,
     }
+    this.#options = options
     this.#inputClient = new ApiClient(env, options)
     this.#readOnlyClient = new ApiClient(env.mirror, options)
   }
@@ -54,7 +56,11 @@ export class Outside implements Process {
 
   send<T>(request: ApiRequest): Future<ApiResponse<T>> {
     if (isReadOnly(request)) return this.env.mirror.spawn(this.#readOnlyClient.send<T>(request))
-    return this.env.spawn(this.#inputClient.send<T>(request))
+    const isOwn = request.userAgent === ownUserAgent
+    const client = isOwn
+      ? new ApiClient(this.env, { ...this.#options, actor: 'kubarium' })
+      : this.#inputClient
+    return this.env.spawn(client.send<T>(request))
   }
 
   /**

@@ -10,24 +10,32 @@ import { lessonFiles } from './lesson-files-plugin.ts'
 
 const recorderFile = path.resolve(import.meta.dirname, '../hosts/server/build-moments.ts')
 
+const demoPage = '/index.html'
+
 type ByName = { readonly [name: string]: object }
 
 interface Recorder {
-  recordMoments(url: string, specs: ByName): Promise<{ boots: ByName; stories: ByName }>
+  recordMoments(
+    url: string,
+    specs: ByName,
+    demoBoot: string,
+  ): Promise<{ boots: ByName; demo: object; stories: ByName }>
 }
 
 /**
- * Embeds each page's boot moment in its HTML, and emits a file for each story. `specs` has the
+ * Embeds each page's boot moment in its HTML, and the demo's in `demoPage`, and emits a file for each story. `specs` has the
  * cluster that each page starts on a first visit, by the page's path.
  */
 export function recordedMoments(specs: ByName): Plugin {
   let bootMoments: ByName = {}
+  let demoMoment: object = {}
   const storyFiles: { [id: string]: string } = {}
   return {
     name: 'recorded-moments',
     apply: 'build',
     async generateBundle(_options, bundle) {
-      const { boots, stories } = await record(bundle, specs)
+      const { boots, demo, stories } = await record(bundle, specs)
+      demoMoment = demo
       bootMoments = boots
       for (const [id, story] of Object.entries(stories)) {
         const source = JSON.stringify(story)
@@ -39,9 +47,9 @@ export function recordedMoments(specs: ByName): Plugin {
       order: 'post',
       handler(_html, { path: page }) {
         const moment = bootMoments[page]
-        return moment
-          ? [jsonTag('boot-moment', moment), jsonTag('recorded-stories', storyFiles)]
-          : []
+        if (!moment) return []
+        const demo = page === demoPage ? [jsonTag('demo-moment', demoMoment)] : []
+        return [jsonTag('boot-moment', moment), ...demo, jsonTag('recorded-stories', storyFiles)]
       },
     },
   }
@@ -67,7 +75,7 @@ async function record(bundle: Rollup.OutputBundle, specs: ByName) {
       if (file.endsWith('.js')) fs.writeFileSync(pathOf(file), textOf(output))
     }
     const url = pathToFileURL(pathOf(engineScriptsOf(bundle).worker[0]!)).href
-    return await module.recordMoments(url, specs)
+    return await module.recordMoments(url, specs, demoPage)
   } finally {
     fs.rmSync(directory, { recursive: true })
   }

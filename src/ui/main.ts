@@ -13,7 +13,8 @@ import { packagedLesson } from './base/scorm-mode'
 import { supportTranslation } from './base/translation/detect-translator'
 import { correctZoomedRects } from './base/zoomed-rects'
 import { startEarlyEngine } from './lessons/class/early-engine'
-import { bootMomentFor } from './session/moments/built-moments'
+import { bootMomentFor, demoMomentAfter } from './session/moments/built-moments'
+import { isFirstVisit } from './session/runs/first-visit'
 import type { RunStart } from './session/runs/run-start'
 import { engineNameFor, freshRunStart, resolveRunStart } from './session/runs/tab-run'
 
@@ -32,7 +33,7 @@ if (packaged) startPackage(root, packaged).catch(showLoadError)
 else if (isAttachUrl()) startAttached(root)
 else if (isEmbedded) import('./player/main').catch(showLoadError)
 else if (location.hash.startsWith('#lesson=')) startLesson(root).catch(showLoadError)
-else startSimulator(root)
+else startSimulator(root).catch(showLoadError)
 
 // A pasted link that differs only in its fragment doesn't load the page again.
 addEventListener('hashchange', () => takeTeacherSecret() && location.reload())
@@ -66,37 +67,44 @@ async function startPackage(root: HTMLElement, lesson: PackagedLesson): Promise<
   await renderLessonPage(root, { open: (page) => openPackage(page, lesson, lms) })
 }
 
-function startSimulator(root: HTMLElement): void {
+async function startSimulator(root: HTMLElement): Promise<void> {
   const fresh = freshRunStart()
   // A link is about to replace or change the new cluster.
   const bootMoment = fresh && !location.hash ? bootMomentFor(fresh.spec) : undefined
-  if (fresh && bootMoment) {
-    startAtBootMoment(root, fresh, bootMoment).catch(showLoadError)
-    return
-  }
+  if (fresh && bootMoment) return startAtBootMoment(root, fresh, bootMoment)
   if (!location.hash) window.prefetchEngine?.()
   // Start the engine first: the cluster boots or replays in its worker while the page's code loads.
   const earlyEngine = fresh && startEngineFor(fresh)
-  const pendingStart = resolveRunStart(fresh)
+  const pending = Promise.all([resolveRunStart(fresh), isFirstVisit()])
   const page = import('./app/page')
-  pendingStart.then((start) => {
-    const engine = earlyEngine ?? startEngineFor(start)
-    page
-      .then(({ renderPage }) => renderPage(root, start, engine))
-      .catch((error) => showLoadError(error, engine))
-  })
+  const [start, isFirst] = await pending
+  const engine = earlyEngine ?? startEngineFor(start)
+  page
+    .then(({ renderPage }) => renderPage(root, { ...start, isFirstVisit: isFirst }, engine))
+    .catch((error) => showLoadError(error, engine))
 }
 
 /** Draws the booted cluster first, so its engine's script waits for the picture's code. */
 async function startAtBootMoment(root: HTMLElement, fresh: RunStart, bootMoment: Moment) {
   const page = import('./app/page')
-  const [start] = await Promise.all([resolveRunStart(fresh), waitForModuleDownloads(page)])
+  const [resolved, isFirst] = await Promise.all([
+    resolveRunStart(fresh),
+    isFirstVisit(),
+    waitForModuleDownloads(page),
+  ])
+  const demo = isFirst ? demoMomentAfter(bootMoment) : undefined
+  const start = {
+    ...resolved,
+    isFirstVisit: isFirst,
+    bootMoment: demo ?? bootMoment,
+    past: demo?.past,
+  }
   window.prefetchEngine?.()
   // The browser creates a worker on this thread, so the first render would delay it.
   const engine = startEngineFor(start)
   const { preloadMachinesStage, renderPage } = await page
   await preloadMachinesStage()
-  renderPage(root, { ...start, bootMoment }, engine)
+  renderPage(root, start, engine)
 }
 
 function startEngineFor(start: RunStart): EngineClient {

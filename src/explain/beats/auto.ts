@@ -124,6 +124,7 @@ export class Auto {
   plan(wallMs: number): Tempo {
     const now = this.#sources.now()
     this.#isPacing = true
+    if (this.#options.isAsleep) return { speed: 0, untilMs: Number.POSITIVE_INFINITY }
     if (this.#held && wallMs < this.#held.untilMs) return { speed: 0, untilMs: this.#held.untilMs }
     const isSkipOver = this.#skip && now >= this.stopTime
     if (this.#held || isSkipOver || this.#actions.latest !== this.#plannedAction) {

@@ -1,14 +1,19 @@
 // Runs the built engine, and records the moments that a page draws while its own engine loads.
 // `src/tools/moments-plugin.ts` puts them into the build.
+
 import { Worker } from 'node:worker_threads'
+import type { Transport } from '../../client/transport'
 import type { LabChannel } from '../../lab/lab'
 import type { Moment } from '../../lab/runs/moment'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { stories } from '../../lessons/catalog'
+import { deployDemo } from '../../lessons/demo/deploy'
 import { parseLesson } from '../../lessons/format/parse-lesson'
+import { formatDuration, send } from '../../lessons/play/send'
 import { playStart, specForStart } from '../../lessons/play/start'
 import type { RecordedStory } from '../../lessons/recorded-story'
-import { EngineLink, labOver } from '../engine/link'
+import { EngineLink, labOver, transportOver } from '../engine/link'
 
 /** The kinds that the stage draws by default. All kinds would be four times as large. */
 const bootKinds = ['Node', 'Pod', 'Namespace', 'Lease', 'Service', 'EndpointSlice']
@@ -23,6 +28,10 @@ const storyKinds = [
   'Ingress',
 ]
 
+/** Long enough for the Visitors card to have a rate. The page's engine has to replay it. */
+const demoVisitsDuration = 2_000_000
+const demoWriteDuration = 200_000
+
 /** Gives the engine's script the global scope of a Web Worker. */
 const workerSource = `
   const { parentPort, workerData: url } = require('node:worker_threads')
@@ -36,6 +45,8 @@ type ByName<T> = { readonly [name: string]: T }
 export interface BuildMoments {
   /** The end of each spec's boot, by the spec's name. */
   readonly boots: ByName<Moment>
+  /** The demo app, in the cluster of one boot. An object that hasn't changed is its index in that boot. */
+  readonly demo: object
   /** By the story's id. */
   readonly stories: ByName<RecordedStory>
 }
@@ -44,6 +55,7 @@ export interface BuildMoments {
 export async function recordMoments(
   url: string,
   specs: ByName<ClusterSpec>,
+  demoBoot: string,
 ): Promise<BuildMoments> {
   const worker = new Worker(workerSource, { eval: true, execArgv: [], workerData: url })
   const link = new EngineLink({ post: (message) => worker.postMessage(message), close: () => {} })
@@ -59,14 +71,40 @@ export async function recordMoments(
       const moment = await recordKinds(start(spec), bootKinds)
       boots[name] = { ...moment, inspections: {}, responses: {} }
     }
+    const { spec, objects } = boots[demoBoot]!
+    const later = await recordDemo(start(spec), transportOver(link))
+    const indexes = new Map(objects.map((one, index) => [JSON.stringify(one), index]))
+    const demo = {
+      ...later,
+      objects: later.objects.map((one) => indexes.get(JSON.stringify(one)) ?? one),
+    }
     const recorded: Record<string, RecordedStory> = {}
     for (const { id, loadText } of stories) {
       recorded[id] = await recordStory({ id, text: await loadText() }, start)
     }
-    return { boots, stories: recorded }
+    return { boots, demo, stories: recorded }
   } finally {
     await worker.terminate()
   }
+}
+
+async function recordDemo(lab: LabChannel, transport: Transport): Promise<Moment> {
+  const wait = (duration: number) => send(lab, { type: 'advance', by: formatDuration(duration) })
+  // The clock is paused, and a write takes time.
+  const sendInTime: Transport['send'] = async (request) => {
+    const response = transport.send<never>(request)
+    if (request.method !== 'GET') await wait(demoWriteDuration)
+    return response
+  }
+  await lab.whenReady()
+  await deployDemo({ lab, transport: { send: sendInTime } }, { wait })
+  await wait(demoVisitsDuration)
+  const moment = await recordKinds(lab, [...bootKinds, 'Deployment', 'ReplicaSet'])
+  // The stage hides the add-ons' workloads, and they are listed when the engine has loaded.
+  const objects = moment.objects.filter(
+    ({ kind = '', metadata }) => bootKinds.includes(kind) || !isSystemNamespace(metadata.namespace),
+  )
+  return { ...moment, objects, inspections: {}, responses: {} }
 }
 
 async function recordStory(

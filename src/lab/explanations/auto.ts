@@ -69,6 +69,8 @@ export interface AutoOptions {
   readonly skipsWaits: 'always' | 'onRequest' | 'never'
   /** True while a lesson is open. Its steps stay in the run after it has closed. */
   readonly isInLesson?: boolean
+  /** If true, the clock stands still, although it isn't paused. */
+  readonly isAsleep?: boolean
 }
 
 /** Auto applies while the clock's speed is 1. None of these requests is an input of the run. */

@@ -10,6 +10,7 @@ import { lessonStore } from '../session/teaching/open-lesson'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
 import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
+import { isOnlyDemo } from '../welcome/demo-removal'
 import { isPanelShown, openPanelsOf } from './panels'
 
 /** The user counts as typing for this long after a key in the editor. */
@@ -22,11 +23,14 @@ const OVERLAYS = 'dialog[open], [role=dialog], [role=alertdialog], [role=menu]'
 function optionsOf(session: Session, isTyping: boolean): AutoOptions {
   const { page } = session
   const isInLesson = lessonStore(page).getState().open !== undefined
+  const hasClient = kubectlBridgeStore(page).getState().isActive === true
+  const open = openPanelsOf(session).get()
+  if (document.hidden && !hasClient && !open.includes('terminal') && isOnlyDemo(session)) {
+    return { holdsBeats: false, skipsWaits: 'never', isAsleep: true }
+  }
   if (!autoStore(page).getState().isOn || hidesExplanations(spoilersOf(page))) {
     return { holdsBeats: false, skipsWaits: 'never', isInLesson }
   }
-  const open = openPanelsOf(session).get()
-  const hasClient = kubectlBridgeStore(page).getState().isActive === true
   const isBusy =
     hasClient ||
     isTyping ||
@@ -72,6 +76,7 @@ export function paceSession(session: Session): () => void {
   const controller = new AbortController()
   const listening = { capture: true, passive: true, signal: controller.signal }
   for (const type of ['pointerdown', 'keydown']) addEventListener(type, onInput, listening)
+  document.addEventListener('visibilitychange', update, listening)
   const sources = [
     session.lab,
     openPanelsOf(session),

@@ -16,8 +16,7 @@ import { ApplyFailureOffer, ClusterOffers, OutageOffer, useExplainedStep } from 
 import { Remedies } from '../remedies/remedies'
 import { VisitBar } from '../runs/visit-bar'
 import { Needs, supports } from '../session/capabilities'
-import { usePage, useSession } from '../session/owners/contexts'
-import type { Session } from '../session/owners/session'
+import { usePage, useRun, useSession } from '../session/owners/contexts'
 import { visitStore } from '../session/runs/visit'
 import { useValue } from '../session/sources/hooks'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
@@ -29,6 +28,7 @@ import { whatIfStore } from '../session/work/what-if'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { FocusButton } from '../stage/focus/focus-button'
 import { Timeline } from '../timeline/timeline'
+import { DemoRemoval } from '../welcome/demo-removal'
 import { Welcome } from '../welcome/welcome'
 import { AccessOffer } from './access-offer'
 import { paceSession } from './auto-pacing'
@@ -40,8 +40,6 @@ const FeedDrawer = lazyComponent(() => import('../timeline/feed-drawer'))
 const ChartDrawer = lazyComponent(() => import('../timeline/chart-drawer'))
 const WatchBar = lazyComponent(() => import('../what-if/watch-bar'))
 
-const deployDemo = async (session: Session) => (await import('./deploy-demo')).deployDemo(session)
-
 /** The narrator, and below it the clock and the timeline. Presenter mode has its few buttons here too. */
 export default function BottomBar() {
   const page = usePage()
@@ -51,6 +49,7 @@ export default function BottomBar() {
   const isPresenting = presenterStore.use((state) => state.on)
   const feedOpen = viewStore.use((state) => state.feedOpen) && !isPresenting
   useEffect(() => (supports(session, 'clock') ? paceSession(session) : undefined), [session])
+  const isPresent = useRun((run) => run.present === session)
   const isChartOpen = chartStore.use((state) => state.isOpen)
   return (
     <footer className="shrink-0 border-t border-line bg-surface" data-testid="bottom-bar">
@@ -100,9 +99,8 @@ export default function BottomBar() {
         <AccessOffer />
       </Needs>
       <Needs capability="lessons">
-        {!isPresenting && (
-          <Welcome onDeploy={deployDemo} onStartLesson={() => startFirstLesson(page)} />
-        )}
+        {isPresent && <DemoRemoval />}
+        {isPresent && !isPresenting && <Welcome onStartLesson={() => startFirstLesson(page)} />}
       </Needs>
     </footer>
   )

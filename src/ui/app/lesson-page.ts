@@ -8,7 +8,6 @@ import { postponedRunStore } from '../session/runs/postponed-run'
 import type { RunStart } from '../session/runs/run-start'
 import { openRunSession, showRun } from '../session/runs/switch-run'
 import { engineNameFor, resolveRunStart } from '../session/runs/tab-run'
-import { postponeWelcome } from '../welcome/welcome-state'
 import { createPage } from './create-page'
 import { renderApp } from './page'
 import { takeLessonLink } from './share/lesson-inputs'
@@ -47,7 +46,6 @@ export async function renderLessonPage(
   const session = openSession(page, startEngineLater(start.spec, options, isNeeded), start)
   postponedRunStore(page).setState({ session, startOwnRun, openFirstRun })
   showRun(start, session)
-  postponeWelcome(page)
   const opened = open(page)
   await preloadLessonPanels()
   renderApp(root, page)

@@ -4,7 +4,7 @@ import { actionDialogStore } from '../commands/dialog-state'
 import { typingGuardOf } from '../commands/keys'
 import { openingStore } from '../editor/app/opening'
 import { bindApplyShortcut } from '../editor/apply-shortcut'
-import { chartsStore, watchCharts } from '../editor/chart/charts'
+import { watchCharts } from '../editor/chart/charts'
 import { exampleActions } from '../editor/editor-actions'
 import { bindPaste } from '../editor/editor-commands'
 import { DropZone } from '../editor/files/drop-zone'
@@ -21,7 +21,6 @@ import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { dialogStore, uiStore } from '../session/view/ui-state'
 import { openDroppedDump } from '../transfer/copy/dropped-dump'
 import { TransferDialogs } from '../transfer/transfer-dialogs'
-import { closeWelcome, postponeWelcome } from '../welcome/welcome-state'
 import { allActions } from './actions'
 import { RunOverlays } from './run-overlays'
 import { openClassFiles } from './share/lesson-inputs'
@@ -50,15 +49,7 @@ export default function Overlays() {
   useEffect(() => (isExam ? undefined : bindApplyShortcut(page)), [isExam])
   useEffect(() => (isExam ? undefined : bindPaste(page)), [isExam])
   useEffect(() => (supports(session, 'terminal') ? watchCharts(session) : undefined), [session])
-  const hideWelcome = useCallback(() => postponeWelcome(page), [])
-  useOpenLinks(hideWelcome)
-  useEffect(
-    () =>
-      chartsStore(page.run).subscribe(
-        ({ latest }, old) => latest && latest !== old.latest && closeWelcome(page),
-      ),
-    [],
-  )
+  useOpenLinks()
   const actions = useCallback(() => allActions(session), [session])
   const moreActions = useCallback(
     async () => supported(session, await exampleActions(session)),
@@ -81,7 +72,7 @@ export default function Overlays() {
           <Palette actions={actions} moreActions={moreActions} />
         </Suspense>
       )}
-      <TransferDialogs onCopy={hideWelcome} />
+      <TransferDialogs />
       <Suspense>{dialog === 'open-url' && <OpenUrlDialog />}</Suspense>
       <Suspense>{dialog === 'what-if' && <WhatIfDialog />}</Suspense>
       <Suspense>{opening && !downloadPrompt && <OpeningDialog {...opening} />}</Suspense>

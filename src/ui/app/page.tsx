@@ -5,6 +5,7 @@ import { openSession } from '../session/open-session'
 import type { Page } from '../session/owners/page'
 import type { RunStart } from '../session/runs/run-start'
 import { showRun } from '../session/runs/switch-run'
+import { beginFirstVisit } from '../welcome/welcome-state'
 import { App } from './app'
 import { createPage } from './create-page'
 import '../base/theme/theme.css'
@@ -19,6 +20,7 @@ export function renderPage(root: HTMLElement, start: RunStart, engine: EngineCli
     start,
     bootMoment ? openBootSession(page, engine, bootMoment) : openSession(page, engine, start),
   )
+  if (start.isFirstVisit) beginFirstVisit(page.shown)
   renderApp(root, page)
 }
 

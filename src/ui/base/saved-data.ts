@@ -41,7 +41,12 @@ const SAVED = {
   panelWidths: setting<{ readonly [work: string]: number } | undefined>(undefined, 'size.panels'),
   terminalHeight: setting<number | undefined>(undefined, 'size.terminal'),
   recentCommands: setting<readonly string[]>([], 'palette.recent'),
-  welcome: setting<{ readonly seen?: boolean }>({}, 'tour'),
+  /** `done` has the finished parts of the first visit's guide, and is undefined once that has ended. */
+  welcome: setting<{
+    readonly seen?: boolean
+    readonly done?: readonly string[] | undefined
+    readonly isDemoRemovable?: boolean | undefined
+  }>({}, 'tour'),
   /** The shell's history, oldest first. */
   typedLines: setting<readonly string[]>([]),
   downloadSites: setting<unknown>([]),
@@ -136,6 +141,15 @@ export function readSetting<Name extends SettingName>(name: Name): Settings[Name
     return text === null ? initialSetting(name) : JSON.parse(text)
   } catch {
     return initialSetting(name)
+  }
+}
+
+/** Whether `localStorage` has a value for that row. */
+export function hasSaved(name: keyof Table): boolean {
+  try {
+    return browserStorage().getItem(storageKey(name)) !== null
+  } catch {
+    return false
   }
 }
 

@@ -13,7 +13,9 @@ import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
 import { statusOf } from '../kinds/cluster/current-status'
 import { timersOf } from '../kinds/cluster/timers'
+import { firstPictureTime } from '../session/moments/built-moments'
 import { useSession } from '../session/owners/contexts'
+import type { Session } from '../session/owners/session'
 import { useLab, useValue } from '../session/sources/hooks'
 import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
 import { Offer } from '../session/view/offer'
@@ -54,7 +56,7 @@ export function ClusterOffers() {
     // Ready nodes must not read as "all is well" above a challenge's broken app.
     status: isHidden ? { tone: 'calm', sentence: hiddenReason(spoilers)! } : status,
     latest: latest && text && notice?.sessionId === undefined ? { ...latest, text } : undefined,
-    isRead: isRead || isBoot(latest),
+    isRead: isRead || isBoot(session, latest),
     forecast: countsDown ? undefined : forecast,
     result,
   })
@@ -68,7 +70,10 @@ export function ClusterOffers() {
   ]
 }
 
-const isBoot = (caption?: ActivityItem) => caption?.reason === 'Ready' && !caption.subjects[0]
+/** What led to the first picture is no news. */
+const isBoot = (session: Session, caption?: ActivityItem) =>
+  (caption?.reason === 'Ready' && !caption.subjects[0]) ||
+  (caption?.time ?? 0) <= firstPictureTime(session)
 
 /** The step that Explain starts from. While the status leads, that is the latest caption of its fault. */
 export function useExplainedStep(): number | undefined {
@@ -80,7 +85,7 @@ export function useExplainedStep(): number | undefined {
     tone === 'silent'
       ? captions.findLast(({ mark }) => mark === 'fault')
       : isAppBroken && captions.findLast(({ tone }) => tone === 'bad' || tone === 'warn')
-  return isBoot(latest) ? undefined : (fault || latest)?.step
+  return isBoot(session, latest) ? undefined : (fault || latest)?.step
 }
 
 /** Says what the cluster's next timer will do. Undefined if none is pending. */

@@ -11,13 +11,8 @@ const FileCopyDialog = lazyComponent(() => import('./copy/file-dialog'))
 const BuildDialog = lazyComponent(() => import('./copy/build-dialog'))
 const ReportDialog = lazyComponent(() => import('./copy/report-dialog'))
 
-interface Props {
-  /** Called when the page starts to build a copy. */
-  onCopy(): void
-}
-
 /** The dialogs of Export and of Copy. Each is loaded when it opens. */
-export function TransferDialogs({ onCopy }: Props) {
+export function TransferDialogs() {
   const session = useSession()
   const dialog = dialogStore.use((state) => state.dialog)
   const request = copyBuildStore.use((state) => state.request)
@@ -31,7 +26,6 @@ export function TransferDialogs({ onCopy }: Props) {
       request: { handoffId: hash.slice(COPY_FRAGMENT_PREFIX.length) },
     })
   }, [session, isSimulator])
-  useEffect(() => request && onCopy(), [request, onCopy])
   return (
     <Suspense>
       {dialog === 'export' && <ExportDialog />}

@@ -1,33 +1,46 @@
-import { readSetting, writeSetting } from '../base/saved-data'
+import { readSetting, type Settings, writeSetting } from '../base/saved-data'
 import type { Page } from '../session/owners/page'
-import { pageStore, sessionStore } from '../session/owners/stores'
-import { storedLessonType } from '../session/teaching/open-lesson'
+import type { Session } from '../session/owners/session'
+import { pageStore } from '../session/owners/stores'
+import { notify } from '../session/view/ui-state'
 
-interface WelcomeState {
-  /** Whether the guide offers the demo app. */
-  readonly open: boolean
-  /** Whether the user opened the offer. It then comes before any news. */
-  readonly isOpenedByUser: boolean
+const PARTS = 3
+
+/** The guide's progress. It is saved, so that a reload continues it. */
+export const welcomeStore = pageStore<Settings['welcome']>(
+  () => {
+    const saved = readSetting('welcome')
+    return { ...saved, done: saved?.done?.length === PARTS ? undefined : saved?.done }
+  },
+  (store) => store.subscribe((state) => writeSetting('welcome', state)),
+)
+
+/** Begins the guide, and lets the demo make way for the user's first workload. */
+export function beginFirstVisit(session: Session): void {
+  const { page } = session
+  welcomeStore(page).setState({ seen: true, done: [], isDemoRemovable: true })
+  // The dev server has no recorded moments.
+  if (!page.run.start.bootMoment) void startDemo(session)
 }
 
-/** The offer opens on its own until the user has answered or dismissed it. */
-export const welcomeStore = pageStore<WelcomeState>(() => ({
-  open: !readSetting('welcome')?.seen && !storedLessonType(),
-  isOpenedByUser: false,
-}))
-
-/** The progress of the demo app. `phase` is undefined unless the guide leads the user through it. */
-export const demoStore = sessionStore<{ readonly phase?: 'deploying' | 'running' }>(() => ({}))
-
+/** Ends the guide for good. */
 export function closeWelcome(page: Page): void {
-  welcomeStore(page).setState({ open: false })
-  writeSetting('welcome', { seen: true })
-  demoStore(page.shown).setState({ phase: undefined })
+  welcomeStore(page).setState({ done: undefined })
 }
 
-/** Hides the offer until the next page load, because a link or a file has filled the cluster. */
-export function postponeWelcome(page: Page): void {
-  welcomeStore(page).setState({ open: false })
+/** Ends the guide, and leaves the demo in place, because a link or a class may need it. */
+export function leaveWelcome(page: Page): void {
+  closeWelcome(page)
+  welcomeStore(page).setState({ isDemoRemovable: undefined })
+}
+
+/** Deploys the demo, unless it runs. */
+export async function startDemo(session: Session, replicas?: number): Promise<void> {
+  try {
+    await (await import('./demo-app')).deploy(session, replicas)
+  } catch (error) {
+    if (!session.ended.aborted) notify(session.page, (error as Error).message, 'bad')
+  }
 }
 
 /** The entry of the palette and the menu. */
@@ -36,5 +49,8 @@ export const welcomeAction = (page: Page) =>
     id: 'tour',
     label: 'Show the welcome',
     needs: 'lessons',
-    run: () => welcomeStore(page).setState({ open: true, isOpenedByUser: true }),
+    run() {
+      welcomeStore(page).setState({ done: [] })
+      void startDemo(page.shown)
+    },
   }) as const

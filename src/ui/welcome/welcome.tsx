@@ -1,112 +1,95 @@
-import { useEffect, useMemo } from 'react'
-import { shellStore } from '../commands/shell/shell-state'
-import { undoHistoryStore } from '../commands/undo-history'
+import './bubble.css'
+import { useEffect, useMemo, useState } from 'react'
+import { demoName } from '../../lessons/demo/manifest'
+import { isGreenOf } from '../kinds/cluster/is-green'
+import { isAvailable } from '../kinds/pod/phase'
+import { workloadKeyOf } from '../kinds/workloads/hues'
 import { usePage, useSession } from '../session/owners/contexts'
-import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
-import { storyStore } from '../session/teaching/story-state'
-import { type Message, Offer } from '../session/view/offer'
-import { notify } from '../session/view/ui-state'
-import { connectionTestStore } from '../session/work/connection-test'
-import { type DemoStep, demoFacts, demoStep } from './demo-step'
-import { closeWelcome, demoStore, welcomeStore } from './welcome-state'
+import { bubbleStore, moreButtonId, powerButtonId } from '../session/view/bubble-state'
+import { Offer } from '../session/view/offer'
+import { demoRuns } from './demo-removal'
+import { advance, type GuideFacts, type GuideStep, guideStep, type Part } from './guide'
+import { closeWelcome, welcomeStore } from './welcome-state'
 
-interface Props {
-  onStartLesson(): void
-  /** Deploys the demo app and starts its visitors. Rejects with a message for the user. */
-  onDeploy(session: Session): Promise<void>
-}
+const DEMO_KEY = `default/${demoName}`
 
-const OFFER: DemoStep = {
-  id: 'offer',
-  title: 'A Kubernetes cluster is simulated in this tab.',
-  text: 'Give it an app, then try to break it.',
-}
-const DEPLOYING: DemoStep = {
-  id: 'deploying',
-  title: 'Deploying the app…',
-  text: 'The masters choose a worker for each pod.',
-}
-
-/** The guide of a first visit, which the narrator shows when it has no news. */
-export function Welcome(props: Props) {
-  const session = useSession()
-  const isOpen = welcomeStore.use((state) => state.open)
-  const phase = demoStore.use((state) => state.phase)
-  const source = useMemo(() => {
-    if (isOpen || phase !== 'running')
-      return derive([], () => (isOpen ? OFFER : phase && DEPLOYING))
-    const { lab, api, cluster } = session
-    return derive([lab, api, cluster.pods, cluster.deployments], () => demoStep(demoFacts(session)))
-  }, [session, isOpen, phase])
-  const step = useValue(source)
-  return step ? <WelcomeOffer step={step} {...props} /> : null
-}
-
-function WelcomeOffer({ step, onStartLesson, onDeploy }: Props & { readonly step: DemoStep }) {
-  const page = usePage()
-  const session = useSession()
-  const isOffer = step === OFFER
-  const isAskedFor = welcomeStore.use((state) => state.isOpenedByUser) && isOffer
-  useEffect(() => closeOnOtherWork(page, isOffer), [isOffer])
-  const actions: { readonly [id in DemoStep['id']]?: Message['action'] } = {
-    offer: { label: 'Deploy an app', run: () => runDemo(session, onDeploy) },
-    healed: { label: 'Start lesson 1', run: onStartLesson },
+/** Undefined unless the demo runs. */
+function factsOf(session: Session): GuideFacts | undefined {
+  const { cluster, lab } = session
+  const pods = cluster.pods.all().filter((pod) => workloadKeyOf(pod) === DEMO_KEY)
+  if (!demoRuns(session)) return undefined
+  return {
+    machines: lab.get()?.machines.map(({ id, role, power }) => ({ id, role, power })) ?? [],
+    readyOn: pods.filter(isAvailable).map(({ spec }) => spec.nodeName ?? ''),
+    replicas: cluster.deployments.get(DEMO_KEY)?.spec.replicas ?? 1,
+    isGreen: isGreenOf(session).get(),
   }
-  const action = actions[step.id]
+}
+
+/** The guide of a first visit: a bubble on the stage, and a sentence for the narrator. */
+export function Welcome({ onStartLesson }: { onStartLesson(): void }) {
+  const done = welcomeStore.use((state) => state.done)
+  const isInLesson = lessonTabStore.use((state) => state.isOpen)
+  const page = usePage()
+  useEffect(() => void (isInLesson && done && closeWelcome(page)), [isInLesson, done])
+  return done ? <Guide done={done} onStartLesson={onStartLesson} /> : null
+}
+
+function Guide({
+  done,
+  onStartLesson,
+}: {
+  readonly done: readonly string[]
+  onStartLesson(): void
+}) {
+  const session = useSession()
+  const { page, lab, cluster } = session
+  const sources = [lab, cluster.pods, cluster.deployments, isGreenOf(session)]
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the sources belong to the session
+  const facts = useValue(useMemo(() => derive(sources, () => factsOf(session)), [session]))
+  const [begun, setBegun] = useState<readonly Part[]>([])
+  const progress = facts && advance({ done, begun }, facts)
+  useEffect(() => {
+    if (!progress) return
+    if (progress.begun.join() !== begun.join()) setBegun(progress.begun)
+    if (progress.done.length > done.length) welcomeStore(page).setState({ done: progress.done })
+  })
+  const step = progress && guideStep(progress, facts)
+  // The guide's last words make way for the user's next experiment with a machine.
+  const [atEnd, setAtEnd] = useState<GuideFacts['machines']>()
+  if (step?.id === 'end' && !atEnd) setAtEnd(facts?.machines)
+  useEffect(() => void (atEnd && atEnd !== facts?.machines && closeWelcome(page)))
+  return step ? <GuideOffer step={step} onStartLesson={onStartLesson} /> : null
+}
+
+function GuideOffer({ step, onStartLesson }: { readonly step: GuideStep; onStartLesson(): void }) {
+  const page = usePage()
+  const { text, machine } = step.bubble ?? {}
+  useEffect(() => {
+    const button = machine ? powerButtonId(machine) : moreButtonId(DEMO_KEY)
+    bubbleStore(page).setState({ bubble: text ? { button, text } : undefined })
+    return () => bubbleStore(page).setState({ bubble: undefined })
+  }, [text, machine])
+  const isEnd = step.id === 'end'
   return (
     <>
       <span hidden data-testid="welcome-step" data-step={step.id} />
       <Offer
         id="welcome"
-        rank={isAskedFor || step === DEPLOYING ? 'reply' : 'guide'}
-        tone={step === DEPLOYING ? 'busy' : 'plain'}
-        text={step.title}
-        detail={step.text}
-        action={action && { ...action, isPrimary: true }}
-        // The guide's buttons don't wait for its sentence, because the news covers the same story.
-        lendsAction
-        // The captions already announce the fault and its healing.
-        isSilent={!isOffer && step.id !== 'invite'}
+        // A worker is usually still off, and the end has no bubble to speak for it.
+        rank={isEnd ? 'task' : 'guide'}
+        tone="plain"
+        text={step.text}
+        detail={step.detail}
+        action={
+          isEnd ? { label: 'Start lesson 1', isPrimary: true, run: onStartLesson } : undefined
+        }
         onClose={() => closeWelcome(page)}
       />
     </>
   )
-}
-
-async function runDemo(session: Session, deploy: Props['onDeploy']): Promise<void> {
-  const { page } = session
-  closeWelcome(page)
-  demoStore(session).setState({ phase: 'deploying' })
-  try {
-    await deploy(session)
-    if (demoStore(session).getState().phase) demoStore(session).setState({ phase: 'running' })
-  } catch (error) {
-    if (session.ended.aborted) return
-    closeWelcome(page)
-    notify(page, (error as Error).message, 'bad')
-  }
-}
-
-/**
- * Closes the guide when a lesson opens, and the offer also when the user starts to work without it.
- * Returns the function that stops this.
- */
-function closeOnOtherWork(page: Page, isOffer: boolean): () => void {
-  const closeIf = (hasStarted: boolean) => hasStarted && isOffer && closeWelcome(page)
-  const unsubscribes = [
-    lessonTabStore(page).subscribe(({ isOpen }) => isOpen && closeWelcome(page)),
-    storyStore(page).subscribe(({ request }) => closeIf(request !== undefined)),
-    undoHistoryStore(page.shown).subscribe(({ actions }, old) =>
-      closeIf(actions.length > old.actions.length),
-    ),
-    shellStore(page.shown).subscribe(({ isOpen }, old) => closeIf(isOpen && !old.isOpen)),
-    connectionTestStore(page.shown).subscribe(({ isOpen }, old) => closeIf(isOpen && !old.isOpen)),
-  ]
-  return () => {
-    for (const unsubscribe of unsubscribes) unsubscribe()
-  }
 }

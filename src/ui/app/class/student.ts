@@ -15,7 +15,6 @@ import { runFileOf } from '../../lessons/stored-run-file'
 import type { Page } from '../../session/owners/page'
 import { pageStore, perPage } from '../../session/owners/stores'
 import { lessonStore, type OpenLesson, phaseOf, stepOf } from '../../session/teaching/open-lesson'
-import { postponeWelcome } from '../../welcome/welcome-state'
 import { visitDestination } from './destination'
 
 /** Goals can change many times a second, so the page reports its place on a timer. */
@@ -45,7 +44,6 @@ export const studentOf = perPage((page): StudentClient | undefined => {
     }
     recordFinished(client, open)
   })
-  queueMicrotask(() => postponeWelcome(page))
   return client
 })
 

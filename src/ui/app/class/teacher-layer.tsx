@@ -7,7 +7,7 @@ import { usePage } from '../../session/owners/contexts'
 import { perPage } from '../../session/owners/stores'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { dialogStore, openDialog } from '../../session/view/ui-state'
-import { postponeWelcome } from '../../welcome/welcome-state'
+import { leaveWelcome } from '../../welcome/welcome-state'
 import { startAsking } from './asking'
 import { keepDamage, latestActionStore, startBreaking, stopBreaking, undoDamage } from './breaking'
 import { ClassDialog } from './class-dialog'
@@ -20,7 +20,7 @@ import { teachingStore } from './teaching'
 const startTeaching = perPage((page) => {
   startAsking(page)
   startBreaking(page)
-  postponeWelcome(page)
+  leaveWelcome(page)
   if (!teachingStore(page).getState().hasInvited) openDialog(page, 'class')
 })
 

@@ -6,7 +6,6 @@ import type { NamedFile } from '../../editor/files/open-files'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { dialogStore, notify } from '../../session/view/ui-state'
-import { postponeWelcome } from '../../welcome/welcome-state'
 
 function reportFailure(page: Page, error: unknown): void {
   notify(page, `Couldn't open the lesson: ${String(error)}`, 'bad')
@@ -20,7 +19,6 @@ export async function takeLessonLink(
   const { hash, pathname, search } = location
   if (!hash.startsWith('#lesson=')) return
   history.replaceState(history.state, '', pathname + search)
-  postponeWelcome(page)
   await open(hash).catch((error) => reportFailure(page, error))
 }
 

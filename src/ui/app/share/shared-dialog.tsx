@@ -12,7 +12,7 @@ import { parseSharedPage } from '../../runs/shared-page'
 import { usePage } from '../../session/owners/contexts'
 import type { RunStart } from '../../session/runs/run-start'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
-import { postponeWelcome } from '../../welcome/welcome-state'
+import { leaveWelcome } from '../../welcome/welcome-state'
 
 type Shared = RunFile | 'damaged' | undefined
 
@@ -28,7 +28,7 @@ function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
       const { hash, pathname, search } = location
       if (!isRunLink(hash)) return
       history.replaceState(history.state, '', pathname + search)
-      postponeWelcome(page)
+      leaveWelcome(page)
       const parsed = await parseRunLink(hash)
       setShared(parsed.ok ? parsed.run : 'damaged')
     }

@@ -2,13 +2,12 @@ import { useEffect, useEffectEvent } from 'react'
 import { useSession } from '../../session/owners/contexts'
 
 /** Opens the files of `#open=URL`, and removes the fragment so that a reload doesn't ask again. */
-export function useOpenLinks(onLink: () => void): void {
+export function useOpenLinks(): void {
   const session = useSession()
   const readFragment = useEffectEvent(async () => {
     const { hash, pathname, search } = location
     if (!hash.startsWith('#open=')) return
     history.replaceState(history.state, '', pathname + search)
-    onLink()
     await (await import('./open-url')).openLink(session, hash)
   })
   useEffect(() => {

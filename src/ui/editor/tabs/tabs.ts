@@ -1,4 +1,5 @@
 import { digestOf } from '../../../lab/inspections/charts'
+import { demoFile, demoManifest } from '../../../lessons/demo/manifest'
 import { readSetting } from '../../base/saved-data'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
@@ -89,8 +90,12 @@ function initialTabs(page: Page): Pick<TabsState, 'tabs' | 'active'> {
   const stored = readTabs(page)
   const { yaml, watch } = firstExample
   const savedManifest = readSetting('manifest')
-  const first = () =>
-    newTab('web.yaml', savedManifest ?? yaml, savedManifest === undefined ? watch : undefined)
+  const first = () => {
+    if (savedManifest !== undefined) return newTab('web.yaml', savedManifest)
+    return page.run.start.isFirstVisit
+      ? newTab(demoFile, demoManifest, '')
+      : newTab('web.yaml', yaml, watch)
+  }
   // Make tab names unique: after a write conflict between two browser windows, two stored tabs may
   // have the same name.
   const tabs: Tab[] = []

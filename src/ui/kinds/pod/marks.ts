@@ -1,9 +1,11 @@
 // Marks the pods that are new or have been replaced. The marks follow from the pods' timestamps and
 // the cluster's time, so a paused or recorded moment has them too.
+
 import type { Pod } from '../../../api/generated/core-v1'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { controllerOf, keyOf } from '../../../api/object'
 import { groupBy } from '../../../std/group-by'
+import { firstPictureTime } from '../../session/moments/built-moments'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
@@ -83,6 +85,10 @@ export const podMarksOf = perSession((session) => {
       (off.get().includes(nodeName) || isNodeNotReady(nodeReady.get()[nodeName]))
     if (pods.length > MARKED_PODS_MAX) return {}
     const marks = marksOf(pods, nowMs.get(), isLost)
+    const firstPictureMs = session.spec.epochMs + firstPictureTime(session) / 1000
+    for (const pod of pods) {
+      if (marks[keyOf(pod)] === 'new' && createdMs(pod) <= firstPictureMs) delete marks[keyOf(pod)]
+    }
     for (const key of unplaced.get() ?? []) {
       const pod = cluster.pods.get(key)
       if (pod && isOwnedBy(pod, WITH_SOCKETS)) marks[key] = 'born'

@@ -1,14 +1,27 @@
 // The moments that `src/tools/moments-plugin.ts` has recorded. The dev server has none.
+
 import type { Moment } from '../../../lab/runs/moment'
 import type { ClusterSpec } from '../../../lab/spec/spec'
 import type { RecordedStory } from '../../../lessons/recorded-story'
 import { fetchSiteFile } from '../../../site/site-files'
+import type { Session } from '../owners/session'
 
 /** Returns the end of a new cluster's boot. Undefined if the page has that of another spec. */
 export function bootMomentFor(spec: ClusterSpec): Moment | undefined {
   const moment = readEmbedded<Moment>('boot-moment')
   return JSON.stringify(moment?.spec) === JSON.stringify(spec) ? moment : undefined
 }
+
+/** Returns a later moment of the boot's cluster, at which the demo app serves visitors. */
+export function demoMomentAfter(boot: Moment): Moment | undefined {
+  const demo = readEmbedded<Moment>('demo-moment')
+  const objects = demo?.objects.map((one) => (typeof one === 'number' ? boot.objects[one]! : one))
+  return demo && { ...demo, objects: objects! }
+}
+
+/** The virtual time of the run's first picture, if the build has recorded that. Otherwise -1. */
+export const firstPictureTime = ({ page }: Session): number =>
+  page.run.start.bootMoment?.past.time ?? -1
 
 /** Undefined if no built-in story has that id. */
 export function loadRecordedStory(id: string): Promise<RecordedStory> | undefined {

@@ -33,6 +33,8 @@ export interface RunStart {
   readonly arrangement?: 'machines' | 'app' | undefined
   /** Undefined unless the run began as a copy of a real cluster. */
   readonly copy?: CopyRecord | undefined
+  /** Whether the run has the demo app and its guide. */
+  readonly isFirstVisit?: boolean
   /** What the page shows while a new cluster boots. Undefined if it shows the boot. */
   readonly bootMoment?: Moment | undefined
 }

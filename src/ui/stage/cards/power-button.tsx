@@ -3,7 +3,7 @@ import type { MachineState } from '../../../lab/state'
 import { powerOff, powerOn } from '../../commands/machines/machine-commands'
 import { supports } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'
-import { powerButtonId } from '../layout/component-slots'
+import { powerButtonId } from '../../session/view/bubble-state'
 import { StageButton } from '../stage-item'
 
 /** The button that cuts a machine's power, or restores it. */

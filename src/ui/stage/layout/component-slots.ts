@@ -115,5 +115,3 @@ export function powerRect(card: Rect, m: number): Rect {
   const size = POWER_SIZE * m
   return { x: card.x + card.width - size, y: card.y, width: size, height: size }
 }
-
-export const powerButtonId = (machine: string): string => `power:${machine}`
