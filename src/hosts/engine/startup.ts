@@ -1,6 +1,7 @@
 import { checksModule } from '../../cluster/lesson-checks/checks-module'
 import type { RestoreReport } from '../../lab/runs/outcome'
 import { hasBooted, type RunHistory, stepBegunBy } from '../../lab/runs/run'
+import type { Micros } from '../../sim/time'
 import type { Driver } from './driver'
 import type { Speed } from './pacer'
 import { playerOf, replayExactly } from './player'
@@ -17,6 +18,7 @@ export async function replay(driver: Driver, past: RunHistory): Promise<RestoreR
     return void driver.prefetchExtras()
   driver.activity = 'replaying'
   const hasSteps = past.inputs.some((input) => stepBegunBy(input) !== undefined)
+  if (!past.restore) await bootWhileExtrasLoad(driver, past.inputs[0]?.at ?? past.time)
   await Promise.all([driver.loadExtras(), hasSteps && driver.load(checksModule)])
   const player = playerOf(driver)
   try {
@@ -29,6 +31,15 @@ export async function replay(driver: Driver, past: RunHistory): Promise<RestoreR
     driver.fail(`the run could not be restored: ${error}`)
   }
   return undefined
+}
+
+/** Runs the part of a boot that needs no extras, and stops before a replay's first input. */
+async function bootWhileExtrasLoad(driver: Driver, firstInputTime: Micros): Promise<void> {
+  const { cluster } = driver
+  const reached = () => cluster.ready() || cluster.needsExtras()
+  driver.prefetchExtras()
+  const duration = firstInputTime - 1 - cluster.sim.now
+  if (duration > 0) await driver.runFor(duration, { reached, every: bootPollInterval })
 }
 
 /**

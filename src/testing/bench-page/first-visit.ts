@@ -20,6 +20,8 @@ interface Context {
   readonly dist: string
 }
 
+const secondWorker = '[data-testid="machine"][data-name="worker-2"]'
+
 const BITS_PER_SECOND = 10_000_000
 const ROUND_TRIP_MS = 40
 const CPU_SLOWDOWN = 4
@@ -71,6 +73,14 @@ async function timeSlowVisit({ browser, dist }: Context, { address }: Visit) {
   try {
     await page.goto(`${origin}/${address}`, { waitUntil: 'commit' })
     const picture = await timeOf('[data-testid="machine"]')
+    // The page of a first visit has an app already, and asks for this click.
+    if (await page.locator('#demo-moment').count()) {
+      await page.locator(`${secondWorker} [data-testid="power"]`).dispatchEvent('click')
+      return {
+        'first-picture': picture,
+        'first-click': await timeOf(`${secondWorker}[data-power="off"]`),
+      }
+    }
     const [ready, pod] = await Promise.all([timeOf(readyMachine), runFirstPod(page)])
     return { 'first-picture': picture, 'node-ready': ready, 'first-pod': pod }
   } finally {

@@ -3,7 +3,7 @@ import { isFocusedByPointer } from '../base/modality'
 import { usePage } from '../session/owners/contexts'
 import type { Subject } from '../session/subject'
 import { sameSubject } from '../session/subject'
-import { bubbleStore } from '../session/view/bubble-state'
+import { useBubble } from '../session/view/bubble-state'
 import { openMenu, uiStore } from '../session/view/ui-state'
 import { selectByClick } from './close-ups/double-click'
 import { rovingStore, useRovingProps } from './surface/roving-focus'
@@ -40,7 +40,7 @@ interface ButtonProps extends ComponentProps<'button'> {
 
 /** A button on the stage that takes part in arrow key navigation, like a `StageItem`. */
 export function StageButton({ id, ...rest }: ButtonProps) {
-  const bubble = bubbleStore.use(({ bubble }) => (bubble?.button === id ? bubble.text : undefined))
+  const bubble = useBubble(id)
   return <button type="button" {...rest} {...useRovingProps(`button:${id}`)} data-bubble={bubble} />
 }
 

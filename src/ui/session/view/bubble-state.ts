@@ -1,11 +1,15 @@
 import { pageStore } from '../owners/stores'
 
 interface BubbleState {
-  /** The words that point at a button on the stage, by that `StageButton`'s id. */
+  /** The words that point at a button on the stage, by one of the ids below. */
   readonly bubble?: { readonly button: string; readonly text: string } | undefined
 }
 
 export const bubbleStore = pageStore<BubbleState>(() => ({}))
+
+/** Returns the words that point at a button, for its `data-bubble`. Undefined if there are none. */
+export const useBubble = (id: string): string | undefined =>
+  bubbleStore.use(({ bubble }) => (bubble?.button === id ? bubble.text : undefined))
 
 export const powerButtonId = (machine: string): string => `power:${machine}`
 

@@ -6,6 +6,7 @@ import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useDerived } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
+import { moreButtonId, useBubble } from '../../session/view/bubble-state'
 import { ItemButton } from '../stage-item'
 import { subjectId } from '../surface/surface-geometry'
 
@@ -33,6 +34,7 @@ interface Props {
 export function Stepper({ subject, count, isOnCard, children }: Props) {
   const session = useSession()
   const { object, field, value, min = 0, max = Number.POSITIVE_INFINITY } = count
+  const bubble = useBubble(moreButtonId(subject.key))
   const verb = field === 'replicas' ? 'Scale' : `Set ${field} of`
   const button = (step: number, icon: ReactNode) => {
     const to = Math.min(max, Math.max(min, value + step))
@@ -40,7 +42,13 @@ export function Stepper({ subject, count, isOnCard, children }: Props) {
       (await import('../../commands/workloads/scale')).stepCount(session, count, { step, waitMs })
     const label = `${verb} ${object.metadata.name} to ${to}`
     return (
-      <ItemButton subject={subject} label={label} aria-disabled={to === value} onPress={press}>
+      <ItemButton
+        subject={subject}
+        label={label}
+        aria-disabled={to === value}
+        data-bubble={step > 0 ? bubble : undefined}
+        onPress={press}
+      >
         {icon}
       </ItemButton>
     )
