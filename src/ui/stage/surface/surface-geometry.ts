@@ -55,6 +55,8 @@ export interface StageEdge {
 export interface FrameSize {
   readonly width: number
   readonly height: number
+  /** The height that the surface has below the frame, such as for a legend. */
+  readonly footerHeight?: number
   /** The factor by which presenter mode enlarges text. 1 outside presenter mode. */
   readonly typeScale: number
 }

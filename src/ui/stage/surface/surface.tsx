@@ -1,7 +1,13 @@
 import './surface.css'
 import { useBeat } from '../../session/engine/auto-state'
 import './presenter.css'
-import { ReactFlow, type ReactFlowProps, ReactFlowProvider, ViewportPortal } from '@xyflow/react'
+import {
+  type CoordinateExtent,
+  ReactFlow,
+  type ReactFlowProps,
+  ReactFlowProvider,
+  ViewportPortal,
+} from '@xyflow/react'
 import {
   type CSSProperties,
   memo,
@@ -65,7 +71,8 @@ export function SurfaceFrame({ label, footerHeight = 0, children }: FrameProps) 
   const size = useElementSize(frame)
   const typeScale = useTypeScale()
   const frameSize = useMemo(
-    () => size && { width: size.width, height: size.height - footerHeight, typeScale },
+    () =>
+      size && { width: size.width, height: size.height - footerHeight, footerHeight, typeScale },
     [size, footerHeight, typeScale],
   )
   return (
@@ -144,8 +151,9 @@ export function Surface(props: SurfaceProps) {
           flow={props.flow}
           painted={painted}
           onMoved={view.onMoved}
-          width={scrolls ? extent.width : undefined}
-          height={scrolls ? extent.height : undefined}
+          scrolls={scrolls}
+          width={extent.width}
+          height={extent.height + (frameSize.footerHeight ?? 0) / geometry.scale}
         >
           {props.children}
           <TraceMarks geometry={geometry} />
@@ -194,9 +202,10 @@ interface PaneProps {
   readonly flow: Flow | undefined
   readonly painted?: RefObject<PaintedStage | null>
   readonly onMoved: SurfaceView['onMoved']
-  /** The extent to which panning is limited, in stage pixels. Undefined for unlimited panning. */
-  readonly width?: number
-  readonly height?: number
+  readonly scrolls: boolean
+  /** The extent to which panning is limited, in stage pixels. */
+  readonly width: number
+  readonly height: number
   readonly children: ReactNode
 }
 
@@ -204,18 +213,15 @@ interface PaneProps {
  * The React Flow pane, which handles dragging and zooming. A click on the background clears the
  * selection.
  */
-const Pane = memo(function Pane({ flow, painted, onMoved, width, height, children }: PaneProps) {
+const Pane = memo(function Pane(props: PaneProps) {
+  const { flow, painted, onMoved, scrolls, width, height, children } = props
   const page = usePage()
-  const scrolls = width !== undefined && height !== undefined
   const extent = useMemo(
-    () =>
-      scrolls
-        ? ([
-            [0, 0],
-            [width, height],
-          ] as [[number, number], [number, number]])
-        : undefined,
-    [scrolls, width, height],
+    (): CoordinateExtent => [
+      [0, 0],
+      [width, height],
+    ],
+    [width, height],
   )
   return (
     <ReactFlow
@@ -227,7 +233,9 @@ const Pane = memo(function Pane({ flow, painted, onMoved, width, height, childre
       elementsSelectable={false}
       minZoom={scrolls ? ZOOM_MIN_SCROLLED : ZOOM_MIN}
       maxZoom={ZOOM_MAX}
-      {...(extent && { translateExtent: extent, panOnScroll: true, panOnScrollSpeed: 1 })}
+      translateExtent={extent}
+      panOnScroll={scrolls}
+      panOnScrollSpeed={1}
       zoomOnDoubleClick={false}
       disableKeyboardA11y
       deleteKeyCode={null}

@@ -20,7 +20,7 @@ export interface SurfaceView {
    * top.
    */
   fitAll(): void
-  /** Moves to the given viewport, which is clamped to the stage's extent if the stage scrolls. */
+  /** Moves to the given viewport, which is clamped to the stage's extent. */
   show(view: Viewport, duration?: number): void
   /** The handler for React Flow's `onMoveEnd`. */
   onMoved(event: unknown, view: Viewport): void
@@ -40,10 +40,10 @@ export function useSurfaceView(
   const { width, height, scale } = geometry
   const show = useCallback(
     (view: Viewport, duration?: number) => {
-      const at = scrolls ? clampViewport(view, { width, height, scale }, frameSize) : view
+      const at = clampViewport(view, { width, height, scale }, frameSize)
       void setViewport(at, duration === undefined ? undefined : { duration })
     },
-    [width, height, scale, frameSize, scrolls, setViewport],
+    [width, height, scale, frameSize, setViewport],
   )
   const fitAll = useCallback(() => {
     show(fittedViewport({ width, scale }, frameSize))
@@ -62,7 +62,7 @@ export function useSurfaceView(
   useEffect(() => {
     const { x, y, zoom } = getViewport()
     if (!scrolls && !moved) fitAll()
-    else if (scrolls) {
+    else {
       const next = moved ? zoom : scale
       show({ x: moved ? x : 0, y: (y * next) / zoom, zoom: next })
     }
@@ -92,8 +92,8 @@ function fittedViewport({ width, scale }: Omit<Size, 'height'>, frameSize: Frame
 }
 
 /**
- * Returns the pannable extent of a scrolling stage, which is at least the area visible at the
- * initial zoom.
+ * Returns the pannable extent of a stage, which is at least the area visible at the initial zoom.
+ * So a stage that fits doesn't pan.
  */
 export function extentOf({ width, height, scale }: Size, frameSize: FrameSize) {
   return {
