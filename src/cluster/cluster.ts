@@ -411,6 +411,9 @@ export class Cluster {
         ? perform()
         : this.sim.causes.attempt(commandStep(command), perform)
     this.actions.recordResult(labelOf(command), error)
+    // A lesson's `ran()` counts a click, such as on a power button, like the typed command.
+    const words = ['lab', command.type, ...('machine' in command ? [command.machine ?? ''] : [])]
+    this.#commandLog?.recordProgram(words).finish(error === undefined ? 0 : 1)
     if (error === undefined) {
       this.#machineHistory.record(command)
       this.actions.setup.record(command)

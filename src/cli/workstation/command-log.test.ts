@@ -23,6 +23,14 @@ beforeAll(() => {
   })
 })
 
+it('records a lab command from the page like a typed one', () => {
+  expect(ran('lab powerOff')).toBeUndefined()
+  lab.perform({ type: 'powerOff', machine: 'worker-1', how: 'abrupt' })
+  lab.perform({ type: 'powerOn', machine: 'worker-1' })
+  expect(ran('lab powerOff worker-1')?.code).toBe(0)
+  expect(ran('lab powerOff master-1')).toBeUndefined()
+})
+
 it("records a command in the page's terminal only when it has ended", () => {
   type('k get nodes -w\r')
   expect(ran('kubectl get nodes')).toBeUndefined()

@@ -50,7 +50,9 @@ export function scriptsOf(inputs: readonly Input[], marks: readonly Mark[]): rea
       const isRead = onlyReads.test(text)
       if (type !== 'command' || text === '' || neverEnds.test(text) || (isRead && !atStart))
         continue
-      if (!isRead) moves.push(...waitBetween(lastChange, entry))
+      const wait = isRead ? [] : waitBetween(lastChange, entry)
+      if (wait.length === 0 && overwrites(text, moves.at(-1))) moves.pop()
+      moves.push(...wait)
       if (!isRead) lastChange = entry
       moves.push(...files.movesBefore(text, atStart && given), ...names.rewrite(text))
     }
@@ -61,6 +63,16 @@ export function scriptsOf(inputs: readonly Input[], marks: readonly Mark[]): rea
       warnings: [...warnings],
     }
   })
+}
+
+/** The number that a stepper or a slider sets. */
+const settingValue =
+  /(?<=^kubectl scale .*--replicas=|Replicas":|^lab startTraffic .*--perSecond )\d+/
+
+/** Whether a command only sets another number than the previous move, as quick presses of + do. */
+function overwrites(command: string, previous: DraftMove | undefined): boolean {
+  if (typeof previous !== 'string' || !settingValue.test(command)) return false
+  return previous.replace(settingValue, '') === command.replace(settingValue, '')
 }
 
 /** The script waits where the teacher did: until the cluster was idle, or else for as long. */

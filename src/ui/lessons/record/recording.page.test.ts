@@ -49,6 +49,25 @@ it('records three steps across a reload, and writes a lesson that the bot passes
   expect(await playLesson(text)).toEqual([])
 })
 
+it('records gestures as their commands, and a burst as its last one', async () => {
+  const page = await renderPage({ spec: { masters: 1 } })
+  await page.choose('page-menu-toggle', 'record-lesson')
+  await untilBarHas(page, /step 1.*Do what/)
+  await page.apply(app(2))
+  await endStep(page, 2)
+  for (const to of [3, 4, 5]) await page.click(page.role('button', `Scale web to ${to}`))
+  await page.click(page.role('button', 'Add worker'))
+  await page.click(page.role('button', 'Power off worker-1'))
+  await page.click(page.role('button', 'Finish…'))
+  await page.click(await page.shows(() => page.role('button', 'Write draft')))
+  const { value: text } = page.within('editor').select('textarea') as HTMLTextAreaElement
+  expect([...new Set(text.match(/^(kubectl scale|lab (add|power)).*/gm))]).toEqual([
+    'kubectl scale deployment/web --replicas=5',
+    'lab addWorker',
+    'lab powerOff worker-1 --how abrupt',
+  ])
+})
+
 it('stops a slow rehearsal, and keeps the recording', async () => {
   const page = await renderPage({ spec: { masters: 1 } })
   await page.choose('page-menu-toggle', 'record-lesson')
