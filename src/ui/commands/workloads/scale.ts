@@ -56,7 +56,7 @@ export function stepCount(session: Session, count: Count, { step = 1, waitMs = 0
   const wanted = burst.wanted + step
   if (wanted < (count.min ?? 0) || wanted > (count.max ?? wanted)) return
   bursts.set(key, Object.assign(burst, { wanted, endedMs: undefined }))
-  if (!session.attachment) notify(session.page, `Asking for ${count.field}: ${wanted}…`)
+  showPending(session, burst)
   if (burst.isSending) return
   const start = async () => (await send(session, burst)) || bursts.delete(key)
   clearTimeout(burst.timer)
@@ -73,9 +73,18 @@ async function send(session: Session, burst: Burst): Promise<boolean> {
     actions: actions.filter(({ notice }) => notice !== burst.notice),
   }))
   burst.notice = report(session, before, wanted)
-  if (burst.wanted !== wanted) return send(session, burst)
-  Object.assign(burst, { isSending: false, endedMs: performance.now() })
-  return true
+  if (burst.wanted === wanted) {
+    Object.assign(burst, { isSending: false, endedMs: performance.now() })
+    return true
+  }
+  showPending(session, burst)
+  return send(session, burst)
+}
+
+/** The card shows only what the API has, so the narrator has the number that is on its way. */
+function showPending(session: Session, { before, wanted }: Burst): void {
+  lastCountStore(session).setState({ count: undefined })
+  if (!session.attachment) notify(session.page, `Asking for ${before.field}: ${wanted}…`)
 }
 
 function write(session: Session, { object, field }: Count, value: number): Promise<boolean> {
