@@ -1,15 +1,20 @@
-// The small controls of one pod or workload: the item under the pointer, else the focused or selected
+// The small controls of one item: the one under the pointer, else the focused or selected
 // one. They aren't inside the item, because a button may not contain buttons.
 import './controls.css'
+import { ZoomIn } from 'lucide-react'
 import { type RefObject, useEffect, useState } from 'react'
+import { closeUpActions } from '../../commands/close-up-actions'
 import { useSession } from '../../session/owners/contexts'
 import { useAll } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { uiStore } from '../../session/view/ui-state'
 import { PodControls, usePodGestures } from '../pods/pod-controls'
+import { ItemButton } from '../stage-item'
 import { Stepper, useCounts } from '../workloads/stepper'
 import { type SurfaceGeometry, subjectAt, subjectId } from './surface-geometry'
 import { useZoomLevel } from './zoom-level'
+
+const MAGNIFIED_KINDS = ['pod', 'service', 'component']
 
 interface Props {
   readonly frame: RefObject<HTMLElement | null>
@@ -23,7 +28,7 @@ export default function ItemControls({ frame, geometry }: Props) {
   const hasCards = useZoomLevel() !== 'overview'
   usePodGestures(frame)
   const subject = [hovered, focused, selection].find(
-    (one) => one && ['pod', 'deployment', 'object'].includes(one.kind),
+    (one) => one && [...MAGNIFIED_KINDS, 'deployment', 'object'].includes(one.kind),
   )
   return (
     hasCards && subject && <Controls key={subjectId(subject)} {...{ frame, geometry, subject }} />
@@ -53,16 +58,24 @@ function useItemAt(
 const FIELD_WORDS = { replicas: '', minReplicas: 'min', maxReplicas: 'max' }
 
 function Controls({ frame, geometry, subject }: Props & { readonly subject: Subject }) {
+  const session = useSession()
   // A pod can get another cell while the geometry stays the same.
-  useAll(useSession().cluster.pods)
+  useAll(session.cluster.pods)
   const counts = useCounts(subject)
   const id = subjectId(subject)
   const rect = geometry.rects().has(id) && geometry.rectOf(subject)
   const isOnCard = frame.current?.querySelector(`[data-stepper="${CSS.escape(id)}"]`)
-  if (!rect || (subject.kind !== 'pod' && (counts.length === 0 || isOnCard))) return null
+  const [closeUp] = MAGNIFIED_KINDS.includes(subject.kind) ? closeUpActions(session, subject) : []
+  if (!rect || (subject.kind !== 'pod' && !closeUp && (counts.length === 0 || isOnCard)))
+    return null
   const style = { left: rect.x + Math.max(rect.width, 50), top: rect.y + rect.height }
   return (
     <div className="item-controls nopan" style={style}>
+      {closeUp && (
+        <ItemButton subject={subject} label={closeUp.label} onPress={closeUp.run}>
+          <ZoomIn size={14} aria-hidden />
+        </ItemButton>
+      )}
       {subject.kind === 'pod' && <PodControls subject={subject} />}
       {counts.map((count) => (
         <Stepper key={count.field} subject={subject} count={count}>
