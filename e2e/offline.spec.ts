@@ -92,7 +92,7 @@ test('two versions on one origin each keep their own files', async ({ context, s
   fs.cpSync(dist, path.join(root, 'a'), { recursive: true })
   makeNextVersion(path.join(root, 'a/b'))
   site.setHandler(pageFiles(root))
-  const copies = { 'a/': 'Kubarium', 'a/b/': 'Next Kubarium' }
+  const copies = { 'a/': /^Kubarium/, 'a/b/': /^Next Kubarium/ }
   for (const directory of Object.keys(copies)) {
     const page = await context.newPage()
     await new Playground(page).open(directory, minimal)
@@ -126,9 +126,9 @@ test('an open page keeps its version, announces a new one, and survives a failin
   site.setHandler(pageFiles(directory))
   const other = await context.newPage()
   await other.goto('/')
-  await expect(other).toHaveTitle('Next Kubarium')
+  await expect(other).toHaveTitle(/^Next Kubarium/)
   await expect(offer).toContainText('A new version is ready.')
-  await expect(page).toHaveTitle('Kubarium')
+  await expect(page).toHaveTitle(/^Kubarium/)
   await page.keyboard.press('t')
   await expect(page.getByTestId('tables')).toBeVisible()
   await page.keyboard.press('t')
@@ -136,7 +136,7 @@ test('an open page keeps its version, announces a new one, and survives a failin
 
   await waitForSave(page)
   await page.getByRole('button', { name: 'Reload' }).click()
-  await expect(page).toHaveTitle('Next Kubarium')
+  await expect(page).toHaveTitle(/^Next Kubarium/)
   await playground.expectReady('web-', 2)
   await expect(offer).toHaveCount(0)
   await other.close()

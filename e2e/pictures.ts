@@ -85,6 +85,16 @@ test('Follow, in light', async ({ browser }) => {
   await saveScreenshot(page, 'follow-light')
 })
 
+test('the first screen, for link previews', async ({ browser }) => {
+  const { page } = await openWelcomeApp(browser, 'light')
+  await page.setViewportSize({ width: 1200, height: 630 })
+  await page.getByTestId('visitors').getByText('All succeed').waitFor()
+  await page.mouse.move(0, 0)
+  await page.waitForTimeout(DOTS_MS)
+  await page.screenshot({ path: path.join(import.meta.dirname, '../public/preview.png') })
+  await page.close()
+})
+
 test('Machines, in light', async ({ browser }) => {
   const playground = await open(browser, 'light')
   await deployShop(playground)

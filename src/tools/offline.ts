@@ -15,7 +15,8 @@ export function offline(): Plugin {
     apply: 'build',
     configResolved({ root, publicDir }) {
       source = path.join(root, 'src/ui/app/offline/offline.worker.ts')
-      publicFiles = fs.readdirSync(publicDir)
+      // Only other sites load the picture for link previews.
+      publicFiles = fs.readdirSync(publicDir).filter((name) => name !== 'preview.png')
     },
     buildStart() {
       this.emitFile({ type: 'chunk', id: source, fileName })
