@@ -15,6 +15,8 @@ import { type SurfaceGeometry, subjectAt, subjectId } from './surface-geometry'
 import { useZoomLevel } from './zoom-level'
 
 const MAGNIFIED_KINDS = ['pod', 'service', 'component']
+/** The pointer may cross the background on its way from an item to the controls at its corner. */
+const LEAVE_DELAY_MS = 250
 
 interface Props {
   readonly frame: RefObject<HTMLElement | null>
@@ -43,10 +45,14 @@ function useItemAt(
 ): Subject | undefined {
   const [subject, setSubject] = useState<Subject>()
   useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined
     const onEvent = (event: MouseEvent | FocusEvent) => {
       const element = event.type === enter ? event.target : event.relatedTarget
-      if (!(element instanceof Element && element.closest('.item-controls')))
-        setSubject(subjectAt(element))
+      clearTimeout(timer)
+      if (element instanceof Element && element.closest('.item-controls')) return
+      const next = subjectAt(element)
+      if (event.type !== 'pointerover' || (next && next.kind !== 'machine')) setSubject(next)
+      else timer = setTimeout(() => setSubject(next), LEAVE_DELAY_MS)
     }
     const ended = new AbortController()
     for (const type of [enter, leave]) frame.current?.addEventListener(type, onEvent, ended)
