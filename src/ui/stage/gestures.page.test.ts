@@ -46,6 +46,13 @@ it('counts every press of a burst, undoes it at once, and offers to edit the man
   await page.shows(() => expect(editorText(page)).toBe(WEB.replace('replicas: 2', 'replicas: 1')))
 })
 
+it("opens a pod's close-up by its magnifier", async () => {
+  const page = await deploy()
+  await page.click(page.pods()[0]!)
+  await page.click(page.within('graph').role('button', 'Open close-up'))
+  await page.shows(() => expect(page.has('close-up')).toBe(true))
+})
+
 it('says why scaling fails without quorum, and keeps the number', async () => {
   const page = await deploy(WEB, 3)
   for (const id of ['master-1', 'master-2'])

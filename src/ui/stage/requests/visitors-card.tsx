@@ -84,7 +84,6 @@ export function VisitorsCard() {
           <ChevronDown size={13} aria-hidden />
         </MenuButton>
         <RateSlider perSecond={perSecond} onPreview={setPreview} />
-        <Strip seconds={stream?.seconds ?? []} />
         <span className="visitors-share">{summary?.share ?? 'No requests'}</span>
         <span className="visitors-detail">{summary?.detail}</span>
         <Suspense>
@@ -137,35 +136,4 @@ function explainVisit({
   ]
     .filter(Boolean)
     .join('\n')
-}
-
-const BARS = 20
-const BAR_MICROS = 3_000_000
-
-/** Draws the last minute. Failures hang from the top, so that they differ by more than color. */
-function Strip({ seconds }: Pick<TrafficState, 'seconds'>) {
-  const last = Math.floor((seconds.at(-1)?.at ?? 0) / BAR_MICROS)
-  const paths = { empty: '', answered: '', failed: '' }
-  for (let x = 0; x < BARS; x += 1) {
-    const inBar = seconds.filter(({ at }) => Math.floor(at / BAR_MICROS) === last - BARS + 1 + x)
-    const failed = inBar.reduce((sum, second) => sum + second.failed, 0)
-    const all = inBar.reduce((sum, second) => sum + second.answered, failed)
-    // A single failure among hundreds of requests still gets a visible share.
-    const height = failed === 0 ? 0 : Math.max(2, Math.round((8 * failed) / all))
-    paths[all === 0 ? 'empty' : 'answered'] += `M${x},10v${height - 8}`
-    if (height > 0) paths.failed += `M${x},0v${height}`
-  }
-  return (
-    <svg
-      className="visitors-strip"
-      viewBox={`-0.5 0 ${BARS} 10`}
-      preserveAspectRatio="none"
-      role="img"
-      aria-label={`${seconds.reduce((sum, { failed }) => sum + failed, 0)} failed in the last minute`}
-    >
-      {Object.entries(paths).map(([name, path]) => (
-        <path key={name} d={path} data-bars={name} />
-      ))}
-    </svg>
-  )
 }
