@@ -1,5 +1,5 @@
 import { expect, type Locator, test } from '@playwright/test'
-import { Playground, small } from './page'
+import { minimal, Playground, small } from './page'
 
 test.use({ viewport: { width: 1024, height: 700 }, hasTouch: true, isMobile: true })
 
@@ -50,4 +50,38 @@ test('by touch: menus, tooltips, the timeline and tabs need no mouse', async ({ 
   await button('Menu').tap()
   await item('Tables').tap()
   await hold(page.getByRole('row', { name: /^master-1/ }), item('Power off'))
+})
+
+test('the stage has gestures for mouse, keyboard and touch, and stays in place', async ({
+  page,
+}) => {
+  const playground = new Playground(page)
+  const button = (name: string) => page.getByTestId('graph').getByRole('button', { name })
+  const deployment = page.getByTestId('deployment')
+  await playground.open('/', minimal)
+  await playground.deploy(2)
+  const pod = playground.readyPods('web-').first()
+  const deletePod = button(`Delete pod ${await pod.getAttribute('data-name')}`)
+
+  const place = await deployment.boundingBox()
+  for (const dragged of [playground.machine('master-1'), pod]) {
+    await dragged.hover()
+    await page.mouse.down()
+    await page.mouse.move(600, 600, { steps: 3 })
+    await page.mouse.up()
+  }
+  await expect(page.getByTestId('narrator')).toContainText('Pods never move')
+  expect(await deployment.boundingBox()).toEqual(place)
+
+  await page.keyboard.press('Escape')
+  await deployment.focus()
+  for (const key of ['Tab', 'Tab', 'Enter', 'Enter']) await page.keyboard.press(key)
+  await expect(deployment).toHaveAttribute('data-wanted', '4')
+  await expect(button('Scale web to 5')).toBeFocused()
+
+  await pod.tap()
+  await deletePod.tap()
+  await expect(page.getByTestId('go-back-before')).toBeVisible()
+  await button('Add worker').tap()
+  await expect(playground.machine('worker-3')).toBeVisible()
 })
