@@ -74,7 +74,7 @@ function Controls({ frame, geometry, subject }: Props & { readonly subject: Subj
   const [closeUp] = MAGNIFIED_KINDS.includes(subject.kind) ? closeUpActions(session, subject) : []
   if (!rect || (subject.kind !== 'pod' && !closeUp && (counts.length === 0 || isOnCard)))
     return null
-  const style = { left: rect.x + Math.max(rect.width, 50), top: rect.y + rect.height }
+  const style = { left: rect.x + rect.width, top: rect.y + rect.height }
   return (
     <div className="item-controls nopan" style={style}>
       {closeUp && (
