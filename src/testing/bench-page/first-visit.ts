@@ -4,7 +4,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from '@playwright/test'
 import type { Measurement } from '../bench/measurement'
-import { openBlankPage, runFirstPod } from './open-page'
+import { firstVisitSettings, openBlankPage, runFirstPod } from './open-page'
 import {
   kilobytesOf,
   phases,
@@ -63,7 +63,7 @@ async function timeSlowVisit({ browser, dist }: Context, { address }: Visit) {
     bitsPerSecond: BITS_PER_SECOND,
     onRequest: () => sleep(ROUND_TRIP_MS),
   })
-  const page = await openBlankPage({ browser, origin })
+  const page = await openBlankPage({ browser, origin, settings: firstVisitSettings })
   const timeOf = async (selector: string) => {
     const poll = (query: string) => document.querySelector(query) && performance.now()
     const time = await page.waitForFunction(poll, selector, { timeout: 120_000 })

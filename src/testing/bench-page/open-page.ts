@@ -30,7 +30,7 @@ declare global {
 function installHooks({ spec, settings, disableSharedWorker = false }: PageSetup): void {
   if (spec) localStorage.setItem('kubarium.spec', JSON.stringify(spec))
   for (const [name, value] of Object.entries(settings)) {
-    localStorage.setItem(`kubarium.${name}`, JSON.stringify(value))
+    if (value !== undefined) localStorage.setItem(`kubarium.${name}`, JSON.stringify(value))
   }
   let engine: Worker | MessagePort | undefined
   let lastId = 1_000_000_000
@@ -111,6 +111,9 @@ interface PageSetup {
   /** Removes `SharedWorker`, as in a browser where the engine can't outlive its page. */
   readonly disableSharedWorker?: boolean
 }
+
+/** The settings with which the page opens on its demo app. */
+export const firstVisitSettings = { tour: undefined }
 
 export interface OpenPageOptions extends Partial<PageSetup> {
   readonly browser: Browser

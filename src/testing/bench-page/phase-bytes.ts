@@ -5,7 +5,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from '@playwright/test'
 import { type EngineScripts, findEngineScripts } from '../../tools/engine-scripts'
-import { openBlankPage, runFirstPod } from './open-page'
+import { firstVisitSettings, openBlankPage, runFirstPod } from './open-page'
 import { type FileRequest, startStaticHost } from './static-host'
 
 /**
@@ -76,7 +76,7 @@ export async function requestsByPhase(
       return request.file === withheld[0] ? released : undefined
     },
   })
-  const page = await openBlankPage({ browser, origin })
+  const page = await openBlankPage({ browser, origin, settings: firstVisitSettings })
   const waitForQuiet = async (selector: string) => {
     await page.waitForSelector(selector, { state: 'attached', timeout: 120_000 })
     for (let count = 0; count < requests.length; await sleep(QUIET_MS)) count = requests.length

@@ -41,7 +41,7 @@ interface ButtonProps extends ComponentProps<'button'> {
 /** A button on the stage that takes part in arrow key navigation, like a `StageItem`. */
 export function StageButton({ id, ...rest }: ButtonProps) {
   const bubble = useBubble(id)
-  return <button type="button" {...rest} {...useRovingProps(`button:${id}`)} data-bubble={bubble} />
+  return <button type="button" data-bubble={bubble} {...rest} {...useRovingProps(`button:${id}`)} />
 }
 
 interface ItemButtonProps extends ComponentProps<'button'> {

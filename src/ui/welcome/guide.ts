@@ -54,50 +54,59 @@ export function advance({ done, begun }: Progress, facts: GuideFacts): Progress 
 
 /** Undefined while the cluster's own story is to be watched. */
 export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideStep | undefined {
-  const [mastersOn, mastersOff] = [idsOf(facts, 'master', 'on'), idsOf(facts, 'master', 'off')]
-  if (begun.includes('masters') && mastersOn.length + mastersOff.length > 0 && !hasQuorum(facts)) {
-    const isBooting = facts.machines.some(
-      ({ role, power }) => role === 'master' && power === 'booting',
-    )
-    const bubble = {
-      text: "The app runs on, but can't heal. Power on again",
-      machine: mastersOff[0],
-    }
-    const text = "Without a majority of the masters, the cluster can't change."
-    return isBooting
-      ? undefined
-      : { id: 'quorum', text, detail: 'Power a master on again.', bubble }
-  }
+  if (begun.includes('masters') && !hasQuorum(facts)) return quorumStep(facts)
   if (begun.length > 0 || !facts.isGreen) return undefined
   if (!done.includes('worker') && facts.readyOn.length > 0) {
     const workers = facts.readyOn.toSorted()
     return {
       id: 'worker',
-      text: `Your app runs in ${formatCount(facts.readyOn.length, 'pod')}.`,
+      text: `A Deployment runs this app in ${formatCount(workers.length, 'pod')}.`,
       detail: 'What happens if a worker loses power?',
       bubble: { text: 'Power off this worker', machine: workers[workers.length >> 1] },
     }
   }
-  if (!done.includes('masters')) {
-    const text = mastersOff[0] ? 'Power off a second master' : 'Next, power off two masters'
-    return {
-      id: 'masters',
-      text: 'The masters manage the cluster.',
-      detail: 'What happens if two of them lose power?',
-      bubble: { text, machine: mastersOn[0] },
-    }
-  }
+  if (!done.includes('masters')) return mastersStep(facts)
   if (!done.includes('replicas')) {
     return {
       id: 'replicas',
-      text: 'The Deployment keeps the number of pods that you ask for.',
-      detail: 'Press +, or change replicas in the manifest and press Apply.',
+      text: 'The Deployment states how many pods you want.',
+      detail: 'Press +, or change replicas in the manifest and apply it.',
       bubble: { text: 'Last, ask for one more pod' },
     }
   }
   return {
     id: 'end',
     text: 'You state what you want, and Kubernetes keeps it that way.',
-    detail: 'Take the first lesson, or paste your own manifest anywhere.',
+    detail: 'Take the first lesson, or paste your own manifest.',
+  }
+}
+
+/** The bubble begins at the last master, because the stage is empty above it. */
+function mastersStep(facts: GuideFacts): GuideStep {
+  const [on, isFirst] = [idsOf(facts, 'master', 'on'), !idsOf(facts, 'master', 'off')[0]]
+  // Without a dead worker, the user may have brought the pod back.
+  const isReplaced = idsOf(facts, 'worker', 'off').length > 0
+  return {
+    id: 'masters',
+    text: isReplaced
+      ? 'A controller on the masters replaced the lost pod.'
+      : 'The masters manage the cluster.',
+    detail: 'What happens if two masters lose power?',
+    bubble: isFirst
+      ? { text: 'Next, power off two masters', machine: on.at(-1) }
+      : { text: 'One more', machine: on.at(-1) },
+  }
+}
+
+/** Undefined once enough masters are starting. */
+function quorumStep(facts: GuideFacts): GuideStep | undefined {
+  const off = idsOf(facts, 'master', 'off')
+  if (off.length * 2 < facts.machines.filter(({ role }) => role === 'master').length)
+    return undefined
+  return {
+    id: 'quorum',
+    text: "Without a majority of the masters, the cluster can't change.",
+    detail: 'Power a master on again.',
+    bubble: { text: 'The app still runs. Now power on again', machine: off.at(-1) },
   }
 }

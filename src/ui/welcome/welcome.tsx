@@ -1,6 +1,7 @@
 import './bubble.css'
 import { useEffect, useMemo, useState } from 'react'
 import { demoName } from '../../lessons/demo/manifest'
+import { useIsSlow } from '../base/use-is-slow'
 import { isGreenOf } from '../kinds/cluster/is-green'
 import { isAvailable } from '../kinds/pod/phase'
 import { workloadKeyOf } from '../kinds/workloads/hues'
@@ -15,6 +16,8 @@ import { demoRuns } from './demo-removal'
 import { advance, type GuideFacts, type GuideStep, guideStep, type Part } from './guide'
 import { closeWelcome, welcomeStore } from './welcome-state'
 
+/** The outcome of one part leads for this long, before the guide asks for the next. */
+const NEWS_FIRST_MS = 8000
 const DEMO_KEY = `default/${demoName}`
 
 /** Undefined unless the demo runs. */
@@ -63,7 +66,9 @@ function Guide({
   const [atEnd, setAtEnd] = useState<GuideFacts['machines']>()
   if (step?.id === 'end' && !atEnd) setAtEnd(facts?.machines)
   useEffect(() => void (atEnd && atEnd !== facts?.machines && closeWelcome(page)))
-  return step ? <GuideOffer step={step} onStartLesson={onStartLesson} /> : null
+  return step ? (
+    <GuideOffer key={JSON.stringify(step)} step={step} onStartLesson={onStartLesson} />
+  ) : null
 }
 
 function GuideOffer({ step, onStartLesson }: { readonly step: GuideStep; onStartLesson(): void }) {
@@ -75,13 +80,14 @@ function GuideOffer({ step, onStartLesson }: { readonly step: GuideStep; onStart
     return () => bubbleStore(page).setState({ bubble: undefined })
   }, [text, machine])
   const isEnd = step.id === 'end'
+  // A worker is usually still off, so the narrator would never get to the guide.
+  const hasTurn = useIsSlow(step.id !== 'worker' && step.id !== 'quorum', NEWS_FIRST_MS)
   return (
     <>
       <span hidden data-testid="welcome-step" data-step={step.id} />
       <Offer
         id="welcome"
-        // A worker is usually still off, and the end has no bubble to speak for it.
-        rank={isEnd ? 'task' : 'guide'}
+        rank={hasTurn ? 'task' : 'guide'}
         tone="plain"
         text={step.text}
         detail={step.detail}

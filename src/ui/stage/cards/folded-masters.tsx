@@ -5,6 +5,7 @@ import { componentCatalog } from '../../kinds/machine/component-catalog'
 import { componentNames } from '../../kinds/machine/components'
 import { quorumView } from '../../kinds/machine/etcd'
 import { useLab } from '../../session/sources/hooks'
+import { bubbleStore, powerButtonId } from '../../session/view/bubble-state'
 import { curtainStore } from '../../session/view/curtain-state'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
@@ -17,6 +18,8 @@ export function FoldedMasters() {
   const { masters, hiddenMasters = masters, etcd } = model
   const { isOpen, toggle } = curtainStore.use()
   const leader = useLab((state) => quorumView(state!).leader?.machine, [])
+  const { bubble } = bubbleStore.use()
+  const hidesBubble = !isOpen && hiddenMasters.some((id) => powerButtonId(id) === bubble?.button)
   const Chevron = isOpen ? ChevronUp : ChevronDown
   const names = componentNames.filter((name) => name !== 'etcd' || etcd.length === 0)
   return (
@@ -26,6 +29,7 @@ export function FoldedMasters() {
       aria-expanded={isOpen}
       data-testid="folded-masters"
       data-noun="master"
+      data-bubble={hidesBubble ? bubble?.text : undefined}
       onClick={toggle}
     >
       <span>
