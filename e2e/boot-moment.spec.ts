@@ -1,6 +1,7 @@
 import { EventEmitter, once } from 'node:events'
 import path from 'node:path'
 import { expect, test } from '@playwright/test'
+import type { KubeObject } from '../src/api/object'
 import type { Moment } from '../src/lab/runs/moment'
 import { startStaticHost } from '../src/testing/bench-page/static-host'
 import { Playground } from './page'
@@ -27,6 +28,7 @@ function watchClock(clock: HTMLElement): void {
 
 test('a new cluster is drawn before its engine has loaded, and early clicks take effect', async ({
   page,
+  browser,
 }) => {
   const engine = new EventEmitter()
   const released = once(engine, 'release')
@@ -60,6 +62,19 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
       await expect(playground.machine('worker-3')).toHaveAttribute('data-power', 'off')
       await expect(page.getByTestId('messages')).toContainText('service/web created')
       await expect(page.locator('body')).not.toHaveAttribute('data-has-gone-back')
+    })
+
+    await test.step('so does that of a first visit, with its demo app', async () => {
+      const first = await browser.newPage()
+      await new Playground(first).goto(`${origin}/`, { isFirstVisit: true })
+      const drawn = await first.evaluate(() => document.getElementById('demo-moment')!.textContent)
+      const objects: (KubeObject | number)[] = JSON.parse(drawn).objects
+      const pods = objects.filter((one) => typeof one !== 'number' && one.kind === 'Pod')
+      await expect(first.getByTestId('welcome')).toBeVisible()
+      const live = await first.evaluate(() => window.callLab('objects', ['Pod']))
+      expect(pods).toHaveLength(3)
+      expect(live).toEqual(expect.arrayContaining(pods))
+      await first.close()
     })
 
     await test.step("the player's engine reaches its drawn cluster too", async () => {

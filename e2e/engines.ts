@@ -11,16 +11,15 @@ const worker = (attributes: string) => id('machine', `[data-name="worker-2"]${at
 const pastedApp = id('deployment', '[data-name="pasted"][data-ready="2"]')
 
 async function walkThrough(tab: Tab, site: string): Promise<void> {
-  await test.step('deploy an app on the first visit', async () => {
+  await test.step('open on a running app', async () => {
     await tab.driver.goto(site)
-    await tab.click([`${id('narrator')} button`, 'Deploy an app'])
-    await tab.expect(id('welcome-step', '[data-step="invite"]'))
+    await tab.expect(id('welcome-step', '[data-step="worker"]'))
     await tab.expect([id('visitors'), 'All succeed'])
   })
 
   await test.step('power off a worker, and see the app heal', async () => {
     await tab.click(`${worker('')} ${id('power')}`)
-    await tab.expect(id('welcome-step', '[data-step="healed"]'))
+    await tab.expect(id('welcome-step', '[data-step="masters"]'))
     await tab.expect(worker('[data-ready="Unknown"]'))
   })
 

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { Playground } from './page'
+import { Playground, web } from './page'
+import { TypedShell } from './typed-shell'
 
 type InputDevice = 'mouse' | 'keyboard'
 
@@ -143,32 +144,71 @@ for (const device of ['mouse', 'keyboard'] as const) {
   })
 }
 
-test('one click deploys an app with visitors, which heals after a power cut', async ({ page }) => {
+test("the README's steps work in their order, on a first visit", async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   const playground = new Playground(page)
-  const welcome = page.getByTestId('welcome-step')
+  const shell = new TypedShell(page)
+  const button = (name: string | RegExp) => page.getByRole('button', { name })
+  const visitors = page.getByTestId('visitors')
   await playground.goto('/', { isFirstVisit: true })
-  // The click doesn't wait for the boot.
-  await page.getByRole('button', { name: 'Deploy an app' }).click()
-  await expect(welcome).toHaveAttribute('data-step', 'invite')
-  await expect(page.getByRole('tab', { name: /\.yaml/ })).toHaveText([/web/, /two-tiers/])
-  await expect(playground.clock).toHaveAttribute('data-speed', 'auto')
 
-  await playground.pause()
-  await playground.machine('worker-2').getByTestId('power').click()
-  const lost = page.locator('[data-testid="pod"][data-node="worker-2"][data-name^="api-"]')
-  await expect(lost).toHaveAttribute('aria-description', /off, API: Ready/)
-  await playground.advance('15s')
-  await expect(page.getByTestId('visitors')).toContainText('% succeed')
+  await test.step('power off a worker, and have the new pod explained', async () => {
+    await button('Power off worker-2').click()
+    await expect(page.getByTestId('skipping')).toBeVisible()
+    await expect(page.getByTestId('result')).toContainText('Healed after')
+    await playground.pause()
+    await playground.pods('[data-new]').click()
+    await button('Explain this pod').click()
+    await expect(page.getByTestId('follow')).toContainText('ReplicaSet controller')
+    for (const _ of ['Explain', 'Details']) await page.keyboard.press('Escape')
+  })
 
-  await playground.speed('Auto')
-  await expect(page.getByTestId('skipping')).toBeVisible()
-  await expect(welcome).toHaveAttribute('data-step', 'healed')
-  await expect(playground.clock).toHaveAttribute('data-speed', 'auto')
-  await playground.advance('10s')
-  await expect(page.getByTestId('visitors')).toContainText('All succeed')
+  await test.step('power off two masters', async () => {
+    for (const name of ['master-1', 'master-2']) await button(`Power off ${name}`).click()
+    await playground.advance('30s')
+    await expect(page.getByTestId('narrator')).toContainText('quorum')
+    await expect(visitors).toContainText('All succeed')
+    for (const name of ['master-1', 'master-2', 'worker-2'])
+      await button(`Power on ${name}`).click()
+    await playground.advance('2m')
+    await playground.expectNodesReady(6)
+  })
+
+  await test.step('scale, and see the command', async () => {
+    await button('Scale welcome to 4').click()
+    await playground.untilReady('welcome-', 4)
+    await page.keyboard.press('Backquote')
+    await expect(shell.screen).toContainText('$')
+    await page.keyboard.press('ArrowUp')
+    await expect(shell.screen).toContainText('kubectl scale deployment/welcome --replicas=4')
+    await page.keyboard.press('ArrowDown')
+    await shell.run('kubectl get pods -o wide', 'worker-3')
+  })
+
+  await test.step('ask What if?', async () => {
+    await button('What if?').click()
+    await expect(page.getByTestId('experiment').first()).toBeVisible()
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('paste an app, which replaces the demo', async () => {
+    await page.getByText('App', { exact: true }).click()
+    await page.evaluate((text) => navigator.clipboard.writeText(text), web(2, 'nginx:1.27'))
+    await page.keyboard.press('ControlOrMeta+V')
+    await expect(page.getByTestId('graph')).toContainText('web')
+    await page.getByTestId('apply').click()
+    await playground.untilReady('web-', 2)
+    await playground.until(playground.pods('[data-name^="welcome-"]'), { count: 0 })
+  })
+
+  await test.step('create and install a chart', async () => {
+    await shell.focus()
+    await shell.run('helm create mychart', 'Creating mychart')
+    await button(/^Install mychart/).click()
+    await playground.untilReady('mychart-', 1)
+  })
 
   await test.step('save the stage as a picture of twice its width', async () => {
-    await playground.pause()
     const stage = await page.getByTestId('graph').boundingBox()
     const download = page.waitForEvent('download')
     await playground.act(page.getByTestId('share-menu'), 'Save as picture')

@@ -56,17 +56,16 @@ test('a first visit shows at most 20 controls, and on a phone it shows the clust
   expect(names).toContain('Terminal')
   expect(names.length, names.join(', ')).toBeLessThanOrEqual(20)
 
-  await page.evaluate(() => localStorage.removeItem('kubarium.tour'))
   await page.setViewportSize({ width: 390, height: 844 })
   await page.reload()
-  await page.getByRole('button', { name: '3 masters, healthy' }).click()
-  await playground.expectNodesReady(6)
   await expect(page.getByTestId('welcome')).toBeVisible()
+  await expect(page.getByTestId('visitors')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('[data-bubble]')).toBeInViewport()
   await expect(page.getByTestId('manifest')).toHaveCount(0)
   await page.getByRole('button', { name: 'Manifest', exact: true }).click()
   await page.getByTestId('apply').click()
   await expect(page.getByTestId('manifest')).toHaveCount(0)
-  await expect(playground.readyPods('web-').first()).toBeInViewport()
+  await expect(playground.readyPods('welcome-').first()).toBeInViewport()
 })
 
 test("in presenter mode, each panel opens beside the stage and leaves the machines' names readable", async ({

@@ -14,7 +14,7 @@ export interface OpenOptions {
   readonly spec?: Partial<ClusterSpec>
   /** False closes the manifest panel, so that Monaco isn't loaded. */
   readonly hasEditor?: boolean
-  /** True stores no settings: the page offers its welcome, and the other options have no effect. */
+  /** True stores no settings: the page opens on its demo app, and the other options have no effect. */
   readonly isFirstVisit?: boolean
 }
 

@@ -27,7 +27,7 @@ async function open(browser: Browser, colorScheme: 'light' | 'dark'): Promise<Pl
   return playground
 }
 
-/** Opens a first visit, and deploys the welcome's app. */
+/** Opens a first visit, with its demo app. */
 async function openWelcomeApp(
   browser: Browser,
   colorScheme: 'light' | 'dark',
@@ -35,10 +35,7 @@ async function openWelcomeApp(
   const page = await browser.newPage({ viewport, colorScheme })
   const playground = new Playground(page)
   await playground.open('/', { isFirstVisit: true })
-  await page.getByRole('button', { name: 'Deploy an app' }).click()
-  await page
-    .locator('[data-testid="welcome-step"][data-step="invite"]')
-    .waitFor({ state: 'attached' })
+  await page.locator('[data-testid="editor"][data-state="ready"]').waitFor()
   return playground
 }
 
@@ -129,18 +126,10 @@ test('presenter mode without quorum, in dark', async ({ browser }) => {
 })
 
 test('a worker dies, and the app heals', async ({ browser }) => {
-  const playground = await open(browser, 'light')
+  const playground = await openWelcomeApp(browser, 'light')
   const { page } = playground
   await page.setViewportSize({ width: 1280, height: 660 })
-  await page.locator('[data-testid="editor"][data-state="ready"]').waitFor()
-  await page.getByTestId('apply').click()
-  await playground.advance('10s')
-  await page
-    .getByTestId('visitors')
-    .getByRole('button', { name: /^Start/ })
-    .click()
   await playground.advance('1m')
-  await playground.speed('Auto')
   await page.waitForTimeout(4 * DOTS_MS)
   const gif = await recordGif(page, async () => {
     await page.waitForTimeout(1500)

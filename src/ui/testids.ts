@@ -82,7 +82,7 @@
  * | `tables` | tree and tables in place of the stage |
  * | `leave-presenter` | in presenter mode, with `data-presenter` on `html` |
  * | `announcements` | the live region for screen readers |
- * | `welcome-step` | there while the guide runs, `data-step` from `offer` to `healed` |
+ * | `welcome-step` | there while the guide asks for something, `data-step` from `worker` to `end`; the button that it points at has `data-bubble` |
  * | `lms-status` | the line above the page of a SCORM package |
  * | `learn`, `learn-dialog`, `learn-suggestion`, `learn-course`, `learn-lesson` | the button in the top bar, and its dialog; each lesson of the expanded course has `data-id`, `data-done` |
  * | `lesson`, `lesson-tab`, `lesson-menu`, `lesson-next`, `lesson-faster`, `lesson-failure` | the lesson's panel: `data-id`, `data-step` from 1, `data-phase` (`opening`, `failed`, `question`, `doing`, `done`) |

@@ -66,11 +66,13 @@ export async function deleteDemo(
   cluster: DemoCluster,
   objects: readonly KubeObject[],
 ): Promise<void> {
-  for (const { kind, metadata } of objects) {
-    const path = `${kind === 'Service' ? services : deployments}/${demoName}`
-    const body = { preconditions: { uid: metadata.uid } }
-    await request(cluster, { method: 'DELETE', path, body })
-  }
+  await Promise.all(
+    objects.map(({ kind, metadata }) => {
+      const path = `${kind === 'Service' ? services : deployments}/${demoName}`
+      const body = { preconditions: { uid: metadata.uid } }
+      return request(cluster, { method: 'DELETE', path, body })
+    }),
+  )
 }
 
 /** Creates an object as `kubectl apply` does, without loading kubectl. */

@@ -1,4 +1,4 @@
-// Presenter mode, announcements, the welcome, settings, and the page's menu.
+// Presenter mode, announcements, settings, and the page's menu.
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
@@ -42,24 +42,6 @@ it('announces changes to screen readers, unless the user switches that off', asy
     every: '15s',
   })
   expect(page.text('announcements')).toBe(before)
-})
-
-it('opens the welcome once, closes it for the terminal, and never overwrites an app', async () => {
-  const page = await renderPage({ spec: { ...spec, ingress: true }, settings: { tour: {} } })
-  expect(page.get('welcome-step').dataset.step).toBe('offer')
-  await page.click('terminal-toggle')
-  expect(page.has('welcome')).toBe(false)
-
-  await page.reload()
-  expect(page.has('welcome')).toBe(false)
-  await page.apply('{ apiVersion: v1, kind: ConfigMap, metadata: { name: shop } }')
-  await page.advance('1s')
-  await page.act(page.get('page-menu-toggle'), 'Show the welcome')
-  await page.click(page.within('narrator').role('button', 'Deploy an app'))
-  expect(page.get('narrator').contains(document.activeElement)).toBe(true)
-  await page.advance('5s')
-  expect(page.get('narrator').textContent).toContain('are in use')
-  expect(page.has('pod')).toBe(false)
 })
 
 it('keeps settings across a reload, until the user clears them', async () => {

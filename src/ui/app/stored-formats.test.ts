@@ -55,7 +55,7 @@ it('loads the settings saved by 9fb8431', () => {
     minimap: false,
     follow: true,
   })
-  expect(welcomeStore(pageFixture()).getState()).toMatchObject({ open: false })
+  expect(welcomeStore(pageFixture()).getState()).toMatchObject({ seen: true, done: undefined })
 })
 
 it('remembers that Vim keys are on', () => {

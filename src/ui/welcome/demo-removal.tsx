@@ -24,7 +24,9 @@ const REMOVED = `Kubarium removed its demo app ${demoName}, to make room for you
 export function DemoRemoval() {
   const session = useSession()
   const [isReported, setReported] = useState(false)
+  const isRemovable = welcomeStore.use((state) => state.isDemoRemovable)
   useEffect(() => {
+    if (!isRemovable) return
     const unmounted = new AbortController()
     const report = (replicas: number | undefined) => {
       if (replicas === undefined) return
@@ -36,19 +38,17 @@ export function DemoRemoval() {
     // If the API fails meanwhile, the demo stays.
     makeWay(session, unmounted.signal).then(report, () => {})
     return () => unmounted.abort()
-  }, [session])
+  }, [session, isRemovable])
   return isReported ? <Offer id="demo" rank="task" tone="plain" text={REMOVED} isSilent /> : null
 }
 
 async function makeWay(session: Session, signal: AbortSignal): Promise<number | undefined> {
   const { page, cluster } = session
-  const isRemovable = () => welcomeStore(page).getState().isDemoRemovable
-  if (!isRemovable()) return undefined
   const { applying } = editorLinkOf(session)
   const hasOwnApp = () => demoRuns(session) && hasOtherWorkload(session) && applying.get() === 0
   await waitFor([applying, cluster.pods, ...workloadTables(session)], hasOwnApp, signal)
   await virtualWait(session, APPLY_MICROS, signal)
-  if (signal.aborted || !isRemovable()) return undefined
+  if (signal.aborted) return undefined
   leaveWelcome(page)
   // A script that uses a real kubectl expects no objects to vanish.
   if (kubectlBridgeStore(page).getState().isActive) return undefined

@@ -1,4 +1,6 @@
+import { demoFile, demoManifest } from '../../lessons/demo/manifest'
 import { readSetting, type Settings, writeSetting } from '../base/saved-data'
+import { runLab } from '../commands/lab'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
 import { pageStore } from '../session/owners/stores'
@@ -50,7 +52,10 @@ export const welcomeAction = (page: Page) =>
     label: 'Show the welcome',
     needs: 'lessons',
     run() {
-      welcomeStore(page).setState({ done: [] })
-      void startDemo(page.shown)
+      const session = page.shown
+      welcomeStore(page).setState({ done: [], isDemoRemovable: undefined })
+      page.editor.open(demoFile, demoManifest)
+      if (session.lab.get()?.speed === 0) void runLab(session, [{ type: 'speed', speed: 1 }])
+      void startDemo(session)
     },
   }) as const

@@ -1,5 +1,6 @@
 // The tabs of the files that a lesson provides.
 
+import { demoFile, demoManifest } from '../../../lessons/demo/manifest'
 import type { Page } from '../../session/owners/page'
 import { notify } from '../../session/view/ui-state'
 import { focusEditor } from '../editor-commands'
@@ -47,9 +48,10 @@ export function withdrawFile(page: Page, name: string, text: string): void {
 /** Closes the first visit's unedited example, which a learner would take for the lesson's manifest. */
 export function closeStarter(page: Page): void {
   withdrawFile(page, STARTER_NAME, firstExample.yaml)
+  withdrawFile(page, demoFile, demoManifest)
 }
 
-/** Opens the first visit's example again, if the editor has nothing else. */
+/** Opens the first example, if the editor has nothing else. */
 export function restoreStarter(page: Page): void {
   const { open, close } = tabsStore(page).getState()
   const placeholder = findPlaceholder(page)

@@ -1,0 +1,133 @@
+// The demo app of a first visit: its guide, and when it makes way.
+import { afterEach, expect, it, vi } from 'vitest'
+import { demoManifest } from '../../lessons/demo/manifest'
+import { clearBrowserStorage, closePage } from '../../testing/page/lifecycle'
+import { web } from '../../testing/page/manifests'
+import { renderPage, type TestPage } from '../../testing/page/page'
+import { isFirstVisit } from '../session/runs/first-visit'
+import { beginFirstVisit } from '../welcome/welcome-state'
+
+afterEach(() => vi.restoreAllMocks())
+
+const stepOf = (page: TestPage) => page.all('welcome-step')[0]?.dataset.step
+const hasDemo = (page: TestPage) => page.has('deployment', { name: 'welcome' })
+
+async function firstVisit(spec = { masters: 1, workers: 2 }): Promise<TestPage> {
+  const page = await renderPage({ spec, run: { isFirstVisit: true } })
+  beginFirstVisit(page.session)
+  await page.until(() => expect(page.get('visitors').textContent).toContain('All succeed'))
+  return page
+}
+
+async function type(page: TestPage, line: string): Promise<string> {
+  const [result] = await page.command({ type: 'typeLine', session: 'test', line })
+  for (const by of ['1s', '1s', '10s']) await page.advance(by)
+  return (result?.ok && result.typed?.stdout) || ''
+}
+
+it('leads through a worker, two masters and the replicas, once', async () => {
+  const page = await firstVisit({ masters: 3, workers: 3 })
+  const press = () => page.click(page.select('[data-bubble]'))
+  const untilStep = (id: string) =>
+    page.until(() => expect(stepOf(page)).toBe(id), { every: '30s', within: '10m' })
+  await press()
+  expect(stepOf(page)).toBeUndefined()
+  await untilStep('masters')
+
+  await page.reload()
+  await page.click(page.role('button', 'Power on worker-2'))
+  await page.advance('2m')
+  expect(stepOf(page)).toBe('masters')
+  for (const _ of ['first master', 'second master']) await press()
+  await untilStep('quorum')
+  await press()
+  await untilStep('replicas')
+  await press()
+  await untilStep('end')
+
+  await page.reload()
+  expect([stepOf(page), hasDemo(page)]).toEqual([undefined, true])
+})
+
+it('makes way for the Kubernetes Basics tutorial, and comes back with Undo', async () => {
+  const page = await firstVisit()
+  await page.apply(demoManifest.replace('replicas: 3', 'replicas: 2'))
+  expect(page.text('messages')).not.toMatch(/Warning/)
+  await type(page, 'kubectl create configmap page --from-literal=text="welcome to our shop"')
+  await type(page, 'kubectl run once --image=busybox --restart=Never --rm -i -- true')
+  expect(hasDemo(page)).toBe(true)
+
+  const image = 'gcr.io/google-samples/kubernetes-bootcamp:v1'
+  await type(page, `kubectl create deployment kubernetes-bootcamp --image=${image}`)
+  expect(page.text('narrator')).toContain('Kubarium removed its demo app')
+  expect(page.session.lab.get()?.traffic ?? []).toEqual([])
+  const names = await type(page, 'kubectl get pods,services -o name')
+  expect(names).toMatch(/^pod\/kubernetes-bootcamp-\S+\nservice\/kubernetes\n$/)
+  expect(page.session.cluster.configMaps.get('default/page')).toBeDefined()
+
+  await page.click(page.role('button', /^Undo/))
+  await page.untilReady('welcome-', 2)
+  await type(page, 'kubectl create deployment second --image=nginx')
+  expect(hasDemo(page)).toBe(true)
+})
+
+const reference = '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a }, data: { a: welcome } }'
+
+it.each([
+  ['goes if it is untouched', '', '', false],
+  ['stays if its image has changed', demoManifest.replace('1.27', '1.28'), '', true],
+  ['stays if its Service has changed', demoManifest.replace('- port: 80', '- port: 81'), '', true],
+  ['stays if a later object refers to it', '', `---\n${reference}`, true],
+])('%s', async (_, change, more, stays) => {
+  const page = await firstVisit()
+  if (change) await page.apply(change)
+  await page.apply(web(1, 'nginx:1.27') + more)
+  await page.untilReady('web-', 1)
+  for (const by of ['1s', '5s']) await page.advance(by)
+  expect(hasDemo(page)).toBe(stays)
+})
+
+it('holds the clock in a hidden tab, while nothing else runs', async () => {
+  const page = await firstVisit()
+  const passes = async (isHidden: boolean) => {
+    vi.spyOn(document, 'hidden', 'get').mockReturnValue(isHidden)
+    document.dispatchEvent(new Event('visibilitychange'))
+    await page.wait()
+    const { time } = await page.session.engine.lab.state()
+    await page.wait(2000)
+    return (await page.session.engine.lab.state()).time > time
+  }
+  await page.command({ type: 'speed', speed: 1 })
+  expect([await passes(true), await passes(false)]).toEqual([false, true])
+  await type(page, 'kubectl label deployment welcome a=b; kubectl run own --image=nginx')
+  expect(await passes(true)).toBe(true)
+})
+
+it("is shown again on request, but never replaces the user's object", async () => {
+  const page = await renderPage({ spec: { masters: 1, workers: 2 } })
+  const show = () => page.act(page.get('page-menu-toggle'), 'Show the welcome')
+  await type(page, 'kubectl create service clusterip welcome --tcp=80')
+  await show()
+  await page.shows(() => expect(page.text('narrator')).toContain('one of your objects has'))
+  await type(page, 'kubectl delete service welcome; kubectl run own --image=nginx')
+  await show()
+  await page.until(() => expect(stepOf(page)).toBe('worker'))
+  await page.advance('5s')
+  expect(hasDemo(page)).toBe(true)
+})
+
+it('needs a browser without earlier work, and an address without a link', async () => {
+  await renderPage({ spec: { masters: 1, workers: 1 } })
+  await closePage()
+  localStorage.clear()
+  expect(await isFirstVisit(), 'a stored run').toBe(false)
+  for (const key of ['tour', 'manifest', 'editor.tabs']) {
+    await clearBrowserStorage()
+    localStorage.setItem(`kubarium.${key}`, '{}')
+    expect(await isFirstVisit(), key).toBe(false)
+  }
+  await clearBrowserStorage()
+  expect(await isFirstVisit()).toBe(true)
+  history.replaceState(null, '', '/#open=app.yaml')
+  expect(await isFirstVisit(), 'a link').toBe(false)
+})
