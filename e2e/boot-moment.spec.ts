@@ -71,9 +71,9 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
       const objects: (KubeObject | number)[] = JSON.parse(drawn).objects
       const pods = objects.filter((one) => typeof one !== 'number' && one.kind === 'Pod')
       await expect(first.getByTestId('welcome')).toBeVisible()
-      const live = await first.evaluate(() => window.callLab('objects', ['Pod']))
+      const reached = await first.evaluate(() => window.callLab('moment'))
       expect(pods).toHaveLength(3)
-      expect(live).toEqual(expect.arrayContaining(pods))
+      expect(JSON.parse(JSON.stringify(reached!.objects))).toEqual(expect.arrayContaining(pods))
       await first.close()
     })
 
