@@ -1,7 +1,7 @@
 import { Plus } from 'lucide-react'
 import { addWorker } from '../../commands/machines/machine-commands'
 import { useSession } from '../../session/owners/contexts'
-import { ADD_WORKER, addWorkerRect } from '../layout/worker-area'
+import { ADD_WORKER, addWorkerRect } from '../layout/add-worker'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 import { Card } from './card'

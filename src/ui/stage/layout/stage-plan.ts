@@ -7,7 +7,6 @@ import { serviceRowHeight } from './service-row'
 import { type Density, MARGIN, NOTE_LINE, PHONE_WIDTH, rowWidth, SLIM_CARD, SPACING } from './sizes'
 import type { StageInput } from './stage-layout'
 import {
-  ADD_WORKER_ROOM,
   stageWidthFor,
   type WorkerShape,
   workerGaps,
@@ -82,6 +81,8 @@ export const METER_LINE_WIDTH = 240
 /** `SLIM_CARD` allows for a name of this length. Each further letter takes room from the badges. */
 const SHORT_NAME_LENGTH = 9
 const LETTER_WIDTH = 8
+/** The width that the workers give up for Add worker, which also uses some of the stage's margin. */
+const ADD_WORKER_ROOM = 32
 const SCALE_STEP = 1 / 512
 /** Zones get lanes only if the stage keeps this fraction of the scale that it has without them. */
 const LANES_MIN_SCALE_RATIO = 0.75

@@ -1,7 +1,6 @@
 // Lays out the workers' cards, in one grid or in one lane per zone.
 import type { Rect } from '../../base/rect'
 import { CARD_WIDTH_MAX, GAP, MARGIN, type RowGeometry, rowWidth } from './sizes'
-import type { StageLayout } from './stage-layout'
 
 /** The edges of the rows and columns of worker cards, used to route wires between them. */
 export interface WorkerGrid {
@@ -55,24 +54,6 @@ export function workerWidthAt(shape: WorkerShape, stageWidth: number): number {
 /** Returns the height of the workers' area without the cards and their disks. */
 export function workerGaps(shape: WorkerShape, m: number): number {
   return (shape.rows - 1) * GAP + (shape.lanes.length > 1 ? LANE_HEAD * m + LANE_PADDING : 0)
-}
-
-/** The id of the button Add worker. */
-export const ADD_WORKER = 'add-worker'
-/** The width that the workers give up for that button, which also uses some of the stage's margin. */
-export const ADD_WORKER_ROOM = 32
-const ADD_WORKER_BESIDE = { width: 30, gap: 8 }
-const ADD_WORKER_BELOW = { width: 96, height: 24 }
-
-/** Places Add worker beside the last worker, or below it if there is no room. Undefined if absent. */
-export function addWorkerRect(layout: StageLayout, workers: readonly string[]): Rect | undefined {
-  const cards = workers.flatMap((id) => layout.machines.get(id) ?? [])
-  const [last] = cards.sort((a, b) => b.y - a.y || b.x - a.x)
-  if (!layout.canAddWorker || !last) return undefined
-  const { x, width } = layout.lanes.at(-1)?.rect ?? last
-  const beside = { ...last, x: x + width + ADD_WORKER_BESIDE.gap, width: ADD_WORKER_BESIDE.width }
-  if (beside.x + beside.width <= layout.width) return beside
-  return { ...ADD_WORKER_BELOW, x: x + width - ADD_WORKER_BELOW.width, y: layout.channelTop - 6 }
 }
 
 export function placeWorkers(

@@ -1,0 +1,18 @@
+import type { Rect } from '../../base/rect'
+import type { StageLayout } from './stage-layout'
+
+/** The id of the button Add worker. */
+export const ADD_WORKER = 'add-worker'
+const ADD_WORKER_BESIDE = { width: 30, gap: 8 }
+const ADD_WORKER_BELOW = { width: 96, height: 24 }
+
+/** Places Add worker beside the last worker, or below it if there is no room. Undefined if absent. */
+export function addWorkerRect(layout: StageLayout, workers: readonly string[]): Rect | undefined {
+  const cards = workers.flatMap((id) => layout.machines.get(id) ?? [])
+  const [last] = cards.sort((a, b) => b.y - a.y || b.x - a.x)
+  if (!layout.canAddWorker || !last) return undefined
+  const { x, width } = layout.lanes.at(-1)?.rect ?? last
+  const beside = { ...last, x: x + width + ADD_WORKER_BESIDE.gap, width: ADD_WORKER_BESIDE.width }
+  if (beside.x + beside.width <= layout.width) return beside
+  return { ...ADD_WORKER_BELOW, x: x + width - ADD_WORKER_BELOW.width, y: layout.channelTop - 6 }
+}
