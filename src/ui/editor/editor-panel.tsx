@@ -1,6 +1,5 @@
 import { Eye } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
-import { demoManifest } from '../../lessons/demo/manifest'
 import { lazyComponent } from '../base/lazy-component'
 import { kubectl } from '../commands/kubectl'
 import { useCapability } from '../session/capabilities'
@@ -19,7 +18,7 @@ import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
 import { appOf, chartsStore } from './chart/charts'
 import { EditorFooter } from './editor-footer'
 import { EditorView } from './editor-view'
-import { firstExample } from './examples/first'
+import { isFirstText } from './examples/first'
 import { HintText } from './examples/hint-text'
 import { yamlWorkerStatusStore } from './monaco/checks'
 import { DriftNote } from './notes/drift-note'
@@ -47,7 +46,6 @@ const ControllerStatus = lazyComponent(() => import('./controller/controller-sta
 const GraphLink = lazyComponent(() => import('./drafts/graph-link'))
 
 const SELECTION_DEBOUNCE_MS = 150
-const FIRST_TEXTS = [firstExample.yaml, demoManifest]
 
 /**
  * The manifest editor panel, where the user edits, dry-runs, applies and deletes manifests. Results
@@ -92,7 +90,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   }
   useEffect(() => editorRequestsStore(page).subscribe(handleRequest))
   // The first example has no errors to mark, so its Apply doesn't wait for Monaco's download.
-  const isFirstExample = tabsStore.use((state) => FIRST_TEXTS.includes(activeTab(state).text))
+  const isFirstExample = tabsStore.use((state) => isFirstText(activeTab(state).text))
   const isLinked = useIsLinked(isInFront, isFirstExample)
   const appliesEarly = useIsEngineLoaded() && isFirstExample && !isReady && !awaited
   useEffect(() => {

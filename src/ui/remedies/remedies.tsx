@@ -1,6 +1,7 @@
 import { Suspense, useMemo } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
+import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { derive } from '../session/sources/derive'
@@ -15,7 +16,8 @@ const RemedyList = lazyComponent(() => import('./remedy-list'))
 export function Remedies() {
   const session = useSession()
   const hasApp = useValue(useMemo(() => hasOwnApp(session), [session]))
-  if (!useHasRemedies() || !hasApp) return null
+  const isEngineLoaded = useIsEngineLoaded()
+  if (!useHasRemedies() || !hasApp || !isEngineLoaded) return null
   return (
     <Suspense>
       <RemedyList />

@@ -1,5 +1,5 @@
 import { editor } from 'monaco-editor/editor'
-import { firstExample } from '../examples/first'
+import { isFirstText } from '../examples/first'
 
 /**
  * Resolves when the YAML worker has work: the user focuses or points at an editor, or an editor gets
@@ -13,7 +13,7 @@ export function whenFirstUsed(): Promise<unknown> {
       created.onDidChangeModelContent(resolve)
     })
     editor.onDidCreateModel((model) => {
-      if (model.getValue() !== firstExample.yaml) resolve(model)
+      if (!isFirstText(model.getValue())) resolve(model)
     })
   })
 }
