@@ -22,6 +22,8 @@ export function parseFieldPath(text: string): FieldPath {
 export interface FieldProblem {
   readonly path: FieldPath
   readonly message: string
+  /** Undefined unless the message suggests another spelling. */
+  readonly typo?: { readonly wrong: string; readonly right: string } | undefined
 }
 
 /**

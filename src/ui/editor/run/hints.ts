@@ -13,7 +13,10 @@ import {
 /** Appends a suggested fix to the API server's error message, if one is known. */
 export function withHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {
   if (problem.message.startsWith('no matches for kind')) return kindHint(problem, object, schema)
-  return { ...problem, message: appendHint(problem.message, hintFor(problem, object, schema)) }
+  const { path, message } = problem
+  if (/unknown field/.test(message) && !ownerNear(path, object, schema))
+    return withSpelling(problem, String(path.at(-1)), siblingFields(path, object, schema))
+  return { ...problem, message: appendHint(message, hintFor(problem, object, schema)) }
 }
 
 /**
@@ -30,8 +33,18 @@ function kindHint(problem: FieldProblem, object: unknown, schema: SchemaData): F
       message: appendHint(message, `Use ${otherVersions.join(' or ')}.`),
     }
   }
-  const suggestion = closestWord(kind, kindsOf(schema))
-  return { ...problem, message: appendHint(message, suggestion && `Did you mean ${suggestion}?`) }
+  return withSpelling(problem, kind, kindsOf(schema))
+}
+
+function withSpelling(
+  problem: FieldProblem,
+  wrong: string,
+  words: readonly string[],
+): FieldProblem {
+  const right = closestWord(wrong, words)
+  if (!right) return problem
+  const message = appendHint(problem.message, `Did you mean ${right}?`)
+  return { ...problem, message, typo: { wrong, right } }
 }
 
 function appendHint(message: string, hint: string | undefined): string {
@@ -46,9 +59,7 @@ function hintFor(
 ): string | undefined {
   if (/unknown field/.test(message)) {
     const owner = ownerNear(path, object, schema)
-    if (owner) return `Check its indentation, because ${path.at(-1)} is a field of ${owner}.`
-    const suggestion = closestWord(String(path.at(-1)), siblingFields(path, object, schema))
-    return suggestion && `Did you mean ${suggestion}?`
+    return `Check its indentation, because ${path.at(-1)} is a field of ${owner}.`
   }
   if (/cannot unmarshal (number|bool)\b.* of type string/.test(message)) {
     return 'Put the value in quotes.'

@@ -140,7 +140,7 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
             </button>
           </>
         )}
-        {range && <SpellingButton text={text} range={range} />}
+        {message.typo && <SpellingButton message={message} />}
         <ForbiddenHelp message={text} />
         {missingNamespace && onCreateNamespace && (
           <Button
@@ -155,17 +155,14 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
   )
 }
 
-/** Matches the hints of `hints.ts` for a misspelled field or kind. */
-const MISSPELLING = /(?:field|kind) "(?:[^"]*\.)?([^".]+)".* Did you mean (\w+)\?$/
-
-function SpellingButton({ text, range }: { readonly text: string; readonly range: FileRange }) {
+function SpellingButton({ message: { typo, range } }: { readonly message: Message }) {
   const session = useSession()
   const tab = tabsStore.use(activeTab)
   const isHidden = spoilersStore.use(hidesExplanations)
-  const [, wrong, right] = MISSPELLING.exec(text) ?? []
-  if (!wrong || !right || isHidden || (range.file ?? tab.name) !== tab.name) return null
-  const typo = { line: range.startLine, wrong, right }
-  return <CorrectionButton correction={correctionOf(session, tab, typo)} />
+  if (!typo || !range || isHidden || (range.file ?? tab.name) !== tab.name) return null
+  return (
+    <CorrectionButton correction={correctionOf(session, tab, { ...typo, line: range.startLine })} />
+  )
 }
 
 /** Counts messages by outcome, for example `2 created, 1 refused`. */

@@ -1,3 +1,4 @@
+import type { FieldProblem } from '../../commands/manifest/field-path'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import type { Subject } from '../../session/subject'
 
@@ -8,7 +9,7 @@ export type FileRange = TextRange & { readonly file?: string | undefined }
  * One line in the results of an editor action. The `note` tone is for warnings, such as a field
  * that is stored but not simulated.
  */
-export interface Message {
+export interface Message extends Pick<FieldProblem, 'typo'> {
   readonly tone: 'good' | 'plain' | 'bad' | 'note'
   readonly text: string
   readonly range?: FileRange

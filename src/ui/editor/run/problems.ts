@@ -8,7 +8,7 @@ import type { LocatedObject } from './objects'
 
 export type FieldLocation = FieldRef & Pick<LocatedObject, 'file'>
 
-interface Problem {
+interface Problem extends Pick<FieldProblem, 'typo'> {
   readonly text: string
   /** The field that caused the error. `NO_LOCATION` if no line of the manifest is at fault. */
   readonly location: FieldLocation
@@ -43,7 +43,7 @@ export async function problemsOf(
     return fieldProblems(failure, value).map((problem: FieldProblem, position) => {
       const isKindPending =
         problem.message.startsWith('no matches for kind') && definitionIn(values, value)
-      const { path, message } = isKindPending
+      const { path, message, typo } = isKindPending
         ? { ...problem, message: `${problem.message}. ${APPLY_DEFINITION}` }
         : withHint(problem, value, schema)
       const outcome = position === 0 ? { outcome: 'refused' } : {}
@@ -51,6 +51,7 @@ export async function problemsOf(
         text: withLabel(message),
         location: { file, document, path: [...itemPath, ...path] },
         ...outcome,
+        ...(typo && { typo }),
       }
     })
   })

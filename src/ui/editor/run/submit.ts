@@ -94,10 +94,11 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
       ...(isCancelled ? [canceledMessage(outcomes.length, objects.length)] : []),
       ...(error === undefined ? [] : [{ tone: 'bad', text: error } as const]),
       ...mergeMissingNamespaces(
-        problems.map(({ text, outcome }, index) => ({
+        problems.map(({ text, outcome, typo }, index) => ({
           tone: 'bad',
           text,
           outcome,
+          typo,
           range: ranges[index],
         })),
       ),

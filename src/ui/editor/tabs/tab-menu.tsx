@@ -57,12 +57,7 @@ export function TabMenu({ onRename, onClose }: Props) {
   }
   return (
     <>
-      <MenuButton
-        label="Editor menu"
-        groups={groups}
-        className="icon-btn editor-menu"
-        testId="tab-menu"
-      >
+      <MenuButton label="Editor menu" groups={groups} className="icon-btn" testId="tab-menu">
         <Ellipsis size={15} aria-hidden />
       </MenuButton>
       <input

@@ -151,7 +151,8 @@ function chooseChains(
   const oldestFirst = chains.filter((chain) => candidates.includes(chain))
   const linesOf = (shown: Shown) => flow(shown, chains, inner).at(-1)!.line + 1
   let shown: Shown = []
-  let linesMax = hasOneChipLine ? 1 : row.width / row.m < PHONE_WIDTH ? 3 : 2
+  const isPhone = row.width / row.m < PHONE_WIDTH
+  let linesMax = hasOneChipLine ? 1 : isPhone ? 3 : 2
   /** Gives some chains a form, if the row then fits. Returns whether it does. */
   const attempt = (some: readonly ChainOutline[], form: Form): boolean => {
     const forms = new Map([...shown, ...some.map((chain) => [chain, form] as const)])
@@ -165,7 +166,8 @@ function chooseChains(
   const kept = candidates.filter((chain) => chain.rank > 0 && attempt([chain], 'brief'))
   // A single workload is the subject of the picture, so it may take a second line.
   linesMax =
-    hasFullChains || (kept.length === 1 && row.density !== 'tight')
+    hasFullChains ||
+    (kept.length === 1 && (row.density !== 'tight' || (isPhone && !hasOneChipLine)))
       ? Math.max(2, linesOf(shown))
       : linesOf(shown)
   if (!attempt(kept, 'roots')) return shown
