@@ -56,7 +56,14 @@ const table = {
 
   class: ['lab/commands/checks'],
 
-  lessons: ['site/site-files', 'shell/language/source', 'lab', 'api', 'sim/time'],
+  lessons: [
+    'site/site-files',
+    'shell/language/source',
+    'lab',
+    'client/(request|transport)',
+    'api',
+    'sim/time',
+  ],
 
   'what-if': ['cluster', 'transfer', 'lab', 'client', 'api', 'sim'],
 

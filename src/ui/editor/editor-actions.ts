@@ -10,11 +10,11 @@ import {
   openNewController,
   openNewTab,
   openUrlDialog,
-  pasteManifest,
   reopenTab,
   requestEditorAction,
 } from './editor-commands'
 import { withWorkersOf } from './examples/example'
+import { pasteManifest } from './paste'
 import { activeTab, tabsStore } from './tabs/tabs'
 import { textKind } from './text/text-kind'
 

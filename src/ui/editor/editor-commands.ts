@@ -1,4 +1,3 @@
-import { isInOverlay, isTextInput } from '../base/shortcut-handler'
 import type { Page } from '../session/owners/page'
 import { showManifest } from '../session/view/panel-order'
 import { notify, openDialog } from '../session/view/ui-state'
@@ -34,29 +33,6 @@ export function notifyTabLimit(page: Page, name: string): void {
 export function openNewTab(page: Page): void {
   if (tabsStore(page).getState().open('untitled.yaml', '')) requestEditorAction(page, 'focus')
   else notifyTabLimit(page, 'a new one')
-}
-
-/**
- * Opens the clipboard's manifest, or else an empty tab to paste into. Call it before any `await`,
- * because browsers allow reading the clipboard only in the handler of the user's gesture.
- */
-export async function pasteManifest(page: Page): Promise<void> {
-  const text = (await navigator.clipboard?.readText?.().catch(() => '')) ?? ''
-  const { openPasted, pasteRefusal } = await import('./files/open-pasted')
-  if (!pasteRefusal(text)) return openPasted(page, text)
-  notify(page, 'Paste your manifest into the new tab.')
-  openNewTab(page)
-}
-
-/** Opens manifests that are pasted outside text fields. Returns the function that unbinds it. */
-export function bindPaste(page: Page): () => void {
-  const onPaste = async ({ target, clipboardData }: ClipboardEvent) => {
-    const text = clipboardData?.getData('text/plain')
-    if (!text || isTextInput(target) || isInOverlay(target)) return
-    await (await import('./files/open-pasted')).openPasted(page, text)
-  }
-  document.addEventListener('paste', onPaste)
-  return () => document.removeEventListener('paste', onPaste)
 }
 
 const NEW_CONTROLLER = `export const watches = { for: 'deployments' }

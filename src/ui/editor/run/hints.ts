@@ -36,11 +36,7 @@ function kindHint(problem: FieldProblem, object: unknown, schema: SchemaData): F
   return withSpelling(problem, kind, kindsOf(schema))
 }
 
-function withSpelling(
-  problem: FieldProblem,
-  wrong: string,
-  words: readonly string[],
-): FieldProblem {
+function withSpelling(problem: FieldProblem, wrong: string, words: Iterable<string>): FieldProblem {
   const right = closestWord(wrong, words)
   if (!right) return problem
   const message = appendHint(problem.message, `Did you mean ${right}?`)

@@ -10,10 +10,10 @@ import { viewStore } from '../../session/view/view-settings'
 import {
   openNewController,
   openUrlDialog,
-  pasteManifest,
   reopenTab,
   requestEditorAction,
 } from '../editor-commands'
+import { pasteManifest } from '../paste'
 import { textKind } from '../text/text-kind'
 import { activeTab, exampleHintOf, tabsStore } from './tabs'
 

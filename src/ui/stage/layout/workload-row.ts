@@ -151,8 +151,7 @@ function chooseChains(
   const oldestFirst = chains.filter((chain) => candidates.includes(chain))
   const linesOf = (shown: Shown) => flow(shown, chains, inner).at(-1)!.line + 1
   let shown: Shown = []
-  const isPhone = row.width / row.m < PHONE_WIDTH
-  let linesMax = hasOneChipLine ? 1 : isPhone ? 3 : 2
+  let linesMax = hasOneChipLine ? 1 : row.width / row.m < PHONE_WIDTH ? 3 : 2
   /** Gives some chains a form, if the row then fits. Returns whether it does. */
   const attempt = (some: readonly ChainOutline[], form: Form): boolean => {
     const forms = new Map([...shown, ...some.map((chain) => [chain, form] as const)])
@@ -166,8 +165,7 @@ function chooseChains(
   const kept = candidates.filter((chain) => chain.rank > 0 && attempt([chain], 'brief'))
   // A single workload is the subject of the picture, so it may take a second line.
   linesMax =
-    hasFullChains ||
-    (kept.length === 1 && (row.density !== 'tight' || (isPhone && !hasOneChipLine)))
+    hasFullChains || (kept.length === 1 && row.density !== 'tight')
       ? Math.max(2, linesOf(shown))
       : linesOf(shown)
   if (!attempt(kept, 'roots')) return shown
@@ -183,8 +181,10 @@ function flow(shown: Shown, chains: readonly ChainOutline[], lineWidth: number) 
   const listed = ({ rank }: ChainOutline) => rank > 0
   if (shown.filter(([chain]) => listed(chain)).length < chains.filter(listed).length)
     widths.push(MORE_WIDTH)
+  // A lone card on a phone may fill its line, because its sockets show the pods that wait.
+  const isLoneCard = widths.length === 1 && shown[0]?.[0].root.isCard && lineWidth < PHONE_WIDTH
   let [line, x] = [0, 0]
-  return [...widths, WAITING_WIDTH_MIN].map((width) => {
+  return [...widths, isLoneCard ? CHAIN_GAP : WAITING_WIDTH_MIN].map((width) => {
     if (x > 0 && x + width > lineWidth) [line, x] = [line + 1, 0]
     const slot = { line, x, width }
     x += width + CHAIN_GAP
