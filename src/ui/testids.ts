@@ -86,7 +86,7 @@
  * | `lms-status` | the line above the page of a SCORM package |
  * | `learn`, `learn-dialog`, `learn-suggestion`, `learn-course`, `learn-lesson` | the button in the top bar, and its dialog; each lesson of the expanded course has `data-id`, `data-done` |
  * | `lesson`, `lesson-tab`, `lesson-menu`, `lesson-next`, `lesson-faster`, `lesson-failure` | the lesson's panel: `data-id`, `data-step` from 1, `data-phase` (`opening`, `failed`, `question`, `doing`, `done`) |
- * | `lesson-choice`, `lesson-run`, `lesson-command`, `lesson-file`, `lesson-goal`, `lesson-mistake`, `lesson-hint`, `lesson-solution` | the parts of a step; a Run button has `data-state` (`new`, `queued`, `running`, `finished`), "Do it for me" also `data-gesture` (the command's verb), and a goal `data-met` |
+ * | `lesson-choice`, `lesson-run`, `lesson-command`, `lesson-file`, `lesson-goal`, `lesson-mistake`, `lesson-hint`, `lesson-solution` | the parts of a step; a Run button has `data-state` (`new`, `queued`, `running`, `finished`), "Do it for me" also `data-gesture`, and a goal `data-met` |
  * | `lesson-result`, `lesson-outcome`, `lesson-follow`, `lesson-end` | what follows a step that is done; the outcome has `data-right` |
  * | `lesson-link`, `save-result`, `result-preview`, `class-error`, `lesson-file-input`, `progress-file-input` | the dialogs that copy a lesson's link, save a result, and explain a link or file that doesn't open; Learn's file pickers |
  * | `results`, `result-files`, `results-summary`, `result` | the teacher's table, and its file picker; a row has `data-verified` |

@@ -56,7 +56,7 @@ function RunButton({ script, section }: { readonly script: Script; readonly sect
       aria-disabled={state === 'queued'}
       data-testid="lesson-run"
       data-state={state}
-      data-gesture={script.isGesture && script.text.split(/\s/)[1]}
+      data-gesture={script.isGesture}
       onClick={({ detail: clickCount }) => {
         // The second click of a double click would stop what the first one started.
         if (clickCount > 1 || state === 'queued') return
