@@ -41,6 +41,8 @@ it('leads through a worker, two masters and the replicas, once', async () => {
   for (const _ of ['first master', 'second master']) await press()
   await untilStep('quorum')
   await press()
+  await untilStep('power')
+  await press()
   await untilStep('replicas')
   await press()
   await untilStep('end')

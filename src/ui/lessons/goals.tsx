@@ -1,8 +1,10 @@
 import { FastForward } from 'lucide-react'
 import { useSyncExternalStore } from 'react'
+import { gesturesOf } from '../../lessons/format/moves'
 import { Button } from '../base/button'
 import { usePage, useRun } from '../session/owners/contexts'
 import { type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesson'
+import { ADD_WORKER, usePointAt } from '../session/view/bubble-state'
 import { raisePanel } from '../session/view/panel-order'
 import { GoalList } from './goal-list'
 import { resumeClock, setSpeed } from './lesson-actions'
@@ -40,6 +42,10 @@ function WaitLine({ open }: Pick<Props, 'open'>) {
   const { session, status } = open
   const firstActionAt = useStepActions(open, ([first]) => first?.time)
   const firstRunAt = scriptQueueStore.use((state) => state.firstRunAt)
+  // This button is easy to overlook, and the first lesson begins with it.
+  const addsWorker =
+    gesturesOf(stepOf(open))[0]?.text === 'lab addWorker' && phaseOf(open) === 'doing'
+  usePointAt(ADD_WORKER, addsWorker && firstActionAt === undefined ? 'Press here' : undefined)
   // Time can't meet a goal about a command that the user has yet to run.
   const awaitsCommand = stepOf(open).goals.some(
     ({ check }, index) => check.includes('ran(') && !status.goals[index]?.holds,

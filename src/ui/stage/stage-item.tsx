@@ -1,3 +1,4 @@
+import './bubble.css'
 import type { ComponentProps, KeyboardEvent, MouseEvent } from 'react'
 import { isFocusedByPointer } from '../base/modality'
 import { usePage } from '../session/owners/contexts'

@@ -9,6 +9,7 @@ export interface GuideFacts {
   /** The node of each of the demo's pods that the API reports as Ready. */
   readonly readyOn: readonly string[]
   readonly replicas: number
+  readonly containers: number
   /** Whether the API responds, and no pod or visit fails. */
   readonly isGreen: boolean
 }
@@ -20,7 +21,7 @@ export interface Progress {
 }
 
 export interface GuideStep {
-  readonly id: Part | 'quorum' | 'end'
+  readonly id: Part | 'quorum' | 'power' | 'end'
   readonly text: string
   readonly detail: string
   /** What the bubble says, and the machine at whose power button it points. Without one, it points at "+". */
@@ -60,13 +61,18 @@ export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideSt
     const workers = facts.readyOn.toSorted()
     return {
       id: 'worker',
-      text: `A Deployment runs this app in ${formatCount(workers.length, 'pod')}.`,
+      text: `A Deployment runs ${formatCount(workers.length, 'pod')}, each with ${formatCount(facts.containers, 'container')}.`,
       detail: 'What happens if a worker loses power?',
       bubble: { text: 'Power off this worker', machine: workers[workers.length >> 1] },
     }
   }
   if (!done.includes('masters')) return mastersStep(facts)
   if (!done.includes('replicas')) {
+    // The narrator puts a machine that is off before any news.
+    const machine = [...idsOf(facts, 'master', 'off'), ...idsOf(facts, 'worker', 'off')][0]
+    const bubble = { text: 'Power this one on, too', machine }
+    const text = 'A machine that gets its power back joins the cluster again.'
+    if (machine) return { id: 'power', text, detail: `Power on ${machine}.`, bubble }
     return {
       id: 'replicas',
       text: 'The Deployment states how many pods you want.',
@@ -89,7 +95,7 @@ function mastersStep(facts: GuideFacts): GuideStep {
   return {
     id: 'masters',
     text: isReplaced
-      ? 'A controller on the masters replaced the lost pod.'
+      ? 'The ReplicaSet controller, which runs on a master, replaced the lost pod.'
       : 'The masters manage the cluster.',
     detail: 'What happens if two masters lose power?',
     bubble: isFirst

@@ -1,4 +1,3 @@
-import './bubble.css'
 import { useEffect, useMemo, useState } from 'react'
 import { demoName } from '../../lessons/demo/manifest'
 import { useIsSlow } from '../base/use-is-slow'
@@ -10,7 +9,7 @@ import type { Session } from '../session/owners/session'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
-import { bubbleStore, moreButtonId, powerButtonId } from '../session/view/bubble-state'
+import { moreButtonId, powerButtonId, usePointAt } from '../session/view/bubble-state'
 import { Offer } from '../session/view/offer'
 import { demoRuns } from './demo-removal'
 import { advance, type GuideFacts, type GuideStep, guideStep, type Part } from './guide'
@@ -29,6 +28,7 @@ function factsOf(session: Session): GuideFacts | undefined {
     machines: lab.get()?.machines.map(({ id, role, power }) => ({ id, role, power })) ?? [],
     readyOn: pods.filter(isAvailable).map(({ spec }) => spec.nodeName ?? ''),
     replicas: cluster.deployments.get(DEMO_KEY)?.spec.replicas ?? 1,
+    containers: pods[0]?.spec.containers.length ?? 1,
     isGreen: isGreenOf(session).get(),
   }
 }
@@ -74,11 +74,7 @@ function Guide({
 function GuideOffer({ step, onStartLesson }: { readonly step: GuideStep; onStartLesson(): void }) {
   const page = usePage()
   const { text, machine } = step.bubble ?? {}
-  useEffect(() => {
-    const button = machine ? powerButtonId(machine) : moreButtonId(DEMO_KEY)
-    bubbleStore(page).setState({ bubble: text ? { button, text } : undefined })
-    return () => bubbleStore(page).setState({ bubble: undefined })
-  }, [text, machine])
+  usePointAt(machine ? powerButtonId(machine) : moreButtonId(DEMO_KEY), text)
   const isEnd = step.id === 'end'
   // A worker is usually still off, so the narrator would never get to the guide.
   const hasTurn = useIsSlow(step.id !== 'worker' && step.id !== 'quorum', NEWS_FIRST_MS)

@@ -1,8 +1,10 @@
 // Gathers the facts about a session's cluster, and summarizes its health.
+
 import type { Pod } from '../../../api/generated/core-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { keyOf } from '../../../api/object'
 import { NODES, PODS } from '../../../api/resources'
+import { recentSeconds } from '../../../lab/state'
 import { supports } from '../../session/capabilities'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
@@ -22,6 +24,7 @@ export interface CurrentStatus extends ClusterStatus {
   readonly isAppBroken?: boolean
 }
 
+const VISITS_FAILED = `Requests to the app have failed in the last ${recentSeconds} s.`
 const CALM: ClusterStatus = { tone: 'calm', sentence: '' }
 
 /** The cluster's health, without what the page hides from a learner. */
@@ -53,7 +56,7 @@ export const statusOf = perSession((session) => {
     const visitsFail = lab.get()?.traffic?.some(({ recent }) => recent.failed > 0)
     const app =
       withPodTroubles(CALM, pods.get().counts, explains).sentence ||
-      (explains && (service.get() || (visitsFail && 'Requests to the app fail.')))
+      (explains && (service.get() || (visitsFail && VISITS_FAILED)))
     const gaps = [gapOf(session, NODES), gapOf(session, PODS)]
     const parts = [!(app && machines.tone === 'calm') && machines.sentence, app, ...gaps]
     const sentence = parts.filter(Boolean).join(' ')

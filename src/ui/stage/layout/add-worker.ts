@@ -1,8 +1,7 @@
 import type { Rect } from '../../base/rect'
 import type { StageLayout } from './stage-layout'
 
-/** The id of the button Add worker. */
-export const ADD_WORKER = 'add-worker'
+const ATTRIBUTION_WIDTH = 60
 const ADD_WORKER_BESIDE = { width: 30, gap: 8 }
 const ADD_WORKER_BELOW = { width: 96, height: 24 }
 
@@ -14,5 +13,12 @@ export function addWorkerRect(layout: StageLayout, workers: readonly string[]): 
   const { x, width } = layout.lanes.at(-1)?.rect ?? last
   const beside = { ...last, x: x + width + ADD_WORKER_BESIDE.gap, width: ADD_WORKER_BESIDE.width }
   if (beside.x + beside.width <= layout.width) return beside
-  return { ...ADD_WORKER_BELOW, x: x + width - ADD_WORKER_BELOW.width, y: layout.channelTop - 6 }
+  const below = {
+    ...ADD_WORKER_BELOW,
+    x: x + width - ADD_WORKER_BELOW.width,
+    y: layout.channelTop - 6,
+  }
+  // Without a row below the workers, the stage's corner has React Flow's attribution.
+  const lowest = layout.height - below.height
+  return below.y <= lowest ? below : { ...below, x: below.x - ATTRIBUTION_WIDTH, y: lowest }
 }
