@@ -70,7 +70,7 @@ export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideSt
   if (!done.includes('replicas')) {
     // The narrator puts a machine that is off before any news.
     const machine = [...idsOf(facts, 'master', 'off'), ...idsOf(facts, 'worker', 'off')][0]
-    const bubble = { text: 'Power this one on, too', machine }
+    const bubble = { text: 'This one, too', machine }
     const text = 'A machine that gets its power back joins the cluster again.'
     if (machine) return { id: 'power', text, detail: `Power on ${machine}.`, bubble }
     return {
