@@ -61,7 +61,7 @@ export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideSt
     const workers = facts.readyOn.toSorted()
     return {
       id: 'worker',
-      text: `A Deployment runs ${formatCount(workers.length, 'pod')}, each with ${formatCount(facts.containers, 'container')}.`,
+      text: `A simulated Kubernetes cluster runs ${formatCount(workers.length, 'pod')}, each with ${formatCount(facts.containers, 'container')}.`,
       detail: 'What happens if a worker loses power?',
       bubble: { text: 'Power off this worker', machine: workers[workers.length >> 1] },
     }
@@ -95,9 +95,9 @@ function mastersStep(facts: GuideFacts): GuideStep {
   return {
     id: 'masters',
     text: isReplaced
-      ? 'The ReplicaSet controller, which runs on a master, replaced the lost pod.'
+      ? 'The ReplicaSet controller replaced the lost pod.'
       : 'The masters manage the cluster.',
-    detail: 'What happens if two masters lose power?',
+    detail: `${isReplaced ? 'It runs on a master. ' : ''}What if two lose power?`,
     bubble: isFirst
       ? { text: 'Next, power off two masters', machine: on.at(-1) }
       : { text: 'One more', machine: on.at(-1) },
