@@ -109,6 +109,13 @@ it('counts as many Pending pods in the status line as in the waiting area', asyn
   expect(podTroubles(cluster.pods).get().counts.waiting).toBe(3)
 })
 
+it('reports a failed pod, unless it was deleted', async () => {
+  const { cluster } = await open()
+  const deleted = { deletionTimestamp: '2026-01-01T00:00:30Z' }
+  put(cluster.pods, pod('a', {}, { phase: 'Failed' }), pod('b', {}, { phase: 'Failed' }, deleted))
+  expect(podTroubles(cluster.pods).get().counts.failed).toBe(1)
+})
+
 it("shows the ingress controller's pods only while an Ingress exists", async () => {
   const { cluster, views } = await open()
   const namespace = 'ingress-nginx'

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
 import { demoName, isDemo } from '../../lessons/demo/manifest'
+import { useNews } from '../commands/news'
 import { notifyDone } from '../commands/undo-history'
 import { virtualWait } from '../commands/virtual-wait'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
@@ -39,7 +40,13 @@ export function DemoRemoval() {
     makeWay(session, unmounted.signal).then(report, () => {})
     return () => unmounted.abort()
   }, [session, isRemovable])
-  return isReported ? <Offer id="demo" rank="task" tone="plain" text={REMOVED} isSilent /> : null
+  return isReported ? <Report /> : null
+}
+
+/** Takes over from the notice, once news has replaced that. */
+function Report() {
+  const isNoticeShown = useNews().notice?.text === REMOVED
+  return isNoticeShown ? null : <Offer id="demo" rank="task" tone="plain" text={REMOVED} isSilent />
 }
 
 async function makeWay(session: Session, signal: AbortSignal): Promise<number | undefined> {

@@ -86,7 +86,8 @@ function summarize(found: readonly TroubledPod[]): PodTroubles {
 function troubleOf(pod: Pod): TroubledPod['trouble'] | undefined {
   if (isSystemNamespace(pod.metadata.namespace)) return undefined
   const { state, word, restarts } = podView(pod, { nodeReady: 'True' })
-  if (state === 'failed') return 'failed'
+  // A deleted pod fails if its container exits with an error code at the stop signal.
+  if (state === 'failed') return pod.metadata.deletionTimestamp ? undefined : 'failed'
   if (state === 'backing-off' || (state === 'running' && restarts > 0)) return 'failing'
   if (state !== 'unscheduled') return undefined
   return word === 'Pending' ? 'queued' : 'waiting'
