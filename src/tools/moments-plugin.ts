@@ -23,8 +23,8 @@ interface Recorder {
 }
 
 /**
- * Embeds each page's boot moment in its HTML, and the demo's in `demoPage`, and emits a file for each story. `specs` has the
- * cluster that each page starts on a first visit, by the page's path.
+ * Embeds each page's boot moment in its HTML, and the demo's in `demoPage`, and emits a file for each
+ * story. `specs` has the cluster that each page starts by default, by the page's path.
  */
 export function recordedMoments(specs: ByName): Plugin {
   let bootMoments: ByName = {}

@@ -61,5 +61,9 @@ function takeoverText(previous: string, isReleased: boolean, takeovers: readonly
   )
   const lease = takeovers.length === 1 ? 'The leader lease' : 'The leader leases'
   const how = isReleased ? `${pluralize(takeovers.length, 'was')} released` : 'ran out'
+  const kept = rolesByMachine.size === 1 && rolesByMachine.get(previous)
+  if (kept) {
+    return `${lease} of ${previous} ${how}. ${previous} won the new election, and runs the active ${formatList(kept)} again.`
+  }
   return `${lease} of ${previous} ${how}, so ${clauses.join(', and ')}.`
 }

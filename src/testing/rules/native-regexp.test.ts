@@ -16,6 +16,7 @@ const allowed = {
   'cli/login/kubeadm/extra-volumes.ts': 'one of two fixed field names',
   'hosts/engine/download/shorten-index.ts': 'fixed field names and an indentation of spaces',
   'ui/app/offline/versions.ts': '`caches.match` takes a URL',
+  'ui/editor/edits/correction.ts': 'an escaped word, which repeats nothing',
 }
 
 /** The string methods that compile a string argument to a `RegExp`. */

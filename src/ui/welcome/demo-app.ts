@@ -8,6 +8,9 @@ import { runLab } from '../commands/lab'
 import { virtualWait } from '../commands/virtual-wait'
 import type { Session } from '../session/owners/session'
 
+/** A page that says "welcome to" has no reference. */
+const NAME = new RegExp(`(?<![\\w-])${demoName}(?![\\w-]| to\\b)`)
+
 export async function deploy(session: Session, replicas?: number): Promise<void> {
   const wait = (micros: number) => virtualWait(session, micros, session.ended)
   await session.engine.lab.whenReady()
@@ -18,14 +21,11 @@ export async function deploy(session: Session, replicas?: number): Promise<void>
 export function isDemoUnused(objects: readonly UserObject[]): boolean {
   const demo = objects.filter(({ live }) => isDemo(live))
   const service = demo.find(({ live }) => live.kind === 'Service')?.live as Service | undefined
-  // A page that says "welcome to" is no reference.
-  const names = [`${demoName}(?! to\\b)`, service?.spec?.clusterIP?.replaceAll('.', '\\.')]
-  const reference = new RegExp(`(?<![\\w-])(${names.filter(Boolean).join('|')})(?![\\w-])`)
-  const environment = `${demoName.toUpperCase()}_SERVICE_`
+  const traces = [`${demoName.toUpperCase()}_SERVICE_`, service?.spec?.clusterIP]
   return objects.every(({ live, patch }) => {
     if (isDemo(live)) return isOnlyScaled(patch)
     const text = JSON.stringify(live).replaceAll('\\n', ' ')
-    return !reference.test(text) && !text.includes(environment)
+    return !NAME.test(text) && !traces.some((trace) => trace && text.includes(trace))
   })
 }
 

@@ -87,9 +87,17 @@ export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideSt
   }
 }
 
-/** The bubble begins at the last master, because the stage is empty above it. */
+/** The bubble skips the middle master, because the load balancer is above it. */
 function mastersStep(facts: GuideFacts): GuideStep {
-  const [on, isFirst] = [idsOf(facts, 'master', 'on'), !idsOf(facts, 'master', 'off')[0]]
+  const [on, off] = [idsOf(facts, 'master', 'on'), idsOf(facts, 'master', 'off')]
+  if (off.length > 0) {
+    return {
+      id: 'masters',
+      text: 'The cluster still has a majority of its masters.',
+      detail: 'What if one more loses power?',
+      bubble: { text: 'One more', machine: on[0] },
+    }
+  }
   // Without a dead worker, the user may have brought the pod back.
   const isReplaced = idsOf(facts, 'worker', 'off').length > 0
   return {
@@ -98,9 +106,7 @@ function mastersStep(facts: GuideFacts): GuideStep {
       ? 'The ReplicaSet controller replaced the lost pod.'
       : 'The masters manage the cluster.',
     detail: `${isReplaced ? 'It runs on a master. ' : ''}What if two lose power?`,
-    bubble: isFirst
-      ? { text: 'Next, power off two masters', machine: on.at(-1) }
-      : { text: 'One more', machine: on.at(-1) },
+    bubble: { text: 'Next, power off two masters', machine: on.at(-1) },
   }
 }
 

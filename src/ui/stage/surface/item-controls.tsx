@@ -33,7 +33,10 @@ export default function ItemControls({ frame, geometry }: Props) {
     (one) => one && [...MAGNIFIED_KINDS, 'deployment', 'object'].includes(one.kind),
   )
   return (
-    hasCards && subject && <Controls key={subjectId(subject)} {...{ frame, geometry, subject }} />
+    hasCards &&
+    subject && (
+      <Controls key={subjectId(subject)} frame={frame} geometry={geometry} subject={subject} />
+    )
   )
 }
 
