@@ -1,7 +1,6 @@
 import { EventEmitter, once } from 'node:events'
 import path from 'node:path'
 import { expect, test } from '@playwright/test'
-import type { KubeObject } from '../src/api/object'
 import type { Moment } from '../src/lab/runs/moment'
 import { startStaticHost } from '../src/testing/bench-page/static-host'
 import { Playground } from './page'
@@ -68,8 +67,9 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
       const first = await browser.newPage()
       await new Playground(first).goto(`${origin}/`, { isFirstVisit: true })
       const drawn = await first.evaluate(() => document.getElementById('demo-moment')!.textContent)
-      const objects: (KubeObject | number)[] = JSON.parse(drawn).objects
-      const pods = objects.filter((one) => typeof one !== 'number' && one.kind === 'Pod')
+      const pods = (JSON.parse(drawn) as Moment).objects.filter(
+        ({ kind, metadata }) => kind === 'Pod' && metadata.namespace === 'default',
+      )
       await expect(first.getByTestId('welcome')).toBeVisible()
       const reached = await first.evaluate(() => window.callLab('moment'))
       expect(pods).toHaveLength(3)

@@ -13,7 +13,7 @@ import { packagedLesson } from './base/scorm-mode'
 import { supportTranslation } from './base/translation/detect-translator'
 import { correctZoomedRects } from './base/zoomed-rects'
 import { startEarlyEngine } from './lessons/class/early-engine'
-import { bootMomentFor, demoMomentAfter } from './session/moments/built-moments'
+import { bootMomentFor, demoMoment } from './session/moments/built-moments'
 import { isFirstVisit } from './session/runs/first-visit'
 import type { RunStart } from './session/runs/run-start'
 import { engineNameFor, freshRunStart, resolveRunStart } from './session/runs/tab-run'
@@ -92,7 +92,7 @@ async function startAtBootMoment(root: HTMLElement, fresh: RunStart, bootMoment:
     isFirstVisit(),
     waitForModuleDownloads(page),
   ])
-  const demo = isFirst ? demoMomentAfter(bootMoment) : undefined
+  const demo = isFirst ? demoMoment() : undefined
   const start = {
     ...resolved,
     isFirstVisit: isFirst,

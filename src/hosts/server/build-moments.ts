@@ -2,9 +2,11 @@
 // `src/tools/moments-plugin.ts` puts them into the build.
 
 import { Worker } from 'node:worker_threads'
+import type { KubeObject } from '../../api/object'
 import type { Transport } from '../../client/transport'
 import type { LabChannel } from '../../lab/lab'
 import type { Moment } from '../../lab/runs/moment'
+import type { RunHistory } from '../../lab/runs/run'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { stories } from '../../lessons/catalog'
@@ -30,7 +32,7 @@ const storyKinds = [
 
 /** Long enough for the Visitors card to have a rate. The page's engine has to replay it. */
 const demoVisitsDuration = 2_000_000
-const demoWriteDuration = 200_000
+const demoWriteDuration = 50_000
 
 /** Gives the engine's script the global scope of a Web Worker. */
 const workerSource = `
@@ -45,8 +47,8 @@ type ByName<T> = { readonly [name: string]: T }
 export interface BuildMoments {
   /** The end of each spec's boot, by the spec's name. */
   readonly boots: ByName<Moment>
-  /** The demo app, in the cluster of one boot. An object that hasn't changed is its index in that boot. */
-  readonly demo: object
+  /** The demo app, in the cluster of the boot `demoBoot`. */
+  readonly demo: Moment
   /** By the story's id. */
   readonly stories: ByName<RecordedStory>
 }
@@ -61,8 +63,8 @@ export async function recordMoments(
   const link = new EngineLink({ post: (message) => worker.postMessage(message), close: () => {} })
   worker.on('message', (message) => link.receive(message))
   worker.on('error', ({ message }) => link.fail(message))
-  const start = (spec: ClusterSpec) => {
-    link.post({ type: 'start', spec, speed: 0 })
+  const start = (spec: ClusterSpec, past?: RunHistory) => {
+    link.post({ type: 'start', spec, speed: 0, past })
     return labOver(link)
   }
   try {
@@ -71,13 +73,8 @@ export async function recordMoments(
       const moment = await recordKinds(start(spec), bootKinds)
       boots[name] = { ...moment, inspections: {}, responses: {} }
     }
-    const { spec, objects } = boots[demoBoot]!
-    const later = await recordDemo(start(spec), transportOver(link))
-    const indexes = new Map(objects.map((one, index) => [JSON.stringify(one), index]))
-    const demo = {
-      ...later,
-      objects: later.objects.map((one) => indexes.get(JSON.stringify(one)) ?? one),
-    }
+    const { spec, captions } = boots[demoBoot]!
+    const demo = await recordDemo(start(spec, untilNodesReady(captions)), transportOver(link))
     const recorded: Record<string, RecordedStory> = {}
     for (const { id, loadText } of stories) {
       recorded[id] = await recordStory({ id, text: await loadText() }, start)
@@ -86,6 +83,12 @@ export async function recordMoments(
   } finally {
     await worker.terminate()
   }
+}
+
+/** A boot that doesn't wait for the add-ons, so that the page's engine has less to replay. */
+function untilNodesReady(captions: Moment['captions']): RunHistory {
+  const { time } = captions.find(({ reason }) => reason === 'Ready')!
+  return { time, inputs: [{ at: time, command: { type: 'speed', speed: 0 } }] }
 }
 
 async function recordDemo(lab: LabChannel, transport: Transport): Promise<Moment> {
@@ -100,10 +103,12 @@ async function recordDemo(lab: LabChannel, transport: Transport): Promise<Moment
   await deployDemo({ lab, transport: { send: sendInTime } }, { wait })
   await wait(demoVisitsDuration)
   const moment = await recordKinds(lab, [...bootKinds, 'Deployment', 'ReplicaSet'])
-  // The stage hides the add-ons' workloads, and they are listed when the engine has loaded.
-  const objects = moment.objects.filter(
-    ({ kind = '', metadata }) => bootKinds.includes(kind) || !isSystemNamespace(metadata.namespace),
-  )
+  // Of the system's objects, the stage draws only DNS and the leaders. The engine lists the others.
+  const isDrawn = ({ kind, metadata: { namespace, name, labels } }: KubeObject) =>
+    !isSystemNamespace(namespace) ||
+    (kind === 'Lease' && name.startsWith('kube-')) ||
+    (kind !== 'Deployment' && kind !== 'ReplicaSet' && labels?.['k8s-app'] === 'kube-dns')
+  const objects = moment.objects.filter(isDrawn)
   return { ...moment, objects, inspections: {}, responses: {} }
 }
 

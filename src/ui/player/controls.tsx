@@ -7,11 +7,11 @@ import { SkipBadge } from '../clock/skipping'
 import { speedText } from '../clock/speed'
 import { bindKeys, shortcutHandler } from '../commands/keys'
 import { isFastForwarding } from '../session/engine/clock-mode'
+import { useLoadingStatus } from '../session/moments/loading-status'
 import { usePage, useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
 import { directionStore, openCloseUp } from '../session/view/direction-state'
 import { focusToggle } from '../stage/focus/focus-button'
-import { useLoadingStatus } from './loading-status'
 
 interface Props {
   /** The fragment that opens the same step or run in the main page. */

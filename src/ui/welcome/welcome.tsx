@@ -4,6 +4,7 @@ import { useIsSlow } from '../base/use-is-slow'
 import { isGreenOf } from '../kinds/cluster/is-green'
 import { isAvailable } from '../kinds/pod/phase'
 import { workloadKeyOf } from '../kinds/workloads/hues'
+import { INPUT_QUEUED } from '../session/moments/boot-session'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { derive } from '../session/sources/derive'
@@ -19,11 +20,11 @@ import { closeWelcome, welcomeStore } from './welcome-state'
 const NEWS_FIRST_MS = 8000
 const DEMO_KEY = `default/${demoName}`
 
-/** Undefined unless the demo runs. */
+/** Undefined unless the demo runs, and while a press waits for the engine. */
 function factsOf(session: Session): GuideFacts | undefined {
-  const { cluster, lab } = session
+  const { cluster, lab, loadingStatus } = session
   const pods = cluster.pods.all().filter((pod) => workloadKeyOf(pod) === DEMO_KEY)
-  if (!demoRuns(session)) return undefined
+  if (!demoRuns(session) || loadingStatus?.get() === INPUT_QUEUED) return undefined
   return {
     machines: lab.get()?.machines.map(({ id, role, power }) => ({ id, role, power })) ?? [],
     readyOn: pods.filter(isAvailable).map(({ spec }) => spec.nodeName ?? ''),
@@ -50,8 +51,8 @@ function Guide({
   onStartLesson(): void
 }) {
   const session = useSession()
-  const { page, lab, cluster } = session
-  const sources = [lab, cluster.pods, cluster.deployments, isGreenOf(session)]
+  const { page, lab, cluster, loadingStatus } = session
+  const sources = [lab, cluster.pods, cluster.deployments, isGreenOf(session), loadingStatus ?? lab]
   // biome-ignore lint/correctness/useExhaustiveDependencies: the sources belong to the session
   const facts = useValue(useMemo(() => derive(sources, () => factsOf(session)), [session]))
   const [begun, setBegun] = useState<readonly Part[]>([])

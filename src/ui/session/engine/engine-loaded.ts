@@ -5,6 +5,8 @@ import { pageStore } from '../owners/stores'
 
 /** The longest wait. A large cluster or a long replay takes longer, but not for downloads. */
 const TIMEOUT_MS = 10_000
+/** The same behind a recorded moment. On a slow laptop, Monaco's start would delay a waiting click. */
+const MOMENT_TIMEOUT_MS = 20_000
 
 const engineLoadedStore = pageStore<{ readonly isLoaded: boolean }>(() => ({ isLoaded: false }))
 
@@ -14,19 +16,19 @@ const engineLoadedStore = pageStore<{ readonly isLoaded: boolean }>(() => ({ isL
  */
 export function useIsEngineLoaded(): boolean {
   const page = usePage()
-  const { engine } = useSession()
+  const { engine, loadingStatus } = useSession()
   const hasEngine = useCapability('clock')
   const isLoaded = engineLoadedStore.use((state) => state.isLoaded) || !hasEngine
   useEffect(() => {
     if (isLoaded) return
     let isCurrent = true
     const finish = () => isCurrent && engineLoadedStore(page).setState({ isLoaded: true })
-    const timer = setTimeout(finish, TIMEOUT_MS)
+    const timer = setTimeout(finish, loadingStatus ? MOMENT_TIMEOUT_MS : TIMEOUT_MS)
     engine.lab.whenReady().then(finish, finish)
     return () => {
       isCurrent = false
       clearTimeout(timer)
     }
-  }, [engine, isLoaded])
+  }, [engine, isLoaded, loadingStatus])
   return isLoaded
 }

@@ -6,7 +6,7 @@ import type { Session } from '../owners/session'
 import { announce } from '../view/announce'
 import { openWaitingSession, trackLoading } from './waiting-session'
 
-const INPUT_QUEUED = 'Loading the simulator. Your action runs next.'
+export const INPUT_QUEUED = 'Loading the simulator. Your action runs next.'
 
 /**
  * Opens a session that shows `moment` until its engine, which boots the same spec, has reached it.

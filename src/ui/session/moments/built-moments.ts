@@ -12,12 +12,8 @@ export function bootMomentFor(spec: ClusterSpec): Moment | undefined {
   return JSON.stringify(moment?.spec) === JSON.stringify(spec) ? moment : undefined
 }
 
-/** Returns a later moment of the boot's cluster, at which the demo app serves visitors. */
-export function demoMomentAfter(boot: Moment): Moment | undefined {
-  const demo = readEmbedded<Moment>('demo-moment')
-  const objects = demo?.objects.map((one) => (typeof one === 'number' ? boot.objects[one]! : one))
-  return demo && { ...demo, objects: objects! }
-}
+/** The same cluster as the boot moment's, with the demo app and its visitors. */
+export const demoMoment = (): Moment | undefined => readEmbedded<Moment>('demo-moment')
 
 /** The virtual time of the run's first picture, if the build has recorded that. Otherwise -1. */
 export const firstPictureTime = ({ page }: Session): number =>

@@ -1,6 +1,6 @@
 import { studentClassId } from '../../base/class-mode'
 import { teacherSecret } from '../../base/class-secret'
-import { hasSaved } from '../../base/saved-data'
+import { hasSaved, storageName } from '../../base/saved-data'
 import { allRuns, STORAGE_TIMEOUT_MS } from './storage'
 
 /** Whether the page opens on the demo app: it has no link or class, and the browser has no earlier work. */
@@ -8,5 +8,11 @@ export async function isFirstVisit(): Promise<boolean> {
   if (location.hash || studentClassId || teacherSecret()) return false
   if ((['welcome', 'manifest', 'editorTabs'] as const).some(hasSaved)) return false
   const noAnswer = new Promise<[]>((resolve) => setTimeout(resolve, STORAGE_TIMEOUT_MS, []))
-  return (await Promise.race([allRuns().catch(() => []), noAnswer])).length === 0
+  return (await Promise.race([storedRuns().catch(() => []), noAnswer])).length === 0
+}
+
+/** Creates no database, which would delay the first picture. */
+async function storedRuns(): Promise<readonly unknown[]> {
+  const databases = await indexedDB.databases()
+  return databases.some(({ name }) => name === storageName) ? allRuns() : []
 }

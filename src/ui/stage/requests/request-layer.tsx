@@ -1,5 +1,6 @@
 import { Suspense, useSyncExternalStore } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
+import { useLoadingStatus } from '../../session/moments/loading-status'
 import { useSession } from '../../session/owners/contexts'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { requestCounts } from './flow-context'
@@ -10,7 +11,11 @@ const RequestMarks = lazyComponent(() => import('./request-marks'))
 export function RequestLayer({ geometry }: { readonly geometry: SurfaceGeometry }) {
   const counts = requestCounts(useSession())
   const hasRequests = useSyncExternalStore(counts.subscribe, () => counts.get().length > 0)
+  // The clock stands still until the engine has loaded, and moving dots would slow that down.
+  const isLoading = useLoadingStatus() !== undefined
   return (
-    <Suspense>{hasRequests && geometry.edges && <RequestMarks geometry={geometry} />}</Suspense>
+    <Suspense>
+      {hasRequests && !isLoading && geometry.edges && <RequestMarks geometry={geometry} />}
+    </Suspense>
   )
 }

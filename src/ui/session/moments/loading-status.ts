@@ -1,6 +1,6 @@
-import { useSession } from '../session/owners/contexts'
-import { useValue } from '../session/sources/hooks'
-import { MutableSource } from '../session/sources/mutable-source'
+import { useSession } from '../owners/contexts'
+import { useValue } from '../sources/hooks'
+import { MutableSource } from '../sources/mutable-source'
 
 const NO_STATUS = new MutableSource<string | undefined>(undefined)
 
