@@ -64,11 +64,7 @@ async function timeSlowVisit({ browser, dist }: Context, { address }: Visit) {
     onRequest: () => sleep(ROUND_TRIP_MS),
   })
   const page = await openBlankPage({ browser, origin, settings: firstVisitSettings })
-  const timeOf = async (selector: string) => {
-    const poll = (query: string) => document.querySelector(query) && performance.now()
-    const time = await page.waitForFunction(poll, selector, { timeout: 120_000 })
-    return Number(await time.jsonValue())
-  }
+  const timeOf = (selector: string) => page.evaluate(firstFrameWith, selector)
   const restoreCpu = await slowDown(browser)
   try {
     await page.goto(`${origin}/${address}`, { waitUntil: 'commit' })
@@ -88,6 +84,20 @@ async function timeSlowVisit({ browser, dist }: Context, { address }: Visit) {
     await page.close()
     close()
   }
+}
+
+/** Runs in the page. Polling would draw frames, which take the CPU from the engine. */
+function firstFrameWith(selector: string): Promise<number> {
+  return new Promise((resolve) => {
+    const check = () => {
+      if (!document.querySelector(selector)) return
+      observer.disconnect()
+      requestAnimationFrame(() => resolve(performance.now()))
+    }
+    const observer = new MutationObserver(check)
+    observer.observe(document, { subtree: true, childList: true, attributes: true })
+    check()
+  })
 }
 
 /**

@@ -4,5 +4,5 @@ import { MutableSource } from '../sources/mutable-source'
 
 const NO_STATUS = new MutableSource<string | undefined>(undefined)
 
-/** Undefined unless the player shows a moment from the build, and its engine still loads. */
+/** Undefined unless the page shows a moment from the build, and its engine still loads. */
 export const useLoadingStatus = () => useValue(useSession().loadingStatus ?? NO_STATUS)
