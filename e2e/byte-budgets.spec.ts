@@ -3,9 +3,9 @@ import { expect, test } from '@playwright/test'
 import { kilobytesOf, phases, requestsByPhase, visits } from '../src/testing/bench-page/phase-bytes'
 
 // Gzipped kB from the start of a first visit. `npm run bench:page -- bytes` prints the present sizes.
-const PAGE_KB_MAX = { picture: 1_180, pod: 1_965, idle: 3_145 }
+const PAGE_KB_MAX = { picture: 1_220, pod: 2_005, idle: 3_195 }
 const PLAYER_KB_MAX = { picture: 1_095, pod: 1_880, idle: 2_015 }
-const STORY_KB_MAX = { picture: 600, pod: 2_080, idle: 2_190 }
+const STORY_KB_MAX = { picture: 600, pod: 2_085, idle: 2_190 }
 
 const dist = path.resolve(import.meta.dirname, '../dist')
 

@@ -83,8 +83,13 @@ test('Follow, in light', async ({ browser }) => {
 })
 
 test('the first screen, for link previews', async ({ browser }) => {
-  const { page } = await openWelcomeApp(browser, 'light')
-  await page.setViewportSize({ width: 1200, height: 630 })
+  // A laptop's window, scaled to 1200 × 630.
+  const page = await browser.newPage({
+    viewport: { width: 1400, height: 735 },
+    deviceScaleFactor: 6 / 7,
+  })
+  await new Playground(page).open('/', { isFirstVisit: true })
+  await page.locator('[data-testid="editor"][data-state="ready"]').waitFor()
   await page.getByTestId('visitors').getByText('All succeed').waitFor()
   await page.mouse.move(0, 0)
   await page.waitForTimeout(DOTS_MS)
@@ -120,8 +125,11 @@ test('presenter mode without quorum, in dark', async ({ browser }) => {
   const playground = await openWelcomeApp(browser, 'dark')
   const { page } = playground
   await page.getByTestId('presenter-toggle').click()
+  // The cards glide to their new places.
+  await page.waitForTimeout(DOTS_MS)
   for (const name of ['master-1', 'master-2']) await powerOff(playground, name)
   await playground.advance('30s')
+  await expect(page.getByTestId('narrator')).toContainText('no quorum')
   await saveScreenshot(page, 'presenter-dark')
 })
 
