@@ -46,10 +46,12 @@ it('counts every press of a burst, undoes it at once, and offers to edit the man
   await page.shows(() => expect(editorText(page)).toBe(WEB.replace('replicas: 2', 'replicas: 1')))
 })
 
-it("opens a pod's close-up by its magnifier", async () => {
+it("opens a pod's close-up by its magnifier, which Tab reaches", async () => {
   const page = await deploy()
-  await page.click(page.pods()[0]!)
-  await page.click(page.within('graph').role('button', 'Open close-up'))
+  await page.press('{Shift}', page.pods()[0]!)
+  await page.press('{Tab}')
+  expect(document.activeElement).toBe(page.within('graph').role('button', 'Open close-up'))
+  await page.press('{Enter}')
   await page.shows(() => expect(page.has('close-up')).toBe(true))
 })
 

@@ -29,6 +29,7 @@ export default function ItemControls({ frame, geometry }: Props) {
   const selection = uiStore.use((state) => state.selection)
   const hasCards = useZoomLevel() !== 'overview'
   usePodGestures(frame)
+  useTabToControls(frame)
   const subject = [hovered, focused, selection].find(
     (one) => one && [...MAGNIFIED_KINDS, 'deployment', 'object'].includes(one.kind),
   )
@@ -38,6 +39,22 @@ export default function ItemControls({ frame, geometry }: Props) {
       <Controls key={subjectId(subject)} frame={frame} geometry={geometry} subject={subject} />
     )
   )
+}
+
+/** Leads Tab from an item to its controls, although Visitors' buttons may come between them in the DOM. */
+function useTabToControls(frame: Props['frame']): void {
+  useEffect(() => {
+    const ended = new AbortController()
+    const onKeyDown = (event: KeyboardEvent) => {
+      const isOnItem = (event.target as Element).matches('[data-subject]')
+      const first = frame.current?.querySelector<HTMLElement>('.item-controls [tabindex="0"]')
+      if (event.key !== 'Tab' || event.shiftKey || !isOnItem || !first) return
+      event.preventDefault()
+      first.focus()
+    }
+    frame.current?.addEventListener('keydown', onKeyDown, ended)
+    return () => ended.abort()
+  }, [frame])
 }
 
 /** Follows the pointer or the focus. An item stays current while either is on its controls. */
