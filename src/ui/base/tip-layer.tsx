@@ -28,6 +28,8 @@ export interface DefinedElement {
   readonly element: HTMLElement
   /** The element that the tooltip stays clear of. */
   readonly anchor: HTMLElement
+  /** Set if the tooltip would cover the element's controls below it. */
+  readonly isAbove?: boolean
   readonly definition: string
 }
 
@@ -62,7 +64,7 @@ export function TipLayer({ definedAt }: Props) {
             triggerRef={trigger}
             UNSTABLE_portalContainer={landmark}
             offset={OFFSET_PX}
-            placement="bottom"
+            placement={target.isAbove ? 'top' : 'bottom'}
             className="tip pointer-events-none z-50 flex max-w-72 items-center gap-2 rounded-lg bg-ink px-2.5 py-1 font-medium whitespace-pre-line wrap-anywhere text-page shadow-lg"
           >
             <span>

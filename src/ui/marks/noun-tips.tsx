@@ -29,5 +29,6 @@ export function definedAt(page: Page, target: Element): DefinedElement | undefin
   const card = element.closest<HTMLElement>(
     kind === 'component' ? '[role=group]' : '[data-subject]',
   )
-  return definition ? { element, anchor: card ?? element, definition } : undefined
+  const isAbove = ['pod', 'service', 'deployment', 'object'].includes(kind!)
+  return definition ? { element, anchor: card ?? element, definition, isAbove } : undefined
 }

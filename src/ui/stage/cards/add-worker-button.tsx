@@ -22,7 +22,9 @@ export function AddWorkerButton() {
           void addWorker(session, {})
         }}
       >
-        <Plus size={14} aria-hidden /> Add worker
+        <span>
+          <Plus size={14} aria-hidden /> Add worker
+        </span>
       </StageButton>
     </Card>
   )
