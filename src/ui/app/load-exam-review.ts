@@ -15,6 +15,8 @@ export async function loadExamReview(): Promise<void> {
     import('../stage/overview/overview'),
     import('../stage/overview/overview-minimap'),
     import('../stage/cards/entry-cards'),
+    import('../stage/surface/item-controls'),
+    import('../narrator/manifest-offer'),
     import('../stage/requests/request-marks'),
     import('../stage/load/autoscaler-chip'),
     import('../stage/app/app-stage'),
