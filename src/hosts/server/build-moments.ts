@@ -103,7 +103,7 @@ async function recordDemo(lab: LabChannel, transport: Transport): Promise<Moment
   await deployDemo({ lab, transport: { send: sendInTime } }, { wait })
   await wait(demoVisitsDuration)
   const moment = await recordKinds(lab, [...bootKinds, 'Deployment', 'ReplicaSet'])
-  // Of the system's objects, the stage draws only DNS and the leaders. The engine lists the others.
+  // From system namespaces, the first picture needs only CoreDNS and the leader election Leases.
   const isDrawn = ({ kind, metadata: { namespace, name, labels } }: KubeObject) =>
     !isSystemNamespace(namespace) ||
     (kind === 'Lease' && name.startsWith('kube-')) ||

@@ -101,7 +101,8 @@ it('holds the clock in a hidden tab, while nothing else runs', async () => {
   }
   await page.command({ type: 'speed', speed: 1 })
   expect([await passes(true), await passes(false)]).toEqual([false, true])
-  await type(page, 'kubectl label deployment welcome a=b; kubectl run own --image=nginx')
+  await type(page, 'kubectl run batch --image=busybox --restart=Never -- sleep 600')
+  expect(hasDemo(page)).toBe(true)
   expect(await passes(true)).toBe(true)
 })
 

@@ -57,7 +57,7 @@ function GestureCommands({ open }: Props) {
   if (commands.length === 0) return null
   return (
     <>
-      <h4 className="lesson-label">The same as a command</h4>
+      <h4 className="lesson-label">As a command</h4>
       <div className="lesson-block" data-testid="lesson-command">
         <Listing text={commands.join('\n')} />
       </div>

@@ -6,6 +6,7 @@ import { useNews } from '../commands/news'
 import { notifyDone } from '../commands/undo-history'
 import { virtualWait } from '../commands/virtual-wait'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
+import { workloadKeyOf } from '../kinds/workloads/hues'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
@@ -18,6 +19,8 @@ import { leaveWelcome, startDemo, welcomeStore } from './welcome-state'
 const APPLY_MICROS = 200_000
 /** The user's own app makes news at once, which mustn't hide the removal. */
 const READING_TIME_MS = 8000
+
+export const DEMO_KEY = `default/${demoName}`
 
 const REMOVED = `Kubarium removed its demo app ${demoName}, to make room for yours.`
 
@@ -62,8 +65,9 @@ async function makeWay(session: Session, signal: AbortSignal): Promise<number | 
   return (await import('./demo-app')).removeUnusedDemo(session)
 }
 
-export const demoRuns = ({ cluster }: Session): boolean =>
-  isDemo(cluster.deployments.get(`default/${demoName}`))
+export const demoRuns = ({ cluster }: Session): boolean => isDemo(cluster.deployments.get(DEMO_KEY))
+
+export const isDemoPod = (pod: Pod): boolean => workloadKeyOf(pod) === DEMO_KEY
 
 const workloadTables = ({ cluster }: Session) => [
   cluster.deployments,
@@ -80,7 +84,11 @@ const isTool = ({ spec }: Pod) => spec.restartPolicy === 'Never' || spec.contain
 
 /** Whether nothing of the user's runs, so that a hidden tab needs no clock. */
 export const isOnlyDemo = (session: Session): boolean =>
-  demoRuns(session) && !hasOtherWorkload(session)
+  demoRuns(session) &&
+  !hasOtherWorkload(session) &&
+  session.cluster.pods
+    .all()
+    .every((pod) => isDemoPod(pod) || isSystemNamespace(pod.metadata.namespace))
 
 function hasOtherWorkload(session: Session): boolean {
   const pods = session.cluster.pods.all().filter((pod) => !isTool(pod))

@@ -1,30 +1,28 @@
-import { useEffect, useMemo, useState } from 'react'
-import { demoName } from '../../lessons/demo/manifest'
+import { useEffect, useState } from 'react'
 import { useIsSlow } from '../base/use-is-slow'
 import { isGreenOf } from '../kinds/cluster/is-green'
 import { isAvailable } from '../kinds/pod/phase'
-import { workloadKeyOf } from '../kinds/workloads/hues'
 import { INPUT_QUEUED } from '../session/moments/boot-session'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
+import { perSession } from '../session/owners/stores'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { moreButtonId, powerButtonId, usePointAt } from '../session/view/bubble-state'
 import { Offer } from '../session/view/offer'
-import { demoRuns } from './demo-removal'
+import { DEMO_KEY, demoRuns, isDemoPod } from './demo-removal'
 import { advance, type GuideFacts, type GuideStep, guideStep, type Part } from './guide'
 import { closeWelcome, welcomeStore } from './welcome-state'
 
 /** The outcome of one part leads for this long, before the guide asks for the next. */
 const NEWS_FIRST_MS = 8000
-const DEMO_KEY = `default/${demoName}`
 
 /** Undefined unless the demo runs, and while a press waits for the engine. */
 function factsOf(session: Session): GuideFacts | undefined {
   const { cluster, lab, loadingStatus } = session
-  const pods = cluster.pods.all().filter((pod) => workloadKeyOf(pod) === DEMO_KEY)
   if (!demoRuns(session) || loadingStatus?.get() === INPUT_QUEUED) return undefined
+  const pods = cluster.pods.all().filter(isDemoPod)
   return {
     machines: lab.get()?.machines.map(({ id, role, power }) => ({ id, role, power })) ?? [],
     readyOn: pods.filter(isAvailable).map(({ spec }) => spec.nodeName ?? ''),
@@ -33,6 +31,12 @@ function factsOf(session: Session): GuideFacts | undefined {
     isGreen: isGreenOf(session).get(),
   }
 }
+
+const factsSourceOf = perSession((session) => {
+  const { lab, cluster, loadingStatus = lab } = session
+  const sources = [lab, cluster.pods, cluster.deployments, isGreenOf(session), loadingStatus]
+  return derive(sources, () => factsOf(session))
+})
 
 /** The guide of a first visit: a bubble on the stage, and a sentence for the narrator. */
 export function Welcome({ onStartLesson }: { onStartLesson(): void }) {
@@ -51,10 +55,8 @@ function Guide({
   onStartLesson(): void
 }) {
   const session = useSession()
-  const { page, lab, cluster, loadingStatus } = session
-  const sources = [lab, cluster.pods, cluster.deployments, isGreenOf(session), loadingStatus ?? lab]
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the sources belong to the session
-  const facts = useValue(useMemo(() => derive(sources, () => factsOf(session)), [session]))
+  const { page } = session
+  const facts = useValue(factsSourceOf(session))
   const [begun, setBegun] = useState<readonly Part[]>([])
   const progress = facts && advance({ done, begun }, facts)
   useEffect(() => {
@@ -77,7 +79,7 @@ function GuideOffer({ step, onStartLesson }: { readonly step: GuideStep; onStart
   const { text, machine } = step.bubble ?? {}
   usePointAt(machine ? powerButtonId(machine) : moreButtonId(DEMO_KEY), text)
   const isEnd = step.id === 'end'
-  // A worker is usually still off, so the narrator would never get to the guide.
+  // A result, or a machine that is still off, outranks the guide for as long as it lasts.
   const hasTurn = useIsSlow(step.id !== 'worker' && step.id !== 'quorum', NEWS_FIRST_MS)
   return (
     <>
