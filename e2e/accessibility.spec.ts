@@ -149,14 +149,14 @@ test.describe('axe finds no violations in the light and dark themes', () => {
       await auditor.audit('reset', auditor.press('r'), '[data-testid="action-dialog"]')
       await auditor.audit('palette', auditor.press('Control+k'), '[data-testid="palette"]')
       await auditor.audit('gallery', click('examples'), '[data-testid="gallery"]')
-      await auditor.audit('an earlier moment', auditor.press('b'), '[data-testid="visit"]', {
+      await auditor.audit('an earlier moment', auditor.press('b'), '[data-testid="rewind"]', {
         closeKey: '',
       })
       const compare = page.getByRole('button', { name: 'Compare with the present' })
       const comparison = '[data-testid="comparison-with-present"] > :nth-child(2)'
       await auditor.audit('a comparison', () => compare.click(), comparison)
       await page.getByRole('button', { name: 'Return to the present' }).click()
-      await expect(page.getByTestId('visit')).toHaveCount(0)
+      await expect(page.getByTestId('rewind')).toHaveCount(0)
       await auditor.audit(
         'the welcome',
         auditor.chooseFromPageMenu('Show the welcome'),

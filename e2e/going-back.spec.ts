@@ -41,11 +41,11 @@ test('going back replays the run in a second worker', async ({ page }) => {
     await expect.poll(engines).toBe(enginesBefore)
   })
 
-  await test.step('a moment on the timeline can be visited, and continued from', async () => {
+  await test.step('a moment on the timeline can be shown, and continued from', async () => {
     const strip = await page.getByTestId('strip').boundingBox()
     await page.mouse.click(strip!.x + strip!.width * 0.02, strip!.y + strip!.height - 4)
     await page.getByTestId('go-back').click()
-    await expect(page.getByTestId('visit')).toBeVisible()
+    await expect(page.getByTestId('rewind')).toBeVisible()
     await expect.poll(() => playground.time()).toBeLessThanOrEqual(early)
     await expect(page.getByTestId('restoring')).toHaveCount(0)
     await expect(playground.pods()).toHaveCount(0)
@@ -58,9 +58,9 @@ test('going back replays the run in a second worker', async ({ page }) => {
     await playground.until(playground.pods(), { count: 2 })
 
     await page.keyboard.press('b')
-    await expect(page.getByTestId('visit')).toBeVisible()
+    await expect(page.getByTestId('rewind')).toBeVisible()
     await page.getByRole('button', { name: 'Continue from here' }).click()
-    await expect(page.getByTestId('visit')).toHaveCount(0)
+    await expect(page.getByTestId('rewind')).toHaveCount(0)
   })
 
   await test.step("the user can go back to before an action that can't be undone", async () => {
@@ -74,10 +74,10 @@ test('going back replays the run in a second worker', async ({ page }) => {
     await expect(playground.clock).toHaveAttribute('data-speed', '1')
     await page.keyboard.press('ControlOrMeta+z')
     await page.getByTestId('go-back-before').click()
-    await expect(page.getByTestId('visit')).toBeVisible()
+    await expect(page.getByTestId('rewind')).toBeVisible()
     await expect(worker).toHaveAttribute('data-physical', 'on')
     await page.getByRole('button', { name: 'Return to the present' }).click()
-    await expect(page.getByTestId('visit')).toHaveCount(0)
+    await expect(page.getByTestId('rewind')).toHaveCount(0)
     await expect(worker).toHaveCount(0)
     await expect(playground.clock).toHaveAttribute('data-speed', '1')
   })

@@ -226,7 +226,7 @@ async function checkFollow(playground: Playground): Promise<void> {
   await expect(page.getByTestId('follow-details')).toContainText('spec.replicas')
   await expectAccessible(page, 'follow')
   await close()
-  await expect(page.getByTestId('visit')).toHaveCount(0)
+  await expect(page.getByTestId('rewind')).toHaveCount(0)
   await playground.advance('30s')
 }
 

@@ -1,13 +1,13 @@
 // A page's connection to the relay, which reconnects until it is closed or refused for good.
 import { SILENCE_MS_MAX } from './limits'
-import { type Hello, parseJson, type Refusal, type ToPage } from './messages'
+import { type CloseReason, type Hello, parseJson, type ToPage } from './messages'
 
 export type OpenSocket = () => Pick<WebSocket, 'addEventListener' | 'close'> & {
   send(text: string): void
 }
 
 /** `connecting` lasts until the first attempt has ended, and `offline` follows a failed one. */
-export type LinkStatus = 'connecting' | 'connected' | 'offline' | Refusal
+export type LinkStatus = 'connecting' | 'connected' | 'offline' | CloseReason
 
 const RETRY_MS_MIN = 250
 const RETRY_MS_MAX = 4000

@@ -75,10 +75,10 @@ const refusals = [
 ] as const
 
 /** Why the relay closes a connection. */
-export type Refusal = (typeof refusals)[number]
+export type CloseReason = (typeof refusals)[number]
 
 export type ToPage =
-  | { readonly type: 'refused'; readonly reason: Refusal }
+  | { readonly type: 'refused'; readonly reason: CloseReason }
   | { readonly type: 'tick' }
 
 export type FromStudent =

@@ -27,7 +27,7 @@ export interface Playground {
   /** Returns the text of the student's run, or `''` if the page has none. */
   readFile(): Promise<string>
   /** Opens the file of a destination. */
-  visit(text: string): Promise<void>
+  open(text: string): Promise<void>
 }
 
 interface Options {
@@ -48,7 +48,7 @@ export class StudentClient {
   /** The destination that this connection has requested, with the parts that have arrived. */
   #download: { readonly file: string; readonly texts: string[] } | undefined
   /** The destination that the page has begun to open. */
-  #visiting: string | undefined
+  #opening: string | undefined
 
   constructor(options: Options) {
     const { openSocket, membership } = options
@@ -138,7 +138,7 @@ export class StudentClient {
   #showBoard(board: Board): void {
     this.store.setState({ board })
     const file = board.destination?.id
-    const known = [this.store.getState().membership.visited, this.#visiting, this.#download?.file]
+    const known = [this.store.getState().membership.visited, this.#opening, this.#download?.file]
     if (!this.#options.playground || file === undefined || known.includes(file)) return
     this.#download = { file, texts: [] }
     this.#link.send({ type: 'fetch', file })
@@ -148,9 +148,9 @@ export class StudentClient {
     if (this.#download?.file !== file) return
     this.#download.texts.push(text)
     if (!isLast) return
-    this.#visiting = file
-    await this.#options.playground?.visit(this.#download.texts.splice(0).join(''))
-    if (this.#visiting === file) this.update({ visited: file })
+    this.#opening = file
+    await this.#options.playground?.open(this.#download.texts.splice(0).join(''))
+    if (this.#opening === file) this.update({ visited: file })
   }
 
   async #upload({ file, result }: FileRequest): Promise<void> {

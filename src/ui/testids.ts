@@ -76,7 +76,7 @@
  * | `page-menu-toggle`, `page-menu` | the menu at the right end of the top bar; any open menu of a button, whose items have `data-entry` |
  * | `settings`, `forget` | the Settings dialog; clears all data saved in this browser |
  * | `runs`, `kept-run` | the Runs dialog, and each stored run in it |
- * | `visit`, `comparison-with-present` | the bar shown while visiting an earlier moment; the dialog that lists each `change` (`data-verb`: `added`, `changed`, `gone`) since then |
+ * | `rewind`, `comparison-with-present` | the bar shown during a rewind to an earlier moment; the dialog that lists each `change` (`data-verb`: `added`, `changed`, `gone`) since then |
  * | `go-back`, `task` | shows an earlier moment; the task from the shared link |
  * | `embedded`, `player-text` | the player's area below the stage (`data-step`, `data-slide`, `data-phase`), and its text |
  * | `tables` | tree and tables in place of the stage |
@@ -88,7 +88,7 @@
  * | `lesson`, `lesson-tab`, `lesson-menu`, `lesson-next`, `lesson-faster`, `lesson-failure` | the lesson's panel: `data-id`, `data-step` from 1, `data-phase` (`opening`, `failed`, `question`, `doing`, `done`) |
  * | `lesson-choice`, `lesson-run`, `lesson-command`, `lesson-file`, `lesson-goal`, `lesson-mistake`, `lesson-hint`, `lesson-solution` | the parts of a step; a Run button has `data-state` (`new`, `queued`, `running`, `finished`), "Do it for me" also `data-gesture`, and a goal `data-met` |
  * | `lesson-result`, `lesson-outcome`, `lesson-follow`, `lesson-end` | what follows a step that is done; the outcome has `data-right` |
- * | `lesson-link`, `save-result`, `result-preview`, `class-error`, `lesson-file-input`, `progress-file-input` | the dialogs that copy a lesson's link, save a result, and explain a link or file that doesn't open; Learn's file pickers |
+ * | `lesson-link`, `save-result`, `result-preview`, `lesson-error`, `lesson-file-input`, `progress-file-input` | the dialogs that copy a lesson's link, save a result, and explain a link or file that doesn't open; Learn's file pickers |
  * | `results`, `result-files`, `results-summary`, `result` | the teacher's table, and its file picker; a row has `data-verified` |
  * | `record`, `record-file` | a class's record, and its file picker |
  * | `slide`, `slide-question`, `slide-choice`, `slide-votes`, `slide-forward` | the lesson in presenter mode: `data-slide` (`recap`, `question`, `task`, `run`, `result`, `why`); a result's choice has `data-right` |

@@ -32,7 +32,7 @@ export interface Survey
 }
 
 /** Why no experiment can run, in sentences for the user. */
-export interface Refusal {
+export interface UntestableApp {
   readonly refusal: string
 }
 
@@ -48,13 +48,13 @@ export interface MeasureOptions extends Pick<Survey, 'visit' | 'workloads' | 'st
 }
 
 interface Trials {
-  install: [AppFiles, Installation | Refusal]
-  survey: [SurveyOptions, Survey | Refusal]
+  install: [AppFiles, Installation | UntestableApp]
+  survey: [SurveyOptions, Survey | UntestableApp]
   measure: [MeasureOptions, Outcome]
   /** Surveys a changed app, and lets a workload have an experiment's failure again. */
   repeat: [
     SurveyOptions & { readonly experiment: Experiment; readonly workload: WorkloadId },
-    (Measurement & { readonly survey: Survey }) | Refusal,
+    (Measurement & { readonly survey: Survey }) | UntestableApp,
   ]
 }
 

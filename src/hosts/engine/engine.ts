@@ -34,7 +34,7 @@ import { refuseDownload } from './download/downloader'
 import { Driver } from './driver'
 import type { EngineOptions } from './engine-options'
 import { inspectWithHelm, isHelmRequest } from './helm-inspection'
-import { Recorder } from './recorder'
+import { MomentRecorder } from './recorder'
 import { replay, start } from './startup'
 import { StartupQueue } from './startup-queue'
 
@@ -48,7 +48,7 @@ export class Engine implements LabChannel {
   readonly #replayed: Promise<RestoreReport | undefined> | undefined
   readonly #queue: StartupQueue
   readonly #commands: CommandRunner
-  #recorder: Recorder | undefined
+  #recorder: MomentRecorder | undefined
 
   constructor(options: EngineOptions) {
     const { past, speed, download = (url) => Promise.resolve(refuseDownload(url)) } = options
@@ -173,7 +173,7 @@ export class Engine implements LabChannel {
   }
 
   record(plan: RecordingPlan | undefined): void {
-    this.#recorder = plan && new Recorder(this.driver, plan)
+    this.#recorder = plan && new MomentRecorder(this.driver, plan)
     this.driver.recorder = this.#recorder
   }
 

@@ -13,7 +13,7 @@ const momentsMax = 200
  * Records the moments of a plan. It runs the simulation for the pacer, so that it can stop at the end
  * of any microsecond, as a replay does. It only reads the cluster.
  */
-export class Recorder {
+export class MomentRecorder {
   /** The recorded moments by virtual time, oldest first. */
   readonly moments = new Map<Micros, () => Moment>()
   readonly #driver: Driver

@@ -22,11 +22,11 @@ const poll: Poll = {
 it.each(seeds)('CL9 CL10 hold after the random faults of seed %i', async (seed) => {
   const random = randomStream(seed, 'faults')
   const relay = await TestRelay.start()
-  const visits = new Map(names.map((name) => [name, [] as string[]]))
+  const opened = new Map(names.map((name) => [name, [] as string[]]))
   const loadStudent = (name: string) =>
     relay.loadStudent(name, {
       readFile: async () => '',
-      visit: async (text) => void visits.get(name)?.push(text),
+      open: async (text) => void opened.get(name)?.push(text),
     })
   let destination = 0
   const loadTeacher = () => {
@@ -88,7 +88,7 @@ it.each(seeds)('CL9 CL10 hold after the random faults of seed %i', async (seed) 
   expect(countVotes(room(), poll)).toEqual(
     [0, 1, 2].map((one) => choices.filter((choice) => choice === one).length),
   )
-  for (const texts of visits.values()) {
+  for (const texts of opened.values()) {
     await eventually(() => texts.at(-1)).toBe(`${destination}`)
     expect(texts).toEqual([...new Set(texts)])
   }

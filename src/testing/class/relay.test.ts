@@ -129,7 +129,7 @@ it('CL5 lists a student with two tabs once', async () => {
 it("CL1 CL6 send a student neither the secret nor another student's data", async () => {
   const { relay, teacher } = await startClass()
   const watcher = await relay.rawStudent('watcher')
-  const bo = relay.loadStudent('Bo', { readFile: async () => 'run of Bo', visit: async () => {} })
+  const bo = relay.loadStudent('Bo', { readFile: async () => 'run of Bo', open: async () => {} })
   teacher.setBoard({ poll })
   await eventually(() => namesIn(teacher)).toContain('Bo')
   await eventually(() => bo.store.getState().board.poll).toEqual(poll)
@@ -223,13 +223,13 @@ it('CL8 passes only a requested file, from that student and within its limit', a
 it('CL8 carries a long file whole, and none from a page that is offline', async () => {
   const { relay, teacher, ada } = await startClass()
   const text = `"${'😀\0'.repeat(2 * PART_LENGTH)}`
-  const visited: string[] = []
-  const visit = async (file: string) => void visited.push(file)
-  const bo = relay.loadStudent('Bo', { readFile: async () => text, visit })
+  const opened: string[] = []
+  const open = async (file: string) => void opened.push(file)
+  const bo = relay.loadStudent('Bo', { readFile: async () => text, open })
   await eventually(() => namesIn(teacher)).toContain('Bo')
   expect(await teacher.requestFile(idOf(bo))).toBe(text)
   teacher.bring({ id: 'd', title: 'There' }, text)
-  await eventually(() => visited).toEqual([text])
+  await eventually(() => opened).toEqual([text])
   ada.close()
   expect(await teacher.requestFile(idOf(ada))).toBeUndefined()
 })

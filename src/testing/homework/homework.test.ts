@@ -120,10 +120,10 @@ describe('after an update', () => {
 
     await openWithStart('kubectl create configmap added')
     expect(await configMapsIn(tab)).toEqual(expect.arrayContaining(['added', 'draft']))
-    expect(tab.code.classErrorStore(tab.page).getState().message).toBe('')
+    expect(tab.code.lessonErrorStore(tab.page).getState().message).toBe('')
 
     await openWithStart('kubectl create configmap draft')
-    expect(tab.code.classErrorStore(tab.page).getState().message).toMatch(/couldn't repeat.*draft/)
+    expect(tab.code.lessonErrorStore(tab.page).getState().message).toMatch(/couldn't repeat.*draft/)
     await tab.expectEarned([0])
   })
 })
@@ -142,7 +142,7 @@ it('a built-in lesson whose tasks have changed keeps the earned steps, and no ot
   await tab.follow('#lesson=cluster')
   expect(tab.lesson.source.text).not.toBe(text)
   expect(tab.lesson.status.step).toBe(3)
-  expect(tab.code.classErrorStore(tab.page).getState().message).toBe('')
+  expect(tab.code.lessonErrorStore(tab.page).getState().message).toBe('')
   await tab.expectEarned([0, 1, 2])
   await tab.solve('for n in 1 2 3; do lab powerOff master-$n; done')
   await tab.expectEarned([0, 1, 2, 3])
@@ -176,7 +176,7 @@ describe('the progress of version 0.1.0', () => {
     await tab.follow('#lesson=pods')
     expect(tab.lesson.status.step).toBe(1)
     await tab.expectEarned([0])
-    expect(tab.code.classErrorStore(tab.page).getState().message).toBe('')
+    expect(tab.code.lessonErrorStore(tab.page).getState().message).toBe('')
   })
 
   it('in the browser keeps its steps when their runs are deleted', async () => {
@@ -194,7 +194,7 @@ describe('the progress of version 0.1.0', () => {
     const tab = await Tab.open()
     await tab.openProgress(oldProgress.replace('"type":"speed","speed":10', '"type":"removed"'))
     await tab.follow(link)
-    expect(tab.code.classErrorStore(tab.page).getState().message).toMatch(/can't play action/)
+    expect(tab.code.lessonErrorStore(tab.page).getState().message).toMatch(/can't play action/)
     expect(tab.stepsDoneInMenu()).toEqual([0, 1])
     expect((await tab.code.collectResult(tab.lesson)).runs).toMatchObject([
       { engine: '0d67e1d7f786' },

@@ -1,6 +1,6 @@
 // A student's experiment differs from the one that a teacher's own lesson describes.
 import { afterAll, beforeEach, expect, it } from 'vitest'
-import { encodeLessonHash } from '../../ui/lessons/class/lesson-link'
+import { encodeLessonHash } from '../../ui/lessons/homework/lesson-link'
 import { resetBrowser, Tab, until } from './tab'
 
 const create = 'kubectl create configmap note'

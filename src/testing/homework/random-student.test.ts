@@ -2,7 +2,7 @@
 import 'fake-indexeddb/auto'
 import { afterAll, beforeEach, expect, it } from 'vitest'
 import { type Random, randomStream } from '../../sim/random'
-import { encodeLessonHash } from '../../ui/lessons/class/lesson-link'
+import { encodeLessonHash } from '../../ui/lessons/homework/lesson-link'
 import { allRuns, setRunName } from '../../ui/session/runs/storage'
 import { openTabs, resetBrowser, Tab, until } from './tab'
 

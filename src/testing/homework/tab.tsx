@@ -42,10 +42,10 @@ async function loadCode() {
     ...(await import('../../ui/app/app')),
     ...(await import('../../ui/base/download')),
     ...(await import('../../ui/commands/dialog-state')),
-    ...(await import('../../ui/lessons/class/class-dialog')),
-    ...(await import('../../ui/lessons/class/move-progress')),
-    ...(await import('../../ui/lessons/class/open-link')),
-    ...(await import('../../ui/lessons/class/own-result')),
+    ...(await import('../../ui/lessons/homework/homework-dialog')),
+    ...(await import('../../ui/lessons/homework/move-progress')),
+    ...(await import('../../ui/lessons/homework/open-link')),
+    ...(await import('../../ui/lessons/homework/own-result')),
     ...(await import('../../ui/lessons/exam/restoring')),
     ...(await import('../../ui/lessons/exam/sitting')),
     ...(await import('../../ui/lessons/progress')),
@@ -61,7 +61,7 @@ async function loadCode() {
     ...(await import('../../ui/session/runs/switch-run')),
     ...(await import('../../ui/session/runs/persist-run')),
     ...(await import('../../ui/session/runs/tab-run')),
-    ...(await import('../../ui/session/runs/visit')),
+    ...(await import('../../ui/session/runs/rewind')),
   }
 }
 
@@ -166,7 +166,7 @@ export class Tab {
   /** Goes back to an earlier moment, and continues from there. */
   async continueFrom(time: number): Promise<void> {
     await this.code.goBack(this.run, time)
-    await this.code.continueFromVisit(this.run)
+    await this.code.continueFromRewind(this.run)
     await this.settle()
   }
 

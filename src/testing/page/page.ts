@@ -69,7 +69,7 @@ export class TestPage extends Queries {
     this.owner = owner
   }
 
-  /** The session that the page shows: a replay's while the user visits an earlier moment. */
+  /** The session that the page shows: a replay's while the user looks at an earlier moment. */
   get session(): Session {
     return this.owner.shown
   }

@@ -12,8 +12,8 @@ import type { Page } from '../session/owners/page'
 import { PageProvider } from '../session/owners/page-provider'
 import { sessionStore } from '../session/owners/stores'
 import { postponedRunStore } from '../session/runs/postponed-run'
+import { cancelReplay, rewindStore } from '../session/runs/rewind'
 import { restartRun, skipHistory } from '../session/runs/switch-run'
-import { cancelReplay, visitStore } from '../session/runs/visit'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
 import { AppShell } from './shell'
@@ -65,7 +65,7 @@ function Simulator() {
 function RunStatus() {
   const run = useRun((run) => run)
   const session = useSession()
-  const replay = visitStore.use((state) => state.replay)
+  const replay = rewindStore.use((state) => state.replay)
   const isPostponed = postponedRunStore.use((state) => state.session === session)
   // An exam shows its replay itself, without the buttons that would replace its cluster.
   const isExam = lessonTabStore.use((state) => state.examView === 'screen')
@@ -79,14 +79,14 @@ function RunStatus() {
     <>
       {replay && (
         <SessionContext value={replay.session}>
-          <Restoring until={replay.until} isVisit onStop={() => cancelReplay(run)} />
+          <Restoring until={replay.until} isRewind onStop={() => cancelReplay(run)} />
         </SessionContext>
       )}
-      {past && !run.isVisit && !isPostponed && !isExam && (
+      {past && !run.isRewind && !isPostponed && !isExam && (
         <Restoring
           key={session.id}
           until={past.time}
-          isVisit={false}
+          isRewind={false}
           onStop={restart}
           onSkip={outcome && (() => skipHistory(run))}
         />

@@ -14,10 +14,10 @@ import { DrainOffers } from '../narrator/drain-offers'
 import { Narrator } from '../narrator/narrator'
 import { ApplyFailureOffer, ClusterOffers, OutageOffer, useExplainedStep } from '../narrator/offers'
 import { Remedies } from '../remedies/remedies'
-import { VisitBar } from '../runs/visit-bar'
+import { RewindBar } from '../runs/rewind-bar'
 import { Needs, supports } from '../session/capabilities'
 import { usePage, useRun, useSession } from '../session/owners/contexts'
-import { visitStore } from '../session/runs/visit'
+import { rewindStore } from '../session/runs/rewind'
 import { useValue } from '../session/sources/hooks'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { storyStore } from '../session/teaching/story-state'
@@ -110,7 +110,7 @@ export default function BottomBar() {
 function Time() {
   const page = usePage()
   const watchedId = whatIfStore.use((state) => state.watchedId)
-  const { moment, isForeign } = visitStore.use()
+  const { moment, isForeign } = rewindStore.use()
   // Explain's own buttons lead to the past and back to the present.
   const isExplainShown = isPanelShown(page, 'follow', useOpenPanels())
   const isStepping = storyStore.use((state) => state.ownsMoment) && isExplainShown
@@ -122,7 +122,7 @@ function Time() {
       <Needs capability="clock">
         <ClockControls isBrief={isPast || watchedId !== undefined} />
       </Needs>
-      {isPast && !watchedId && !isForeign && <VisitBar moment={moment} />}
+      {isPast && !watchedId && !isForeign && <RewindBar moment={moment} />}
       <ClassCopy />
       <Suspense>{watchedId && <WatchBar id={watchedId} />}</Suspense>
       <div className="bar-timeline">{hasTimeline && !watchedId && <Timeline />}</div>

@@ -5,8 +5,8 @@ import { renderPage, type TestPage } from '../../testing/page/page'
 import { startProgram } from '../commands/kubectl'
 import { followNextInput, type StoryMove, stepStory } from '../commands/story'
 import { playbackStore } from '../follow/playback-state'
+import { goBack } from '../session/runs/rewind'
 import { switchRun } from '../session/runs/switch-run'
-import { goBack } from '../session/runs/visit'
 import { storyStore } from '../session/teaching/story-state'
 import { directionStore } from '../session/view/direction-state'
 
@@ -15,7 +15,7 @@ const CREATE = ['kubectl', 'create', 'deployment', 'web', '--image=nginx:1.27']
 let page: TestPage
 
 const currentRun = () => page.owner.run
-const isVisit = () => currentRun().isVisit
+const isRewind = () => currentRun().isRewind
 const state = () => page.session.engine.lab.state()
 const rows = () => playbackStore(page.owner).getState().story?.rows ?? []
 const listedRows = () => page.all('follow-row').length
@@ -57,7 +57,7 @@ it('steps to each row and back without a replay, and returns to the present and 
   await page.shows(() => expect(replicaSets()).toHaveLength(1))
 
   await move(0, 0)
-  expect(isVisit()).toBe(true)
+  expect(isRewind()).toBe(true)
   expect((await state()).time).toBe(times[0])
   expect(replicaSets()).toHaveLength(0)
   await page.shows(() => expect(listedRows()).toBe(5))
@@ -84,12 +84,12 @@ it('explains a past change in the present, steps through it, ends the story, and
   const { shown } = directionStore(page.owner).getState()
   storyStore(page.owner).getState().explain({ type: 'object', object })
   await page.shows(() => expect(listedRows()).toBeGreaterThan(5))
-  expect([isVisit(), (await state()).speed]).toEqual([false, 0.1])
+  expect([isRewind(), (await state()).speed]).toEqual([false, 0.1])
   expect(directionStore(page.owner).getState().shown).toBe(shown)
   expect(page.get('follow-next').getAttribute('aria-disabled')).toBe('false')
   await page.click('follow-next')
   await page.shows(() => expect(storyStore(page.owner).getState().arrow?.number).toBe(1))
-  expect(isVisit()).toBe(true)
+  expect(isRewind()).toBe(true)
 
   const stage = page.all('page')[0]
   const last = rows().length - 1
@@ -101,7 +101,7 @@ it('explains a past change in the present, steps through it, ends the story, and
   expect(page.all('page')[0]).toBe(stage)
 
   await move(rows().length, rows().length)
-  expect(isVisit()).toBe(false)
+  expect(isRewind()).toBe(false)
   await move('next', rows().length)
   await page.shows(() =>
     expect(document.body.textContent).toContain('Nothing more follows for now.'),
@@ -128,7 +128,7 @@ it('never shows an empty or starting cluster when going back, even without an et
     }),
   )
   void goBack(currentRun(), results[1]!.time)
-  await page.shows(() => expect(isVisit()).toBe(true))
+  await page.shows(() => expect(isRewind()).toBe(true))
   expect(renders).not.toEqual([])
   expect(renders.filter(({ nodes, api }) => nodes !== 5 || api === 'starting')).toEqual([])
 })

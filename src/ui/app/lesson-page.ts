@@ -1,7 +1,7 @@
 // The page's start from a lesson link or a SCORM package. The cluster is set up while it renders.
 import { startEngine, startEngineLater } from '../../hosts/engine/client'
-import type { TakeEngine } from '../lessons/class/early-engine'
-import { openLessonLink } from '../lessons/class/open-link'
+import type { TakeEngine } from '../lessons/homework/early-engine'
+import { openLessonLink } from '../lessons/homework/open-link'
 import { openSession } from '../session/open-session'
 import type { Page } from '../session/owners/page'
 import { postponedRunStore } from '../session/runs/postponed-run'

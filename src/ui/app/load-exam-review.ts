@@ -7,7 +7,7 @@ export async function loadExamReview(): Promise<void> {
   await Promise.allSettled([
     import('../lessons/lesson-panel'),
     import('../lessons/exam/exam-review'),
-    import('../lessons/class/class-dialogs'),
+    import('../lessons/homework/homework-dialogs'),
     import('../base/menu-list'),
     import('./dialog-layer'),
     import('../editor/editor-tabs'),

@@ -3,13 +3,13 @@ import { lazyComponent } from '../base/lazy-component'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { openKubectlBridge } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'
-import { CLASS_DIALOGS, dialogStore } from '../session/view/ui-state'
+import { dialogStore, HOMEWORK_DIALOGS } from '../session/view/ui-state'
 import { NewVersion } from './offline/new-version'
 import { registerServiceWorker } from './offline/versions'
 import { useLessonLinks } from './share/lesson-inputs'
 import { whenUp } from './when-up'
 
-const ClassDialogs = lazyComponent(() => import('../lessons/class/class-dialogs'))
+const HomeworkDialogs = lazyComponent(() => import('../lessons/homework/homework-dialogs'))
 const LearnDialog = lazyComponent(() => import('../lessons/learn/learn-dialog'))
 const CompareDialog = lazyComponent(() => import('../runs/compare/compare-dialog'))
 
@@ -30,7 +30,7 @@ export function RunOverlays() {
       <NewVersion />
       <Suspense>{dialog === 'compare' && <CompareDialog />}</Suspense>
       <Suspense>{dialog === 'learn' && <LearnDialog />}</Suspense>
-      <Suspense>{CLASS_DIALOGS.some((name) => name === dialog) && <ClassDialogs />}</Suspense>
+      <Suspense>{HOMEWORK_DIALOGS.some((name) => name === dialog) && <HomeworkDialogs />}</Suspense>
     </>
   )
 }

@@ -84,9 +84,9 @@ it('goes back, copies a link and saves the run by keyboard', async () => {
   await page.advance('40s')
   await page.press('{Home}', page.get('strip'))
   await page.press('{Enter}', page.role('button', /^Go back to/))
-  await page.shows(() => page.get('visit'))
-  await page.press('{Enter}', page.within('visit').role('button', /^Return to the present/))
-  expect(page.has('visit')).toBe(false)
+  await page.shows(() => page.get('rewind'))
+  await page.press('{Enter}', page.within('rewind').role('button', /^Return to the present/))
+  expect(page.has('rewind')).toBe(false)
 
   const writeText = vi.spyOn(navigator.clipboard, 'writeText')
   await chooseEntry(/^Copy link/)

@@ -4,7 +4,7 @@ import { clearBrowserStorage, closePage, loadMs, mountPage } from '../../testing
 import { TestPage } from '../../testing/page/page'
 import { writeSetting } from '../base/saved-data'
 import { tabsStore } from '../editor/tabs/tabs'
-import { goBack } from '../session/runs/visit'
+import { goBack } from '../session/runs/rewind'
 
 async function addPage(changes: Partial<ClusterSpec>): Promise<TestPage> {
   const element = document.body.appendChild(document.createElement('div'))
@@ -37,7 +37,7 @@ it('shows two clusters in one document, and neither page affects the other', asy
   tabsStore(one.owner).getState().open('mine.yaml', 'a: 1')
   await one.command({ type: 'powerOff', machine: 'worker-1' })
   void goBack(one.owner.run, one.time - 20_000_000)
-  await one.shows(() => expect(one.has('visit')).toBe(true))
+  await one.shows(() => expect(one.has('rewind')).toBe(true))
   one.machine('worker-1').focus()
   await one.press('t')
   expect(one.has('machine')).toBe(false)

@@ -68,7 +68,7 @@ it("CL14 finds a class's student by name, or by the key in a progress file", () 
   expect(membershipFor({ ...zoe, key: 'other' }).scope).not.toBe(zoe.scope)
 })
 
-it('CL14 asks on each visit, and on a reload once another student has come', () => {
+it('CL14 asks in each new tab, and on a reload once another student has come', () => {
   const load = (type: string) => {
     vi.spyOn(performance, 'getEntriesByType').mockReturnValue([
       { type } as PerformanceNavigationTiming,

@@ -1,4 +1,4 @@
-// Which student a tab belongs to. On a shared computer, each new visit has to ask.
+// Which student a tab belongs to. On a shared computer, each new tab has to ask.
 import { classParameter } from './class-mode'
 import { readSetting, storageKey } from './saved-data'
 

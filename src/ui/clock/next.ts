@@ -5,7 +5,7 @@ import { runToNextCaption } from '../commands/next-caption'
 import { stepStory } from '../commands/story'
 import type { Page } from '../session/owners/page'
 import { type Session, timeOf } from '../session/owners/session'
-import { goBack } from '../session/runs/visit'
+import { goBack } from '../session/runs/rewind'
 import { raisePanel } from '../session/view/panel-order'
 import { notify } from '../session/view/ui-state'
 

@@ -1,6 +1,6 @@
 import type { Input } from '../../lab/runs/run'
 import { type Session, timeOf } from '../session/owners/session'
-import { goBack } from '../session/runs/visit'
+import { goBack } from '../session/runs/rewind'
 
 /** How far `goBackStep` rewinds the cluster, in virtual microseconds. */
 const STEP_BACK_MICROS = 30_000_000

@@ -4,13 +4,13 @@ import type { ApiRequest } from '../../client/request'
 import { lab } from '../kinds/machine/lab-fixture'
 import type { Page } from '../session/owners/page'
 import { pageFixture, sessionFixture } from '../session/owners/session-fixture'
-import { goBack } from '../session/runs/visit'
+import { goBack } from '../session/runs/rewind'
 import { noticeStore } from '../session/view/ui-state'
 import { notifyApiWrite } from './api-changes'
 import { goBackBefore } from './go-back'
 import { notifyDone, undoHistoryStore, undoLatest } from './undo-history'
 
-vi.mock('../session/runs/visit', () => ({ goBack: vi.fn() }))
+vi.mock('../session/runs/rewind', () => ({ goBack: vi.fn() }))
 
 let page: Page
 beforeEach(() => {

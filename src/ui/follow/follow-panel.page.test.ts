@@ -39,7 +39,7 @@ it('Apply step by step steps forward and back, and resumes the clock when it is 
   expect(page.all('follow-row')).toHaveLength(5)
 
   await page.click(page.within('follow').role('button', 'Close Explain'))
-  expect(page.has('visit')).toBe(false)
+  expect(page.has('rewind')).toBe(false)
   expect(page.get('clock').dataset.speed).toBe('1')
   await page.untilReady('web-', 3)
 })

@@ -21,7 +21,7 @@ export interface Playback {
   /** The index of the current row. The number of rows stands for the present, after the last row. */
   readonly position: number
   /**
-   * The rows as far as they had happened at the moment of the visit on the stage. They may fold fewer steps
+   * The rows as far as they had happened at the moment of the rewind on the stage. They may fold fewer steps
    * than those of `story`. Undefined while the stage shows the present.
    */
   readonly earlierRows?: readonly StoryRow[] | undefined

@@ -3,7 +3,7 @@ import { stepStory, storyControlStore } from '../commands/story'
 import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
-import { endVisit } from '../session/runs/visit'
+import { endRewind } from '../session/runs/rewind'
 import { storyStore } from '../session/teaching/story-state'
 import { useFollowDirection } from './actor-close-up'
 import { LiveStoryPlayer } from './live-story-player'
@@ -48,7 +48,7 @@ async function resume(session: Session): Promise<void> {
   storyControlStore(page).setState({ resumeSpeed: undefined })
   if (session.ended.aborted) return
   const { run } = page
-  if (run.present === session) endVisit(run)
+  if (run.present === session) endRewind(run)
   if (speed === undefined || session.lab.get()?.speed !== 0) return
   await session.engine.lab.command([{ type: 'speed', speed }]).catch(() => [])
 }

@@ -9,7 +9,13 @@ import type { Page } from '../session/owners/page'
 import type { Run } from '../session/owners/run'
 import type { Session } from '../session/owners/session'
 import type { Store } from '../session/owners/stores'
-import { cancelReplay, endVisit, historyUntil, replayHistory, visit } from '../session/runs/visit'
+import {
+  beginRewind,
+  cancelReplay,
+  endRewind,
+  historyUntil,
+  replayHistory,
+} from '../session/runs/rewind'
 import { type StoryArrow, storyStore } from '../session/teaching/story-state'
 import { announce } from '../session/view/announce'
 import { hasLastRow, type Playback, type Player, playbackStore, targetOf } from './playback-state'
@@ -19,7 +25,7 @@ import { endText } from './story-text'
 const REFRESH_INTERVAL_MS = 300
 
 /**
- * Plays one story. It runs the clock to a new row, and shows an earlier row's recorded moment in a visit.
+ * Plays one story. It runs the clock to a new row, and shows an earlier row's recorded moment in a rewind.
  * The session that was shown when the story opened is its source: only there does the story grow.
  */
 export class StoryPlayer implements Player {
@@ -32,11 +38,11 @@ export class StoryPlayer implements Player {
   readonly #closed = new AbortController()
   #source: Session
   #shown: Session
-  /** The source's history while a visit shows an earlier row. Undefined while the source is shown. */
+  /** The source's history while a rewind shows an earlier row. Undefined while the source is shown. */
   #history: RunHistory | undefined
   /**
    * The virtual time at which the player left the shown session. Undefined if the user has since moved
-   * or changed a visit, which may then differ from the source's past.
+   * or changed a rewind, which may then differ from the source's past.
    */
   #time: number | undefined
   /** The virtual time at which the clock stopped for a row, by the row's key. */
@@ -235,7 +241,7 @@ export class StoryPlayer implements Player {
     return true
   }
 
-  /** Shows the source again. If it was a visit and has been closed, a replay of it takes its place. */
+  /** Shows the source again. If it was a rewind and has been closed, a replay of it takes its place. */
   async #showSource(): Promise<boolean> {
     if (this.#shown === this.#source) return true
     const history = await this.#readHistory()
@@ -244,7 +250,7 @@ export class StoryPlayer implements Player {
       if (!replayed || !(await this.#show(replayed, history.time))) return false
       this.#setSource(this.#shown)
     } else {
-      endVisit(this.#run)
+      endRewind(this.#run)
       this.#shown = this.#source
       this.#time = await pauseForStory(this.#source)
     }
@@ -269,7 +275,7 @@ export class StoryPlayer implements Player {
 
   async #show(session: Session, time: number): Promise<boolean> {
     if (this.#isCancelled) session.close()
-    else visit(this.#run, session)
+    else beginRewind(this.#run, session)
     if (session.ended.aborted) return false
     this.#shown = session
     this.#time = time

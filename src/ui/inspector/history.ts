@@ -12,7 +12,7 @@ interface History {
   readonly future: readonly Subject[]
   readonly current?: Subject
   /** Records the current selection. */
-  visit(subject: Subject): void
+  record(subject: Subject): void
   back(): void
   forward(): void
 }
@@ -21,7 +21,7 @@ interface History {
 export const historyStore = sessionStore<History>((set, get, { page }) => ({
   past: [],
   future: [],
-  visit(subject) {
+  record(subject) {
     const { current, past } = get()
     if (sameSubject(current, subject)) return
     const before = current ? [...past, current].slice(-HISTORY_MAX) : past

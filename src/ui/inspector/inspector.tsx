@@ -21,10 +21,10 @@ const GraphPanel = lazyComponent(() => import('./graph-panel'))
 /** The tab Details, which shows a summary and the details of the selected subject. */
 export default function Inspector() {
   const selection = uiStore.use((state) => state.selection)
-  const visit = historyStore.use((state) => state.visit)
+  const record = historyStore.use((state) => state.record)
   useEffect(() => {
-    if (selection) visit(selection)
-  }, [selection, visit])
+    if (selection) record(selection)
+  }, [selection, record])
   const aside = useRef<HTMLElement>(null)
   const previousSelection = useRef<Subject>(undefined)
   useEffect(() => {

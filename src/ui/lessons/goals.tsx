@@ -51,7 +51,7 @@ function WaitLine({ open }: Pick<Props, 'open'>) {
     ({ check }, index) => check.includes('ran(') && !status.goals[index]?.holds,
   )
   const actedAt = firstRunAt ?? (awaitsCommand ? undefined : firstActionAt)
-  const isVisit = useRun((run) => run.isVisit)
+  const isRewind = useRun((run) => run.isRewind)
   const wait = useSyncExternalStore(session.lab.subscribe, () => {
     const lab = session.lab.get()
     return lab && waitOf(lab, status, actedAt)
@@ -60,7 +60,7 @@ function WaitLine({ open }: Pick<Props, 'open'>) {
   if (wait === 'paused') {
     return (
       <p className="lesson-wait">
-        {isVisit ? 'Goals count only in the present.' : 'The clock is paused.'}
+        {isRewind ? 'Goals count only in the present.' : 'The clock is paused.'}
         <Button onClick={() => resumeClock(page)}>Resume</Button>
       </p>
     )

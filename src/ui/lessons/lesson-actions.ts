@@ -6,7 +6,7 @@ import { storyControlStore } from '../commands/story'
 import { isFastForwarding } from '../session/engine/clock-mode'
 import type { Page } from '../session/owners/page'
 import { type Session, timeOf } from '../session/owners/session'
-import { cancelReplay, endVisit } from '../session/runs/visit'
+import { cancelReplay, endRewind } from '../session/runs/rewind'
 import {
   type Answer,
   hasSolution,
@@ -33,7 +33,7 @@ export async function returnToPresent(page: Page): Promise<void> {
   // The caller sets the speed, so Follow must not restore its own when it closes.
   storyControlStore(page).setState({ resumeSpeed: undefined })
   cancelReplay(page.run)
-  endVisit(page.run)
+  endRewind(page.run)
   storyStore(page).getState().close()
 }
 

@@ -5,7 +5,7 @@ import type { Page } from '../session/owners/page'
 import { findProof, proofsOf } from '../session/runs/proofs'
 import { lessonStore, type OpenLesson, phaseOf } from '../session/teaching/open-lesson'
 import { openDialog } from '../session/view/ui-state'
-import { classEntries } from './class/class-controls'
+import { homeworkEntries } from './homework/homework-controls'
 import { setSpeed } from './lesson-actions'
 import { openLesson, openStep, restartLesson } from './opening'
 import { progressIn } from './progress'
@@ -18,8 +18,8 @@ export function showAllLessons(page: Page): void {
 /** The groups of the lesson's menu. */
 export function lessonMenu(open: OpenLesson): MenuGroups {
   const { page } = open.session
-  if (open.lesson.exam) return [classEntries(page), leaveEntries(page)]
-  return [stepEntries(open), classEntries(page), exitEntries(open)].filter(
+  if (open.lesson.exam) return [homeworkEntries(page), leaveEntries(page)]
+  return [stepEntries(open), homeworkEntries(page), exitEntries(open)].filter(
     (group) => group.length > 0,
   )
 }

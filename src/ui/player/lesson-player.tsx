@@ -10,7 +10,7 @@ import { isInView, subscribeToView } from './in-view'
 import { LessonPlayback, playbackStore } from './lesson-playback'
 import { isStory, shownOf } from './playback-state'
 import { PlayerStage } from './player-stage'
-import type { LinkedLesson, Refusal } from './read-lesson'
+import type { LinkedLesson, UnplayableLink } from './read-lesson'
 import { StepText } from './step-text'
 import { TextBox } from './text-box'
 
@@ -20,7 +20,7 @@ const RELEASE_AFTER_MS = 3000
 export function startLessonPlayer(
   page: Page,
   hash: string,
-  linked: (LinkedLesson & { readonly firstMoment?: Moment }) | Refusal,
+  linked: (LinkedLesson & { readonly firstMoment?: Moment }) | UnplayableLink,
 ): ReactNode {
   if ('error' in linked) return <Message {...linked} />
   const { source, lesson, step = 0, firstMoment } = linked

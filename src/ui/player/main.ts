@@ -62,7 +62,7 @@ async function loadStory(recorded: Promise<RecordedStory>): Promise<Content> {
 
 async function loadLesson(): Promise<Content> {
   const [takeEngine, { startLessonPlayer }, linked] = await Promise.all([
-    import('../lessons/class/early-engine').then((code) => code.startEarlyEngine(address.hash)),
+    import('../lessons/homework/early-engine').then((code) => code.startEarlyEngine(address.hash)),
     import('./lesson-player'),
     import('./read-lesson').then(({ readLesson }) => readLesson(address.hash)),
   ])

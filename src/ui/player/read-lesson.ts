@@ -1,6 +1,6 @@
 import type { Lesson } from '../../lessons/format/lesson'
 import { parseLesson } from '../../lessons/format/parse-lesson'
-import { resolveLessonLink } from '../lessons/class/resolve-link'
+import { resolveLessonLink } from '../lessons/homework/resolve-link'
 import type { LessonSource } from '../session/teaching/open-lesson'
 
 export interface LinkedLesson {
@@ -11,13 +11,13 @@ export interface LinkedLesson {
 }
 
 /** Why the player can't play a link. */
-export interface Refusal {
+export interface UnplayableLink {
   readonly title: string
   readonly error: string
 }
 
 /** Downloads and parses the lesson of a URL fragment. */
-export async function readLesson(hash: string): Promise<LinkedLesson | Refusal> {
+export async function readLesson(hash: string): Promise<LinkedLesson | UnplayableLink> {
   const link = await resolveLessonLink(hash)
   if (typeof link === 'string') return { title: "This link doesn't work", error: link }
   const parsed = parseLesson(link.source.text)

@@ -7,16 +7,16 @@ import { useValue } from '../session/sources/hooks'
 /** The delay before the progress box appears, so that a short replay doesn't flash it. */
 const SHOWN_AFTER_MS = 300
 /** The same delay when going back, where the dimmed stage already shows that a replay is running. */
-const VISIT_SHOWN_AFTER_MS = 2500
+const REWIND_SHOWN_AFTER_MS = 2500
 
 interface Props {
   /** The virtual time at which the replay ends, in microseconds. */
   readonly until: number
   /**
-   * Whether the replay leads to an earlier moment that the user is visiting, rather than restoring
+   * Whether the replay leads to an earlier moment that the user went back to, rather than restoring
    * a run.
    */
-  readonly isVisit: boolean
+  readonly isRewind: boolean
   onStop(): void
   /**
    * Skips the replay and restores only the run's final state. Undefined if skipping isn't offered.
@@ -25,24 +25,24 @@ interface Props {
 }
 
 /** Shows the progress of a replay, with buttons to stop it or to skip the history. */
-export function Restoring({ until, isVisit, onStop, onSkip }: Props) {
+export function Restoring({ until, isRewind, onStop, onSkip }: Props) {
   const { lab } = useSession()
   const state = useValue(lab)
   const isReplaying = !state || state.activity === 'replaying'
-  if (!useIsSlow(isReplaying, isVisit ? VISIT_SHOWN_AFTER_MS : SHOWN_AFTER_MS)) return null
+  if (!useIsSlow(isReplaying, isRewind ? REWIND_SHOWN_AFTER_MS : SHOWN_AFTER_MS)) return null
   const time = Math.min(state?.time ?? 0, until)
-  // A visit's progress keeps to a corner of the stage, because the side panel may have started it.
-  const place = isVisit ? 'top-24 right-3 w-80 p-3' : 'inset-x-0 top-1/3 mx-auto w-120 p-5'
+  // A rewind's progress keeps to a corner of the stage, because the side panel may have started it.
+  const place = isRewind ? 'top-24 right-3 w-80 p-3' : 'inset-x-0 top-1/3 mx-auto w-120 p-5'
   return (
     <div
       role="status"
       data-testid="restoring"
       className={`fixed z-30 max-w-[92vw] rounded-xl border border-line bg-surface shadow-lg ${place}`}
     >
-      <p className="font-semibold">{isVisit ? 'Replaying the run' : 'Restoring your cluster'}</p>
+      <p className="font-semibold">{isRewind ? 'Replaying the run' : 'Restoring your cluster'}</p>
       <progress
         className="w-full"
-        aria-label={isVisit ? 'Replayed' : 'Restored'}
+        aria-label={isRewind ? 'Replayed' : 'Restored'}
         max={until || 1}
         value={time}
       />
@@ -58,7 +58,7 @@ export function Restoring({ until, isVisit, onStop, onSkip }: Props) {
             Skip history
           </Button>
         )}
-        <Button onClick={onStop}>{isVisit ? 'Cancel' : 'Start over'}</Button>
+        <Button onClick={onStop}>{isRewind ? 'Cancel' : 'Start over'}</Button>
       </div>
     </div>
   )

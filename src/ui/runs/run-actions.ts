@@ -8,7 +8,7 @@ import { saveRun } from './save-run'
 /** The page actions that apply to the whole run: go back, compare, save, share and open. */
 export function runActions(session: Session): readonly PageAction[] {
   const { page } = session
-  const isVisit = page.run.isVisit
+  const isRewind = page.run.isRewind
   const { past, actions } = undoHistoryStore(session).getState()
   const disabledReason =
     actions.length > 0 ? 'You can undo your last action' : 'Nothing to go back to'
@@ -32,7 +32,7 @@ export function runActions(session: Session): readonly PageAction[] {
     {
       id: 'compare',
       label: 'Compare with the present',
-      disabled: isVisit ? undefined : 'Go back first',
+      disabled: isRewind ? undefined : 'Go back first',
       run: () => openDialog(page, 'compare'),
     },
     { id: 'save-run', label: 'Save this run…', run: () => saveRun(session) },

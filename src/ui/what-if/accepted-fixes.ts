@@ -22,7 +22,7 @@ export const acceptedStore = runStore<AcceptedState>(
   () => ({ edits: [] }),
   (store, run) => {
     appliesStore(run).subscribe(() => {
-      if (store.getState().edits.length === 0 || run.isVisit) return
+      if (store.getState().edits.length === 0 || run.isRewind) return
       store.setState({ edits: [], problem: undefined })
       if (!offersWhatIf(run.present)) return
       void startReport(run)

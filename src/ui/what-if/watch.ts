@@ -3,7 +3,7 @@ import type { Report, Row } from '../../what-if/report'
 import { FAST_SPEED } from '../commands/clock'
 import type { Run } from '../session/owners/run'
 import { timeOf } from '../session/owners/session'
-import { endVisit, visitHistory } from '../session/runs/visit'
+import { endRewind, showHistory } from '../session/runs/rewind'
 import { storyStore } from '../session/teaching/story-state'
 import { openDialog } from '../session/view/ui-state'
 import { whatIfStore } from '../session/work/what-if'
@@ -15,7 +15,7 @@ const SHORT_OUTAGE_SECONDS = 60
 export async function watch(run: Run, { start }: Report, { experiment }: Row): Promise<boolean> {
   openDialog(run.page, undefined)
   storyStore(run.page).getState().close()
-  const isShown = await visitHistory(run, start)
+  const isShown = await showHistory(run, start)
   if (isShown) whatIfStore(run).setState({ watchedId: experiment.id })
   return isShown
 }
@@ -35,5 +35,5 @@ export async function playFault(run: Run, report: Report, row: Row): Promise<voi
 
 export function endWatch(run: Run): void {
   storyStore(run.page).getState().close()
-  endVisit(run)
+  endRewind(run)
 }

@@ -29,7 +29,7 @@ export default function WhatIfDialog() {
   const { report, refusal, isOutdated } = reportStore.use()
   useEffect(() => {
     // The report, and Apply, concern the present.
-    if (run.isVisit) endWatch(run)
+    if (run.isRewind) endWatch(run)
     void refreshReport(run)
   }, [run])
   return (

@@ -16,7 +16,7 @@ import { groupBy } from '../../std/group-by'
 import { App, kubectl, listNames } from '../../transfer/remedies/obstacle'
 import { nameOf, type Visit, visitsPerSecond } from '../report'
 import { userPodIds } from '../shortcut'
-import type { Refusal, Survey, SurveyOptions } from '../trial'
+import type { Survey, SurveyOptions, UntestableApp } from '../trial'
 import { AppObjects, behaviorOf, selects, workloadIdOf } from './app-objects'
 import { writeRecords } from './data/records'
 import { planExperiments } from './experiments'
@@ -35,7 +35,7 @@ const halfInterval = millis(500 / visitsPerSecond)
 export async function surveyApp(
   host: TrialHost,
   { visit: wanted, lines = [] }: SurveyOptions,
-): Promise<Survey | Refusal> {
+): Promise<Survey | UntestableApp> {
   const { cluster, lab } = host
   const replayedPods = userPodIds(cluster.objects())
   host.play({ type: 'stopTraffic' })
@@ -130,7 +130,10 @@ function isStarting(cluster: Cluster): boolean {
   })
 }
 
-function chooseVisit(objects: AppObjects, wanted: Visit | string | undefined): Visit | Refusal {
+function chooseVisit(
+  objects: AppObjects,
+  wanted: Visit | string | undefined,
+): Visit | UntestableApp {
   if (typeof wanted === 'object') return wanted
   const entryPoints = entryPointsOf({
     ingresses: objects.ingresses.all(),

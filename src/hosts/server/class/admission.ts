@@ -3,9 +3,9 @@ import { GUESSES_BURST, GUESSES_PER_SECOND } from '../../../class/limits'
 import {
   asHello,
   type ClassInfo,
+  type CloseReason,
   type Hello,
   PROTOCOL_VERSION,
-  type Refusal,
   type ToStudent,
   type ToTeacher,
 } from '../../../class/messages'
@@ -30,7 +30,11 @@ export class Admission {
     this.#getUrls = getUrls
   }
 
-  admit(peer: Peer<ToStudent | ToTeacher>, value: unknown, address: string): Handlers | Refusal {
+  admit(
+    peer: Peer<ToStudent | ToTeacher>,
+    value: unknown,
+    address: string,
+  ): Handlers | CloseReason {
     // Another version's message may have other fields.
     const version = isPlainObject(value) ? value.version : undefined
     if (typeof version === 'number' && version !== PROTOCOL_VERSION) return 'version'
@@ -45,7 +49,7 @@ export class Admission {
   }
 
   /** Undefined if the secret, the code or the token is wrong. */
-  #verify(peer: Peer<ToStudent | ToTeacher>, hello: Hello): Handlers | Refusal | undefined {
+  #verify(peer: Peer<ToStudent | ToTeacher>, hello: Hello): Handlers | CloseReason | undefined {
     const credentials = this.#credentials
     const { classId, code } = credentials
     if (hello.type === 'teach') {

@@ -5,11 +5,11 @@ import {
   asFromStudent,
   asFromTeacher,
   type ClassInfo,
+  type CloseReason,
   type FromStudent,
   type FromTeacher,
   type Part,
   type Policy,
-  type Refusal,
   type ToStudent,
   type ToTeacher,
 } from '../../../class/messages'
@@ -24,7 +24,7 @@ export interface Peer<Message> {
   /** Takes a message, or one that `encode` has prepared for many peers. */
   send(message: Message | Buffer): void
   /** Sends the reason, and closes the connection. No message of that page arrives afterwards. */
-  refuse(reason: Refusal): void
+  refuse(reason: CloseReason): void
 }
 
 /** What the relay does with a connection's later events. */
@@ -92,7 +92,7 @@ export class Relay {
   addStudent(
     peer: Peer<ToStudent>,
     welcome: Extract<ToStudent, { type: 'welcome' }>,
-  ): Handlers | Refusal {
+  ): Handlers | CloseReason {
     const refusal = this.#refusalOf(welcome.id)
     if (refusal) return refusal
     const seat = this.#seats.get(welcome.id) ?? this.#addSeat(welcome.id)
@@ -117,7 +117,7 @@ export class Relay {
     return { onMessage, onClose }
   }
 
-  #refusalOf(id: string): Refusal | undefined {
+  #refusalOf(id: string): CloseReason | undefined {
     const { removed, members } = this.#policy
     if (removed.includes(id)) return 'removed'
     return members && !members.includes(id) ? 'closed' : undefined

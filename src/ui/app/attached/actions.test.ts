@@ -18,7 +18,7 @@ import { Session } from '../../session/owners/session'
 import { pageFixture } from '../../session/owners/session-fixture'
 import type { Store } from '../../session/owners/stores'
 import type { Subject } from '../../session/subject'
-import { CLASS_DIALOGS, dialogStore, uiStore } from '../../session/view/ui-state'
+import { dialogStore, HOMEWORK_DIALOGS, uiStore } from '../../session/view/ui-state'
 import { xrayStore } from '../../session/view/xray-state'
 import { actingUserStore } from '../../session/work/acting-user'
 import { connectionTestStore } from '../../session/work/connection-test'
@@ -28,7 +28,7 @@ import { commonFeatures } from '../common-features'
 vi.mock('../../lessons/opening')
 
 const SIMULATOR_DIALOGS: readonly (string | undefined)[] = [
-  ...CLASS_DIALOGS,
+  ...HOMEWORK_DIALOGS,
   'set-up',
   'runs',
   'share',

@@ -13,7 +13,7 @@ import { returnToPresent } from '../../lessons/lesson-actions'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
 import { perPage } from '../../session/owners/stores'
-import { continueFromVisit, visitHistory } from '../../session/runs/visit'
+import { continueFromRewind, showHistory } from '../../session/runs/rewind'
 import { notify } from '../../session/view/ui-state'
 import { askOwn, updateOwn } from './asking'
 import { teacherOf } from './teacher'
@@ -114,8 +114,8 @@ export async function undoDamage(page: Page): Promise<void> {
   await returnToPresent(page)
   const { inputs } = await run.present.engine.lab.run()
   const past = { inputs: inputs.slice(0, breaking.inputCount), time: breaking.time }
-  if (!(await visitHistory(run, past))) return
-  await continueFromVisit(run)
+  if (!(await showHistory(run, past))) return
+  await continueFromRewind(run)
   keepDamage(page)
   await runLab(run.present, [{ type: 'speed', speed: 1 }])
   notify(page, 'The cluster is as it was before the class broke it.', 'good')

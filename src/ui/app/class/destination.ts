@@ -59,7 +59,7 @@ export async function continueLesson(page: Page): Promise<void> {
 }
 
 /** Opens a destination in a student's page. The student's own runs stay under Runs. */
-export async function visitDestination(page: Page, text: string): Promise<void> {
+export async function openDestination(page: Page, text: string): Promise<void> {
   const file = parseDestination(text)
   if (!file) return
   const [lesson, tab] = [lessonStore(page), lessonTabStore(page)]
@@ -76,7 +76,7 @@ export async function visitDestination(page: Page, text: string): Promise<void> 
   if (isSitting) {
     // A later destination drops `follow`, so that only the latest one opens.
     await new Promise<void>((follow) => postponedStore(page).setState({ follow }))
-    return visitDestination(page, text)
+    return openDestination(page, text)
   }
   if (isThere && (file.step === undefined || open.status.step === file.step)) {
     // The teacher may have changed what the lesson leaves out.

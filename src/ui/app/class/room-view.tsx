@@ -6,7 +6,7 @@ import type { Student } from '../../../class/state'
 import { Button } from '../../base/button'
 import { Toggle } from '../../base/toggle'
 import { usePage } from '../../session/owners/contexts'
-import { visitStore } from '../../session/runs/visit'
+import { rewindStore } from '../../session/runs/rewind'
 import { lessonStore, phaseOf } from '../../session/teaching/open-lesson'
 import { presenterStore } from '../../session/view/presenter-mode'
 import { openDialog } from '../../session/view/ui-state'
@@ -55,7 +55,7 @@ export function RoomView({
   const room = useTeacher((view) => view.room)
   const showsNames = teachingStore.use((state) => state.showsNames === true)
   const hasQuestion = lessonStore.use(({ open }) => open && phaseOf(open) === 'question')
-  const isForeign = visitStore.use((state) => state.isForeign)
+  const isForeign = rewindStore.use((state) => state.isForeign)
   const [isWriting, setIsWriting] = useState(false)
   const hasPrivateScreen = privateScreenStore.use((state) => state.isOpen)
   const request = useRequest()

@@ -1,4 +1,4 @@
-// Shows a copy of a student's cluster on the teacher's stage, as a visit. The teacher's own run waits.
+// Shows a copy of a student's cluster on the teacher's stage, as a rewind. The teacher's own run waits.
 import type { Student } from '../../../class/state'
 import { commandsIn, type TypedCommand } from '../../../lab/runs/run-contents'
 import { parseRun } from '../../../lab/runs/run-file'
@@ -8,8 +8,8 @@ import { leaveLesson } from '../../lessons/track-lesson'
 import { parseSharedPage, type SharedPage } from '../../runs/shared-page'
 import type { Page } from '../../session/owners/page'
 import { runStore } from '../../session/owners/stores'
+import { showHistory } from '../../session/runs/rewind'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
-import { visitHistory } from '../../session/runs/visit'
 import { type LessonSource, lessonStore } from '../../session/teaching/open-lesson'
 import { openDialog, select } from '../../session/view/ui-state'
 import { viewStore } from '../../session/view/view-settings'
@@ -21,9 +21,9 @@ interface StudentCluster {
   readonly commands?: readonly TypedCommand[]
   /** The student's task and tabs. */
   readonly shared?: SharedPage
-  /** The editor has the teacher's files, so it closes during the visit. */
+  /** The editor has the teacher's files, so it closes during the rewind. */
   readonly wasEditorOpen?: boolean
-  /** The teacher's lesson, which would direct the stage. It opens again after the visit. */
+  /** The teacher's lesson, which would direct the stage. It opens again after the rewind. */
   readonly lesson?: LessonSource | undefined
 }
 
@@ -32,7 +32,7 @@ export const studentClusterStore = runStore<StudentCluster>(
   (store, run) =>
     run.subscribe(() => {
       const { student, lesson, wasEditorOpen } = store.getState()
-      if (run.isVisit || !student) return
+      if (run.isRewind || !student) return
       store.setState({}, true)
       select(run.page, undefined)
       if (wasEditorOpen) viewStore(run.page).setState({ editorOpen: true })
@@ -59,7 +59,7 @@ export async function openStudentCluster(
   const store = studentClusterStore(run)
   if (!store.getState().student) await returnToPresent(page)
   openDialog(page, undefined)
-  if (!(await visitHistory(run, { foreignSpec: spec, inputs, time }))) return undefined
+  if (!(await showHistory(run, { foreignSpec: spec, inputs, time }))) return undefined
   const lesson = lessonStore(page).getState().open?.source ?? store.getState().lesson
   leaveLesson(page)
   select(page, undefined)

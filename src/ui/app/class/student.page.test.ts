@@ -5,14 +5,14 @@ import exam from '../../../lessons/exam/testdata/sample.md?raw'
 import { renderPage } from '../../../testing/page/page'
 import { loadBuiltInLesson, ownLesson } from '../../lessons/sources'
 import { lessonStore } from '../../session/teaching/open-lesson'
-import { postponedStore, visitDestination } from './destination'
+import { openDestination, postponedStore } from './destination'
 import { syncPredictions } from './prediction-vote'
 
 it('waits only for a begun exam and its review, and takes a vote as the prediction', async () => {
   const page = await renderPage({ spec: { masters: 1, workers: 1 } })
   const click = async (name: string) =>
     page.click(await page.shows(() => page.role('button', name)))
-  const bring = (lesson: unknown) => void visitDestination(page.owner, JSON.stringify({ lesson }))
+  const bring = (lesson: unknown) => void openDestination(page.owner, JSON.stringify({ lesson }))
   const open = () => lessonStore(page.owner).getState().open
   for (const source of [ownLesson(exam), { id: 'other', text: exam }]) {
     bring(source)

@@ -8,14 +8,14 @@ import { plainText } from '../../../lessons/format/plain-text'
 import { deliverProgress } from '../../base/carried-progress'
 import { findMembership } from '../../base/class-members'
 import { connectStudent } from '../../join/memberships'
-import { studentStore } from '../../lessons/class/class-dialog'
-import { openProgress } from '../../lessons/class/move-progress'
+import { studentStore } from '../../lessons/homework/homework-dialog'
+import { openProgress } from '../../lessons/homework/move-progress'
 import { questionOf } from '../../lessons/presenter/votes'
 import { progressIn } from '../../lessons/progress'
 import type { Page } from '../../session/owners/page'
 import { pageStore, perPage } from '../../session/owners/stores'
 import { lessonStore, type OpenLesson, phaseOf, stepOf } from '../../session/teaching/open-lesson'
-import { continueLesson, visitDestination } from './destination'
+import { continueLesson, openDestination } from './destination'
 import { serializeOwnCluster } from './own-cluster'
 import { syncPredictions } from './prediction-vote'
 import { handInResults } from './record/hand-in'
@@ -38,7 +38,7 @@ export const studentOf = perPage((page): StudentClient | undefined => {
     .catch(reportError)
   const client = connectStudent(membership, page.ended, {
     readFile: () => readRun(page).catch(reportFailure),
-    visit: (text) => delivered.then(() => visitDestination(page, text)).catch(reportError),
+    open: (text) => delivered.then(() => openDestination(page, text)).catch(reportError),
   })
   studentStore(page).setState({ name: membership.name })
   const timer = setInterval(() => reportPlace(page, client), REPORT_INTERVAL_MS)

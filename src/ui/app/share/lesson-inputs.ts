@@ -27,7 +27,7 @@ export function useLessonLinks(): void {
   useEffect(() => {
     const readFragment = () =>
       void takeLessonLink(page, async (hash) =>
-        (await import('../../lessons/class/open-link')).openLessonLink(page, hash),
+        (await import('../../lessons/homework/open-link')).openLessonLink(page, hash),
       )
     readFragment()
     addEventListener('hashchange', readFragment)
@@ -58,7 +58,7 @@ export async function openClassFiles(page: Page, files: readonly NamedFile[]): P
   const [first] = files
   if (!first || !(hasResults || (files.length === 1 && kinds[0]))) return false
   const { checkResults, openLessonFile, openProgress } = await import(
-    '../../lessons/class/class-files'
+    '../../lessons/homework/homework-files'
   )
   if (hasResults) await checkResults(page, others, lesson)
   else await (lesson ? openLessonFile(page, lesson) : openProgress(page, first))

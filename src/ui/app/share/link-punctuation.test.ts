@@ -5,7 +5,7 @@ import {
   decodeLessonHash,
   encodeLessonHash,
   type LessonLink,
-} from '../../lessons/class/lesson-link'
+} from '../../lessons/homework/lesson-link'
 import { decodeRunHash, encodeRunHash } from '../../runs/link'
 import { simulatorUrlFor, takeToken } from '../attached/link'
 

@@ -228,7 +228,7 @@ function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) 
   const page = usePage()
   const name = tabsStore.use((state) => state.tabs.find((tab) => tab.id === id)?.name ?? '')
   const label = tabsStore.use(({ tabs }) => labelOf(page, name, tabs))
-  const unkept = tabsStore.use((state) => state.unpersisted.includes(id))
+  const isUnpersisted = tabsStore.use((state) => state.unpersisted.includes(id))
   return (
     <button
       type="button"
@@ -237,7 +237,7 @@ function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) 
       aria-selected={selected}
       aria-controls={selected ? TAB_PANEL_ID : undefined}
       tabIndex={selected ? 0 : -1}
-      title={unkept ? `${name} (won't survive a reload)` : name}
+      title={isUnpersisted ? `${name} (won't survive a reload)` : name}
       className={`pr-1 ${tabClass(selected)}`}
       onClick={onShow}
       onDoubleClick={onRename}
@@ -246,7 +246,7 @@ function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) 
       data-name={name}
     >
       <span className="truncate">{label}</span>
-      {unkept && (
+      {isUnpersisted && (
         <span className="text-amber">
           <span aria-hidden>•</span>
           <span className="sr-only">won't survive a reload</span>

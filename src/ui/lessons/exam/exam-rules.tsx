@@ -6,13 +6,14 @@ import { NoticeText } from '../../commands/notice-line'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import type { OpenLesson } from '../../session/teaching/open-lesson'
-import { classEntries } from '../class/class-controls'
+import { homeworkEntries } from '../homework/homework-controls'
 import { LessonText } from '../lesson-text'
 import { exitLesson } from '../menu-entries'
 import { Revealed } from '../revealed'
 import { startSitting, useAttempts } from './sitting'
 
-const teacherEntries = (page: Page) => classEntries(page).filter(({ id }) => id !== 'save-result')
+const teacherEntries = (page: Page) =>
+  homeworkEntries(page).filter(({ id }) => id !== 'save-result')
 
 /** The page before an exam. The cluster is set up and paused behind it. */
 export function ExamRules({ open }: { readonly open: OpenLesson }) {

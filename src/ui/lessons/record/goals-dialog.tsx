@@ -6,7 +6,7 @@ import { Button } from '../../base/button'
 import { DialogFrame } from '../../base/dialog-frame'
 import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
-import { endRecording, recorderStore } from './recorder'
+import { endRecording, lessonRecorderStore } from './recorder'
 
 /** Lists the proposed goals of each step, and opens the lesson with the ticked ones in the editor. */
 export function GoalsDialog({ draft }: { readonly draft: Draft }) {
@@ -21,7 +21,7 @@ export function GoalsDialog({ draft }: { readonly draft: Draft }) {
     .filter(({ goals }) => goals.length > 0)
     .map((step) => ({ ...step, goals: step.goals.filter((goal) => !unticked.includes(goal)) }))
   const lacksGoal = steps.some(({ goals }) => goals.length === 0)
-  const close = () => recorderStore(page).setState({ draft: undefined })
+  const close = () => lessonRecorderStore(page).setState({ draft: undefined })
   const write = () => {
     shellStore(page.shown).getState().hide()
     if (page.editor.open('lesson.md', writeDraft({ ...draft, steps }))) endRecording(page)

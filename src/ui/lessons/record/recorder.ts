@@ -10,7 +10,7 @@ import { announce } from '../../session/view/announce'
 import { notify } from '../../session/view/ui-state'
 import { recordingStore, storedMarks } from './recording-state'
 
-interface RecorderState {
+interface LessonRecorderState {
   /** The end of the `Start`, and of each finished step. */
   readonly marks: readonly Mark[]
   /** What the recorder waits for. Undefined while it waits for the teacher. */
@@ -29,7 +29,7 @@ const otherRun =
   "This isn't the cluster that you were recording. Go back to it in Menu, Runs, or cancel the recording."
 const settling = 'Letting the cluster settle…'
 
-export const recorderStore = pageStore<RecorderState>(() => ({ marks: readMarks() }))
+export const lessonRecorderStore = pageStore<LessonRecorderState>(() => ({ marks: readMarks() }))
 
 function readMarks(): readonly Mark[] {
   try {
@@ -42,7 +42,7 @@ function readMarks(): readonly Mark[] {
 }
 
 function setMarks(page: Page, marks: readonly Mark[]): void {
-  recorderStore(page).setState({ marks })
+  lessonRecorderStore(page).setState({ marks })
   try {
     sessionStorage.removeItem(storageKey('recording'))
     if (marks.length > 0) sessionStorage.setItem(storageKey('recording'), JSON.stringify(marks))
@@ -58,7 +58,7 @@ async function whileRecordable(
   activity: string,
   action: (marks: readonly Mark[]) => Promise<void>,
 ): Promise<void> {
-  const store = recorderStore(page)
+  const store = lessonRecorderStore(page)
   const { present } = page.run
   store.setState({ activity })
   try {
@@ -99,7 +99,7 @@ export const finishRecording = (page: Page): Promise<void> =>
     if (draft.steps.length === 0)
       return notify(page, 'Nothing is recorded yet. Change something first.')
     const engine = page.startEngine(specForStart({ ...draft, moves: [], line: 1 }, 1), { speed: 0 })
-    const store = recorderStore(page)
+    const store = lessonRecorderStore(page)
     const stopped = new Promise<undefined>((resolve) => {
       store.setState({ stopRehearsal: () => resolve(undefined) })
     })
@@ -113,6 +113,6 @@ export const finishRecording = (page: Page): Promise<void> =>
 
 export function endRecording(page: Page): void {
   setMarks(page, [])
-  recorderStore(page).setState({ draft: undefined, obstacle: undefined })
+  lessonRecorderStore(page).setState({ draft: undefined, obstacle: undefined })
   recordingStore(page).setState({ isOn: false })
 }

@@ -11,11 +11,11 @@ import {
   endStep,
   finishRecording,
   hasRoomForStep,
-  recorderStore,
+  lessonRecorderStore,
 } from './recorder'
 
 function cancel(page: Page): void {
-  if (recorderStore(page).getState().marks.length === 0) return void endRecording(page)
+  if (lessonRecorderStore(page).getState().marks.length === 0) return void endRecording(page)
   setDialog(page, {
     kind: 'confirm',
     title: 'Discard the recording?',
@@ -29,12 +29,12 @@ function cancel(page: Page): void {
 export default function RecordingBar() {
   const page = usePage()
   const present = useRun((run) => run.present)
-  const isVisit = useRun((run) => run.isVisit)
-  const { marks, activity, obstacle, draft, stopRehearsal } = recorderStore.use()
+  const isRewind = useRun((run) => run.isRewind)
+  const { marks, activity, obstacle, draft, stopRehearsal } = lessonRecorderStore.use()
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new cluster must be compared with the marks
   useEffect(() => void beginRecording(page), [page, present])
-  const isWaiting = activity !== undefined || isVisit
-  const advice = isVisit
+  const isWaiting = activity !== undefined || isRewind
+  const advice = isRewind
     ? 'Return to the present to continue.'
     : 'Do what the learner should do, then end the step.'
   // A disabled button would lose the keyboard focus.

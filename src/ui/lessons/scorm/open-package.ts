@@ -5,10 +5,10 @@ import type { PackagedLesson } from '../../../lessons/packaged-lesson'
 import type { Page } from '../../session/owners/page'
 import { proofsOf } from '../../session/runs/proofs'
 import type { LessonSource } from '../../session/teaching/open-lesson'
-import { studentStore } from '../class/class-dialog'
-import { mergeSteps } from '../class/progress-file'
 import { addProofs, loadProofs } from '../earned-steps'
 import { passMarksStore } from '../exam/pass-marks'
+import { studentStore } from '../homework/homework-dialog'
+import { mergeSteps } from '../homework/progress-file'
 import { openLesson } from '../opening'
 import { progressIn, progressStore, updateLessonProgress, updateProgress } from '../progress'
 import { betterScore, mergeAttempts, noLessonProgress, noProgress } from '../progress-format'
@@ -41,7 +41,7 @@ export async function openPackage(
   }
   await openLesson(page, source)
   // Save result must still open after the activity has closed, when the LMS withholds the files.
-  void Promise.allSettled([import('../../base/menu-list'), import('../class/class-dialogs')])
+  void Promise.allSettled([import('../../base/menu-list'), import('../homework/homework-dialogs')])
 }
 
 function prepareExam(page: Page, lms: Lms, { id }: LessonSource): void {

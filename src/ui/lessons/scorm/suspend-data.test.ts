@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import lesson from '../../../testing/stored/testdata/lesson-1.md?raw'
 import sample from '../../../testing/stored/testdata/progress-2.json?raw'
-import { type ProgressFile, parseProgressFile } from '../class/progress-file'
+import { type ProgressFile, parseProgressFile } from '../homework/progress-file'
 import { noProgress } from '../progress-format'
 import { decodeSuspendData, encodeSuspendData } from './suspend-data'
 

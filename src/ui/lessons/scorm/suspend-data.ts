@@ -5,7 +5,7 @@ import { fromByteArray, toByteArray } from '../../../std/bytes'
 import { fnv1a32 } from '../../../std/hash'
 import type { Proof } from '../../session/runs/proofs'
 import { THIS_BUILD } from '../../session/runs/this-build'
-import { type ProgressFile, parseProgressFile, serializeProgress } from '../class/progress-file'
+import { type ProgressFile, parseProgressFile, serializeProgress } from '../homework/progress-file'
 import { noProgress } from '../progress-format'
 
 /** The capacity of `cmi.suspend_data` in SCORM 1.2, in characters. */

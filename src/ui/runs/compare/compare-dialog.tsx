@@ -7,11 +7,11 @@ import { openDialog } from '../../session/view/ui-state'
 import { ChangeRow } from './change-row'
 import { type Change, type Changes, changesBetween, type Moment } from './changes'
 
-/** The dialog that lists what changed between the earlier moment being visited and the present. */
+/** The dialog that lists what changed between the earlier moment on the stage and the present. */
 export default function CompareDialog() {
   const page = usePage()
   const session = useSession()
-  const present = useRun((run) => (run.isVisit ? run.present : undefined))
+  const present = useRun((run) => (run.isRewind ? run.present : undefined))
   const [compared, setCompared] = useState<Compared>()
   useEffect(() => {
     let isCurrent = true

@@ -4,8 +4,8 @@ import type { Page } from './page'
 import type { Session } from './session'
 
 /**
- * One execution of a cluster, with the earlier moment of it that the user may be visiting. It owns
- * the state that stays during such a visit, such as the selection.
+ * One execution of a cluster, with the earlier moment of it that the user may have gone back to. It owns
+ * the state that stays during such a rewind, such as the selection.
  */
 export class Run extends Owner {
   readonly page: Page
@@ -42,18 +42,18 @@ export class Run extends Owner {
   set shown(session: Session) {
     if (this.ended.aborted) session.close()
     if (this.ended.aborted || session === this.#shown) return
-    if (this.isVisit) this.#shown.close()
+    if (this.isRewind) this.#shown.close()
     this.#shown = session
     this.notify()
   }
 
-  get isVisit(): boolean {
+  get isRewind(): boolean {
     return this.#shown !== this.#present
   }
 
-  /** Makes the visited moment the present, which is stored under `id` from now on. */
+  /** Makes the earlier moment the present, which is stored under `id` from now on. */
   continueFromShown(id: string | undefined): void {
-    if (!this.isVisit) return
+    if (!this.isRewind) return
     const { spec, copy } = this.#start
     this.#present.close()
     this.#present = this.#shown

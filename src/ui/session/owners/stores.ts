@@ -94,7 +94,7 @@ export function computedStore<T>(sources: ((page: Page) => Source)[], compute: (
 
 const useWholeRun = () => useRun((run) => run)
 
-/** Defines state that ends with the run, but stays during a visit to an earlier moment. */
+/** Defines state that ends with the run, but stays during a rewind to an earlier moment. */
 export function runStore<T>(init: Init<Run, T>, start?: Start<Run, T>): StoreOf<Run, T> {
   return defineStore(useWholeRun, init, start)
 }

@@ -36,8 +36,8 @@ export interface Notice {
   readonly sessionId?: number
 }
 
-export const CLASS_DIALOGS = ['lesson-link', 'save-result', 'results', 'lesson-error'] as const
-type ClassDialog = (typeof CLASS_DIALOGS)[number]
+export const HOMEWORK_DIALOGS = ['lesson-link', 'save-result', 'results', 'lesson-error'] as const
+type HomeworkDialog = (typeof HOMEWORK_DIALOGS)[number]
 
 export type Dialog =
   | 'set-up'
@@ -53,7 +53,7 @@ export type Dialog =
   | 'copy-report'
   | 'what-if'
   | 'class'
-  | ClassDialog
+  | HomeworkDialog
 
 interface UiState {
   readonly selection?: Subject

@@ -8,6 +8,6 @@ export function useHasRemedies(): boolean {
   const isSimulated = supports(useSession(), 'terminal')
   const isLesson = lessonTabStore.use((state) => state.isOpen)
   const isExercise = spoilersStore.use(hidesExplanations)
-  const isPast = useRun((run) => run.isVisit)
+  const isPast = useRun((run) => run.isRewind)
   return isSimulated && !isLesson && !isExercise && !isPast
 }

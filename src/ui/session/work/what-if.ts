@@ -3,7 +3,7 @@ import { isEmbedded } from '../../base/embedded'
 import { supports } from '../capabilities'
 import type { Session } from '../owners/session'
 import { runStore } from '../owners/stores'
-import { visitStore } from '../runs/visit'
+import { rewindStore } from '../runs/rewind'
 import { lessonTabStore } from '../teaching/lesson-tab'
 import { spoilersOf } from '../teaching/spoilers'
 
@@ -16,7 +16,7 @@ interface WhatIfState {
 
 export const whatIfStore = runStore<WhatIfState>(
   () => ({ weakSpots: [] }),
-  (store, run) => run.subscribe(() => run.isVisit || store.setState({ watchedId: undefined })),
+  (store, run) => run.subscribe(() => run.isRewind || store.setState({ watchedId: undefined })),
 )
 
 /** A report would give away a challenge, an exam, an exercise or the answer to a question. */
@@ -24,6 +24,6 @@ export function offersWhatIf(session: Session): boolean {
   const { isQuestionOpen, isExercise } = spoilersOf(session.page)
   const { isChallenge, examView } = lessonTabStore(session.page).getState()
   const isTest = isChallenge || examView !== undefined || isExercise || isQuestionOpen
-  const { isForeign } = visitStore(session.page.run).getState()
+  const { isForeign } = rewindStore(session.page.run).getState()
   return supports(session, 'runs') && !isEmbedded && !isTest && !isForeign
 }

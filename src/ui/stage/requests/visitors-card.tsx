@@ -119,8 +119,8 @@ function WhatIfButton() {
   const session = useSession()
   spoilersStore.use()
   lessonTabStore.use()
-  const isVisit = useRun((run) => run.isVisit)
-  if (isVisit || !offersWhatIf(session)) return null
+  const isRewind = useRun((run) => run.isRewind)
+  if (isRewind || !offersWhatIf(session)) return null
   return (
     <button
       type="button"

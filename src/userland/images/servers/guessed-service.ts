@@ -12,7 +12,7 @@ const portArgument =
   /^(?:--?(?:(?:http|listen|server)[-.])?port=|(?:[^=]*=)?(?:0\.0\.0\.0)?:)(\d+)$/
 
 /** The key of the user-described program in an image's `programs`. */
-export const describedProgramName = 'told'
+export const describedProgramName = 'user-described'
 
 /** Returns the line that marks a guess in a log or a terminal. */
 export const guessNotice = (assumption: string): string =>

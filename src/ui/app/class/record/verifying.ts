@@ -2,7 +2,7 @@
 import { findLesson } from '../../../../lessons/catalog'
 import { parseLesson } from '../../../../lessons/format/parse-lesson'
 import { checkFile, resultRows } from '../../../../lessons/results/result-rows'
-import { pageVerifier } from '../../../lessons/class/page-verifier'
+import { pageVerifier } from '../../../lessons/homework/page-verifier'
 import { ClassRecord } from './class-record'
 import type { Check, ResultEntry } from './entries'
 import { isPending, isRejected } from './grades'

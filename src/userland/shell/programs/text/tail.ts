@@ -40,7 +40,7 @@ interface TailRange {
    * end.
    */
   readonly isFromStart: boolean
-  readonly mark: string
+  readonly delimiter: string
 }
 
 export const tail = withMemoryTracker(function* tail(process, memory) {
@@ -61,7 +61,7 @@ export const tail = withMemoryTracker(function* tail(process, memory) {
     )
   }
   const delimiter = options.has('z') ? '\0' : '\n'
-  const range: TailRange = { unit, count, isFromStart: text.startsWith('+'), mark: delimiter }
+  const range: TailRange = { unit, count, isFromStart: text.startsWith('+'), delimiter }
   const followsName = options.has('F') || options.value('follow') === 'name'
   const isFollowing = followsName || options.has('f') || options.has('follow')
   const names = options.operands.length > 0 ? options.operands : ['-']
@@ -132,7 +132,7 @@ class FileHeaders {
 
 /** Prints the selected part of an input. Returns the number of bytes that it had to buffer. */
 function* printTail(process: Process, input: Input, range: TailRange): Task<number> {
-  const { unit, count, isFromStart, mark: delimiter } = range
+  const { unit, count, isFromStart, delimiter } = range
   if (unit === 'c') {
     let buffer = ''
     let toSkip = isFromStart ? Math.max(0, count - 1) : 0

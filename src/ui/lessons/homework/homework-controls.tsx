@@ -1,4 +1,4 @@
-// The menu entries and buttons for use in class. The code behind them loads on first use.
+// The menu entries and buttons for homework. The code behind them loads on first use.
 import { ClipboardCheck, Link, Save } from 'lucide-react'
 import { Button } from '../../base/button'
 import type { MenuEntry } from '../../base/menu-button'
@@ -9,19 +9,20 @@ import { persistentStorageStore } from '../progress'
 import { RecordLessonButton, WriteLessonButton } from '../test/write-lesson-button'
 import { FileButton } from './file-button'
 
-async function withClassFiles(
+async function withHomeworkFiles(
   page: Page,
-  action: (files: typeof import('./class-files')) => Promise<void>,
+  action: (files: typeof import('./homework-files')) => Promise<void>,
 ): Promise<void> {
   try {
-    await action(await import('./class-files'))
+    await action(await import('./homework-files'))
   } catch (error) {
     notify(page, `That didn't work: ${String(error)}`, 'bad')
   }
 }
 
-export function classEntries(page: Page): readonly MenuEntry[] {
-  const showResults = () => void withClassFiles(page, ({ checkResults }) => checkResults(page, []))
+export function homeworkEntries(page: Page): readonly MenuEntry[] {
+  const showResults = () =>
+    void withHomeworkFiles(page, ({ checkResults }) => checkResults(page, []))
   return [
     {
       id: 'copy-link',
@@ -58,7 +59,7 @@ function SaveProgressButton() {
     <Button
       className="shrink-0"
       title="Save a file, to continue on another computer"
-      onClick={() => withClassFiles(page, ({ saveProgress }) => saveProgress(page))}
+      onClick={() => withHomeworkFiles(page, ({ saveProgress }) => saveProgress(page))}
     >
       Save progress
     </Button>
@@ -85,7 +86,7 @@ export function LearnFileButtons() {
         accept=".md,.markdown"
         testId="lesson-file-input"
         onFiles={([file]) =>
-          withClassFiles(page, ({ openLessonFile }) => openLessonFile(page, file!))
+          withHomeworkFiles(page, ({ openLessonFile }) => openLessonFile(page, file!))
         }
       >
         Open lesson…
@@ -96,7 +97,9 @@ export function LearnFileButtons() {
       <FileButton
         accept=".json"
         testId="progress-file-input"
-        onFiles={([file]) => withClassFiles(page, ({ openProgress }) => openProgress(page, file!))}
+        onFiles={([file]) =>
+          withHomeworkFiles(page, ({ openProgress }) => openProgress(page, file!))
+        }
       >
         Open progress…
       </FileButton>

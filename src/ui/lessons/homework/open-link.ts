@@ -2,7 +2,7 @@ import { type CatalogLesson, findLesson } from '../../../lessons/catalog'
 import type { Page } from '../../session/owners/page'
 import { openLesson } from '../opening'
 import { OpeningTask } from '../switch-run'
-import { closeDialog, showError } from './class-dialog'
+import { closeDialog, showError } from './homework-dialog'
 import { decodeLessonHash } from './lesson-link'
 import { resolveLessonLink } from './resolve-link'
 

@@ -1,4 +1,4 @@
-// A visit shows an earlier moment of a run in a second session, while the present one is paused.
+// A rewind shows an earlier moment of a run in a second session, while the present one is paused.
 import type { RecordingPlan } from '../../../lab/runs/moment'
 import { type Input, isSpeed, type RunHistory } from '../../../lab/runs/run'
 import type { ClusterSpec } from '../../../lab/spec/spec'
@@ -16,10 +16,10 @@ import { flushRun } from './persist-run'
 import { claimNewRunId } from './tab-run'
 import { waitForReplay } from './wait-for-replay'
 
-interface VisitState {
+interface RewindState {
   /** The virtual time that the user went back to. Undefined while the page shows the present. */
   readonly moment?: number | undefined
-  /** Whether the visit shows another person's cluster, from which the run can't continue. */
+  /** Whether the rewind shows another person's cluster, from which the run can't continue. */
   readonly isForeign?: boolean
   /** The speed at which the present resumes. */
   readonly speed: Speed
@@ -27,7 +27,7 @@ interface VisitState {
   readonly replay?: { readonly session: Session; readonly until: number } | undefined
 }
 
-export const visitStore = runStore<VisitState>(() => ({ speed: 0 }))
+export const rewindStore = runStore<RewindState>(() => ({ speed: 0 }))
 
 /** Shows the cluster as it was at `time`, in virtual microseconds. */
 export async function goBack(run: Run, time: number): Promise<void> {
@@ -36,20 +36,20 @@ export async function goBack(run: Run, time: number): Promise<void> {
   const recorded = await shown.engine.lab.run().catch(() => undefined)
   const until = Math.max(time, spoilersStore(run.page).getState().startEndedAt)
   if (!recorded || !Number.isFinite(until) || shown.ended.aborted) return
-  await visitHistory(run, historyUntil(recorded.inputs, until))
+  await showHistory(run, historyUntil(recorded.inputs, until))
 }
 
 /** A history of the cluster that is shown, or else of another person's, with its `foreignSpec`. */
-type VisitedHistory = RunHistory & { readonly foreignSpec?: ClusterSpec }
+type ShownHistory = RunHistory & { readonly foreignSpec?: ClusterSpec }
 
 /** Shows the end of another history. False if its replay was cancelled or failed. */
-export async function visitHistory(run: Run, past: VisitedHistory): Promise<boolean> {
+export async function showHistory(run: Run, past: ShownHistory): Promise<boolean> {
   const { shown } = run
   const speed = shown.lab.get()?.speed ?? 1
   const next = await replayHistory(run, past)
-  if (next && past.foreignSpec) visitStore(run).setState({ isForeign: true })
-  if (next) visit(run, next, speed)
-  else if (speed !== 0 && !visitStore(run).getState().replay) await sendSpeed(shown, speed)
+  if (next && past.foreignSpec) rewindStore(run).setState({ isForeign: true })
+  if (next) beginRewind(run, next, speed)
+  else if (speed !== 0 && !rewindStore(run).getState().replay) await sendSpeed(shown, speed)
   return next !== undefined
 }
 
@@ -59,12 +59,12 @@ export async function visitHistory(run: Run, past: VisitedHistory): Promise<bool
  */
 export async function replayHistory(
   run: Run,
-  { foreignSpec, ...past }: VisitedHistory,
+  { foreignSpec, ...past }: ShownHistory,
   plan?: RecordingPlan,
 ): Promise<Session | undefined> {
   const { page, shown } = run
   const spec = foreignSpec ?? shown.spec
-  const store = visitStore(run)
+  const store = rewindStore(run)
   if (store.getState().replay || run.ended.aborted) return undefined
   const session = openSession(page, page.startEngine(spec, { past, speed: 0 }), { spec, past })
   const { ended, engine } = session
@@ -83,34 +83,34 @@ export async function replayHistory(
 }
 
 export function cancelReplay(run: Run): void {
-  visitStore(run).getState().replay?.session.close()
-  visitStore(run).setState({ replay: undefined })
+  rewindStore(run).getState().replay?.session.close()
+  rewindStore(run).setState({ replay: undefined })
 }
 
-/** Shows a paused session at an earlier moment. The run closes it when the visit ends. */
-export function visit(run: Run, session: Session, resumeSpeed: Speed = 0): void {
-  if (!run.isVisit) {
+/** Shows a paused session at an earlier moment. The run closes it when the rewind ends. */
+export function beginRewind(run: Run, session: Session, resumeSpeed: Speed = 0): void {
+  if (!run.isRewind) {
     void flushRun(run.page)
-    visitStore(run).setState({ speed: resumeSpeed })
+    rewindStore(run).setState({ speed: resumeSpeed })
   }
-  visitStore(run).setState({ moment: timeOf(session) })
+  rewindStore(run).setState({ moment: timeOf(session) })
   run.shown = session
 }
 
-export function endVisit(run: Run): void {
-  if (!run.isVisit) return
-  visitStore(run).setState({ moment: undefined, isForeign: false })
+export function endRewind(run: Run): void {
+  if (!run.isRewind) return
+  rewindStore(run).setState({ moment: undefined, isForeign: false })
   run.shown = run.present
-  void sendSpeed(run.present, visitStore(run).getState().speed)
+  void sendSpeed(run.present, rewindStore(run).getState().speed)
 }
 
-/** Continues from the moment that the user is visiting. What came after it remains a stored run. */
-export async function continueFromVisit(run: Run): Promise<void> {
+/** Continues from the moment that the user went back to. What came after it remains a stored run. */
+export async function continueFromRewind(run: Run): Promise<void> {
   const { page } = run
   cancelReplay(run)
   const id = await claimNewRunId()
-  if (!run.isVisit || run.ended.aborted) return
-  visitStore(run).setState({ moment: undefined })
+  if (!run.isRewind || run.ended.aborted) return
+  rewindStore(run).setState({ moment: undefined })
   run.continueFromShown(id)
   storyStore(page).getState().close()
   restoreDirection(page)

@@ -14,8 +14,8 @@ import { UncopiedText } from '../../base/uncopied-text'
 import { usePage } from '../../session/owners/contexts'
 import type { OpenLesson } from '../../session/teaching/open-lesson'
 import { notify } from '../../session/view/ui-state'
-import { closeDialog } from './class-dialog'
 import { fileNameOf } from './file-name'
+import { closeDialog } from './homework-dialog'
 import { encodeLessonHash } from './lesson-link'
 
 /** The dialog that copies a link or embed code for the open lesson or step. */

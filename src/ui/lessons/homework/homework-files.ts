@@ -10,7 +10,7 @@ import { lessonStore } from '../../session/teaching/open-lesson'
 import { notify } from '../../session/view/ui-state'
 import { openLesson } from '../opening'
 import { ownLesson } from '../sources'
-import { closeDialog, showError } from './class-dialog'
+import { closeDialog, showError } from './homework-dialog'
 import { addResults, resultsStore, showResults } from './results'
 
 export { openProgress, saveProgress } from './move-progress'

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
-import { decodeLessonHash } from '../src/ui/lessons/class/lesson-link'
+import { decodeLessonHash } from '../src/ui/lessons/homework/lesson-link'
 import { axeViolations } from './axe'
 import { minimal, Playground } from './page'
 

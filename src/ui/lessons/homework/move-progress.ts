@@ -25,7 +25,7 @@ import {
 import { loadRunFile, storeRunFile } from '../stored-run-file'
 import { hasFinishedRevision } from '../suggestions'
 import { leaveLesson } from '../track-lesson'
-import { showError } from './class-dialog'
+import { showError } from './homework-dialog'
 import { isAhead, mergeSteps, parseProgressFile, serializeProgress } from './progress-file'
 
 export async function saveProgress(page: Page): Promise<void> {
