@@ -98,9 +98,18 @@ describe('the docs', () => {
 
   it('name only npm scripts that exist', () => {
     const { scripts } = JSON.parse(read('package.json')) as { scripts: { [name: string]: string } }
-    const named = findInPages(/npm run ([\w:-]+)/g)
+    const named = findInPages(/npm run (?:--silent )?(\w[\w:-]*)/g)
     expect(named.length).toBeGreaterThan(10)
     expect(named.filter(({ text }) => !Object.hasOwn(scripts, text))).toEqual([])
+  })
+
+  it('give commands that work in a clone', () => {
+    expect(findInPages(/(npx kubarium)/g)).toEqual([])
+    // npm keeps the flags before `--`, and prints a banner to stdout without `--silent`.
+    expect(
+      findInPages(/(npm (?:start|test|run(?: --silent)?)(?: \w\S*\w)* --(?!silent)\w+)/g),
+    ).toEqual([])
+    expect(findInPages(/(npm run \w[^`\n#]* [>|] )/g)).toEqual([])
   })
 
   it('install from Git with the flag that npm 12 requires', () => {

@@ -29,7 +29,7 @@ const helm: Cli<Command> = {
   describeUnknownCommand(word, { command }) {
     if (command !== root) return undefined
     return unsimulatedCommands.includes(word)
-      ? `Kubarium doesn't simulate "helm ${word}". To use your own Helm with this cluster, choose "Use my own kubectl" or run "kubarium serve".`
+      ? `Kubarium doesn't simulate "helm ${word}". To use your own Helm with this cluster, choose "Use my own kubectl" or run "npm run serve" in a clone of Kubarium.`
       : `${unknownCommandMessage(root, word)}\nRun 'helm --help' for usage.`
   },
 }

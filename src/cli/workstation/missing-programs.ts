@@ -1,7 +1,7 @@
 // What to use instead of the programs that tutorials expect and the user's computer doesn't have.
 // They aren't in PATH, so that a script's `command -v docker` fails.
 
-const ownTerminal = '"Use my own kubectl" or "kubarium serve"'
+const ownTerminal = '"Use my own kubectl" or "npm run serve" in a clone of Kubarium'
 
 export const advice = {
   newCluster: 'Choose "New cluster" in the page to create another cluster.',

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { formatBuild } from '../../lab/runs/build'
 import { CommandError, UsageError } from './command-line'
+import { command, cwd, startCommand } from './invocation'
 import { serveHelp } from './serve-help'
 import { thisBuild } from './this-build'
 
@@ -16,22 +17,6 @@ function packageRoot(): string {
 }
 
 const root = packageRoot()
-
-/** Whether an npm script in a clone started the command. The usage then shows the npm commands. */
-const isClone = [
-  'start',
-  'serve',
-  'attach',
-  'replay',
-  'export',
-  'lesson',
-  'what-if',
-  'class',
-].includes(process.env.npm_lifecycle_event ?? '')
-const startCommand = isClone ? 'npm start --' : 'kubarium'
-const command = (name: string) => (isClone ? `npm run ${name} --` : `kubarium ${name}`)
-// npm runs scripts in the package root, and passes the user's directory in `INIT_CWD`.
-const cwd = (isClone && process.env.INIT_CWD) || process.cwd()
 
 const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=URL]…
          serve the playground for a browser on this computer; --mirror fetches the downloads
@@ -88,7 +73,7 @@ async function main(args: readonly string[]): Promise<void> {
   } else if (args[0] === 'serve') {
     await (await import('./headless')).serveHeadless(args.slice(1))
     logUncaughtExceptions()
-  } else if (args[0] === 'replay') await (await import('./replay')).replay(args.slice(1))
+  } else if (args[0] === 'replay') await (await import('./replay')).replay(args.slice(1), cwd)
   else if (args[0] === 'lesson') await (await import('./lesson')).lessonCommand(args.slice(1), cwd)
   else if (args[0] === 'what-if') {
     const { whatIfCommand } = await import('./what-if/command')

@@ -1,3 +1,4 @@
+import path from 'node:path'
 import { formatBuild } from '../../lab/runs/build'
 import type { RunHistory } from '../../lab/runs/run'
 import { parseRun, type RunFile } from '../../lab/runs/run-file'
@@ -29,11 +30,11 @@ export function readRun(file: string, engine?: string): RunFile {
  * engine version and its trace hash differs, or if it is from another version and can't be fully
  * restored.
  */
-export async function replay(args: readonly string[]): Promise<void> {
+export async function replay(args: readonly string[], cwd: string): Promise<void> {
   const [file, ...extraArgs] = args
   if (file === undefined || extraArgs.length > 0) throw new UsageError('replay takes one file')
   const { engine: engineVersion } = thisBuild()
-  const run = readRun(file, engineVersion)
+  const run = readRun(path.resolve(cwd, file), engineVersion)
   const { inputs, objects, state } = run
   const restore = run.engine === engineVersion ? undefined : { objects, state, mentions: '' }
   const past: RunHistory = { inputs, time: run.time, restore }

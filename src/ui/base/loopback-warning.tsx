@@ -15,9 +15,9 @@ export function LoopbackWarning() {
       <div className="grid gap-1.5 [&_code]:font-mono [&_code]:text-xs [&_code]:whitespace-nowrap">
         <p className="font-semibold text-amber">Links to {hostname} work only on this computer.</p>
         <p>
-          For a class, serve the page with <code>kubarium --host 0.0.0.0</code>, or publish the
-          files from <code>kubarium export DIR</code>. Then replace everything before the # in your
-          link with the new address.
+          For a class, serve the page with <code>npm start -- --host 0.0.0.0</code>, or publish the
+          files from <code>npm run export -- site</code>. Then replace everything before the # in
+          your link with the new address.
         </p>
       </div>
     </div>

@@ -39,8 +39,8 @@ export default function ReviewDialog({ review, attachment }: Props) {
           {!allowsWrites && !isRefused && (
             <p>
               This page is read-only, so nothing was changed. Run this in a terminal, or restart{' '}
-              <code className="font-mono">kubarium attach</code> with{' '}
-              <code className="font-mono whitespace-nowrap">--allow-writes</code>.
+              <code className="font-mono">npm run attach</code> with{' '}
+              <code className="font-mono whitespace-nowrap">-- --allow-writes</code>.
             </p>
           )}
           {problems?.map((problem) => (

@@ -7,6 +7,7 @@ import { parseJson } from '../../../class/messages'
 import { isPlainObject } from '../../../std/plain-object'
 import { cacheDirectory, writePrivateFile } from '../cache-directory'
 import { CommandError, UsageError } from '../command-line'
+import { command } from '../invocation'
 
 /** In characters of five bits. */
 const SECRET_LENGTH = 32
@@ -78,7 +79,7 @@ function keepReplacedClass(name: string): void {
   } catch (error) {
     throw new CommandError(`can't keep the previous class: ${(error as Error).message}`)
   }
-  console.log(`The previous class is kept. To get it back, run: kubarium class ${kept}`)
+  console.log(`The previous class is kept. To get it back, run: ${command('class')} ${kept}`)
 }
 
 /** Returns the stored class, so that its links survive a restart, or else stores a new one. */

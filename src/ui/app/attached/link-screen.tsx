@@ -9,7 +9,7 @@ interface Props {
   readonly state: LinkProblem | 'connecting'
 }
 
-const command = <code className="font-mono text-[13px] whitespace-nowrap">kubarium attach</code>
+const command = <code className="font-mono text-[13px] whitespace-nowrap">npm run attach</code>
 
 const TEXTS: { readonly [state in Props['state']]: readonly [title: string, advice: ReactNode] } = {
   connecting: ['Connecting…', <>The page is connecting to {command}.</>],

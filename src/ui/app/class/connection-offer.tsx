@@ -6,7 +6,7 @@ import { type Message, Offer } from '../../session/view/offer'
 import { exitClass, teacherOf, useTeacher } from './teacher'
 
 const PROBLEMS: { readonly [status in LinkStatus]?: string } = {
-  offline: "Can't reach the class. Check that kubarium class is running. Reconnecting…",
+  offline: "Can't reach the class. Check that its command is still running. Reconnecting…",
   version: 'Kubarium was updated. Reload the page to continue the class.',
   credentials: "This link belongs to another class. Open the teacher's link from the terminal.",
   replaced: 'The class is open in another tab.',

@@ -126,7 +126,7 @@ function Instructions() {
       <p className="text-muted">
         Then choose the file, or drop it on this page. Nothing is uploaded. The command leaves out
         Secrets, and the copy gives them dummy values. With{' '}
-        <code className="font-mono text-xs">kubarium attach</code> you need no file.
+        <code className="font-mono text-xs">npm run attach</code> you need no file.
       </p>
       <div className="flex flex-wrap items-center gap-2">
         <FilePicker className="btn btn-primary" />
