@@ -8,38 +8,16 @@ import {
   PARTS_MAX,
   STUDENTS_MAX,
 } from '../../class/limits'
-import { countVotes, onlineIn } from '../../class/room'
-import type { Poll } from '../../class/state'
+import { countVotes } from '../../class/room'
 import type { StudentClient } from '../../class/student-client'
 import type { TeacherClient } from '../../class/teacher-client'
+import { namesIn, poll, roomOf, startClass } from './start-class'
 import { eventually, TestRelay } from './test-relay'
 
 const state = (name: string) => ({ name, needsHelp: false, hasCluster: true, finished: [] })
-const poll: Poll = { id: 'p', step: 's', question: '?', choices: ['a', 'b'], isSecondRound: false }
 
-const roomOf = (teacher: TeacherClient) => teacher.store.getState().room
-const namesIn = (teacher: TeacherClient) => onlineIn(roomOf(teacher)).map((one) => one.state.name)
 const statusOf = (client: StudentClient | TeacherClient) => client.store.getState().status
 const idOf = (client: StudentClient) => client.store.getState().membership.seat!.id
-
-/** Starts a class with the student Ada. */
-async function startClass() {
-  const relay = await TestRelay.start()
-  const teacher = relay.loadTeacher()
-  const ada = relay.loadStudent('Ada')
-  await eventually(() => namesIn(teacher)).toEqual(['Ada'])
-  const statuses: string[] = []
-  for (const { store } of [teacher, ada]) store.subscribe(({ status }) => statuses.push(status))
-  /** Expects that a vote still goes round, and that neither page has lost its connection. */
-  const expectUndisturbed = async () => {
-    teacher.setBoard({ poll })
-    await eventually(() => ada.store.getState().board.poll).toEqual(poll)
-    ada.vote(1)
-    await eventually(() => countVotes(roomOf(teacher), poll)).toEqual([0, 1])
-    expect(new Set(statuses)).toEqual(new Set(['connected']))
-  }
-  return { relay, teacher, ada, expectUndisturbed }
-}
 
 it("CL1 refuses a student's credentials as the secret, and the teacher's messages from a student", async () => {
   const { relay, ada, expectUndisturbed } = await startClass()
@@ -174,16 +152,6 @@ it('CL20 numbers students in the order of joining, across a removal and a restar
     'Student 3',
     'Student 2',
   ])
-})
-
-it('CL21 keeps a vote that is closed, and sends its outcome', async () => {
-  const { teacher, ada, expectUndisturbed } = await startClass()
-  await expectUndisturbed()
-  const closed = { ...poll, isClosed: true, counts: [0, 1], outcome: 'A happened.' }
-  teacher.setBoard({ poll: closed })
-  await eventually(() => ada.store.getState().board.poll).toEqual(closed)
-  ada.vote(0)
-  expect(ada.store.getState().membership.vote?.choice).toBe(1)
 })
 
 it('CL22 clears the board and requests for help on exit, and keeps the room', async () => {

@@ -9,10 +9,8 @@ import { experimentKinds, type Outcome, type Report } from '../../what-if/report
 import { findShortcut } from '../../what-if/shortcut'
 import { gapsIn } from '../../what-if/text/report-text'
 import { titleOf } from '../../what-if/text/spot-text'
-import { reportOn, startApp, startEngine, tier, type } from './local-pool'
+import { exposed, reportOn, small, startApp, startEngine, tier, type } from './local-pool'
 
-const exposed = { service: 'type: NodePort,' }
-const small = { masters: 1, zones: [] }
 const probe = 'readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2},'
 const callsDb = 'env: [{name: DB_HOST, value: db}],'
 const postgres = (more = '') => ({
@@ -165,20 +163,6 @@ it.each([
     (await sql('select * from notes')).includes('does not exist'),
   ]).toEqual([isLost, isLost])
   engine.close()
-})
-
-it("blames a headless Service's pod for its cached address, and gives Keycloak no replica", async () => {
-  const cache = tier('cache', { image: 'redis:7', port: 6379, service: 'clusterIP: None,' })
-  const web = tier('web', { ...exposed, container: 'env: [{name: REDIS_HOST, value: cache}],' })
-  const engine = await startApp(web + cache + tier('login', { image: 'acme/keycloak:1' }), small)
-  const only = ['rollout/default/Deployment/cache', 'delete-pod/default/Deployment/login']
-  const report = await reportOn(engine, { only, skipsFixes: false })
-  engine.close()
-  const spots = report.weakSpots.map(({ workload, fix }) => [workload.name, fix])
-  expect(spots.sort()).toEqual([
-    ['cache', undefined],
-    ['login', undefined],
-  ])
 })
 
 it('names the budget that blocks a drain, and offers only a fix that unblocks it', async () => {

@@ -7,6 +7,11 @@ import { Pool } from '../../what-if/pool'
 import type { Report } from '../../what-if/report'
 import { type ReportOptions, runReport } from '../../what-if/run-report'
 
+/** The options of a tier that visitors can reach. */
+export const exposed = { service: 'type: NodePort,' }
+/** The spec of a cluster that boots quickly. */
+export const small = { masters: 1, zones: [] }
+
 export const localPool = (): Pool => new Pool(() => ({ run: replyTo, close() {} }), 1)
 
 export function startEngine(changes: Partial<ClusterSpec> = {}, past?: RunHistory): Engine {
