@@ -1,18 +1,17 @@
 import { expect, it } from 'vitest'
-import { DEPLOYMENTS, NODES, PODS } from '../../api/resources'
+import { DEPLOYMENTS, PODS } from '../../api/resources'
 import { writeOf } from '../../client/causes'
 import { chainTo } from '../../explain/stories/chain'
-import type { CauseStep } from '../../sim/causes'
 import { minutes, seconds } from '../../sim/time'
+import { chainOf, stepsOf } from '../../testing/fixtures/cause-steps'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 
-const deployment = (replicas: number, more = '', image = 'nginx:1.27') => `
+const deployment = (replicas: number, image = 'nginx:1.27') => `
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
 spec:
   replicas: ${replicas}
-  ${more}
   selector: {matchLabels: {app: web}}
   template:
     metadata: {labels: {app: web}}
@@ -35,27 +34,6 @@ function start(manifest: string): Scenario {
   c.apply(manifest)
   c.advance(seconds(20))
   return c
-}
-
-/** Returns the steps with a verb on objects of a kind outside kube-system, oldest first. */
-function stepsOf({ sim: { causes } }: Scenario, verb: string, kind: string): CauseStep[] {
-  return Array.from(
-    { length: causes.lastId },
-    (_, index) => causes.step(index + 1) as CauseStep,
-  ).filter(
-    (step) =>
-      step.verb === verb && step.object?.kind === kind && step.object.namespace !== 'kube-system',
-  )
-}
-
-/** Formats the chain that ends in a step, with one line per step. */
-function chainOf(c: Scenario, last: CauseStep | undefined): string[] {
-  return chainTo(c.sim.causes, last as CauseStep).steps.map(
-    ({ actor, verb, object, text, decision }) => {
-      const reason = verb === 'timeout' ? text : decision?.saw
-      return `${actor} ${verb} ${object?.kind}${reason ? `: ${reason}` : ''}`
-    },
-  )
 }
 
 const podNames = (c: Scenario) => c.list(PODS, 'default').map(({ metadata }) => metadata.name)
@@ -96,7 +74,7 @@ it('gives each pod of one sync its own cause, and the status write no decision',
 
 it("traces a rollout's last pod to the new template, although a pod was deleted meanwhile", () => {
   const c = start(deployment(3))
-  c.apply(deployment(3, '', 'nginx:1.28'))
+  c.apply(deployment(3, 'nginx:1.28'))
   c.until('a new pod exists', () => stepsOf(c, 'create', 'Pod').length === 4)
   c.delete(PODS, `default/${stepsOf(c, 'create', 'Pod').at(-1)?.object?.name}`)
   c.advance(minutes(1))
@@ -104,15 +82,6 @@ it("traces a rollout's last pod to the new template, although a pod was deleted 
     'user patch Deployment',
     'deployment-controller update ReplicaSet: counted 3 pods and was allowed 4 (maxSurge)',
     'replicaset-controller create Pod: wanted 3 pods and saw 2',
-  ])
-})
-
-it('records the progress deadline as a timeout of the rollout', () => {
-  const c = start(deployment(1, 'progressDeadlineSeconds: 30', 'nginx:no-such-tag'))
-  c.advance(seconds(30))
-  expect(chainOf(c, stepsOf(c, 'timeout', 'Deployment')[0])).toEqual([
-    'user create Deployment',
-    "deployment-controller timeout Deployment: saw no progress for 30 s, the Deployment's progress deadline",
   ])
 })
 
@@ -129,26 +98,5 @@ it("traces a Job's retry to the failed pod, and its deletion to its TTL", () => 
   expect([deletion[0], deletion.at(-2)]).toEqual([
     'user create Job',
     "ttl-after-finished-controller timeout Job: waited 5 s, the Job's ttlSecondsAfterFinished",
-  ])
-})
-
-it("traces the deletion of a Job's pod to its active deadline", () => {
-  const c = start(job('[sleep, "600"]', 'activeDeadlineSeconds: 10'))
-  const chain = chainOf(c, stepsOf(c, 'delete', 'Pod')[0])
-  expect([chain[0], chain.at(-2)]).toEqual([
-    'user create Job',
-    "job-controller timeout Job: waited 10 s, the Job's activeDeadlineSeconds",
-  ])
-})
-
-it("traces the pod garbage collector's deletion to the deletion of the Node", () => {
-  const c = start(deployment(2))
-  c.machine('worker-2').powerOff()
-  c.delete(NODES, 'worker-2')
-  c.advance(minutes(2))
-  expect(chainOf(c, stepsOf(c, 'create', 'Pod')[2])).toEqual([
-    'user delete Node',
-    'pod-garbage-collector-controller patch Pod: saw that the Node worker-2 no longer existed',
-    'replicaset-controller create Pod: wanted 2 pods and saw 1',
   ])
 })

@@ -11,7 +11,11 @@ import {
   VOLUMEATTACHMENTS,
 } from '../../../api/resources'
 import { minutes, seconds } from '../../../sim/time'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
+import { createBoundClaim, podTemplate } from '../../../testing/fixtures/controller-workloads'
 import { type Scenario, scenario } from '../../../testing/scenario/scenario'
+import { setUpVolumeBinder } from '../volume-binder/controller'
+import { setUpAttachDetach } from './controller'
 
 let c: Scenario
 const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
@@ -134,4 +138,19 @@ describe('a ReadWriteOnce disk', () => {
     c.until('the volume is deleted', () => c.list(PERSISTENTVOLUMES).length === 1)
     expect(attachedNodes()).toEqual(['worker-1'])
   })
+})
+
+it('attaches a volume only once its node leaves that to the controller', () => {
+  const c = controllerFixture([setUpAttachDetach, setUpVolumeBinder])
+  createBoundClaim(c)
+  const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'disk' } }]
+  c.create(PODS, 'p', podTemplate('sleep', { nodeName: 'node-2', volumes }).spec)
+  c.advance(seconds(5))
+  expect(c.list(VOLUMEATTACHMENTS)).toEqual([])
+  const annotations = { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' }
+  c.runTask(c.client.patch(NODES, { name: 'node-2' }, 'merge', { metadata: { annotations } }))
+  c.until(() => c.list(VOLUMEATTACHMENTS).length > 0, minutes(4))
+  expect(c.list(VOLUMEATTACHMENTS)).toMatchObject([
+    { spec: { nodeName: 'node-2', source: { persistentVolumeName: 'disk' } } },
+  ])
 })

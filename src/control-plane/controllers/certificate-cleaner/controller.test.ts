@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest'
 import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1'
 import { formatTime } from '../../../api/machinery/time'
+import { CERTIFICATESIGNINGREQUESTS } from '../../../api/resources'
 import { minutes } from '../../../sim/time'
-import { reasonToDelete } from './controller'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
+import { requestCertificate } from '../../../testing/fixtures/controller-workloads'
+import { certificateCleanerController, reasonToDelete } from './controller'
 
 it.each([
   [undefined, '', 24],
@@ -23,3 +26,15 @@ it.each([
     expect(reasonToDelete(request, minutes(hours * 60 + 1))).toBeDefined()
   },
 )
+
+it('deletes an old denied request when it starts, and keeps a pending one', () => {
+  const c = controllerFixture([certificateCleanerController])
+  requestCertificate(c, 'kube-apiserver-client')
+  requestCertificate(c, 'kube-apiserver-client-kubelet')
+  const [denied, pending] = c.list(CERTIFICATESIGNINGREQUESTS)
+  const status = { conditions: [{ type: 'Denied', status: 'True', lastUpdateTime: formatTime(0) }] }
+  c.runTask(c.client.update(CERTIFICATESIGNINGREQUESTS, { ...denied!, status }, 'approval'))
+  c.restartManager()
+  c.advance(minutes(1))
+  expect(c.list(CERTIFICATESIGNINGREQUESTS)).toEqual([pending])
+})

@@ -4,6 +4,8 @@ import { CERTIFICATESIGNINGREQUESTS as REQUESTS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { decodeBase64, encodeBase64 } from '../../../std/base64'
 import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
+import { certificateApprovingController } from '../certificate-approving/controller'
+import { certificateSigningController } from './controller'
 
 /** A certificate request, created with `openssl req -new -key ec.key -subj "/CN=anna/O=devs"`. */
 const pem = `-----BEGIN CERTIFICATE REQUEST-----
@@ -15,7 +17,7 @@ nIxLXmK6eaOtZvkT0C9ygTy5FRkcSQCl3S2Hx/E=
 -----END CERTIFICATE REQUEST-----`
 
 function createRequest(signerName: string) {
-  const c = controllerFixture()
+  const c = controllerFixture([certificateSigningController, certificateApprovingController])
   const metadata = { name: 'anna' }
   const usages = ['client auth']
   const spec = { request: encodeBase64(pem), signerName, usages, expirationSeconds: 86_400 }

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
 import { CLUSTERROLES } from '../../../api/resources'
 import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
+import { clusterRoleAggregationController } from './controller'
 
 it('fills an aggregated ClusterRole with the rules of the roles that it selects', () => {
-  const c = controllerFixture()
+  const c = controllerFixture([clusterRoleAggregationController])
   const labels = { 'example.com/aggregate': 'true' }
   const rule = (resource: string) => ({ apiGroups: [''], resources: [resource], verbs: ['get'] })
   const create = (name: string, more: object) =>

@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { formatTime } from '../../../api/machinery/time'
-import { CRONJOBS, JOBS } from '../../../api/resources'
+import { CRONJOBS, JOBS, PODS } from '../../../api/resources'
 import { minutes, seconds } from '../../../sim/time'
 import {
   type ControllerFixture,
   controllerFixture,
 } from '../../../testing/fixtures/controller-fixture'
+import { garbageCollector } from '../garbage-collector/controller'
+import { setUpJobs } from '../job/controller'
+import { setUpCronJobs } from './controller'
+
+const controllers = [setUpCronJobs, setUpJobs, garbageCollector]
 
 const jobTemplate = (image: string) => ({
   spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image }] } } },
@@ -20,7 +25,7 @@ function advanceToTenMinuteMark(c: ControllerFixture, offsetSeconds: number): vo
 
 describe('CronJob (CM7)', () => {
   it('does not backfill start times from before a schedule change', () => {
-    const c = controllerFixture()
+    const c = controllerFixture(controllers)
     advanceToTenMinuteMark(c, -120)
     c.create(CRONJOBS, 'c', { schedule: '0 0 1 1 *', jobTemplate: jobTemplate('true') })
     advanceToTenMinuteMark(c, 300)
@@ -32,7 +37,7 @@ describe('CronJob (CM7)', () => {
   })
 
   it('starts Jobs according to its time zone', () => {
-    const c = controllerFixture()
+    const c = controllerFixture(controllers)
     advanceToTenMinuteMark(c, 1)
     const now = new Date(c.wall() / 1000 + 60_000)
     const time = now.toLocaleTimeString('en-GB', { timeZone: 'Asia/Kathmandu' })
@@ -48,7 +53,7 @@ describe('CronJob (CM7)', () => {
   })
 
   it('records an event for an owned Job that the controller did not create', () => {
-    const c = controllerFixture()
+    const c = controllerFixture(controllers)
     c.create(CRONJOBS, 'c', { schedule: '0 0 1 1 *', jobTemplate: jobTemplate('sleep') })
     const { uid } = c.get(CRONJOBS, 'c').metadata
     const owner = { apiVersion: 'batch/v1', kind: 'CronJob', name: 'c', uid, controller: true }
@@ -58,5 +63,18 @@ describe('CronJob (CM7)', () => {
     expect(c.events('c')).toContain(
       'Warning UnexpectedJob Saw a job that the controller did not create or forgot: mine',
     )
+  })
+
+  it('starts one Job per minute, and keeps the last three', () => {
+    const c = controllerFixture(controllers)
+    c.create(CRONJOBS, 'c', { schedule: '* * * * *', jobTemplate: jobTemplate('true') })
+    c.advance(seconds(6 * 60))
+    const times = c
+      .list(JOBS)
+      .map(({ metadata }) => Number(metadata.name.slice(2)))
+      .sort()
+    expect(times).toHaveLength(3)
+    expect((times[2] as number) - (times[0] as number)).toBe(2)
+    expect(c.list(PODS)).toHaveLength(3)
   })
 })

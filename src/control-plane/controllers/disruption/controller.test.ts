@@ -1,13 +1,19 @@
 import { expect, it } from 'vitest'
-import { DAEMONSETS, PODDISRUPTIONBUDGETS, PODS } from '../../../api/resources'
+import { DAEMONSETS, DEPLOYMENTS, PODDISRUPTIONBUDGETS, PODS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
+import { webSpec } from '../../../testing/fixtures/controller-workloads'
+import { daemonSetController } from '../daemonset/controller'
+import { deploymentController } from '../deployment/controller'
+import { nodeLifecycleController } from '../node-lifecycle/controller'
+import { replicaSetController } from '../replicaset/controller'
+import { disruptionController } from './controller'
 
 const containers = [{ name: 'c', image: 'sleep' }]
 const selector = { matchLabels: { app: 'x' } }
 
 it('warns about unmanaged pods, and allows no disruptions (CM10)', () => {
-  const c = controllerFixture()
+  const c = controllerFixture([disruptionController])
   const metadata = { name: 'p', namespace: 'default', labels: { app: 'x' } }
   c.runTask(c.client.create(PODS, { metadata, spec: { containers } }))
   c.create(PODDISRUPTIONBUDGETS, 'b', { maxUnavailable: 1, selector })
@@ -22,7 +28,7 @@ it('warns about unmanaged pods, and allows no disruptions (CM10)', () => {
 })
 
 it("reports SyncFailed when the pods' controller has no scale subresource", () => {
-  const c = controllerFixture()
+  const c = controllerFixture([disruptionController, daemonSetController, nodeLifecycleController])
   const template = { metadata: { labels: { app: 'x' } }, spec: { containers } }
   c.create(DAEMONSETS, 'd', { selector, template })
   c.create(PODDISRUPTIONBUDGETS, 'b', { maxUnavailable: 1, selector })
@@ -35,7 +41,7 @@ it("reports SyncFailed when the pods' controller has no scale subresource", () =
 })
 
 it('resets a stale DisruptionTarget condition when the pod is not deleted', () => {
-  const c = controllerFixture()
+  const c = controllerFixture([disruptionController])
   c.create(PODS, 'p', { containers })
   c.until(() => c.get(PODS, 'p').status?.phase === 'Running')
   const lastTransitionTime = new Date(c.wall() / 1000).toISOString().replace(/\.\d+/, '')
@@ -49,4 +55,20 @@ it('resets a stale DisruptionTarget condition when the pod is not deleted', () =
   expect(targetStatus()).toBe('True')
   c.advance(seconds(15))
   expect(targetStatus()).toBe('False')
+})
+
+it('allows only as many disruptions as maxUnavailable permits (CM10)', () => {
+  const c = controllerFixture([disruptionController, deploymentController, replicaSetController])
+  c.create(PODDISRUPTIONBUDGETS, 'b', {
+    maxUnavailable: '50%',
+    selector: webSpec().selector,
+  })
+  c.create(DEPLOYMENTS, 'x', webSpec(3))
+  c.until(() => c.get(PODDISRUPTIONBUDGETS, 'b').status?.currentHealthy === 3)
+  expect(c.get(PODDISRUPTIONBUDGETS, 'b').status).toMatchObject({
+    disruptionsAllowed: 2,
+    desiredHealthy: 1,
+    expectedPods: 3,
+    conditions: [{ type: 'DisruptionAllowed', status: 'True', reason: 'SufficientPods' }],
+  })
 })

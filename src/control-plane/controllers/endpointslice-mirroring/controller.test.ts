@@ -2,9 +2,16 @@ import { expect, it } from 'vitest'
 import { ENDPOINTS, ENDPOINTSLICES, SERVICES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
+import { endpointsController } from '../endpoints/controller'
+import { endpointSliceController } from '../endpointslice/controller'
+import { endpointSliceMirroringController } from './controller'
 
 it('mirrors custom Endpoints, and deletes the slices when the Service is deleted (CM9)', () => {
-  const c = controllerFixture()
+  const c = controllerFixture([
+    endpointSliceMirroringController,
+    endpointsController,
+    endpointSliceController,
+  ])
   c.create(SERVICES, 'db', { ports: [{ port: 5432 }] })
   const metadata = { name: 'db', namespace: 'default', labels: { made: 'by-hand' } }
   const subsets = [

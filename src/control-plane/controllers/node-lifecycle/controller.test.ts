@@ -2,9 +2,10 @@ import { expect, it } from 'vitest'
 import { NODES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
+import { nodeLifecycleController } from './controller'
 
 it('adds the NoSchedule and NoExecute taints to an unreachable node within one second of each other', () => {
-  const c = controllerFixture()
+  const c = controllerFixture([nodeLifecycleController])
   c.nodes.unresponsive.add('node-2')
   c.advance(seconds(30))
   const taints = () => {

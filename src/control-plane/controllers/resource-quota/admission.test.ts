@@ -49,7 +49,7 @@ it('enforces a quota under concurrent creates, and on updates', () => {
 })
 
 it('checks a resize, and an update that moves a pod into another scope', () => {
-  const c = controllerFixture(0)
+  const c = controllerFixture('all', 0)
   c.create(LIMITRANGES, 'l', { limits: [{ type: 'Pod', min: { cpu: '100m' } }] })
   c.create(RESOURCEQUOTAS, 'jobs', { hard: { cpu: '300m' }, scopes: ['Terminating'] })
   c.create(RESOURCEQUOTAS, 'q', { hard: { cpu: '500m' }, scopes: ['NotTerminating'] })

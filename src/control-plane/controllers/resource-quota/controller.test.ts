@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
 import { CONFIGMAPS, PODS, RESOURCEQUOTAS } from '../../../api/resources'
 import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
+import { resourceQuotaController } from './controller'
 
 it("counts a namespace's usage, and lowers it when a pod is deleted", () => {
-  const c = controllerFixture()
+  const c = controllerFixture([resourceQuotaController])
   const resources = { requests: { cpu: '100m' } }
   const run = (name: string, image: string) =>
     c.create(PODS, name, { restartPolicy: 'Never', containers: [{ name: 'c', image, resources }] })

@@ -5,13 +5,23 @@ import {
   type ControllerFixture,
   controllerFixture,
 } from '../../../testing/fixtures/controller-fixture'
+import { namespaceController } from '../namespace/controller'
+import { setUpVolumeBinder } from '../volume-binder/controller'
+import { claimProtectionController, volumeProtectionController } from './controller'
+
+const controllers = [
+  claimProtectionController,
+  volumeProtectionController,
+  setUpVolumeBinder,
+  namespaceController,
+]
 
 const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
 const remove = (c: ControllerFixture, name: string) =>
   c.runTask(c.client.delete(PERSISTENTVOLUMECLAIMS, { namespace: 'default', name }))
 
 it('deletes an unused PVC immediately, and a used PVC after its last pod', () => {
-  const c = controllerFixture()
+  const c = controllerFixture(controllers)
   c.create(PERSISTENTVOLUMECLAIMS, 'spare', claim)
   c.create(PERSISTENTVOLUMECLAIMS, 'used', claim)
   const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'used' } }]
@@ -31,7 +41,7 @@ it('deletes an unused PVC immediately, and a used PVC after its last pod', () =>
 })
 
 it('does not block the deletion of a namespace', () => {
-  const c = controllerFixture()
+  const c = controllerFixture(controllers)
   c.runTask(c.client.create(NAMESPACES, { metadata: { name: 'n' } }))
   const metadata = { name: 'c', namespace: 'n' }
   c.runTask(c.client.create(PERSISTENTVOLUMECLAIMS, { metadata, spec: claim }))
@@ -40,7 +50,7 @@ it('does not block the deletion of a namespace', () => {
 })
 
 it('deletes a PersistentVolume that is not bound', () => {
-  const c = controllerFixture()
+  const c = controllerFixture(controllers)
   const spec = {
     accessModes: ['ReadWriteOnce'],
     capacity: { storage: '1Gi' },

@@ -1,11 +1,12 @@
 import { it } from 'vitest'
 import { NODES } from '../../../api/resources'
 import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
+import { ttlController } from './controller'
 
 const annotation = 'node.alpha.kubernetes.io/ttl'
 
 it('sets the TTL annotation on nodes', () => {
-  const c = controllerFixture()
+  const c = controllerFixture([ttlController])
   const ttl = () => {
     const node = c.runTask(c.client.get(NODES, { name: 'node-1' }))
     return node.ok && node.value.metadata.annotations?.[annotation]
@@ -14,7 +15,7 @@ it('sets the TTL annotation on nodes', () => {
 })
 
 it('restores the TTL annotation after it is removed', () => {
-  const c = controllerFixture()
+  const c = controllerFixture([ttlController])
   const node = () => {
     const found = c.runTask(c.client.get(NODES, { name: 'node-1' }))
     return found.ok ? found.value.metadata : undefined

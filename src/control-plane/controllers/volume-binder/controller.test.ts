@@ -1,7 +1,10 @@
 import { beforeAll, expect, it } from 'vitest'
 import { NODES, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 import { type Scenario, scenario } from '../../../testing/scenario/scenario'
+import { claimProtectionController } from '../storage-protection/controller'
+import { setUpVolumeBinder } from './controller'
 
 let c: Scenario
 beforeAll(() => {
@@ -31,24 +34,9 @@ const onNode = (node: string) =>
   `nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [
     {key: kubernetes.io/hostname, operator: In, values: [${node}]}]}]}}`
 const claimOf = (name: string) => c.view(PERSISTENTVOLUMECLAIMS).get(`default/${name}`)
-const volumeOf = (name: string) => c.view(PERSISTENTVOLUMES).get(name)
 const podOf = (name: string) => c.view(PODS).get(`default/${name}`)
 const untilSucceeded = (name: string) =>
   c.until(`${name} succeeds`, () => podOf(name)?.status.phase === 'Succeeded')
-
-it('binds a volume to only one of two waiting claims, and releases it with that claim (CM15)', () => {
-  createClaim('a', 'one')
-  createClaim('b', 'one')
-  createVolume('one', 'storageClassName: one')
-  c.until('a claim is bound', () => claimOf('a')?.status?.phase === 'Bound', seconds(16))
-  const boundAt = volumeOf('one')?.status?.lastPhaseTransitionTime
-  c.advance(seconds(2))
-  c.delete(PERSISTENTVOLUMECLAIMS, 'default/a')
-  c.advance(seconds(20))
-  expect(volumeOf('one')?.status?.phase).toBe('Released')
-  expect(volumeOf('one')?.status?.lastPhaseTransitionTime).not.toBe(boundAt)
-  expect(claimOf('b')?.status?.phase).toBe('Pending')
-})
 
 it('lets the scheduler give each pod a volume of its own, on the node of that volume', () => {
   c.apply(`{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: local},
@@ -84,4 +72,22 @@ it('empties a volume with the policy Recycle, and binds it again', () => {
   createPod('reader', 'second', 'test ! -e file')
   untilSucceeded('reader')
   expect(podOf('recycler-for-reused')).toBeUndefined()
+})
+
+it('binds a volume to only one of two waiting claims, and releases it with that claim (CM15)', () => {
+  const c = controllerFixture([setUpVolumeBinder, claimProtectionController])
+  const spec = { storageClassName: 'one', accessModes: ['ReadWriteOnce'] }
+  const size = { storage: '1Gi' }
+  for (const name of ['a', 'b'])
+    c.create(PERSISTENTVOLUMECLAIMS, name, { ...spec, resources: { requests: size } })
+  c.create(PERSISTENTVOLUMES, 'one', { ...spec, capacity: size, hostPath: { path: '/srv/one' } })
+  const status = () => c.get(PERSISTENTVOLUMES, 'one').status
+  c.until(() => c.get(PERSISTENTVOLUMECLAIMS, 'a').status?.phase === 'Bound', seconds(16))
+  const boundAt = status()?.lastPhaseTransitionTime
+  c.advance(seconds(2))
+  c.delete(PERSISTENTVOLUMECLAIMS, 'a')
+  c.advance(seconds(20))
+  expect(status()?.phase).toBe('Released')
+  expect(status()?.lastPhaseTransitionTime).not.toBe(boundAt)
+  expect(c.get(PERSISTENTVOLUMECLAIMS, 'b').status?.phase).toBe('Pending')
 })
