@@ -7,7 +7,7 @@ import { securityViolations } from '../../api/kinds/admission/plugins/pod-securi
 import type { PodParts } from '../../api/kinds/admission/plugins/pod-security/violations'
 import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
-import { selectorMatches } from '../../api/machinery/selectors'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import type { GetArguments } from '../../lab/lesson-checks/get-arguments'
 import { recentSeconds, type TrafficState } from '../../lab/state'
@@ -82,10 +82,8 @@ export function findWorkloads(args: GetArguments, list: ListKeys): readonly Work
 }
 
 /** Whether a Service selects a pod, or the pods that a controller will create. */
-const selects = ({ metadata, spec }: Service, object: KubeObject): boolean =>
-  metadata.namespace === object.metadata.namespace &&
-  Object.keys(spec.selector ?? {}).length > 0 &&
-  selectorMatches({ matchLabels: spec.selector }, extractPod(object)?.metadata?.labels)
+const selects = (service: Service, object: KubeObject): boolean =>
+  serviceSelects(service, { ...object.metadata, labels: extractPod(object)?.metadata?.labels })
 
 function hasManualEndpoints({ metadata: { name, namespace } }: Service, list: ListKeys): boolean {
   const manual = 'endpointslice.kubernetes.io/managed-by!=endpointslice-controller.k8s.io'

@@ -3,7 +3,7 @@
 import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import { parseAddress, withPort } from '../../api/machinery/address-range'
 import { isReady } from '../../api/machinery/conditions'
-import { selectorMatches } from '../../api/machinery/selectors'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { type KubeObject, keyOf } from '../../api/object'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { TrafficResponse } from '../../lab/commands/commands'
@@ -239,10 +239,9 @@ function diagnoseTargetPort(
 }
 
 /** Returns the pods that a Service selects. */
-export function podsOf({ metadata, spec }: Service, objects: DiagnosisObjects): readonly Pod[] {
-  const matchLabels = spec.selector
-  const pods = matchLabels ? objects.pods(metadata.namespace ?? '') : []
-  return pods.filter((pod) => selectorMatches({ matchLabels }, pod.metadata.labels))
+export function podsOf(service: Service, objects: DiagnosisObjects): readonly Pod[] {
+  const pods = objects.pods(service.metadata.namespace ?? '')
+  return pods.filter((pod) => serviceSelects(service, pod.metadata))
 }
 
 /** Explains why a Service has no ready endpoints. */

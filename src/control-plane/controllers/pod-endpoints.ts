@@ -4,7 +4,6 @@ import type { ObjectReference, Pod, Service, ServicePort } from '../../api/gener
 import type { Family } from '../../api/machinery/address-range'
 import { isReady, readyCondition } from '../../api/machinery/conditions'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
-import type { Labels } from '../../api/machinery/selectors'
 
 /**
  * The annotation that holds the time of the pod or Service change that caused an endpoints update.
@@ -32,13 +31,6 @@ export function podAddressOf({ status }: Pod, family: Family): string | undefine
   const { podIP = '', podIPs = [] } = status
   if (podIP.includes(':') === isIpv6) return podIP
   return podIPs.find(({ ip }) => ip.includes(':') === isIpv6)?.ip
-}
-
-export function selectsPod(service: Service, labels: Labels | undefined): boolean {
-  const { selector } = service.spec
-  if (!selector) return false
-  for (const key in selector) if (labels?.[key] !== selector[key]) return false
-  return true
 }
 
 /** Whether the Service has a cluster IP, and so is not headless. */

@@ -1,7 +1,8 @@
 import type { Pod, Service } from '../../api/generated/core-v1'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { keyOf } from '../../api/object'
 import type { Reflector } from '../../client/reflector'
-import { endpointChanged, isEndpoint, selectsPod } from './pod-endpoints'
+import { endpointChanged, isEndpoint } from './pod-endpoints'
 
 /**
  * Calls `enqueue` with the key of every Service whose endpoints a pod event may change. Upstream's
@@ -14,7 +15,7 @@ export function enqueueServicesOfPods(
 ): void {
   const enqueueFor = (pod: Pod) => {
     for (const service of services.byIndex('namespace', pod.metadata.namespace ?? '')) {
-      if (selectsPod(service, pod.metadata.labels)) enqueue(keyOf(service))
+      if (serviceSelects(service, pod.metadata)) enqueue(keyOf(service))
     }
   }
   pods.addHandler({

@@ -1,5 +1,5 @@
 import type { Service } from '../../api/generated/core-v1'
-import { selectorMatches } from '../../api/machinery/selectors'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { keyOf } from '../../api/object'
 import { isSideTool } from '../../lab/entrances/side-tools'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
@@ -67,12 +67,10 @@ export class ServiceWatch implements Narrator {
     if (this.#hasTimer) facts.observeAt(next, () => this.#checkStarting(next))
   }
 
-  #isSideTool({ metadata: { namespace, name }, spec }: Service): boolean {
-    const selector = { matchLabels: spec?.selector ?? {} }
-    const pod = [...this.#context.index.pods.values()].find(
-      ({ metadata }) =>
-        metadata.namespace === namespace && selectorMatches(selector, metadata.labels),
-    )
+  #isSideTool(service: Service): boolean {
+    const pods = [...this.#context.index.pods.values()]
+    const pod = pods.find(({ metadata }) => serviceSelects(service, metadata))
+    const { name } = service.metadata
     return isSideTool(name, pod?.spec.containers.map(({ image = '' }) => image) ?? [])
   }
 }

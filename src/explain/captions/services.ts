@@ -1,5 +1,6 @@
 import type { Pod, Service } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { serviceSelects, usesSelector } from '../../api/machinery/service-selector'
 import { keyOf } from '../../api/object'
 import type { RequestsDetail } from '../../client/causes'
 import { requestsFailReason } from '../../lab/explanations/caption'
@@ -69,7 +70,7 @@ export class ServiceNarrator implements Narrator {
 
   #trackService({ object, after: service }: Change<Service>): void {
     const key = keyOf(object)
-    if (!service || Object.keys(service.spec.selector ?? {}).length === 0) {
+    if (!service || !usesSelector(service)) {
       this.#selections.delete(key)
       this.#context.clearTimer(`service ${key}`)
       return
@@ -112,12 +113,8 @@ export class ServiceNarrator implements Narrator {
 
 /** Adds a pod to a selection's counts, or subtracts it. Returns false if the pod isn't selected. */
 function count(selection: Selection, pod: Pod | undefined, sign: 1 | -1): boolean {
-  const { metadata, spec } = selection.service
   if (!pod || pod.metadata.deletionTimestamp) return false
-  if (pod.metadata.namespace !== metadata.namespace) return false
-  const labels = pod.metadata.labels ?? {}
-  if (!Object.entries(spec.selector ?? {}).every(([key, value]) => labels[key] === value))
-    return false
+  if (!serviceSelects(selection.service, pod.metadata)) return false
   selection.pods += sign
   selection.hasMatched = true
   if (isReady(pod)) selection.ready += sign

@@ -1,6 +1,6 @@
 // Decides where a call leads: to a Service's port, to a mistake, or to something that isn't simulated.
 import type { Service, ServicePort } from '../../api/generated/core-v1'
-import { selectorMatches } from '../../api/machinery/selectors'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import type { CallEntry } from './annotation'
 import type { Call, Caller, CallTarget } from './call'
 import { isTelemetry, wordsOf } from './keys'
@@ -30,14 +30,8 @@ export const isMetricsPort = ({ name = '' }: ServicePort): boolean => isTelemetr
 export const namesOf = ({ container, metadata }: Caller): string =>
   [container.name, ...Object.values(metadata.labels ?? {})].join()
 
-export function selects(service: Service, { namespace, metadata }: Caller): boolean {
-  const matchLabels = service.spec?.selector ?? {}
-  return (
-    namespaceOf(service) === namespace &&
-    Object.keys(matchLabels).length > 0 &&
-    selectorMatches({ matchLabels }, metadata.labels)
-  )
-}
+export const selects = (service: Service, { namespace, metadata }: Caller): boolean =>
+  serviceSelects(service, { namespace, labels: metadata.labels })
 
 export function locate(scope: Scope, destination: Destination): Pick<Call, 'target' | 'port'> {
   const { host, port, mustExist, likelyPort } = destination

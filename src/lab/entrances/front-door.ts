@@ -1,7 +1,7 @@
 // Guesses which Service an app's users open, and which paths their browsers then call.
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Service, ServicePort } from '../../api/generated/core-v1'
-import { selectorMatches } from '../../api/machinery/selectors'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { isOtherProtocol } from '../calls/protocol-ports'
 import { hasToolName } from './side-tools'
 
@@ -104,10 +104,7 @@ interface ConfigTables {
 /** Returns the `proxiedPaths` of the ConfigMaps that a Service's pods mount. */
 export function proxiedPathsOf(service: Service, tables: ConfigTables): readonly string[] {
   const { namespace } = service.metadata
-  const { selector: matchLabels } = service.spec ?? {}
-  const isBackend = ({ metadata }: Pod) =>
-    metadata.namespace === namespace && selectorMatches({ matchLabels }, metadata.labels)
-  const pod = matchLabels && tables.pods.all().find(isBackend)
+  const pod = tables.pods.all().find(({ metadata }) => serviceSelects(service, metadata))
   return (pod?.spec?.volumes ?? [])
     .flatMap(({ configMap }) => tables.configMaps.get(`${namespace}/${configMap?.name}`) ?? [])
     .flatMap(({ data = {} }) => Object.values(data).flatMap(proxiedPaths))

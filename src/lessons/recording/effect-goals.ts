@@ -2,7 +2,7 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Secret, Service } from '../../api/generated/core-v1'
 import type { PolicyRule, Role, RoleBinding } from '../../api/generated/rbac-v1'
-import { selectorMatches } from '../../api/machinery/selectors'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import type { KubeObject } from '../../api/object'
 import { qualifiedResource, uncoveredRules } from '../../api/rbac/coverage'
 import { policyOf, roleOf, serviceAccountUser, subjectNamespace } from '../../api/rbac/policy'
@@ -32,13 +32,11 @@ export function effectOf(object: KubeObject, difference: Difference): Effect | u
 }
 
 function serviceEffect(service: Service, snapshot: Snapshot): Effect | undefined {
-  const { selector: matchLabels, ports = [], type } = service.spec
-  const backends = snapshot.objects.filter(
-    (other) =>
-      other.metadata.namespace === service.metadata.namespace &&
-      selectorMatches({ matchLabels }, templateOf(other)?.metadata.labels),
+  const { ports = [], type } = service.spec
+  const backends = snapshot.objects.filter((other) =>
+    serviceSelects(service, { ...other.metadata, labels: templateOf(other)?.metadata.labels }),
   )
-  if (Object.keys(matchLabels ?? {}).length === 0 || backends.length === 0) return undefined
+  if (backends.length === 0) return undefined
   const args = celString(argsOf(service))
   const names = backends.map(({ metadata }) => metadata.name).sort()
   const declared = backends

@@ -1,7 +1,8 @@
 // The lab commands that make every container of a copy a stand-in.
 import type { Container, PodSpec, Service } from '../../api/generated/core-v1'
 import { validateImageReference } from '../../api/machinery/image-reference'
-import { type Labels, selectorMatches } from '../../api/machinery/selectors'
+import type { Labels } from '../../api/machinery/selectors'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import type { LabCommand } from '../../lab/commands/commands'
 import type { StandInContainer, StandInExit } from '../../lab/commands/stand-ins'
 import { isPort } from '../../std/ports'
@@ -68,12 +69,10 @@ const hookPorts = ({ lifecycle }: Container): readonly number[] =>
   [lifecycle?.postStart?.httpGet?.port, lifecycle?.preStop?.httpGet?.port].filter(isPort)
 
 /** The target ports of a pod's Services that none of its containers declares. */
-function undeclaredPorts({ labels, spec }: PodShape, services: readonly Service[]): number[] {
-  const declared = allContainersOf(spec).flatMap(({ ports = [] }) => ports)
+function undeclaredPorts(shape: PodShape, services: readonly Service[]): number[] {
+  const declared = allContainersOf(shape.spec).flatMap(({ ports = [] }) => ports)
   return services
-    .filter(
-      ({ spec: { selector } }) => selector && selectorMatches({ matchLabels: selector }, labels),
-    )
+    .filter((service) => serviceSelects(service, shape))
     .flatMap((service) => service.spec.ports ?? [])
     .map(({ port, targetPort = port }) => targetPort)
     .filter(isPort)

@@ -2,7 +2,6 @@ import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Service } from '../../api/generated/core-v1'
 import type { Ingress } from '../../api/generated/networking-v1'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
-import { selectorMatches } from '../../api/machinery/selectors'
 import { type KubeObject, keyOf } from '../../api/object'
 import { type Behavior, behaviorAnnotation, parseBehavior } from '../../lab/calls/behavior'
 import type { AppTables, Table } from '../../lab/entrances/entrances'
@@ -64,11 +63,3 @@ export function workloadIdOf(pod: Pod): WorkloadId {
 
 export const behaviorOf = ({ metadata }: Pod): Behavior =>
   parseBehavior(metadata.annotations?.[behaviorAnnotation] ?? '').behavior
-
-export function selects({ metadata, spec: { selector } }: Service, pod: Pod): boolean {
-  return (
-    selector !== undefined &&
-    metadata.namespace === pod.metadata.namespace &&
-    selectorMatches({ matchLabels: selector }, pod.metadata.labels)
-  )
-}

@@ -1,5 +1,6 @@
 // Finds where each failed visit broke, from its hops and the state of the pods at that time.
 import type { Service } from '../../api/generated/core-v1'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { splitKey } from '../../api/object'
 import type { TrafficResponse } from '../../lab/commands/commands'
 import { balancerAddresses } from '../../lab/entrances/addresses'
@@ -8,7 +9,7 @@ import { failedHopsOf, type Hop, hopsOfCall } from '../../lab/traffic/hops'
 import { type Micros, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import type { TestedWorkload, WorkloadId } from '../report'
-import { type AppObjects, selects } from './app-objects'
+import type { AppObjects } from './app-objects'
 import type { OutageLog } from './outages'
 import type { PodHistory, PodRecord } from './pod-history'
 
@@ -79,7 +80,7 @@ export class FailureLog {
   }
 
   #podsOf(service: Service | undefined): readonly PodRecord[] {
-    return service ? this.#pods.all.filter(({ pod }) => selects(service, pod)) : []
+    return service ? this.#pods.all.filter(({ pod }) => serviceSelects(service, pod.metadata)) : []
   }
 
   #locate(response: TrafficResponse): Failure {

@@ -1,10 +1,11 @@
 import { isReady } from '../../api/machinery/conditions'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import type { Cluster } from '../../cluster/cluster'
 import { refusingPodsOf } from '../../cluster/observe/service-check'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { type Micros, seconds } from '../../sim/time'
 import type { TestedWorkload, WorkloadId } from '../report'
-import { type AppObjects, selects } from './app-objects'
+import type { AppObjects } from './app-objects'
 import type { PodHistory } from './pod-history'
 
 interface Outage {
@@ -101,7 +102,10 @@ export class OutageLog {
     if (!service && (hasPod || (services.length > 0 && kind !== 'Pod'))) return false
     const ages = own
       .filter(
-        (one) => !one.deletion && !pods.isDead(one) && (!service || selects(service, one.pod)),
+        (one) =>
+          !one.deletion &&
+          !pods.isDead(one) &&
+          (!service || serviceSelects(service, one.pod.metadata)),
       )
       .flatMap(({ readyAt }) => (readyAt === undefined ? [] : pods.elapsed - readyAt))
     const best = Math.max(...ages) > newPodAge ? 'old' : 'new'

@@ -2,6 +2,7 @@
 import type { Gateway, HTTPRoute } from '../../api/generated/gateway-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { splitKey } from '../../api/object'
 import type { Cluster } from '../../cluster/cluster'
 import { callsAnnotation } from '../../lab/calls/annotation'
@@ -17,7 +18,7 @@ import { App, kubectl, listNames } from '../../transfer/remedies/obstacle'
 import { nameOf, type Visit, visitsPerSecond } from '../report'
 import { userPodIds } from '../shortcut'
 import type { Survey, SurveyOptions, UntestableApp } from '../trial'
-import { AppObjects, behaviorOf, selects, workloadIdOf } from './app-objects'
+import { AppObjects, behaviorOf, workloadIdOf } from './app-objects'
 import { writeRecords } from './data/records'
 import { planExperiments } from './experiments'
 import { findGaps, findUntested, machinesOffText } from './gaps'
@@ -123,7 +124,7 @@ function strandedText(cluster: Cluster): string | undefined {
 function isStarting(cluster: Cluster): boolean {
   const objects = new AppObjects(cluster.objects())
   return objects.appPods().some((pod) => {
-    const services = objects.services.all().filter((one) => selects(one, pod))
+    const services = objects.services.all().filter((one) => serviceSelects(one, pod.metadata))
     if (behaviorOf(pod).start && !services.every((one) => cluster.isServiceUp(one))) return true
     const isFirstRun = containerStatusesOf(pod).every(({ restartCount }) => restartCount === 0)
     return !isReady(pod) && pod.status?.phase === 'Running' && isFirstRun

@@ -5,6 +5,7 @@ import type { Pod, Service } from '../../api/generated/core-v1'
 import type { PodDisruptionBudget } from '../../api/generated/policy-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { selectorMatches } from '../../api/machinery/selectors'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { type KubeObject, keyOf } from '../../api/object'
 import type { Cluster } from '../../cluster/cluster'
 import { callsAnnotation } from '../../lab/calls/annotation'
@@ -19,7 +20,7 @@ import { exportManifests } from '../../transfer/export/export-manifests'
 import { currentValues } from '../../transfer/export/user-fields'
 import { manifestOf } from '../../transfer/manifests/manifest-of'
 import { type Manifest, nameOf, type TestedWorkload, type WorkloadId } from '../report'
-import { type AppObjects, selects, workloadIdOf } from './app-objects'
+import { type AppObjects, workloadIdOf } from './app-objects'
 
 interface Traffic {
   /** The visits of the working app. Their hops leave out the optional calls. */
@@ -53,7 +54,9 @@ export function findWorkloads(
     const object = objects.table(kind).get(`${namespace}/${name}`)
     const services = objects.services
       .all()
-      .filter((one) => pods.some((own) => selects(one, own)) && cluster.isServiceUp(one))
+      .filter(
+        (one) => pods.some((own) => serviceSelects(one, own.metadata)) && cluster.isServiceUp(one),
+      )
     const images = pod.spec.containers.map(({ image = '' }) => image)
     const autoscaler = autoscalers.find(
       (one) => isNear(one) && one.spec.scaleTargetRef.name === name,

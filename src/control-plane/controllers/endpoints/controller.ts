@@ -1,4 +1,5 @@
 import type { Endpoints, Pod, Service } from '../../../api/generated/core-v1'
+import { serviceSelects } from '../../../api/machinery/service-selector'
 import { keyOf, splitKey } from '../../../api/object'
 import { ENDPOINTS, PODS, SERVICES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
@@ -9,7 +10,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
 import { PodEndpointCache } from '../pod-endpoint-cache'
-import { describeSelection, selectsPod, TriggerTimeTracker } from '../pod-endpoints'
+import { describeSelection, TriggerTimeTracker } from '../pod-endpoints'
 import { enqueueServicesOfPods } from '../pod-services'
 import { planEndpoints, podAddress } from './plan'
 
@@ -81,7 +82,7 @@ class EndpointsController {
     if (service.spec.type === 'ExternalName' || !service.spec.selector) return synced
     const candidates = this.#pods.byIndex('namespace', namespace)
     this.#queue.recordScan(key, candidates.length)
-    const pods = candidates.filter((pod) => selectsPod(service, pod.metadata.labels))
+    const pods = candidates.filter((pod) => serviceSelects(service, pod.metadata))
     const { values, changedPods } = this.#endpointCache.resolve(service, pods, () => undefined)
     const triggerTime = this.#triggers.next(key, service, changedPods, pods.length)
     const current = this.#latest(key)

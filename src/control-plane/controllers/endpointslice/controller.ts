@@ -1,5 +1,6 @@
 import type { Node, Pod, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
+import { serviceSelects } from '../../../api/machinery/service-selector'
 import { keyOf, splitKey } from '../../../api/object'
 import { ENDPOINTSLICES, NODES, PODS, SERVICES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
@@ -14,7 +15,7 @@ import type { Controller, ControllerContext } from '../context'
 import { serviceKeyOfSlice } from '../endpoint-slices'
 import { isNamespaceTerminating } from '../pod-control'
 import { PodEndpointCache } from '../pod-endpoint-cache'
-import { describeSelection, selectsPod, TriggerTimeTracker } from '../pod-endpoints'
+import { describeSelection, TriggerTimeTracker } from '../pod-endpoints'
 import { byNode, nodeIndex } from '../pod-index'
 import { enqueueServicesOfPods } from '../pod-services'
 import { isOnUnknownNode, managerName, planSlices, podEndpoint, type SlicePlan } from './plan'
@@ -109,7 +110,7 @@ class EndpointSliceController {
   #nodeChanged(name: string): void {
     for (const pod of this.#pods.byIndex(byNode, name)) {
       for (const service of this.#services.byIndex('namespace', pod.metadata.namespace ?? '')) {
-        if (selectsPod(service, pod.metadata.labels)) this.#queue.add(keyOf(service))
+        if (serviceSelects(service, pod.metadata)) this.#queue.add(keyOf(service))
       }
     }
   }
@@ -132,7 +133,7 @@ class EndpointSliceController {
     }
     const candidates = this.#pods.byIndex('namespace', namespace)
     this.#queue.recordScan(key, candidates.length)
-    const pods = candidates.filter((pod) => selectsPod(service, pod.metadata.labels))
+    const pods = candidates.filter((pod) => serviceSelects(service, pod.metadata))
     const nodeOf = (pod: Pod) => this.#nodes.get(pod.spec.nodeName ?? '')
     const { values, changedPods } = this.#endpointCache.resolve(service, pods, nodeOf)
     const hinted = this.#topology.addHints(key, service, values, existing)

@@ -9,6 +9,7 @@ import {
   type Requirements,
   selectorRequirements,
 } from '../../../api/machinery/selectors'
+import { serviceSelects } from '../../../api/machinery/service-selector'
 import { controllerOf } from '../../../api/object'
 import { selectorFor } from '../affinity-term'
 import type { SchedulerListers } from '../listers'
@@ -100,9 +101,10 @@ interface PodSelectors {
 export function selectorsOf(pod: Pod, listers: SchedulerListers): PodSelectors {
   const { namespace = '' } = pod.metadata
   const labels: Labels[] = []
-  for (const { spec } of listers.services.byIndex('namespace', namespace)) {
-    if (spec.selector && serviceSelectorMatches(spec.selector, pod.metadata.labels))
-      labels.push(spec.selector)
+  for (const { metadata, spec } of listers.services.byIndex('namespace', namespace)) {
+    // Upstream's `GetPodServices` ignores the type, so an ExternalName Service counts too.
+    const { selector = {} } = spec
+    if (serviceSelects({ metadata, spec: { selector } }, pod.metadata)) labels.push(selector)
   }
   const owner = controllerOf(pod)
   const name = `${namespace}/${owner?.name ?? ''}`
@@ -118,12 +120,6 @@ export function selectorsOf(pod: Pod, listers: SchedulerListers): PodSelectors {
       return { namespace, labels, workload: listers.statefulSets.get(name)?.spec.selector }
   }
   return { namespace, labels, workload: undefined }
-}
-
-/** Whether a Service's selector matches a pod's labels. An empty selector matches no pods. */
-function serviceSelectorMatches(selector: Labels, labels: Labels | undefined): boolean {
-  const keys = Object.keys(selector)
-  return keys.length > 0 && keys.every((key) => labels?.[key] === selector[key])
 }
 
 const none: readonly SpreadConstraint[] = []

@@ -1,4 +1,5 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
+import { serviceSelects } from '../../../api/machinery/service-selector'
 import type { Reflector } from '../../../client/reflector'
 
 export type Environment = { readonly [name: string]: string }
@@ -51,12 +52,11 @@ export class ServiceEnvironments {
   }
 
   /** Returns the numeric target ports of the Services that select a pod. */
-  targetPortsOf({ metadata: { namespace, labels } }: Pod): readonly number[] {
+  targetPortsOf(pod: Pod): readonly number[] {
     const ports: number[] = []
-    for (const { metadata, spec } of this.#services.values()) {
-      if (metadata.namespace !== namespace || !spec?.selector) continue
-      if (Object.entries(spec.selector).some(([key, value]) => labels?.[key] !== value)) continue
-      for (const { targetPort } of spec.ports ?? [])
+    for (const service of this.#services.values()) {
+      if (!serviceSelects(service, pod.metadata)) continue
+      for (const { targetPort } of service.spec.ports ?? [])
         if (typeof targetPort === 'number') ports.push(targetPort)
     }
     return ports

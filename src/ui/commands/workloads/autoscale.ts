@@ -1,5 +1,6 @@
 import type { Deployment } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import { serviceSelects } from '../../../api/machinery/service-selector'
 import { pathOfReference } from '../../session/objects/object-path'
 import { type Session, timeOf } from '../../session/owners/session'
 import { connectionTestStore } from '../../session/work/connection-test'
@@ -48,11 +49,9 @@ export function openTrafficTo(session: Session, { metadata, spec }: HorizontalPo
   const workload = workloadAt(pathOfReference({ ...spec.scaleTargetRef, namespace }))
   const target = workload && (objectOf(session, workload) as Deployment | undefined)
   const labels = target?.spec.template?.metadata?.labels ?? {}
-  const service = session.cluster.services.all().find((one) => {
-    const selector = Object.entries(one.spec.selector ?? {})
-    const selects = selector.length > 0 && selector.every(([key, value]) => labels[key] === value)
-    return selects && one.metadata.namespace === namespace
-  })
+  const service = session.cluster.services
+    .all()
+    .find((one) => serviceSelects(one, { namespace, labels }))
   const port = service?.spec.ports?.[0]?.port ?? 80
   const to = service ? `${service.metadata.name}.${namespace}${port === 80 ? '' : `:${port}`}` : ''
   connectionTestStore(session)

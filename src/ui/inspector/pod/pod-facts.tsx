@@ -1,9 +1,9 @@
-import type { Pod, Service } from '../../../api/generated/core-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import { serviceSelects } from '../../../api/machinery/service-selector'
 import { keyOf } from '../../../api/object'
 import { SERVICES } from '../../../api/resources'
 import { durationText, microsOf } from '../../base/time'
 import { useGap } from '../../kinds/cluster/visibility'
-import { selectorText } from '../../kinds/objects/relations'
 import { pod as kind } from '../../kinds/pod/pod'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
@@ -33,7 +33,10 @@ export function PodFacts({ pod }: { readonly pod: Pod }) {
 function Services({ pod }: { readonly pod: Pod }) {
   const { cluster } = useSession()
   const services = useDerived(
-    () => derive([cluster.services], () => cluster.services.all().filter((s) => selects(s, pod))),
+    () =>
+      derive([cluster.services], () =>
+        cluster.services.all().filter((s) => serviceSelects(s, pod.metadata)),
+      ),
     [cluster, pod],
   )
   const gap = useGap(SERVICES, pod.metadata.namespace)
@@ -46,10 +49,4 @@ function Services({ pod }: { readonly pod: Pod }) {
       </SubjectLink>
     </span>
   ))
-}
-
-function selects({ metadata, spec }: Service, pod: Pod): boolean {
-  if (metadata.namespace !== pod.metadata.namespace || !selectorText(spec?.selector)) return false
-  const labels = pod.metadata.labels ?? {}
-  return Object.entries(spec?.selector ?? {}).every(([name, value]) => labels[name] === value)
 }

@@ -1,7 +1,6 @@
 // Gathers the facts about a session's cluster, and summarizes its health.
 
-import type { Pod } from '../../../api/generated/core-v1'
-import { selectorMatches } from '../../../api/machinery/selectors'
+import { serviceSelects, usesSelector } from '../../../api/machinery/service-selector'
 import { keyOf } from '../../../api/object'
 import { NODES, PODS } from '../../../api/resources'
 import { type Bottleneck, recentSeconds } from '../../../lab/state'
@@ -91,12 +90,9 @@ function serviceWithoutPods(session: Session) {
   const { endpoints } = viewsOf(session)
   return derive([services, endpoints, pods, access], () => {
     const found = services.all().find((service) => {
-      const { namespace } = service.metadata
-      const matchLabels = service.spec?.selector
-      const isSelected = ({ metadata }: Pod) =>
-        metadata.namespace === namespace && selectorMatches({ matchLabels }, metadata.labels)
+      if (!usesSelector(service) || isSystemNamespace(service.metadata.namespace)) return false
       const isEmpty = endpoints.get().get(keyOf(service))?.length === 0
-      return isEmpty && !isSystemNamespace(namespace) && !pods.all().some(isSelected)
+      return isEmpty && !pods.all().some((pod) => serviceSelects(service, pod.metadata))
     })
     if (!found || gapOf(session, PODS)) return undefined
     return `Service ${found.metadata.name} selects no pods, so requests to it fail.`

@@ -5,6 +5,7 @@ import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { NetworkPolicy } from '../../../api/generated/networking-v1'
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
+import { serviceSelects } from '../../../api/machinery/service-selector'
 import { controllerOf, type KubeObject } from '../../../api/object'
 import type { StageDirection, StageTarget } from '../../../lab/lessons/stage-direction'
 import { matchesMachine, resolveResource } from '../../../lab/lessons/stage-targets'
@@ -118,10 +119,8 @@ function ledTo(session: Session, object: KubeObject): readonly string[] {
   const selected = (selector: Parameters<typeof selectorMatches>[0]) =>
     pods(({ metadata }) => selectorMatches(selector, metadata.labels))
   switch (typeOf(object)) {
-    case 'Service': {
-      const matchLabels = (object as Service).spec?.selector
-      return selected(matchLabels && { matchLabels })
-    }
+    case 'Service':
+      return pods(({ metadata }) => serviceSelects(object as Service, metadata))
     case 'NetworkPolicy':
       return selected((object as NetworkPolicy).spec?.podSelector)
     case 'PodDisruptionBudget':

@@ -6,6 +6,7 @@ import type { Gateway, HTTPRoute } from '../../../api/generated/gateway-v1'
 import type { Ingress, IngressBackend, NetworkPolicy } from '../../../api/generated/networking-v1'
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
 import type { RoleBinding } from '../../../api/generated/rbac-v1'
+import { usesSelector } from '../../../api/machinery/service-selector'
 import type { KubeObject } from '../../../api/object'
 import { typeOf } from './node-id'
 import { podSpecReferences } from './pod-spec-references'
@@ -80,8 +81,8 @@ export function portMappings({ spec }: Service): string {
 }
 
 function* serviceReferences(service: Service): References {
-  const { selector: matchLabels = {}, ports, type } = service.spec ?? {}
-  if (type === 'ExternalName' || Object.keys(matchLabels).length === 0) return
+  const { selector: matchLabels = {}, ports } = service.spec ?? {}
+  if (!usesSelector(service)) return
   // A container can listen on a port that it doesn't declare, so only a name can be wrong.
   const parts = itemsAt(ports, 'spec', 'ports').flatMap(([{ targetPort }, path]) =>
     typeof targetPort === 'string' ? partAt('port', targetPort, [...path, 'targetPort']) : [],

@@ -1,5 +1,5 @@
 import type { Service, ServicePort } from '../../../api/generated/core-v1'
-import { matchesLabels } from '../../../api/machinery/selectors'
+import { serviceSelects, usesSelector } from '../../../api/machinery/service-selector'
 import { ENDPOINTSLICES } from '../../../api/resources'
 import { formatCount } from '../../base/words'
 import { equalityRow } from '../cluster/comparison'
@@ -9,8 +9,8 @@ import { endpointsText } from './endpoints'
 export const service = {
   status: statusOf,
   relatedKinds: [ENDPOINTSLICES],
-  comparison({ spec }, { endpoints, pods, gap }) {
-    if (gap || Object.keys(spec?.selector ?? {}).length === 0) return []
+  comparison(object, { endpoints, pods, gap }) {
+    if (gap || !usesSelector(object)) return []
     const ready = endpoints.filter((endpoint) => endpoint.ready).length
     return [
       equalityRow('Endpoints', pods.length, endpoints.length),
@@ -29,15 +29,7 @@ export const service = {
       { label: 'Session affinity', text: spec?.sessionAffinity ?? 'None' },
     ],
   }),
-  selects({ spec, metadata }) {
-    const requirements = Object.entries(spec?.selector ?? {}).map(
-      ([key, value]) => ({ key, operator: '=', values: [value] }) as const,
-    )
-    return (pod) =>
-      requirements.length > 0 &&
-      pod.metadata.namespace === metadata.namespace &&
-      matchesLabels(requirements, pod.metadata.labels)
-  },
+  selects: (object) => (pod) => serviceSelects(object, pod.metadata),
 } satisfies Kind<Service>
 
 function portText({ port, targetPort = port, protocol = 'TCP', nodePort }: ServicePort): string {

@@ -3,6 +3,7 @@
 import { useSyncExternalStore } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { Labels } from '../../../api/machinery/selectors'
+import { serviceSelects } from '../../../api/machinery/service-selector'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { fnv1a32 } from '../../../std/hash'
 import type { ClusterTables } from '../../session/objects/cluster-store'
@@ -65,13 +66,10 @@ export function assignHues(
     if (parent !== undefined) assign(key, hues[`${namespace}/${parent}`])
   }
   const serviceHues = services.flatMap((service) => {
-    const selector = Object.entries(service.spec?.selector ?? {})
-    const selected = oldestFirst.find(
-      ({ namespace, podLabels }) =>
-        namespace === service.metadata.namespace &&
-        selector.every(([label, value]) => podLabels?.[label] === value),
+    const selected = oldestFirst.find(({ namespace, podLabels: labels }) =>
+      serviceSelects(service, { namespace, labels }),
     )
-    return selected && selector.length > 0 ? [[keyOf(service), hues[selected.key] ?? 0]] : []
+    return selected ? [[keyOf(service), hues[selected.key] ?? 0]] : []
   })
   return { workloads: hues, services: Object.fromEntries(serviceHues) }
 }

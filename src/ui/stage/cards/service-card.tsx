@@ -1,3 +1,4 @@
+import { serviceSelects, usesSelector } from '../../../api/machinery/service-selector'
 import './service.css'
 import { memo, useMemo } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
@@ -112,15 +113,12 @@ function useUnmatchedSelector(service: Service | undefined): string | undefined 
   const gap = useGap(PODS, namespace)
   const isHidden = spoilersStore.use(hidesExplanations)
   const source = useMemo(() => {
-    const selector = Object.entries(service?.spec?.selector ?? {})
-    if (!service || selector.length === 0) return deriveAsIs([], () => undefined)
-    const isSelected = ({ metadata }: Pod) =>
-      metadata.namespace === namespace &&
-      selector.every(([label, value]) => metadata.labels?.[label] === value)
+    if (!service || !usesSelector(service)) return deriveAsIs([], () => undefined)
+    const isSelected = ({ metadata }: Pod) => serviceSelects(service, metadata)
     return deriveAsIs([pods], () =>
       pods.all().some(isSelected) ? undefined : `no pod has ${selectorTextOf(service)}`,
     )
-  }, [pods, service, namespace])
+  }, [pods, service])
   const text = useValue<string | undefined>(source)
   return gap || isHidden ? undefined : text
 }

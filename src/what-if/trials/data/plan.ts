@@ -1,6 +1,7 @@
 // Finds an app's stores, and decides for each whether and how its data can be checked.
 import type { Container, PersistentVolume, Pod, Secret } from '../../../api/generated/core-v1'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
+import { serviceSelects } from '../../../api/machinery/service-selector'
 import { databasePorts } from '../../../lab/calls/protocol-ports'
 import { mountedFilesOf, variablesOf } from '../../../lab/calls/settings'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
@@ -20,7 +21,7 @@ import {
 } from '../../databases'
 import { nameOf } from '../../report'
 import { findServer, isClient } from '../../store-products'
-import { type AppObjects, selects, workloadIdOf } from '../app-objects'
+import { type AppObjects, workloadIdOf } from '../app-objects'
 import { explainLoss } from './loss-text'
 import { clientScripts, fileScripts, type Scripts } from './scripts'
 
@@ -106,7 +107,7 @@ function inspect(pod: Pod, objects: AppObjects) {
   }))
   const ports = objects.services
     .all()
-    .flatMap((service) => (selects(service, pod) && service.spec.ports) || [])
+    .flatMap((service) => (serviceSelects(service, pod.metadata) && service.spec.ports) || [])
     .map(({ port, targetPort }) => Number(targetPort) || port)
   const found = findServer(containers, ports)
   const files = found ? mountedFilesOf(callerOf(found.container)) : []

@@ -1,5 +1,6 @@
 // The rows of the close-up of a Service: each pod's labels, endpoint and requests.
 import type { Pod, Service } from '../../../../api/generated/core-v1'
+import { usesSelector } from '../../../../api/machinery/service-selector'
 import { keyOf } from '../../../../api/object'
 import type { RequestCount } from '../../../../lab/traffic/requests'
 import { nearMatch } from '../../../kinds/graph/mistakes'
@@ -46,7 +47,7 @@ export function podRows(
 ): readonly PodRow[] {
   const selector = Object.entries(service.spec?.selector ?? {})
   const rows = new Map<string, PodRow>()
-  for (const pod of selector.length > 0 ? pods : []) {
+  for (const pod of usesSelector(service) ? pods : []) {
     if (pod.metadata.namespace !== service.metadata.namespace) continue
     rows.set(keyOf(pod), { key: keyOf(pod), pod, ...compareLabels(pod, selector) })
   }
