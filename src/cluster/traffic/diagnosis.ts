@@ -3,6 +3,7 @@
 import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import { parseAddress, withPort } from '../../api/machinery/address-range'
 import { isReady } from '../../api/machinery/conditions'
+import { resolveServiceHost } from '../../api/machinery/service-host'
 import { serviceSelects } from '../../api/machinery/service-selector'
 import { type KubeObject, keyOf } from '../../api/object'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
@@ -119,8 +120,8 @@ function diagnoseName(
   objects: DiagnosisObjects,
 ): Diagnosis | undefined {
   if (hop.fault !== 'unknown') return undefined
-  const [, name, namespace] =
-    /^([^.]+)(?:\.([^.]+)(?:\.svc(?:\.cluster\.local\.?)?)?)?$/.exec(hop.name) ?? []
+  const direct = resolveServiceHost(hop.name, '').find(({ hostname }) => hostname === undefined)
+  const [name, namespace] = [direct?.name, direct?.namespace || undefined]
   const named = objects.services().filter(({ metadata }) => metadata.name === name)
   const exact = named.find(
     ({ metadata }) => metadata.namespace === (namespace ?? clientNamespace ?? 'default'),

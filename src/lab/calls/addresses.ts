@@ -1,5 +1,6 @@
 // Finds the addresses in one value: URLs, connection strings, `host:port`, and names alone.
 
+import { serviceSuffix } from '../../api/machinery/service-host'
 import { isPort } from '../../std/ports'
 import { meaningOf } from './keys'
 
@@ -25,7 +26,6 @@ const embedded = /(?<![\w./$%{}:-])([a-z][a-z0-9.-]{0,252}):(\d{2,5})(?![\w.@:-]
 const hostField =
   /(?:^|[\s;:(,])(?:host|server|data source)\s?=\s?["']?(?:tcp:)?([a-z][a-z0-9.-]{0,252})(?:[,:](\d{2,5}))?(?![\w.([-])/i
 const portField = /[\s;,]port\s?=\s?(\d{2,5})/i
-const clusterName = /\.svc(\.cluster\.local\.?)?$/
 /** Schemes whose first part is a path or a bucket, and not a host. */
 const pathSchemes = /^(classpath|file|gs|s3a?|sqlite.*|unix)$/
 
@@ -73,6 +73,6 @@ function inPlainText(key: string, value: string): readonly Found[] {
     return [...value.matchAll(embedded)].flatMap(([address]) => parse(address, false))
   }
   return listed.filter(
-    (address) => isHost !== 'no' || address.port !== undefined || clusterName.test(address.host),
+    (address) => isHost !== 'no' || address.port !== undefined || serviceSuffix.test(address.host),
   )
 }

@@ -88,6 +88,7 @@ describe('variables', () => {
     ['HOST_PART=db & URL=postgres://me@$(HOST_PART)/shop', 'db:5432'],
     ['CACHE_ADDR=$(REDIS_SERVICE_HOST):6379', 'redis:6379'],
     ['BILLING=invoices.billing:9000', 'invoices.billing:9000'],
+    ['URL=postgres://db.svc.cluster.local:5432', 'db.svc.cluster.local:5432 (missing, db?)'],
     ['URI=mongodb://mongo-0.mongo:27017/a', 'mongo-0.mongo:27017'],
     ['URI=mongodb://mongo-0.mongo:27017,mongo-1.mongo:27017/a', 'mongo:27017'],
     ['SERVERS=users:80,stock:80', 'users:80 optional; stock:80 optional'],

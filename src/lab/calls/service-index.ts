@@ -1,5 +1,10 @@
 // Resolves a host among the Services, as the cluster's DNS would for a pod.
 import type { Service } from '../../api/generated/core-v1'
+import {
+  resolveServiceHost,
+  type ServiceHost,
+  serviceSuffix,
+} from '../../api/machinery/service-host'
 import { editDistance } from '../../std/closest-word'
 import { groupBy } from '../../std/group-by'
 import { memoize } from '../../std/memoize'
@@ -14,7 +19,6 @@ export interface ServiceName {
   readonly service: Service | undefined
 }
 
-const serviceSuffix = /\.svc(\.cluster\.local\.?)?$/
 /** Matches the last label of a name outside the cluster. */
 const topLevelDomain =
   /^(\d+|[a-z]{2,3}|cloud|corp|example|home|info|internal|intranet|local|localhost|online|site|test)$/
@@ -46,27 +50,22 @@ export class ServiceIndex {
     return this.#byNamespace.get(namespace) ?? []
   }
 
-  /**
-   * Resolves `db`, `db.shop`, `db-0.db`, `db-0.db.shop`, and the same with `.svc.cluster.local`.
-   * Undefined for a host outside the cluster.
-   */
+  /** Undefined for a host outside the cluster. */
   resolve(host: string, from: string): ServiceName | undefined {
-    const isQualified = serviceSuffix.test(host)
-    const labels = host.replace(serviceSuffix, '').split('.')
-    const [last = '', beforeLast = ''] = labels.toReversed()
-    if (labels.length === 1) return this.#lookUp(from, last)
-    if (labels.length > 3) return undefined
-    // The search list tries the pod's own namespace first.
-    const ofPod = !isQualified && labels.length === 2 ? this.#lookUp(from, last) : undefined
-    if (ofPod?.service && /-\d+$/.test(beforeLast)) return ofPod
+    const names = resolveServiceHost(host, from)
+    const likeliest = names[0] && this.#lookUp(names[0])
+    if (!likeliest || likeliest.service || !host.includes('.')) return likeliest
+    // An unlikely pod's name doesn't count, because `data.db` may be a file.
+    const direct = names.find(({ hostname }) => hostname === undefined)
+    const named = direct ? this.#lookUp(direct) : likeliest
     const isInside =
-      isQualified ||
-      this.#byNamespace.has(last) ||
-      (labels.length === 2 && !topLevelDomain.test(last))
-    return isInside ? this.#lookUp(last, beforeLast) : undefined
+      serviceSuffix.test(host) ||
+      this.#byNamespace.has(named.namespace) ||
+      (direct && !topLevelDomain.test(named.namespace))
+    return isInside ? named : undefined
   }
 
-  #lookUp(namespace: string, name: string): ServiceName {
+  #lookUp({ namespace, name }: ServiceHost): ServiceName {
     const service = this.#byName.get(name)?.find((each) => namespaceOf(each) === namespace)
     return { namespace, name, service }
   }

@@ -1,3 +1,4 @@
+import { resolveServiceHost } from '../../api/machinery/service-host'
 import type { RuleTable } from './rule-table'
 
 const clusterDomain = 'cluster.local'
@@ -31,10 +32,8 @@ export function serviceOfName(
   host: string,
   namespace: string,
 ): { readonly key: string; readonly isHeadless: boolean } | undefined {
-  for (const name of searchCandidates(host, namespace)) {
-    const parts = name.slice(0, -serviceSuffix.length).split('.')
-    if (!name.endsWith(serviceSuffix) || parts.length > 3) continue
-    const key = `${parts.at(-1)}/${parts.at(-2)}`
+  for (const service of resolveServiceHost(host, namespace)) {
+    const key = `${service.namespace}/${service.name}`
     const found = rules.name(key)
     if (found) return { key, isHeadless: !found.externalName && !rules.endpoints(key) }
   }

@@ -2,6 +2,7 @@ import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Service } from '../../api/generated/core-v1'
 import type { Ingress } from '../../api/generated/networking-v1'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
+import { resolveServiceHost } from '../../api/machinery/service-host'
 import { type KubeObject, keyOf } from '../../api/object'
 import { type Behavior, behaviorAnnotation, parseBehavior } from '../../lab/calls/behavior'
 import type { AppTables, Table } from '../../lab/entrances/entrances'
@@ -45,14 +46,9 @@ export class AppObjects implements AppTables {
 
   /** Returns the Service that a pod in `namespace` means by a host such as `db` or `db-0.db.shop`. */
   serviceAt(host: string, namespace: string): Service | undefined {
-    const [first, second, third] = host.split('.')
-    const keys = [
-      `${second}/${first}`,
-      `${namespace}/${first}`,
-      `${third}/${second}`,
-      `${namespace}/${second}`,
-    ]
-    return keys.map((key) => this.services.get(key)).find(Boolean)
+    return resolveServiceHost(host, namespace)
+      .map((one) => this.services.get(`${one.namespace}/${one.name}`))
+      .find(Boolean)
   }
 }
 
