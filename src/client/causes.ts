@@ -153,6 +153,8 @@ export interface ContainerDetail {
   readonly image: string
   /** The reason in Kubernetes' words, such as `ErrImagePull` or `OOMKilled`, if there is one. */
   readonly reason?: string | undefined
+  /** For `start`: whether the container has run before. */
+  readonly isRestart?: boolean | undefined
   /** For `startFailed`: the error's message, which the step's `text` leaves out. */
   readonly error?: string | undefined
   readonly exitCode?: number | undefined

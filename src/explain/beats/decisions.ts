@@ -91,11 +91,12 @@ function podActionOf(step: CauseStep, object: StepObject): Decision | undefined 
   const { verb } = step
   if (object.kind !== 'Pod') return undefined
   if (verb === 'evictPod') return { topic: verb, text: (count) => `evicted ${pods(count)}` }
-  const { image = '', reason = '', exitCode } = (step.detail ?? {}) as Partial<ContainerDetail>
+  const detail = (step.detail ?? {}) as Partial<ContainerDetail>
+  const { image = '', reason = '', exitCode, isRestart } = detail
   const source = { object, field: 'image', image } as const
   switch (verb) {
     case 'start': {
-      const did = step.text?.startsWith('re') ? 'restarted' : 'started'
+      const did = isRestart ? 'restarted' : 'started'
       const text = (count: number) => `${did} ${formatCount(count, 'container')}`
       return did === 'started'
         ? { topic: did, text, source, awaits: 'starting' }
@@ -201,7 +202,7 @@ function endpointsOf(slice: KubeObject | undefined, clause: Clause): Decision | 
     target: service,
     source: { object: service, field: 'selector' },
   } as const
-  const isAdded = clause.text.startsWith('added')
+  const { isAdded } = clause
   const text = (count: number, targetCount: number) => {
     const services = targetCount > 1 ? 'their Services' : 'the Service'
     return isAdded

@@ -352,7 +352,8 @@ function phaseOf(findings: readonly Finding[]): Omit<Phase, 'from'> | undefined 
     const found = findings.filter(({ phase }) => phase === label)
     if (found.length === 0) continue
     const subjects = [...new Set(found.flatMap(({ subject }) => subject ?? []))].sort()
-    return { label: `${label} ${namesOrCount(subjects, 'node')}`.trim(), tone }
+    const isWait = label === 'waiting for'
+    return { label: `${label} ${namesOrCount(subjects, 'node')}`.trim(), tone, isWait }
   }
   return undefined
 }

@@ -18,6 +18,8 @@ export interface Clause {
   readonly addition?: ((counted: string) => string) | undefined
   /** True if the step's decision would only repeat the clause. */
   readonly omitsDecision?: boolean | undefined
+  /** For an EndpointSlice: whether the subjects became ready endpoints. */
+  readonly isAdded?: boolean | undefined
   /** True if a row counts the steps that repeat this one, whatever their `kind`. */
   readonly isRetried?: boolean | undefined
   /** Returns the clause for some of the `total` subjects that the decision accounts for. */

@@ -152,16 +152,17 @@ export function describeSlice(
   if (name === undefined) return undefined
   const [old, present] = [readyEndpoints(before), readyEndpoints(after)]
   const added = [...present].filter((endpoint) => !old.has(endpoint))
-  const subjects = added.length > 0 ? added : [...old].filter((endpoint) => !present.has(endpoint))
+  const isAdded = added.length > 0
+  const subjects = isAdded ? added : [...old].filter((endpoint) => !present.has(endpoint))
   if (subjects.length === 0) return undefined
   const kind = [after, before].some((slice) => slice?.endpoints?.[0]?.targetRef) ? 'Pod' : 'address'
   const clause = (subject: string) =>
-    added.length > 0
+    isAdded
       ? `added ${subject} to the ready endpoints of Service ${name}`
       : `removed ${subject} from the ready endpoints of Service ${name}`
   const first = labelOf({ kind, namespace: '', name: subjects[0] as string })
   const text = clause(subjects.length > 1 ? countOf(subjects.length, kind) : first)
-  return { topic: clause(''), kind, subjects, text, plural: clause, omitsDecision: true }
+  return { topic: clause(''), kind, subjects, isAdded, text, plural: clause, omitsDecision: true }
 }
 
 /** Describes any other update. Most are bookkeeping. */

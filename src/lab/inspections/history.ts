@@ -12,6 +12,8 @@ export type HistoryRequest =
 export interface Phase {
   /** A few words: `unnoticed`, `waiting for worker-2`. */
   readonly label: string
+  /** Whether the label ends with what the app waits for. */
+  readonly isWait?: boolean
   readonly tone: 'bad' | 'warn' | 'busy'
   readonly from: number
   /** Undefined while the phase lasts. */

@@ -14,6 +14,7 @@ export interface PodAction {
   readonly reason?: string
   readonly error?: string
   readonly isThrottled?: boolean
+  readonly isRestart?: boolean
   readonly backOffMicros?: number | undefined
   readonly keys?: readonly StepKey[]
 }
@@ -27,6 +28,7 @@ export function recordPodAction(env: ProcessEnv, pod: Pod, action: PodAction): C
     reason,
     error,
     ...(isThrottled && { isThrottled }),
+    ...(action.isRestart && { isRestart: true }),
     ...(verb === 'backOff' && backOffMicros !== undefined && { backOffMicros }),
   }
   const object = stepObject('Pod', pod)

@@ -30,6 +30,12 @@ export function checkChosen({ root, sizes, classes }: Listing, { files }: Candid
   checkStoredSizes(files, (path) => sizes.get(path)!)
 }
 
+/** Returns a sentence for each of the files that looks like one of the app's manifests. */
+export const describeMissed = (files: readonly LeftOutFile[]): readonly string[] =>
+  files.flatMap(({ path, reason, isMissed }) =>
+    isMissed ? `${path} was left out, because it ${reason}.` : [],
+  )
+
 export function describeMissingApp(listing: Listing): string {
   const { root, classes } = listing
   const [first] = leftOutFiles(listing, { kind: 'manifests', path: root, files: [] }, [])

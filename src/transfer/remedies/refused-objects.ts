@@ -10,6 +10,14 @@ const forms = [
   /(when \w+|to decode) "(?<file>.*?)": ((?<kind>\w+) in version .*? as a \w+: )?(?<reason>.*)/,
 ]
 
+/** Matches an error of kubectl or Helm, with the lines of its causes or its refused patch. */
+const errorMessage =
+  /^(error[: ]|The \w+ "|resource mapping).*(\n(\* |\{|to:|Resource: |Name: "|for: ).*)*/gim
+
+/** Returns the errors in a terminal's text, which mixes both streams. */
+export const errorsIn = (output: string): string =>
+  output.replaceAll('\r', '').match(errorMessage)?.join('\n') ?? ''
+
 /** `errors` has no warnings. An error of an unknown form is kept, and only shortened. */
 export function describeRefused(errors: string): readonly string[] {
   const messages = errors

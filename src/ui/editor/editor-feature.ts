@@ -21,11 +21,7 @@ export function createEditor(page: Page): Editor {
     openAwaited: (requested) => showAwaited(page, requested),
     files: () => fileTabs(page),
     userFiles: () => userFileTabs(page),
-    missedFiles: () =>
-      (chartsStore(page.run).getState().latest?.leftOut ?? []).flatMap(
-        ({ path, reason, isMissed }) =>
-          isMissed ? `${path} was left out, because it ${reason}.` : [],
-      ),
+    leftOutFiles: () => chartsStore(page.run).getState().latest?.leftOut ?? [],
     writeFile: (name, text) => writeFileTab(page, name, text),
     saveChartTabs: () => saveChartTabs(page.shown),
     provideFile: (name, text) => provideFile(page, name, text),

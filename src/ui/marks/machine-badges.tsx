@@ -20,13 +20,13 @@ export function ReadyBadge({ view }: { readonly view: MachineView }) {
     return <span className="chip tone-grey node-badge">{view.readyWord}</span>
   }
   const [Icon, tone] = readyMark(view)
-  const [word, cordoned] = view.readyWord.split(', ')
+  const word = view.ready === 'True' ? 'Ready' : 'NotReady'
   return (
     <span className={`chip api-truth node-badge ${tone}`}>
       <Icon size={12} aria-hidden />
       <span>
-        {cordoned ? <span className="wide-only">{word}, </span> : word}
-        {cordoned}
+        {view.isCordoned ? <span className="wide-only">{word}, </span> : word}
+        {view.isCordoned && 'cordoned'}
       </span>
     </span>
   )
@@ -99,17 +99,13 @@ function LinkBadge({ view: { reach, slowMicros, isInSplit } }: { readonly view: 
 /** A badge that warns when a Node's status in the API disagrees with its machine's actual state. */
 export function DisagreementBadge({ view }: { readonly view: MachineView }) {
   if (!view.disagreement) return null
-  const physically = view.disagreement.word.startsWith('physically ')
+  const { qualifier, word, sentence } = view.disagreement
   return (
-    <span
-      className="chip tone-amber power-badge"
-      title={view.disagreement.sentence}
-      data-testid="disagreement"
-    >
+    <span className="chip tone-amber power-badge" title={sentence} data-testid="disagreement">
       <CircleAlert size={12} aria-hidden />
       <span>
-        {physically && <span className="wide-only">physically </span>}
-        {physically ? view.disagreement.word.slice('physically '.length) : view.disagreement.word}
+        {qualifier && <span className="wide-only">{qualifier} </span>}
+        {word}
       </span>
     </span>
   )

@@ -18,9 +18,9 @@ const GAP_PX = 10
 const DISTANCE_MAX_PX = 50
 const LABELS_MAX = 20
 
-function phaseText({ label, from, to }: Phase, now: number): string {
+function phaseText({ label, isWait, from, to }: Phase, now: number): string {
   const length = durationText(Math.max(1_000_000, (to ?? now) - from))
-  return `${label}${label.startsWith('waiting for') ? ',' : ''} ${length}`
+  return `${label}${isWait ? ',' : ''} ${length}`
 }
 
 /**

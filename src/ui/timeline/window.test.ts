@@ -27,7 +27,7 @@ it('the longest phases keep their labels where the timeline is narrow', () => {
     ({ label, tone: 'warn', from: from * 1e6, to: to * 1e6 }) as const
   const phases = [
     phase('unnoticed', 0, 50),
-    phase('waiting for a', 50, 350),
+    { ...phase('waiting for a', 50, 350), isWait: true },
     phase('starting', 350, 353),
   ]
   const labels = (width: number) =>

@@ -2,7 +2,8 @@
 import { startTrialWorker } from '../../hosts/engine/trial-worker'
 import type { Input } from '../../lab/runs/run'
 import { jsonEqual } from '../../std/json-equal'
-import { describeRefused } from '../../transfer/remedies/refused-objects'
+import { describeMissed } from '../../transfer/app/left-out'
+import { describeRefused, errorsIn } from '../../transfer/remedies/refused-objects'
 import { Pool } from '../../what-if/pool'
 import type { Report, Visit } from '../../what-if/report'
 import { runReport } from '../../what-if/run-report'
@@ -103,10 +104,8 @@ export async function startReport(run: Run): Promise<void> {
 }
 
 function droppedIn(run: Run): readonly string[] {
-  // A remedy's output comes from the terminal, and has more than its errors.
-  const errors = lastApplyOf(run.present).get()?.errors.replaceAll('\r', '')
-  const refusals = errors?.match(/^(error|The \w+ "|resource mapping).*(\n\* .*)*/gim) ?? []
-  return [...run.page.editor.missedFiles(), ...describeRefused(refusals.join('\n'))]
+  const errors = errorsIn(lastApplyOf(run.present).get()?.errors ?? '')
+  return [...describeMissed(run.page.editor.leftOutFiles()), ...describeRefused(errors)]
 }
 
 function weakSpotsOf(report: Report | undefined): readonly string[] {

@@ -6,7 +6,12 @@ import { formatCommandLine } from '../../../std/command-line'
 import { type Candidate, findCandidates } from '../../../transfer/app/candidates'
 import { manifestText } from '../../../transfer/app/classify'
 import { type HomeDirectory, homeDirectoryOf } from '../../../transfer/app/home-directory'
-import { checkChosen, describeMissingApp, leftOutFiles } from '../../../transfer/app/left-out'
+import {
+  checkChosen,
+  describeMissed,
+  describeMissingApp,
+  leftOutFiles,
+} from '../../../transfer/app/left-out'
 import { checkStoredSizes, OpenError } from '../../../transfer/app/limits'
 import { commonDirectory } from '../../../transfer/app/paths'
 import type { AppFiles } from '../../../what-if/trial'
@@ -100,9 +105,7 @@ function readPart(
     onNote(`${arg} has several apps. This is ${shown(chosen)}. ${advice} ${others.join(', ')}.`)
   }
   checkChosen(source, chosen)
-  const leftOut = leftOutFiles(source, chosen, all)
-    .filter(({ isMissed }) => isMissed)
-    .map((file) => `${file.path} was left out, because it ${file.reason}.`)
+  const leftOut = describeMissed(leftOutFiles(source, chosen, all))
   const top = commonDirectory([`${root}/`, ...chosen.files])
   const directory = homeDirectoryOf(top, chosen, source.read(chosen.files))
   return { ...directory, kind: chosen.kind, inner: chosen.path.slice(top.length), leftOut }

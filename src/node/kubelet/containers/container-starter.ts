@@ -191,6 +191,7 @@ export class ContainerStarter {
     this.#context.env.causes.current = recordPodAction(this.#context.env, pod, {
       verb: 'start',
       text: `${attempt === 0 ? 'started' : 'restarted'} {container}`,
+      isRestart: attempt > 0,
       container,
       keys: [containerStartKey(created.value.id)],
     })

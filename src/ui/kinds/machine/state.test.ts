@@ -65,7 +65,8 @@ describe('machineView', () => {
     'reports the actual state and any disagreement with the API for a machine $name',
     ({ machine: m, status, physical, word }) => {
       const view = machineView(m, node(status), [m, machine('master-1'), machine('lb-1')])
-      expect([view.physical, view.disagreement?.word]).toEqual([physical, word])
+      const label = [view.disagreement?.qualifier, view.disagreement?.word].join(' ').trim()
+      expect([view.physical, label || undefined]).toEqual([physical, word])
     },
   )
 

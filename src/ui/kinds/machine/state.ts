@@ -8,6 +8,8 @@ import { type Reach, reachOf, slowLinkOf } from './reach'
 
 /** Describes how a Node's status in the API differs from its machine's actual state. */
 export interface Disagreement {
+  /** Precedes `word` where there is room. */
+  readonly qualifier?: string
   readonly word: string
   readonly sentence: string
 }
@@ -32,6 +34,7 @@ export interface MachineView {
    * Node` or `hosted`.
    */
   readonly readyWord: string
+  readonly isCordoned: boolean
   readonly sentence: string
   /** Whether the machine is on and its Node has never been Ready. */
   readonly isJoining: boolean
@@ -86,7 +89,7 @@ export function machineView(
   const reach = reachOf(machine, machines)
   const isCutOff = machine.power === 'on' && reach.kind === 'nobody'
   const physical = isCutOff ? 'cut-off' : machine.power
-  const cordoned = node?.spec?.unschedulable === true
+  const isCordoned = node?.spec?.unschedulable === true
   const absent = isHostedMaster(machine)
     ? 'hosted'
     : machine.role === 'etcd' || machine.isReset
@@ -102,7 +105,8 @@ export function machineView(
     label,
     physical,
     ready,
-    readyWord: cordoned ? `${base}, cordoned` : base,
+    isCordoned,
+    readyWord: isCordoned ? `${base}, cordoned` : base,
     sentence: disagreement?.sentence ?? plainSentence(machine, { physical, ready, reach, node }),
     isJoining: physical === 'on' && isAwaited,
     disagreement,
@@ -118,6 +122,7 @@ function reportedView(id: string, node: Node | undefined): Omit<MachineView, 'la
   return {
     physical: 'unknown',
     ready,
+    isCordoned: node?.spec?.unschedulable === true,
     readyWord: node?.spec?.unschedulable ? `${base}, cordoned` : base,
     sentence: reportedSentence(id, node),
     isJoining: node !== undefined && isNotReadyYet(node),
@@ -173,7 +178,8 @@ function disagreementOf(
 ): Disagreement | undefined {
   if (physical === 'off' && ready === 'True') {
     return {
-      word: 'physically off',
+      qualifier: 'physically',
+      word: 'off',
       sentence: `${id} is off. Its Node stays Ready until its heartbeat times out.`,
     }
   }
@@ -191,7 +197,8 @@ function disagreementOf(
   }
   if (physical === 'on' && ready === 'Unknown') {
     return {
-      word: 'physically on',
+      qualifier: 'physically',
+      word: 'on',
       sentence: `${id} is on, but its Node is NotReady because no heartbeat arrives.`,
     }
   }

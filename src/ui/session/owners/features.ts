@@ -1,6 +1,7 @@
 // What features offer to each other. They can't import each other, so they get it from their page.
 import type { KubeObject } from '../../../api/object'
 import type { Problem } from '../../../lessons/format/lesson'
+import type { LeftOutFile } from '../../../transfer/app/left-out'
 import type { Edits } from '../../../what-if/fixes/changes'
 import type { Subject } from '../subject'
 
@@ -29,8 +30,8 @@ export interface Editor {
   files(): readonly (NamedText & { readonly chart?: string; readonly app?: string })[]
   /** Those of `files` that hold the user's own content: no empty tabs or unchanged examples. */
   userFiles(): readonly NamedText[]
-  /** A sentence for each file of the last opened app that looks like a manifest, but was left out. */
-  missedFiles(): readonly string[]
+  /** The files that were left out of the last opened app. */
+  leftOutFiles(): readonly LeftOutFile[]
   writeFile(name: string, text: string): void
   /** Writes the edited tabs that have a `chart` or an `app` to their files. Undefined if there are none. */
   saveChartTabs(): Promise<unknown> | undefined
