@@ -61,6 +61,9 @@ export interface Server {
 
 export const isWithin = (path: string, directory: string) => `${path}/`.startsWith(`${directory}/`)
 export const isBitnami = ({ image = '' }: Container) => /\bbitnami\w*\//.test(image)
+const configPath = /^\/(etc|docker-entrypoint)\b/
+/** Matches an absolute path without a variable or another sign that a shell would expand. */
+const literalPath = /^\/[\w./@-]+$/
 const trimSlash = (path: string) => path.replace(/\/+$/, '')
 
 /** Returns the mounts that could hold data, deepest first. A lasting one outlives its pod. */
@@ -70,8 +73,7 @@ export function mountsOf({ volumes = [] }: PodSpec, { volumeMounts = [] }: Conta
       const volume = volumes.find(({ name }) => name === mount.name)
       const isConfig =
         volume?.configMap ?? volume?.secret ?? volume?.projected ?? volume?.downwardAPI
-      if (isConfig || mount.readOnly || /^\/(etc|docker-entrypoint)\b/.test(mount.mountPath))
-        return []
+      if (isConfig || mount.readOnly || configPath.test(mount.mountPath)) return []
       const isLasting = !volume?.emptyDir && !volume?.ephemeral
       return [{ ...mount, at: trimSlash(mount.mountPath), volume, isLasting }]
     })
@@ -86,6 +88,7 @@ export function settingsText({ container, config = '' }: Server): string {
 
 /** Returns the last value of the settings that a pattern names. Undefined if there is none. */
 export function settingOf(server: Server, names: string): string | undefined {
+  // Matches `NAME=value`, `--name value` and `name: "value"`.
   const pattern = new RegExp(`(?<![a-zA-Z])(?:${names})["']?[ \t=:]+["']?([^\\s"';]*)`, 'gm')
   const expand = (all: string, name: string) =>
     server.container.env?.find((one) => one.name === name)?.value ?? all
@@ -103,7 +106,7 @@ export function defaultDirectory({ product, container }: Server): string | undef
     return `/bitnami/${name}/${product.family === 'rabbitmq' ? 'mnesia' : 'data'}`
   }
   if (product.family !== 'postgres') return product.directory
-  // PostgreSQL 18 moved the directory.
+  // PostgreSQL 18 moved the directory. A tag has the version as in `17.2` or `2.19-pg17`.
   const isLatest = repository === 'postgres' && !/@|:\d/.test(image)
   const [, major] = /\bpg(\d\d)\b/.exec(image) ?? /:(9|\d\d)\b[^/]*$/.exec(image) ?? []
   if (!isLatest && !(major && hasName(product, container))) return undefined
@@ -117,16 +120,18 @@ export function locateData(spec: PodSpec, server: Server): DataDirectory | undef
   const usual = defaultDirectory(server) ?? mounts.find(({ at }) => at === product.directory)?.at
   const moved = product.movedBy && settingOf(server, product.movedBy)
   const path = trimSlash(moved?.replace(/^\.\/?$/, usual ?? '') ?? usual ?? '')
-  if (!/^\/[\w./@-]+$/.test(path)) return undefined
+  if (!literalPath.test(path)) return undefined
   const mount = mounts.find(({ at }) => isWithin(path, at))
-  const declared = product.isVolume && !isBitnami(container) && (usual ?? product.directory)
-  const isHidden = mount && declared && isWithin(path, declared) && !isWithin(mount.at, declared)
-  const lasting = mounts.filter(({ isLasting }) => isLasting)
+  // The image's own `VOLUME` hides a volume that is mounted above it.
+  const imageVolume = product.isVolume && !isBitnami(container) && (usual ?? product.directory)
+  const isInImageVolume = imageVolume && isWithin(path, imageVolume)
+  const isHidden = mount && isInImageVolume && !isWithin(mount.at, imageVolume)
   if (mount?.isLasting && !isHidden) return { container, path, volume: mount.volume }
-  const isUnread =
+  const hasUnreadSettings =
     config === undefined && (container.envFrom ?? spec.volumes?.some((one) => one.configMap))
-  const isSure = usual && product.family && !isStandIn(container) && !isUnread
-  if (lasting.some(({ at }) => !isSure || isWithin(at, path))) return undefined
+  const isPathCertain = usual && product.family && !isStandIn(container) && !hasUnreadSettings
+  const mayHaveData = (at: string) => !isPathCertain || isWithin(at, path)
+  if (mounts.some(({ at, isLasting }) => isLasting && mayHaveData(at))) return undefined
   if (isHidden) return { container, path, volume: undefined, hiddenMount: mount.at }
   return { container, path, volume: mount?.volume }
 }
