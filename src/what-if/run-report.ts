@@ -9,7 +9,7 @@ import { measureFixes } from './fixes/measure-fixes'
 import { type Pool, TrialError } from './pool'
 import { type Experiment, type ExperimentKind, isNamed, type Report, type Row } from './report'
 import type { Shortcut } from './shortcut'
-import type { Survey, Trial, UntestableApp } from './trial'
+import type { NoReport, Survey, Trial } from './trial'
 import { findWeakSpots } from './weak-spots'
 
 export interface ReportOptions {
@@ -40,10 +40,7 @@ const sampleSizes: { readonly [kind in ExperimentKind]: number } = {
 }
 
 /** Closing the pool cancels the work. The result then has the rows that were finished. */
-export async function runReport(
-  pool: Pool,
-  options: ReportOptions,
-): Promise<Report | UntestableApp> {
+export async function runReport(pool: Pool, options: ReportOptions): Promise<Report | NoReport> {
   const { spec, only = [], dropped = [], onChange } = options
   const survey = await surveyApp(pool, options)
   if ('refusal' in survey) return survey
@@ -102,7 +99,7 @@ export async function runReport(
 async function surveyApp(
   pool: Pool,
   { spec, past, shortcut, visit }: ReportOptions,
-): Promise<Survey | UntestableApp> {
+): Promise<Survey | NoReport> {
   try {
     if (shortcut) {
       const survey = await pool.run({ type: 'survey', spec, past: shortcut.past, visit })

@@ -32,7 +32,7 @@ export interface Survey
 }
 
 /** Why no experiment can run, in sentences for the user. */
-export interface UntestableApp {
+export interface NoReport {
   readonly refusal: string
 }
 
@@ -48,13 +48,13 @@ export interface MeasureOptions extends Pick<Survey, 'visit' | 'workloads' | 'st
 }
 
 interface Trials {
-  install: [AppFiles, Installation | UntestableApp]
-  survey: [SurveyOptions, Survey | UntestableApp]
+  install: [AppFiles, Installation | NoReport]
+  survey: [SurveyOptions, Survey | NoReport]
   measure: [MeasureOptions, Outcome]
   /** Surveys a changed app, and lets a workload have an experiment's failure again. */
   repeat: [
     SurveyOptions & { readonly experiment: Experiment; readonly workload: WorkloadId },
-    (Measurement & { readonly survey: Survey }) | UntestableApp,
+    (Measurement & { readonly survey: Survey }) | NoReport,
   ]
 }
 

@@ -8,7 +8,7 @@ import { findObstacles } from '../../transfer/remedies/find-obstacles'
 import { FixAll, pollMicros } from '../../transfer/remedies/fix-all'
 import { type AppState, hasCrashed, type LastApply } from '../../transfer/remedies/obstacle'
 import { describeRefused } from '../../transfer/remedies/refused-objects'
-import type { AppFiles, Installation, UntestableApp } from '../trial'
+import type { AppFiles, Installation, NoReport } from '../trial'
 import { historyOf, runLine, type TrialHost } from './host'
 
 /** Matches the errors of kubectl and Helm after which part of the files is unread. */
@@ -17,7 +17,7 @@ const readError = /error parsing|error converting|error validating|^error: (accu
 export async function installApp(
   host: TrialHost,
   { directories, line }: AppFiles,
-): Promise<Installation | UntestableApp> {
+): Promise<Installation | NoReport> {
   const texts = new Map<string, string>()
   for (const { name: path, files } of directories) {
     for (const { name, data } of files) texts.set(`${path}/${name}`, textOf(data))

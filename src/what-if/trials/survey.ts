@@ -17,7 +17,7 @@ import { groupBy } from '../../std/group-by'
 import { App, kubectl, listNames } from '../../transfer/remedies/obstacle'
 import { nameOf, type Visit, visitsPerSecond } from '../report'
 import { userPodIds } from '../shortcut'
-import type { Survey, SurveyOptions, UntestableApp } from '../trial'
+import type { NoReport, Survey, SurveyOptions } from '../trial'
 import { AppObjects, behaviorOf, workloadIdOf } from './app-objects'
 import { writeRecords } from './data/records'
 import { planExperiments } from './experiments'
@@ -36,7 +36,7 @@ const halfInterval = millis(500 / visitsPerSecond)
 export async function surveyApp(
   host: TrialHost,
   { visit: wanted, lines = [] }: SurveyOptions,
-): Promise<Survey | UntestableApp> {
+): Promise<Survey | NoReport> {
   const { cluster, lab } = host
   const replayedPods = userPodIds(cluster.objects())
   host.play({ type: 'stopTraffic' })
@@ -131,10 +131,7 @@ function isStarting(cluster: Cluster): boolean {
   })
 }
 
-function chooseVisit(
-  objects: AppObjects,
-  wanted: Visit | string | undefined,
-): Visit | UntestableApp {
+function chooseVisit(objects: AppObjects, wanted: Visit | string | undefined): Visit | NoReport {
   if (typeof wanted === 'object') return wanted
   const entryPoints = entryPointsOf({
     ingresses: objects.ingresses.all(),

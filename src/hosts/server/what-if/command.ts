@@ -7,7 +7,7 @@ import { experimentKinds, isNamed, type Report, type Row } from '../../../what-i
 import { runReport } from '../../../what-if/run-report'
 import { reportMarkdown } from '../../../what-if/text/markdown'
 import { outcomeText } from '../../../what-if/text/spot-text'
-import type { AppFiles, Installation, UntestableApp } from '../../../what-if/trial'
+import type { AppFiles, Installation, NoReport } from '../../../what-if/trial'
 import { clusterFlags, specFromFlags } from '../cluster-flags'
 import { parseArguments, UsageError } from '../command-line'
 import { printable, showProgress } from '../lesson-files'
@@ -48,7 +48,7 @@ export async function whatIfCommand(
       )
   }
   let pool: Pool | undefined
-  let result: Report | UntestableApp
+  let result: Report | NoReport
   try {
     const { leftOut, ...app } = readApp(positionals, cwd, {
       set: values.set as readonly string[] | undefined,

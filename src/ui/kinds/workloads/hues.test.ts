@@ -3,7 +3,7 @@ import type { Service } from '../../../api/generated/core-v1'
 import { assignHues, type HueWorkload } from './hues'
 
 function workload(name: string, more: Partial<HueWorkload> = {}): HueWorkload {
-  return { namespace: 'default', name, createdAt: '1', podLabels: { app: name }, ...more }
+  return { namespace: 'default', name, createdAt: '1', labels: { app: name }, ...more }
 }
 
 function service(name: string, selector: { app?: string }, namespace = 'default'): Service {

@@ -28,7 +28,7 @@ export interface HueWorkload {
   readonly namespace: string
   readonly name: string
   readonly createdAt: string
-  readonly podLabels?: Labels
+  readonly labels?: Labels
   /** The Deployment or CronJob whose hue it shares. Undefined if it has its own hue. */
   readonly parent?: string
 }
@@ -66,7 +66,7 @@ export function assignHues(
     if (parent !== undefined) assign(key, hues[`${namespace}/${parent}`])
   }
   const serviceHues = services.flatMap((service) => {
-    const selected = oldestFirst.find(({ namespace, podLabels: labels }) =>
+    const selected = oldestFirst.find(({ namespace, labels }) =>
       serviceSelects(service, { namespace, labels }),
     )
     return selected ? [[keyOf(service), hues[selected.key] ?? 0]] : []
@@ -74,11 +74,11 @@ export function assignHues(
   return { workloads: hues, services: Object.fromEntries(serviceHues) }
 }
 
-function hueWorkload(object: KubeObject, podLabels: Labels | undefined): HueWorkload {
+function hueWorkload(object: KubeObject, labels: Labels | undefined): HueWorkload {
   const { namespace = '', name, creationTimestamp: createdAt = '' } = object.metadata
   const owner = controllerOf(object)
   const parent = owner?.kind === 'Deployment' || owner?.kind === 'CronJob' ? owner.name : undefined
-  return { namespace, name, createdAt, podLabels, parent }
+  return { namespace, name, createdAt, labels, parent }
 }
 
 const POD_CONTROLLERS = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']

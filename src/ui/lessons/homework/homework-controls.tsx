@@ -9,7 +9,7 @@ import { persistentStorageStore } from '../progress'
 import { RecordLessonButton, WriteLessonButton } from '../test/write-lesson-button'
 import { FileButton } from './file-button'
 
-async function withHomeworkFiles(
+async function withFiles(
   page: Page,
   action: (files: typeof import('./homework-files')) => Promise<void>,
 ): Promise<void> {
@@ -21,8 +21,7 @@ async function withHomeworkFiles(
 }
 
 export function homeworkEntries(page: Page): readonly MenuEntry[] {
-  const showResults = () =>
-    void withHomeworkFiles(page, ({ checkResults }) => checkResults(page, []))
+  const showResults = () => void withFiles(page, ({ checkResults }) => checkResults(page, []))
   return [
     {
       id: 'copy-link',
@@ -59,7 +58,7 @@ function SaveProgressButton() {
     <Button
       className="shrink-0"
       title="Save a file, to continue on another computer"
-      onClick={() => withHomeworkFiles(page, ({ saveProgress }) => saveProgress(page))}
+      onClick={() => withFiles(page, ({ saveProgress }) => saveProgress(page))}
     >
       Save progress
     </Button>
@@ -85,9 +84,7 @@ export function LearnFileButtons() {
       <FileButton
         accept=".md,.markdown"
         testId="lesson-file-input"
-        onFiles={([file]) =>
-          withHomeworkFiles(page, ({ openLessonFile }) => openLessonFile(page, file!))
-        }
+        onFiles={([file]) => withFiles(page, ({ openLessonFile }) => openLessonFile(page, file!))}
       >
         Open lesson…
       </FileButton>
@@ -97,9 +94,7 @@ export function LearnFileButtons() {
       <FileButton
         accept=".json"
         testId="progress-file-input"
-        onFiles={([file]) =>
-          withHomeworkFiles(page, ({ openProgress }) => openProgress(page, file!))
-        }
+        onFiles={([file]) => withFiles(page, ({ openProgress }) => openProgress(page, file!))}
       >
         Open progress…
       </FileButton>
