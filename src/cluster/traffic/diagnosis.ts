@@ -4,7 +4,7 @@ import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import { parseAddress, withPort } from '../../api/machinery/address-range'
 import { isReady } from '../../api/machinery/conditions'
 import { resolveServiceHost } from '../../api/machinery/service-host'
-import { serviceSelects } from '../../api/machinery/service-selector'
+import { selectorTerms, serviceSelects } from '../../api/machinery/service-selector'
 import { type KubeObject, keyOf } from '../../api/object'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { TrafficResponse } from '../../lab/commands/commands'
@@ -247,15 +247,12 @@ export function podsOf(service: Service, objects: DiagnosisObjects): readonly Po
 
 /** Explains why a Service has no ready endpoints. */
 function diagnoseEndpoints(service: Service, objects: DiagnosisObjects): Diagnosis | undefined {
-  const selector = Object.entries(service.spec.selector ?? {})
+  const selector = selectorTerms(service).join()
   const name = nameOf(service)
-  if (selector.length === 0)
-    return { mend: `${name} has no selector. Add one, or an EndpointSlice.` }
+  if (!selector) return { mend: `${name} has no selector. Add one, or an EndpointSlice.` }
   const pods = podsOf(service, objects)
-  if (pods.length === 0) {
-    const text = selector.map(([key, value]) => `${key}=${value}`).join()
-    return { mend: `Check the selector of ${name}. No pod has the labels ${text}.` }
-  }
+  if (pods.length === 0)
+    return { mend: `Check the selector of ${name}. No pod has the labels ${selector}.` }
   const ready = pods.filter((pod) => isReady(pod) && !pod.metadata.deletionTimestamp)
   if (ready.length === 0) {
     const subject = pods.length === 1 ? "1 pod, which isn't" : `${pods.length} pods, but none is`

@@ -1,6 +1,6 @@
 import type { Pod, Service } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
-import { serviceSelects, usesSelector } from '../../api/machinery/service-selector'
+import { selectorTerms, serviceSelects, usesSelector } from '../../api/machinery/service-selector'
 import { keyOf } from '../../api/object'
 import type { RequestsDetail } from '../../client/causes'
 import { requestsFailReason } from '../../lab/explanations/caption'
@@ -99,7 +99,7 @@ export class ServiceNarrator implements Narrator {
     const base = { namespace, subjects: [subjectOf(service)] }
     selection.reported = selection.pods === 0 ? service.spec.selector : undefined
     if (selection.reported) {
-      const labels = Object.entries(service.spec.selector ?? {}).map((label) => label.join('='))
+      const labels = selectorTerms(service)
       const text = selection.hasMatched
         ? `Service ${name} has no pods left, so requests to it fail.`
         : `No pod has the labels that Service ${name} selects (${labels}), so requests to it fail.`

@@ -12,9 +12,7 @@ import { isSystemNamespace } from '../spec/system-namespaces'
 import type { Services } from './call'
 
 /** The Service that a host stands for, whether or not it exists. */
-export interface ServiceName {
-  readonly namespace: string
-  readonly name: string
+export interface ServiceName extends Omit<ServiceHost, 'hostname'> {
   /** Undefined if there is no such Service. */
   readonly service: Service | undefined
 }

@@ -1,9 +1,7 @@
-import { resolveServiceHost } from '../../api/machinery/service-host'
+import { resolveServiceHost, type ServiceHost } from '../../api/machinery/service-host'
 import type { RuleTable } from './rule-table'
 
-const clusterDomain = 'cluster.local'
-const serviceSuffix = `.svc.${clusterDomain}`
-const podName = /^(\d+)-(\d+)-(\d+)-(\d+)\.[^.]+\.pod\.cluster\.local$/
+const podName = /^(\d+)-(\d+)-(\d+)-(\d+)\.[^.]+\.pod(?:\.cluster\.local\.?)?$/
 /** The maximum length of a chain of ExternalName Services, which may form a loop. */
 const aliasesMax = 8
 
@@ -16,11 +14,10 @@ export function resolveClusterName(
   host: string,
   namespace: string,
 ): readonly string[] {
-  for (const name of searchCandidates(host, namespace)) {
-    const found = find(rules, name, 0)
-    if (found.length > 0) return found
-  }
-  return []
+  const [, ...pod] = podName.exec(host) ?? []
+  if (pod.length > 0) return [pod.join('.')]
+  const found = resolveServiceHost(host, namespace).map((service) => find(rules, service, 0))
+  return found.find((addresses) => addresses.length > 0) ?? []
 }
 
 /**
@@ -40,29 +37,15 @@ export function serviceOfName(
   return undefined
 }
 
-/**
- * Expands a name with a pod's search domains. A name with a trailing dot is already fully
- * qualified.
- */
-function searchCandidates(host: string, namespace: string): readonly string[] {
-  if (host.endsWith('.')) return [host.slice(0, -1)]
-  const domains = [`${namespace}${serviceSuffix}`, serviceSuffix.slice(1), clusterDomain]
-  return [...domains.map((domain) => `${host}.${domain}`), host]
-}
-
-function find(rules: RuleTable, name: string, depth: number): readonly string[] {
-  const [, ...pod] = podName.exec(name) ?? []
-  if (pod.length > 0) return [pod.join('.')]
-  if (!name.endsWith(serviceSuffix)) return []
-  const parts = name.slice(0, -serviceSuffix.length).split('.')
-  const [service = '', namespace = ''] = parts.slice(-2)
-  const key = `${namespace}/${service}`
-  const found = rules.name(key)
-  if (!found || parts.length < 2 || parts.length > 3) return []
-  if (parts.length === 3) return endpoints(rules, key, parts[0] as string)
-  const { addresses, externalName } = found
+function find(rules: RuleTable, service: ServiceHost, depth: number): readonly string[] {
+  const key = `${service.namespace}/${service.name}`
+  if (service.hostname !== undefined) return endpoints(rules, key, service.hostname)
+  const { addresses = [], externalName } = rules.name(key) ?? {}
   if (!externalName) return addresses
-  return depth < aliasesMax ? find(rules, externalName, depth + 1) : []
+  // An alias is fully qualified, so the search list doesn't apply.
+  if (podName.test(`${externalName}.`)) return resolveClusterName(rules, externalName, '')
+  const [alias] = resolveServiceHost(`${externalName}.`, '')
+  return alias && depth < aliasesMax ? find(rules, alias, depth + 1) : []
 }
 
 /**

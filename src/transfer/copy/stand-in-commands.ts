@@ -33,10 +33,9 @@ export function standInCommands(
   const namespaces = new Set(shapes.map(({ namespace }) => namespace))
   return [...namespaces].map((namespace) => {
     const own = shapes.filter((shape) => shape.namespace === namespace)
-    const ownServices = services.filter(({ metadata }) => metadata.namespace === namespace)
     const containers = new Map<string, StandInContainer>()
     for (const shape of own) {
-      const targetPorts = undeclaredPorts(shape, ownServices)
+      const targetPorts = undeclaredPorts(shape, services)
       for (const container of allContainersOf(shape.spec).filter(hasValidImage)) {
         const { name, image = '', imagePullPolicy } = container
         const earlier = containers.get(`${name} ${image}`)

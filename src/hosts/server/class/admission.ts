@@ -14,6 +14,8 @@ import type { Credentials } from './credentials'
 import { type Handlers, type Peer, Relay } from './relay'
 import { TokenBucket } from './token-bucket'
 
+type AnyPeer = Peer<ToStudent | ToTeacher>
+
 /** The most addresses whose wrong guesses are counted. The oldest is forgotten first. */
 const ADDRESSES_MAX = 10_000
 
@@ -30,11 +32,7 @@ export class Admission {
     this.#getUrls = getUrls
   }
 
-  admit(
-    peer: Peer<ToStudent | ToTeacher>,
-    value: unknown,
-    address: string,
-  ): Handlers | CloseReason {
+  admit(peer: AnyPeer, value: unknown, address: string): Handlers | CloseReason {
     // Another version's message may have other fields.
     const version = isPlainObject(value) ? value.version : undefined
     if (typeof version === 'number' && version !== PROTOCOL_VERSION) return 'version'
@@ -49,7 +47,7 @@ export class Admission {
   }
 
   /** Undefined if the secret, the code or the token is wrong. */
-  #verify(peer: Peer<ToStudent | ToTeacher>, hello: Hello): Handlers | CloseReason | undefined {
+  #verify(peer: AnyPeer, hello: Hello): Handlers | CloseReason | undefined {
     const credentials = this.#credentials
     const { classId, code } = credentials
     if (hello.type === 'teach') {

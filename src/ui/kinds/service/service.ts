@@ -36,9 +36,9 @@ function portText({ port, targetPort = port, protocol = 'TCP', nodePort }: Servi
   return `${port} → ${targetPort} ${protocol}${nodePort ? `, node port ${nodePort}` : ''}`
 }
 
-function statusOf({ spec }: Service, { endpoints, pods, gap }: RelatedObjects): Status {
-  if (spec?.type === 'ExternalName') {
-    const sentence = `A DNS alias for ${spec.externalName}, outside the cluster.`
+function statusOf(object: Service, { endpoints, pods, gap }: RelatedObjects): Status {
+  if (object.spec?.type === 'ExternalName') {
+    const sentence = `A DNS alias for ${object.spec.externalName}, outside the cluster.`
     return { tone: 'blue', word: 'ExternalName', sentence }
   }
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
@@ -49,8 +49,7 @@ function statusOf({ spec }: Service, { endpoints, pods, gap }: RelatedObjects): 
     return { tone: 'green', word: text, sentence }
   }
   if (gap) return { tone: 'grey', word: 'Endpoints unknown', sentence: gap }
-  const hasSelector = Object.keys(spec?.selector ?? {}).length > 0
-  const reason = !hasSelector
+  const reason = !usesSelector(object)
     ? 'It has no selector, so you have to create its EndpointSlices.'
     : pods.length === 0
       ? 'No pod matches its selector.'

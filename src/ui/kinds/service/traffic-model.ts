@@ -1,7 +1,7 @@
 // A Service's endpoints and whether requests can reach them, for the inspector of a wire.
 
 import type { Pod, Service } from '../../../api/generated/core-v1'
-import { serviceSelects } from '../../../api/machinery/service-selector'
+import { selectorTerms, serviceSelects } from '../../../api/machinery/service-selector'
 import { keyOf, type ResourceRef } from '../../../api/object'
 import { ENDPOINTSLICES, PODS } from '../../../api/resources'
 import { balancerAddresses } from '../../../lab/entrances/addresses'
@@ -138,11 +138,9 @@ function noEndpointReason(
 ): string | undefined {
   const { spec } = service
   if (spec?.externalName) return `an alias for ${spec.externalName}`
-  const selector = Object.entries(spec?.selector ?? {})
-  if (selector.length === 0) {
+  const text = selectorTerms(service).join()
+  if (!text)
     return endpoints.length > 0 ? undefined : 'no selector, so its endpoints are set by hand'
-  }
-  const text = selector.map(([name, value]) => `${name}=${value}`).join(',')
   const matching = pods.filter((pod) => serviceSelects(service, pod.metadata))
   const count = matching.length === 1 ? '1 pod matches' : `${matching.length} pods match`
   if (matching.length === 0) return `the selector ${text} matches no pods`

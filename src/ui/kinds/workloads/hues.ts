@@ -66,9 +66,7 @@ export function assignHues(
     if (parent !== undefined) assign(key, hues[`${namespace}/${parent}`])
   }
   const serviceHues = services.flatMap((service) => {
-    const selected = oldestFirst.find(({ namespace, labels }) =>
-      serviceSelects(service, { namespace, labels }),
-    )
+    const selected = oldestFirst.find((workload) => serviceSelects(service, workload))
     return selected ? [[keyOf(service), hues[selected.key] ?? 0]] : []
   })
   return { workloads: hues, services: Object.fromEntries(serviceHues) }

@@ -1,7 +1,11 @@
-import { serviceSelects, usesSelector } from '../../../api/machinery/service-selector'
 import './service.css'
 import { memo, useMemo } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
+import {
+  selectorTerms,
+  serviceSelects,
+  usesSelector,
+} from '../../../api/machinery/service-selector'
 import { splitKey } from '../../../api/object'
 import { ENDPOINTSLICES, PODS } from '../../../api/resources'
 import { balancerAddresses } from '../../../lab/entrances/addresses'
@@ -101,10 +105,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   )
 })
 
-const selectorTextOf = ({ spec }: Service) =>
-  Object.entries(spec?.selector ?? {})
-    .map(([label, value]) => `${label}=${value}`)
-    .join(', ')
+const selectorTextOf = (service: Service) => selectorTerms(service).join(', ')
 
 /** Describes a selector that matches no pod. Undefined if one may match, or if causes are hidden. */
 function useUnmatchedSelector(service: Service | undefined): string | undefined {

@@ -1,6 +1,7 @@
 import './service.css'
 import { useMemo } from 'react'
 import type { Pod, Service } from '../../../../api/generated/core-v1'
+import { selectorTerms } from '../../../../api/machinery/service-selector'
 import { keyOf } from '../../../../api/object'
 import { ENDPOINTSLICES } from '../../../../api/resources'
 import type { CloseUp } from '../../../../lab/lessons/stage-direction'
@@ -101,9 +102,7 @@ function PodColumn({
     const rows = podRows(service, pods, endpoints ?? [])
     return fitRows(rows.filter(({ match }) => showsMisses || match === 'all'))
   }, [service, pods, endpoints, showsMisses])
-  const selector = Object.entries(service.spec?.selector ?? {})
-    .map((label) => label.join('='))
-    .join(', ')
+  const selector = selectorTerms(service).join(', ')
   const summary = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints ?? [])
   return (
     <div className="cu-service-column">
