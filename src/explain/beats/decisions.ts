@@ -202,14 +202,13 @@ function endpointsOf(slice: KubeObject | undefined, clause: Clause): Decision | 
     target: service,
     source: { object: service, field: 'selector' },
   } as const
-  const { isAdded } = clause
   const text = (count: number, targetCount: number) => {
     const services = targetCount > 1 ? 'their Services' : 'the Service'
-    return isAdded
+    return clause.isAdded
       ? `added ${pods(count)} to ${services}`
       : `took ${pods(count)} out of ${services}`
   }
-  return isAdded
+  return clause.isAdded
     ? { ...common, topic: 'added', text, awaits: 'unready' }
     : { ...common, topic: 'removed', text, followsLoss: true }
 }

@@ -48,10 +48,7 @@ function find(rules: RuleTable, service: ServiceHost, depth: number): readonly s
   return alias && depth < aliasesMax ? find(rules, alias, depth + 1) : []
 }
 
-/**
- * Returns the addresses of a Service's ready endpoints with this DNS label: their hostname, or else
- * their address with dashes.
- */
+/** Returns the addresses of the ready endpoints whose hostname, or else dashed address, is `host`. */
 function endpoints(rules: RuleTable, service: string, host: string): readonly string[] {
   return rules
     .slices(service)

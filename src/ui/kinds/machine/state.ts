@@ -29,10 +29,7 @@ export interface MachineView {
   readonly physical: Power | 'cut-off'
   /** The status of the Node's Ready condition, or `missing` if there is no Node. */
   readonly ready: 'True' | 'False' | 'Unknown' | 'missing'
-  /**
-   * The label for the Node's status: `Ready`, `NotReady`, `Ready, cordoned`, `No Node yet`, `no
-   * Node` or `hosted`.
-   */
+  /** The Node's status: `Ready`, `NotReady`, `Ready, cordoned`, `No Node yet`, `no Node` or `hosted`. */
   readonly readyWord: string
   readonly isCordoned: boolean
   readonly sentence: string
