@@ -31,7 +31,9 @@ function schedule(text: string, pod: Pod = podOf('new', { labels, requests })) {
     nodes: [nodeOf('busy', { labels: { pool: 'a' } }), nodeOf('idle')],
     pods: { busy: [podOf('old', { labels, requests: { cpu: '2', memory: '1Gi' } })] },
     listers: {
-      services: fakeLister({ web: { spec: { selector: labels } } as unknown as Service }),
+      services: fakeLister({
+        web: { metadata: pod.metadata, spec: { selector: labels }, status: {} } as Service,
+      }),
     },
   })
   const cycle = cycleOf(1, profileOf(text))
