@@ -1,4 +1,5 @@
 // Tests built-in lessons with the bot. `npm run lesson -- test FILE` does so with three seeds.
+import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
 import { formatProblem } from '../../hosts/server/lesson-files'
 import type { BotEvent } from '../../lessons/bot/plays'
@@ -9,12 +10,17 @@ import { THIS_BUILD } from '../../ui/session/runs/this-build'
 import { parseValidLesson } from '../stored/student'
 import { type LoadedLesson, loadedLessons } from './lesson-texts'
 import { playLesson } from './play-lesson'
+import playedTexts from './played-texts.json'
+import { writeEntry } from './record-revision'
 
 /** The number of `shard-N.test.ts` files. Vitest runs files in parallel, but not their tests. */
 const shardCount = 4
 /** In CI, one lesson in this many gets the plays beyond its first solutions. */
 const fullPlayInterval = 5
 const lessonTimeoutMs = 300_000
+
+const hashOfText = (text: string): string =>
+  createHash('sha256').update(text).digest('hex').slice(0, 12)
 
 interface LessonCase extends Pick<LoadedLesson, 'path' | 'text'> {
   readonly playsOnlyFirstSolutions?: boolean
@@ -43,6 +49,9 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
   expect(lines, `To reproduce: npx vitest run src/testing/courses -t ${path}`).toEqual([])
   expect(playCount).toBeGreaterThan(0)
   const id = loadedLessons.find((loaded) => loaded.path === path)?.id
+  if (id && !playsOnlyFirstSolutions && process.env.KUBARIUM_RECORD === '1') {
+    writeEntry('src/testing/courses/played-texts.json', path, hashOfText(text))
+  }
   const letters = [...letterByLine.values()].join('')
   if (id === undefined || !/\w/.test(letters)) return
   const entry = [revisionOf(parseValidLesson(text)), letters]
@@ -50,14 +59,20 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
 }
 
 /**
- * Tests every fourth lesson of the catalog. Shards are numbered from 1. In CI, the engine version
- * selects the lessons that get all their plays, so the selection is fixed for a commit.
+ * Whether CI gives a lesson all its plays: if it was edited since they were last recorded as passed, or
+ * if it is its turn, which changes with each minor version.
  */
+export function isPlayedFully({ path, text }: LessonCase, index: number): boolean {
+  const minorVersion = Number(THIS_BUILD.version?.split('.')[1])
+  const isEdited = (playedTexts as Record<string, string>)[path] !== hashOfText(text)
+  return isEdited || (minorVersion + index) % fullPlayInterval === 0
+}
+
+/** Tests every fourth lesson of the catalog. Shards are numbered from 1. */
 export function testShard(shard: number): void {
-  const offset = Number.parseInt(THIS_BUILD.engine, 16)
   const cases = loadedLessons.map((lesson, index) => ({
     ...lesson,
-    playsOnlyFirstSolutions: Boolean(process.env.CI) && (offset + index) % fullPlayInterval !== 0,
+    playsOnlyFirstSolutions: Boolean(process.env.CI) && !isPlayedFully(lesson, index),
   }))
   testLessons(
     cases.filter((_, index) => index % shardCount === shard - 1),

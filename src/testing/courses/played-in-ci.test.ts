@@ -3,6 +3,8 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { builtInLessons } from '../../lessons/catalog'
 import { examples } from '../../ui/editor/examples'
+import { loadedLessons } from './lesson-texts'
+import { isPlayedFully } from './play-built-in'
 
 // `catalog.test.ts` checks that the catalog has every lesson file.
 it('CI has a test that plays each lesson and each example', () => {
@@ -22,4 +24,10 @@ it('CI has a test that plays each lesson and each example', () => {
     ...examples.map(({ id, title }) => `the editor's examples > ${id}: ${title}`),
   ]
   expect(expected.filter((title) => !titles.includes(title))).toEqual([])
+})
+
+it('CI gives a lesson all its plays after any edit', () => {
+  const edited = loadedLessons.map((lesson) => ({ ...lesson, text: `${lesson.text}\n` }))
+  expect(edited.every(isPlayedFully)).toBe(true)
+  expect(loadedLessons.every(isPlayedFully), 'Record the plays: see releasing.md').toBe(false)
 })

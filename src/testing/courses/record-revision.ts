@@ -20,7 +20,7 @@ const answersPath = 'src/lessons/predictions/answers.json'
 const readTable = <T>(file: string): Record<string, T> => JSON.parse(fs.readFileSync(file, 'utf8'))
 
 /** Writes one line for each entry, sorted by key, in the formatter's style. */
-function writeEntry(file: string, key: string, value: unknown): void {
+export function writeEntry(file: string, key: string, value: unknown): void {
   const lines = Object.entries({ ...readTable(file), [key]: value }).map(([name, entry]) => {
     const text = JSON.stringify(entry, null, 1).replace(/\s+/g, ' ')
     return `  "${name}": ${text.replace(/(?<=\[) | (?=\])/g, '')}`
