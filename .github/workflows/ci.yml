@@ -15,6 +15,10 @@ concurrency:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [quick, unit, journeys, engines]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
@@ -26,10 +30,10 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-results
+          name: test-results-${{ matrix.part }}
           path: test-results
           retention-days: 14
