@@ -46,7 +46,7 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `node ../src/tools/start.mjs --port ${port}`,
+    command: `node ../src/tools/prepare.mjs && node ../bin/kubarium.mjs --port ${port}`,
     url: `http://127.0.0.1:${port}`,
     timeout: 180_000,
     reuseExistingServer: false,

@@ -11,6 +11,7 @@ import { assetPlugin } from './asset-plugin.ts'
 
 const src = path.join(import.meta.dirname, '..')
 const bundleFile = path.join(src, '../.cache/engine.cjs')
+const loaderFile = path.join(import.meta.dirname, 'load-bundle.cjs')
 
 /** Returns the paths of the bundled modules, written as Vite's module ids. */
 const listModules = (): readonly string[] =>
@@ -30,7 +31,7 @@ const usesBundle = ({ config }: Vitest): boolean =>
  * function for each module, which evaluates that module and its imports on the first call.
  */
 export async function setup(project: TestProject): Promise<void> {
-  if (!project.isRootProject() || !usesBundle(project.vitest)) return
+  if (!usesBundle(project.vitest)) return
   const ids = listModules().map((id) => JSON.stringify(id))
   const contents = ids.map((id) => `exports[${id}] = () => require(${id})`).join('\n')
   const { outputFiles } = await build({
@@ -67,9 +68,8 @@ export function engineBundle(): Plugin {
     },
     load(id) {
       if (!bundled.has(id)) return undefined
-      const exports = `require(${JSON.stringify(bundleFile)})[${JSON.stringify(id)}]()`
+      const exports = `require(${JSON.stringify(loaderFile)})[${JSON.stringify(id)}]()`
       return `Object.assign(__vite_ssr_exports__, ${exports})`
     },
-    apply: (_config, { mode }) => mode === 'test',
   }
 }

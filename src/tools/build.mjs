@@ -1,44 +1,73 @@
-// Builds the page into dist/ and the command into bin/, if they are missing or older than their
-// sources.
-import { spawnSync } from 'node:child_process'
+// Builds the page into dist/ and the command into bin/, if they are missing or their sources have
+// changed.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
-import { pages } from './pages.mjs'
-import { root } from './setup.mjs'
+import { hashFile, hashOf, listFiles, root, unbuiltPath } from './project-files.mjs'
+import { v8Flags } from './v8-flags.mjs'
 
-const sources = [
-  'src',
-  'public',
-  ...pages,
-  'join.html',
-  'vite.config.ts',
-  'package.json',
-  'package-lock.json',
-]
 const builds = {
-  page: { output: 'dist/index.html', viteArgs: [] },
-  command: { output: 'bin/kubarium.mjs', viteArgs: ['--config', 'src/tools/command.config.ts'] },
+  page: {
+    output: 'dist/index.html',
+    config: 'vite.config.ts',
+    sources: /^(src\/|public\/|(vite\.config\.ts|[\w-]+\.html|package(-lock)?\.json)$)/,
+  },
+  command: {
+    output: 'bin/kubarium.mjs',
+    config: 'src/tools/command.config.ts',
+    sources: /^(src\/(?!ui\/)|package(-lock)?\.json$)/,
+  },
 }
 
-function newestMtime(file) {
-  const stat = fs.statSync(file, { throwIfNoEntry: false })
-  if (!stat) return 0
-  if (!stat.isDirectory()) return stat.mtimeMs
-  return Math.max(0, ...fs.readdirSync(file).map((name) => newestMtime(path.join(file, name))))
-}
+/** @typedef {keyof typeof builds} Target */
 
-/** Builds `target`, which is `page` or `command`, unless it is up to date. */
-export function ensureBuilt(target = 'page') {
-  const { output, viteArgs } = builds[target]
-  const built = fs.statSync(path.join(root, output), { throwIfNoEntry: false })
-  const changed = Math.max(...sources.map((name) => newestMtime(path.join(root, name))))
-  if (built && built.mtimeMs > changed) return
-  console.error(`Building the ${target} …`)
-  const vite = path.join(root, 'node_modules/vite/bin/vite.js')
-  const run = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'warn', ...viteArgs], {
+/** @type {(target: Target) => string[]} */
+export const sourcesOf = (target) =>
+  listFiles().filter((file) => builds[target].sources.test(file) && !unbuiltPath.test(file))
+
+/** @type {(target: Target) => string} */
+export const hashSources = (target) =>
+  hashOf(String(sourcesOf(target).map((file) => file + hashFile(file))))
+
+/** Runs a script, and ends it if this process exits first. */
+async function runNode(what, args) {
+  console.error(`${what} …`)
+  const child = spawn(process.execPath, [...v8Flags(), ...args], {
     cwd: root,
     stdio: ['ignore', 2, 2],
     env: { ...process.env, NODE_ENV: 'production' },
   })
-  if (run.status !== 0) throw new Error('vite build failed: see above')
+  process.once('exit', () => child.kill())
+  const [code] = await once(child, 'exit')
+  if (code !== 0) throw new Error(`${what} failed: see above`)
+}
+
+/**
+ * Builds `target` unless it is up to date. A page that was just built has no recorded stories.
+ * @param {Target} target
+ */
+export async function ensureBuilt(target) {
+  const { output, config } = builds[target]
+  const hashFile = path.join(root, '.cache', `built-${target}`)
+  const hash = hashSources(target)
+  const isBuilt = fs.existsSync(path.join(root, output)) && fs.existsSync(hashFile)
+  if (isBuilt && fs.readFileSync(hashFile, 'utf8') === hash) return
+  fs.rmSync(hashFile, { force: true })
+  const vite = ['node_modules/vite/bin/vite.js', 'build', '--logLevel=warn', `--config=${config}`]
+  await runNode(`Building the ${target}`, vite)
+  fs.mkdirSync(path.dirname(hashFile), { recursive: true })
+  fs.writeFileSync(hashFile, hash)
+}
+
+/** Adds the stories' first moments to the built page. Until then, a story waits for its engine. */
+export async function ensureStories() {
+  const player = fs.readFileSync(path.join(root, 'dist/player.html'), 'utf8')
+  if (player.includes('id="recorded-stories"')) return
+  await runNode("Recording the stories' first pictures", ['src/tools/record-stories.mjs'])
+}
+
+/** Builds all that the package and an exported site contain. */
+export async function ensureAllBuilt() {
+  await Promise.all([ensureBuilt('page').then(ensureStories), ensureBuilt('command')])
 }

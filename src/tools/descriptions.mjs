@@ -4,7 +4,7 @@
 // fields that are structs.
 import fs from 'node:fs'
 import path from 'node:path'
-import { root } from './setup.mjs'
+import { root } from './project-files.mjs'
 
 export const packages = ['kubernetes-types', '@kubernetes/client-node']
 

@@ -5,20 +5,14 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { packages as described } from './descriptions.mjs'
 import { deterministicDirectories } from './deterministic-directories.mjs'
-import { root } from './setup.mjs'
+import { listFiles, root, unbuiltPath } from './project-files.mjs'
 
 const importPattern = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^./'][^/']*)/gm
 /** Code, its data, and the files of Helm's built-in charts. */
-const sourcePattern = /\.(ts|js|jq|json)$|[/\\]helm[/\\]bundled[/\\]/
+const sourcePattern = /\.(ts|js|jq|json)$|\/helm\/bundled\//
 
-function* sources(directory) {
-  const entries = fs.readdirSync(directory, { withFileTypes: true })
-  for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    const file = path.join(directory, entry.name)
-    if (entry.isDirectory()) yield* sources(file)
-    else if (sourcePattern.test(file) && !file.endsWith('.test.ts')) yield file
-  }
-}
+const sourcesIn = (directory) =>
+  listFiles(directory).filter((file) => sourcePattern.test(file) && !unbuiltPath.test(file))
 
 function engineVersion() {
   const hash = createHash('sha256')
@@ -28,9 +22,9 @@ function engineVersion() {
    */
   const packages = new Set(described)
   for (const name of deterministicDirectories.toSorted()) {
-    for (const file of sources(path.join(root, 'src', name))) {
-      const text = fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n')
-      hash.update(path.relative(root, file).replaceAll('\\', '/'))
+    for (const file of sourcesIn(`src/${name}`)) {
+      const text = fs.readFileSync(path.join(root, file), 'utf8').replaceAll('\r\n', '\n')
+      hash.update(file)
       hash.update(text)
       for (const [, found] of text.matchAll(importPattern)) packages.add(found)
     }

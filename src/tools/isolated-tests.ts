@@ -5,9 +5,10 @@ const root = path.join(import.meta.dirname, '../..')
 
 /**
  * Matches test code with state that would leak into the next test file, or in from the previous
- * one: jsdom, Vitest's mocks, IndexedDB, the size of the heap, and the homework tests' browser tab.
+ * one: jsdom, Vitest's mocks and stubs, IndexedDB, the size of the heap, and the homework tests' browser tab.
  */
-const globalState = /@vitest-environment|\bvi\.|fake-indexeddb|heapUsed|'\.\/tab'/
+const globalState =
+  /@vitest-environment|\bvi\.(mock|resetModules|spyOn|stub)|fake-indexeddb|heapUsed|'\.\/tab'/
 
 /** Whether a test file must run in isolation, with its own modules and globals. */
 export const needsIsolation = (file: string): boolean =>

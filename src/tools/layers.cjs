@@ -1,5 +1,4 @@
-// The import rules, as a dependency-cruiser configuration: `npm test -- layers`.
-// That step also checks for import cycles: see `layers-report.mjs`.
+// The import rules, which `check-layers.mjs` enforces: `npm test -- layers`.
 const fs = require('node:fs')
 const path = require('node:path')
 
@@ -399,7 +398,7 @@ const otherRules = [
     name: 'node-only-in-server',
     comment: "Only hosts/server, testing and tools may import Node's built-in modules.",
     from: { path: '^src/', pathNot: ['^src/(hosts/server|testing|tools)/', testFile] },
-    to: { dependencyTypes: ['core'] },
+    to: { path: '^node:' },
   },
   {
     name: 'protobuf-outside-the-page',
@@ -408,30 +407,7 @@ const otherRules = [
     from: { path: '^src/', pathNot: '^src/(api/protobuf|cli/login/etcd|hosts/server|testing)/' },
     to: { path: '^src/api/(protobuf/|data/protobuf)' },
   },
-  {
-    name: 'not-resolvable',
-    comment: 'The imported module does not exist.',
-    from: {},
-    // `mdast` has only types.
-    to: { couldNotResolve: true, pathNot: ['^virtual:', '^mdast$', '\\?(worker|url|raw)'] },
-  },
 ]
 
-module.exports = {
-  forbidden: [...componentRules, ...uiRules, ...otherRules].map((rule) => ({
-    severity: 'error',
-    ...rule,
-  })),
-  options: {
-    doNotFollow: { path: 'node_modules' },
-    // Make dependency-cruiser include type-only imports. The value 'specify' would also compile
-    // every file, at four times the cost.
-    tsPreCompilationDeps: true,
-    skipAnalysisNotInRules: true,
-    enhancedResolveOptions: {
-      exportsFields: ['exports'],
-      conditionNames: ['import', 'default', 'types'],
-      extensions: ['.ts', '.tsx', '.mjs', '.js', '.json'],
-    },
-  },
-}
+/** A rule forbids the imports that match both its sides. */
+module.exports = [...componentRules, ...uiRules, ...otherRules]

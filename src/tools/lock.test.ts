@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { findLocked } from './install.mjs'
 
 interface LockedPackage {
   readonly resolved?: string
@@ -12,15 +13,6 @@ const lock = JSON.parse(
   readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8'),
 ) as { packages: { readonly [directory: string]: LockedPackage } }
 
-/** Whether the lock file has a package `name` that Node would resolve from `directory`. */
-function isLocked(name: string, directory: string): boolean {
-  if (lock.packages[`${directory && `${directory}/`}node_modules/${name}`]) return true
-  return (
-    directory !== '' &&
-    isLocked(name, directory.slice(0, Math.max(0, directory.lastIndexOf('/node_modules/'))))
-  )
-}
-
 it('locks the dependencies of every platform, which npm ci requires', () => {
   const missing = Object.entries(lock.packages).flatMap(([directory, lockedPackage]) =>
     Object.keys({
@@ -28,7 +20,7 @@ it('locks the dependencies of every platform, which npm ci requires', () => {
       ...lockedPackage.devDependencies,
       ...lockedPackage.optionalDependencies,
     })
-      .filter((name) => !isLocked(name, directory))
+      .filter((name) => !findLocked(lock.packages, name, directory))
       .map((name) => `${directory} needs ${name}`),
   )
   expect(missing, 'npm install --package-lock-only fixes this').toEqual([])

@@ -7,6 +7,22 @@ import { pages } from './pages.mjs'
 
 const fileName = 'offline.js'
 
+interface OfflineFiles {
+  readonly pages: { readonly [url: string]: string }
+  readonly files: readonly string[]
+}
+
+/** Adds files to the list in the first line of the service worker's code, or else adds that line. */
+export function withOfflineFiles(code: string, added: OfflineFiles): string {
+  const [line = '', json = '{}'] = /^const BUILT = ([^\n]*);\n/.exec(code) ?? []
+  const { pages, files = [] }: Partial<OfflineFiles> = JSON.parse(json)
+  const built = {
+    pages: { ...pages, ...added.pages },
+    files: [...new Set([...files, ...added.files])],
+  }
+  return `const BUILT = ${JSON.stringify(built)};\n${code.slice(line.length)}`
+}
+
 export function offline(): Plugin {
   let source = ''
   let publicFiles: readonly string[] = []
@@ -36,7 +52,7 @@ export function offline(): Plugin {
           ...publicFiles,
         ]
         const built = { pages: Object.fromEntries(html), files }
-        worker.code = worker.code.replace(/\bBUILT\b/, () => JSON.stringify(built))
+        worker.code = withOfflineFiles(worker.code, built)
       },
     },
   }

@@ -22,7 +22,6 @@ export function plainExports(): Plugin {
   return {
     name: 'plain-exports',
     enforce: 'post',
-    apply: (_config, { mode }) => mode === 'test',
     transform(code, id) {
       const isSource = /\/src\/.*\.ts$/.test(id) && !id.includes('/node_modules/')
       // An exported variable can change, so it needs its getter.

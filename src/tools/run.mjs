@@ -1,11 +1,12 @@
-// Installs the dependencies if needed, then runs one of the project's TypeScript programs.
+// Installs the dependencies if needed, then runs one of the project's TypeScript programs, if named.
 // Example: run.mjs src/testing/swarm/main.ts --seeds 20
 import { descriptionsFile } from './descriptions.mjs'
 import { buildVariables } from './engine-version.mjs'
-import { ensureDependencies, runTypeScript } from './setup.mjs'
+import { ensureDependencies } from './install.mjs'
+import { runTypeScript } from './setup.mjs'
 
 const [entry, ...args] = process.argv.slice(2)
 ensureDependencies()
 Object.assign(process.env, buildVariables())
 process.env.KUBARIUM_DESCRIPTIONS = descriptionsFile()
-await runTypeScript(entry, args)
+if (entry) await runTypeScript(entry, args)

@@ -1,42 +1,13 @@
-// Setup shared by the npm scripts: installs the dependencies in package-lock.json and, for tests,
-// Chromium.
+// Setup shared by the npm scripts: installs browsers for tests, and runs TypeScript programs.
 import { execFileSync, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import module from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { root } from './project-files.mjs'
 
-export const root = path.resolve(import.meta.dirname, '../..')
 /** The parent's process ID, read at startup because the parent may exit during a long setup. */
 const parentPid = process.ppid
-
-const lockedPackages = (file) =>
-  fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')).packages : {}
-
-/** Whether npm's record of the installed packages matches the lock file. */
-function isInstalled() {
-  const installed = lockedPackages(path.join(root, 'node_modules/.package-lock.json'))
-  return Object.entries(lockedPackages(path.join(root, 'package-lock.json'))).every(
-    ([directory, { version, optional, peer }]) =>
-      directory === '' || optional || peer || installed[directory]?.version === version,
-  )
-}
-
-/**
- * Installs the locked dependencies, including the development dependencies, unless they are already
- * installed.
- */
-export function ensureDependencies() {
-  if (isInstalled()) return
-  console.error('Installing dependencies (once) …')
-  const isFresh = !fs.existsSync(path.join(root, 'node_modules'))
-  const args = isFresh ? ['ci'] : ['install', '--no-save']
-  execFileSync('npm', [...args, '--include=dev', '--include=optional', '--no-fund', '--no-audit'], {
-    cwd: root,
-    stdio: ['ignore', 2, 2],
-    shell: process.platform === 'win32',
-  })
-}
 
 /**
  * Debian's Chromium packages, in order of preference. Journeys take a quarter less time in the

@@ -2,12 +2,19 @@
 // Usage: start.mjs [class | serve | attach | replay | export | lesson | what-if] [--port N …]
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { ensureBuilt } from './build.mjs'
-import { ensureDependencies, exitWithNpm, root } from './setup.mjs'
+import { ensureAllBuilt, ensureBuilt, ensureStories } from './build.mjs'
+import { ensureBuildDependencies } from './install.mjs'
+import { root } from './project-files.mjs'
+import { exitWithNpm } from './setup.mjs'
 
-const isHeadless = ['serve', 'replay', 'lesson', 'what-if'].includes(process.argv[2])
-ensureDependencies()
-if (!isHeadless) ensureBuilt('page')
-ensureBuilt('command')
+const args = process.argv.slice(2)
+const needsPage =
+  !['serve', 'replay', 'lesson', 'what-if'].includes(args[0]) &&
+  !args.some((arg) => ['--help', '-h', '--version'].includes(arg))
+ensureBuildDependencies()
+if (needsPage && args[0] === 'export') await ensureAllBuilt()
+else await Promise.all([needsPage && ensureBuilt('page'), ensureBuilt('command')])
 exitWithNpm()
 await import(pathToFileURL(path.join(root, 'bin/kubarium.mjs')).href)
+// The server is listening by now, and works without the recordings.
+if (needsPage) await ensureStories().catch(({ message }) => console.error(message))

@@ -10,8 +10,8 @@ export const slowTestFiles = fs
   .trim()
   .split(/\s+/)
 
-/** Each tier's projects in vite.config.ts and in e2e/playwright.config.ts. */
+/** Each tier's projects in vitest.config.ts and in e2e/playwright.config.ts. */
 export const tierProjects = {
-  quick: { vitest: ['engine', 'page', 'page-isolated', 'component'], playwright: ['smoke'] },
+  quick: { vitest: ['quick', 'quick-isolated', 'component'], playwright: ['smoke'] },
   slow: { vitest: ['slow', 'slow-isolated', 'slow-component'], playwright: ['slow'] },
 }

@@ -1,6 +1,9 @@
 // Runs the built engine, and records the moments that a page draws while its own engine loads.
 // `src/tools/moments-plugin.ts` puts them into the build.
 
+import fs from 'node:fs'
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import type { KubeObject } from '../../api/object'
 import type { Transport } from '../../client/transport'
@@ -44,30 +47,33 @@ const workerSource = `
 
 type ByName<T> = { readonly [name: string]: T }
 
-export interface BuildMoments {
-  /** The end of each spec's boot, by the spec's name. */
-  readonly boots: ByName<Moment>
-  /** The demo app, in the cluster of the boot `demoBoot`. */
-  readonly demo: Moment
-  /** By the story's id. */
-  readonly stories: ByName<RecordedStory>
-}
+type Start = (spec: ClusterSpec, past?: RunHistory) => LabChannel
 
-/** `url` is the file of the engine's worker. One thread runs all clusters, so it compiles once. */
-export async function recordMoments(
-  url: string,
-  specs: ByName<ClusterSpec>,
-  demoBoot: string,
-): Promise<BuildMoments> {
+/** `assets` has the engine's built scripts. One thread runs all clusters, so it compiles once. */
+async function withEngine<T>(
+  assets: string,
+  record: (start: Start, link: EngineLink) => Promise<T>,
+): Promise<T> {
+  const script = fs.readdirSync(assets).find((file) => file.startsWith('engine.worker-'))!
+  const url = pathToFileURL(path.join(assets, script)).href
   const worker = new Worker(workerSource, { eval: true, execArgv: [], workerData: url })
   const link = new EngineLink({ post: (message) => worker.postMessage(message), close: () => {} })
   worker.on('message', (message) => link.receive(message))
   worker.on('error', ({ message }) => link.fail(message))
-  const start = (spec: ClusterSpec, past?: RunHistory) => {
+  const start: Start = (spec, past) => {
     link.post({ type: 'start', spec, speed: 0, past })
     return labOver(link)
   }
-  try {
+  return record(start, link).finally(() => worker.terminate())
+}
+
+/** Records the end of each spec's boot, and the demo app in the cluster of the spec `demoBoot`. */
+export function recordBoots(
+  assets: string,
+  specs: ByName<ClusterSpec>,
+  demoBoot: string,
+): Promise<{ readonly boots: ByName<Moment>; readonly demo: Moment }> {
+  return withEngine(assets, async (start, link) => {
     const boots: Record<string, Moment> = {}
     for (const [name, spec] of Object.entries(specs)) {
       const moment = await recordKinds(start(spec), bootKinds)
@@ -75,14 +81,19 @@ export async function recordMoments(
     }
     const { spec, captions } = boots[demoBoot]!
     const demo = await recordDemo(start(spec, untilNodesReady(captions)), transportOver(link))
+    return { boots, demo }
+  })
+}
+
+/** Records each story's first moment, by the story's id. */
+export function recordStories(assets: string): Promise<ByName<RecordedStory>> {
+  return withEngine(assets, async (start) => {
     const recorded: Record<string, RecordedStory> = {}
     for (const { id, loadText } of stories) {
       recorded[id] = await recordStory({ id, text: await loadText() }, start)
     }
-    return { boots, demo, stories: recorded }
-  } finally {
-    await worker.terminate()
-  }
+    return recorded
+  })
 }
 
 /** A boot that doesn't wait for the add-ons, so that the page's engine has less to replay. */
@@ -112,10 +123,7 @@ async function recordDemo(lab: LabChannel, transport: Transport): Promise<Moment
   return { ...moment, objects, inspections: {}, responses: {} }
 }
 
-async function recordStory(
-  source: RecordedStory['source'],
-  start: (spec: ClusterSpec) => LabChannel,
-): Promise<RecordedStory> {
+async function recordStory(source: RecordedStory['source'], start: Start): Promise<RecordedStory> {
   const parsed = parseLesson(source.text)
   if (!parsed.ok) throw new Error(`${source.id}: ${parsed.problems[0]?.message}`)
   const { lesson } = parsed

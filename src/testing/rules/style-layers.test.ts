@@ -14,7 +14,7 @@ const LAYERED = [
   /^@layer (base|components|components\.shared) \{$/,
   /^@import "[^"]+" layer\(base\);$/,
   /^@import "(\.|@fontsource-variable\/|tailwindcss")/,
-  /^@(theme|custom-variant) /,
+  /^@(source|theme|custom-variant) /,
 ]
 
 /** Returns the lines that begin a top-level statement. The formatter indents all others. */

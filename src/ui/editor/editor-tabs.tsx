@@ -4,7 +4,7 @@ import type { Panel } from '../session/view/panel-order'
 import { EditorPanel } from './editor-panel'
 import { TabStrip, type Tool } from './tabs/tab-strip'
 
-interface Props {
+export interface Props {
   /** Whether the editor is open, even if behind another tab. */
   readonly hasEditor: boolean
   /** Whether the terminal has taken the whole panel's place. */

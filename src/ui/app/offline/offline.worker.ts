@@ -3,7 +3,7 @@
 export {}
 
 declare const self: ServiceWorkerGlobalScope
-/** Replaced at build time with this version's HTML and the relative URLs of all its other files. */
+/** The build defines it as this version's HTML and the relative URLs of all its other files. */
 declare const BUILT: {
   readonly pages: { readonly [url: string]: string }
   readonly files: readonly string[]

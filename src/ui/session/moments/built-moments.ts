@@ -19,7 +19,7 @@ export const demoMoment = (): Moment | undefined => readEmbedded<Moment>('demo-m
 export const firstPictureTime = ({ page }: Session): number =>
   page.run.start.bootMoment?.past.time ?? -1
 
-/** Undefined if no built-in story has that id. */
+/** Undefined if no built-in story has that id, or if `npm start` is still recording them. */
 export function loadRecordedStory(id: string): Promise<RecordedStory> | undefined {
   const urls = readEmbedded<{ readonly [id: string]: string }>('recorded-stories') ?? {}
   return Object.hasOwn(urls, id) ? fetchSiteFile(urls[id]!).then(JSON.parse) : undefined

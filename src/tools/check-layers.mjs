@@ -1,8 +1,12 @@
-// The dependency-cruiser reporter of `npm test -- layers`. It prints the violations of `layers.cjs`,
-// and checks the same graph for import cycles, counting type imports.
+// `npm test -- layers`: checks the imports in `src` against `layers.cjs`, and for cycles.
+import fs from 'node:fs'
+import { isBuiltin } from 'node:module'
+import path from 'node:path'
+import rules from './layers.cjs'
+import { root } from './project-files.mjs'
 
 /**
- * The import cycles that remain: one file of each, and its number of files. The numbers should only
+ * The cycles through type imports that remain: one file of each, and its number of files. The numbers should only
  * fall.
  */
 const knownCycles = {
@@ -28,7 +32,7 @@ const knownCycles = {
 }
 
 const advice =
-  'Move what these files share, usually a type, into a file that imports none of them. If the cycle only moved, correct knownCycles in src/tools/layers-report.mjs.'
+  'Move what these files share, usually a type, into a file that imports none of them. If the cycle only moved, correct knownCycles in src/tools/check-layers.mjs.'
 
 /** @typedef {Map<string, string[]>} Graph The files that each file imports. */
 
@@ -80,23 +84,59 @@ export function cycleErrors(graph, known) {
     const size = cycles.find((files) => files.includes(file))?.length ?? 0
     if (size >= allowed) return []
     const action = size > 0 ? `Lower its number to ${size}` : 'Delete its line'
-    return `The import cycle of ${file} shrank. ${action} in src/tools/layers-report.mjs.`
+    return `The import cycle of ${file} shrank. ${action} in src/tools/check-layers.mjs.`
   })
   return [...grown, ...shrunk]
 }
 
-/** @param {import('dependency-cruiser').ICruiseResult} result */
-export default function report({ modules, summary }) {
-  const comments = new Map(summary.ruleSetUsed?.forbidden?.map((rule) => [rule.name, rule.comment]))
-  const violations = summary.violations.map(
-    ({ from, to, rule }) => `${from} imports ${to}\n  ${rule.name}: ${comments.get(rule.name)}`,
-  )
-  const graph = new Map(
-    modules.map(({ source, dependencies }) => [source, dependencies.map((each) => each.resolved)]),
-  )
-  const errors = [...violations, ...cycleErrors(graph, knownCycles)]
-  return {
-    output: errors.map((error) => `${error}\n\n`).join(''),
-    exitCode: Math.sign(errors.length),
-  }
+/** @typedef {import('./imports.mjs').Import} Import */
+
+/** Returns the match of one side of a rule. `group` replaces `$1` in its patterns. */
+function matchSide({ path: pattern, pathNot = [] }, file, group = '') {
+  const match = file.match(pattern)
+  return match && !file.match([pathNot].flat().join('|').replace('$1', group) || '^$') && match
+}
+
+/** @param {Import} imported */
+function exists({ to, target }) {
+  if (target !== 'package') return target === 'file'
+  const [name] = /^(@[^/]+\/)?[^/]*/.exec(to)
+  const isInstalled = (scope) => fs.existsSync(path.join(root, 'node_modules', scope, name))
+  return isBuiltin(to) || to.startsWith('virtual:') || ['', '@types'].some(isInstalled)
+}
+
+/** @type {(from: string, imports: Import[]) => string[]} */
+function violationsOf(from, imports) {
+  const missing = imports.filter((imported) => !exists(imported))
+  const targets = [...new Set(imports.map(({ to }) => to))]
+  const forbidden = rules.flatMap((rule) => {
+    const match = matchSide(rule.from, from)
+    return (match ? targets : [])
+      .filter((to) => matchSide(rule.to, to, match[1]))
+      .map((to) => `${from} imports ${to}\n  ${rule.name}: ${rule.comment}`)
+  })
+  return [...missing.map(({ to }) => `${from} imports ${to}, which does not exist.`), ...forbidden]
+}
+
+/**
+ * @param {Map<string, Import[]>} imports
+ * @param {Record<string, number>} [known]
+ * @returns {string[]}
+ */
+export function layerErrors(imports, known = knownCycles) {
+  const inSource = [...imports].filter(([file]) => file.startsWith('src/'))
+  const graphOf = (modules, ignoredKinds) =>
+    new Map(
+      modules.map(([file, all]) => [
+        file,
+        all.filter(({ kind }) => !ignoredKinds.includes(kind)).map(({ to }) => to),
+      ]),
+    )
+  return [
+    ...inSource.flatMap(([file, all]) => violationsOf(file, all)),
+    ...cycleErrors(graphOf(inSource, ['asset']), known),
+    ...findCycles(graphOf([...imports], ['asset', 'type'])).map(
+      (files) => `These files import each other at run time: ${files.join(', ')}`,
+    ),
+  ]
 }

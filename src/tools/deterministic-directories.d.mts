@@ -1,1 +1,0 @@
-export const deterministicDirectories: readonly string[]

@@ -1,1 +1,0 @@
-export function defineBuild(scope: string): { [name: string]: string }

@@ -1,1 +1,0 @@
-export function cycleErrors(graph: Map<string, string[]>, known: Record<string, number>): string[]
