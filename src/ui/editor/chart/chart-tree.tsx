@@ -45,14 +45,16 @@ export default function ChartTree() {
         {title} <span>{current || charts.map(({ path }) => path).join(', ')}</span>
       </button>
       {isTreeOpen && <Files label={title} charts={charts} current={current} onOpen={openFile} />}
-      {isTreeOpen && latest && <LeftOut key={latest.path} files={latest.leftOut} />}
+      {isTreeOpen && latest && (
+        <LeftOut key={latest.path} app={latest.path} files={latest.leftOut} />
+      )}
     </div>
   )
 }
 
 const LEFT_OUT_SHOWN_MAX = 200
 
-function LeftOut({ files }: { readonly files: readonly LeftOutFile[] }) {
+function LeftOut({ app, files }: { readonly app: string; readonly files: readonly LeftOutFile[] }) {
   const [isOpen, setIsOpen] = useState(files[0]?.isMissed ?? false)
   if (files.length === 0) return null
   return (
@@ -65,7 +67,7 @@ function LeftOut({ files }: { readonly files: readonly LeftOutFile[] }) {
         data-testid="left-out"
       >
         <ChevronRight size={14} aria-hidden />
-        Left out <span>{formatCount(files.length, 'file')}</span>
+        Left out <span>{`${formatCount(files.length, 'file')} of ${app}`}</span>
       </button>
       {isOpen && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
