@@ -53,6 +53,7 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
+    rolldownOptions: { checks: { bundlerTimings: false } },
     plugins: () => [
       pageDescriptions(),
       workerChunks(),

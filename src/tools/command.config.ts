@@ -17,6 +17,7 @@ export default defineConfig({
     target: 'node20',
     outDir: 'bin',
     rolldownOptions: {
+      checks: { bundlerTimings: false },
       input: {
         kubarium: 'src/hosts/server/main.ts',
         'trial-thread': 'src/hosts/server/what-if/trial-thread.ts',

@@ -5,6 +5,8 @@ import type { Plugin } from 'vite'
 import { descriptionsFile } from './descriptions.mjs'
 
 const virtualModuleId = 'virtual:kubernetes-descriptions'
+/** Without a filter, the bundler would call into JavaScript for every import. */
+const filter = { id: /virtual:kubernetes-descriptions$/ }
 const devPath = '@kubernetes-descriptions.json'
 
 /**
@@ -26,13 +28,15 @@ export function pageDescriptions(): Plugin {
         fs.createReadStream(descriptionsFile()).pipe(response)
       })
     },
-    resolveId: (id) => (id === virtualModuleId ? `\0${virtualModuleId}` : undefined),
-    load(id) {
-      if (id !== `\0${virtualModuleId}`) return undefined
-      if (!isBuild) return `export default ${JSON.stringify(base + devPath)}`
-      const source = fs.readFileSync(descriptionsFile(), 'utf8')
-      const file = this.emitFile({ type: 'asset', name: 'kubernetes-descriptions.json', source })
-      return `export default import.meta.ROLLUP_FILE_URL_${file}`
+    resolveId: { filter, handler: () => `\0${virtualModuleId}` },
+    load: {
+      filter,
+      handler() {
+        if (!isBuild) return `export default ${JSON.stringify(base + devPath)}`
+        const source = fs.readFileSync(descriptionsFile(), 'utf8')
+        const file = this.emitFile({ type: 'asset', name: 'kubernetes-descriptions.json', source })
+        return `export default import.meta.ROLLUP_FILE_URL_${file}`
+      },
     },
   }
 }
