@@ -28,6 +28,7 @@ function run(line: string) {
 }
 
 it.each([
+  ['seq 30 | tail | wc -l; seq 30 | head | wc -l', '10\n10\n'],
   ['yes | head -2', 'y\ny\n'],
   ['seq 1 10 | tail -n 3 | sort -r | paste -sd,', '9,8,10\n'],
   [
