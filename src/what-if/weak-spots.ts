@@ -13,7 +13,7 @@ const servingFlaws: readonly Flaw[] = [
   'early stop',
 ]
 
-export const spotKeyOf = ({ workload, flaw }: Finding): string =>
+export const spotKeyOf = ({ workload, flaw }: Pick<Finding, 'workload' | 'flaw'>): string =>
   `${workload} ${servingFlaws.includes(flaw) ? 'serving' : flaw}`
 
 /** Blocked maintenance ranks like an outage of this length, and a longer one is serious. */

@@ -14,6 +14,12 @@ function templateOf(workload: TestedWorkload): PodSpec | undefined {
   return rollsOut ? specOf(workload)?.template.spec : undefined
 }
 
+/** Whether visits need a workload whose pods get SIGTERM as soon as they are deleted. */
+export function lacksPreStop(workload: TestedWorkload): boolean {
+  const pod = workload.use === 'required' && templateOf(workload)
+  return !!pod && !containerAt(pod, workload.ports[0]).lifecycle?.preStop
+}
+
 /** Matches a setting that names a database inside the program's own pod. */
 const embeddedDatabase = /sqlite|jdbc:h2:|\/[\w-]+\.db$/i
 const dataPath = /\b(data|db|media|uploads?)\b/
@@ -69,11 +75,11 @@ function changesFor(
   { workload, evidence: [worst] }: WeakSpot,
   store: Store | undefined,
 ): readonly (ChangeKind | false)[] {
-  const { kind, pods, ports, use, autoscaler, hasBudget } = workload
+  const { kind, pods, ports, autoscaler, hasBudget } = workload
   const pod = templateOf(workload) as PodSpec
-  const { readinessProbe, lifecycle } = containerAt(pod, ports[0])
+  const { readinessProbe } = containerAt(pod, ports[0])
   const probe = !readinessProbe && ports.length > 0 && 'probe'
-  const preStop = !lifecycle?.preStop && !store && use === 'required' && 'pre-stop'
+  const preStop = lacksPreStop(workload) && !store && 'pre-stop'
   const maySpread = !pod.topologySpreadConstraints && !keepsState(workload)
   const mayGrow = !insteadOfReplicas(workload, store)
   const size = autoscaler ? 'min replicas' : 'replicas'

@@ -1,9 +1,9 @@
 // The first and the last lines of a report.
 import { visitTimeoutSeconds } from '../../lab/commands/commands'
 import { formatCount, formatList } from '../../lab/explanations/words'
-import { keepsState } from '../fixes/propose'
+import { keepsState, lacksPreStop } from '../fixes/propose'
 import { nameOf, type Report, type TestedWorkload, type Untested, type WeakSpot } from '../report'
-import { longOutageSeconds } from '../weak-spots'
+import { longOutageSeconds, spotKeyOf } from '../weak-spots'
 import { lengthText, titleOf } from './spot-text'
 
 const namesOf = (workloads: readonly TestedWorkload[]) =>
@@ -46,6 +46,15 @@ export const uncheckedIn = ({ workloads, stores }: Report): readonly TestedWorkl
     return store ? !store.record : keepsState(one)
   })
 
+/** Returns the workloads that may only have been lucky: no visit came just as a pod stopped. */
+const luckyIn = ({ workloads, weakSpots, stores }: Report): readonly TestedWorkload[] =>
+  workloads.filter(
+    (one) =>
+      lacksPreStop(one) &&
+      !stores.some(({ workload }) => workload === one.id) &&
+      !weakSpots.some(({ key }) => key === spotKeyOf({ workload: one.id, flaw: 'early stop' })),
+  )
+
 /** Returns a sentence for everything that the weak spots don't cover. */
 export function gapsIn(report: Report): readonly string[] {
   const { rows, phase, stores, gaps } = report
@@ -56,6 +65,7 @@ export function gapsIn(report: Report): readonly string[] {
     ({ id }) => !stores.some((one) => one.workload === id),
   )
   const unknownCount = phase === 'experiments' ? 0 : rows.filter(({ outcome }) => !outcome).length
+  const lucky = phase === 'experiments' ? [] : luckyIn(report)
   const unexplained = rows.find(
     ({ outcome }) =>
       outcome?.common[0] &&
@@ -69,6 +79,8 @@ export function gapsIn(report: Report): readonly string[] {
     ...stores.map(({ note }) => note),
     stateful.length > 0 &&
       `${namesOf(stateful)} may keep data in memory or files. Whether a new pod has it wasn't checked.`,
+    lucky.length > 0 &&
+      `Without a preStop hook, ${namesOf(lucky)} may drop requests when a pod stops. That is so brief that a report can miss it.`,
     unexplained &&
       `Something else fails if ${unexplained.experiment.title}. ${unexplained.outcome?.common.join(' ')}`,
   ].flatMap((text) => text || [])
