@@ -77,8 +77,11 @@ export function leftOutFiles(
     if (found?.kind === 'broken') return [found.reason, isNear]
     if (found?.kind === 'compose') return ['is a Compose file']
     if (found?.kind === 'other') return ["isn't a manifest"]
-    // A patch or a variant only repeats objects that are applied.
-    if (isInside && objectsIn(path).some((object) => !applied.has(object))) {
+    // A patch only repeats objects that are applied. A variant that wasn't chosen mostly does.
+    const addedCount = objectsIn(path).filter((object) => !applied.has(object)).length
+    const isVariant =
+      addedCount < objectsIn(path).length / 2 && candidates.some((one) => one.path === path)
+    if (isInside && addedCount > 0 && !(isPlain && isVariant)) {
       if (!isPlain) return ["isn't listed in the kustomization", true]
       return [
         isVendored(path, root) ? 'is below vendor or .github' : 'belongs to another app',

@@ -81,6 +81,13 @@ it.each([
   expect(read('k8s').leftOut).toEqual([expect.stringMatching(`^${name} was left out.*${reason}`)])
 })
 
+it("doesn't miss another variant of the app, but does miss a file that adds to it", () => {
+  const app = web + tier('db')
+  write({ 'k8s/a.yaml': app, 'k8s/b.yaml': `${app}---\n${config}`, 'k8s/c.yaml': monitor })
+  expect(filesOf('k8s')).toContain('a.yaml')
+  expect(read('k8s').leftOut).toEqual([expect.stringMatching(/^c.yaml was left out/)])
+})
+
 it.each(['vendor', '.github', 'node_modules'])(
   'reads legacy comments and large JSON below %s',
   (top) => {
