@@ -9,19 +9,26 @@ import type { FoundField } from '../session/owners/features'
 import type { Session } from '../session/owners/session'
 import { useValue } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'
-import { notify } from '../session/view/ui-state'
+import { noticeStore, notify } from '../session/view/ui-state'
 import { editorLinkOf } from '../session/work/editor-link'
 
 /** After the user has scaled a workload, offers to write the number into its manifest. */
 export default function ManifestOffer() {
   const { count, notice } = lastCountStore.use()
   const isLatest = undoHistoryStore.use(({ done }) => done?.notice === notice)
-  return (
-    count && isLatest && <CountOffer key={`${idOf(count.object)} ${count.value}`} count={count} />
-  )
+  const hasOtherNotice = noticeStore.use((state) => (state.notice?.id ?? notice) !== notice)
+  if (!count || !isLatest) return null
+  const key = `${idOf(count.object)} ${count.value}`
+  return <CountOffer key={key} count={count} lendsAction={!hasOtherNotice} />
 }
 
-function CountOffer({ count }: { readonly count: Count }) {
+function CountOffer({
+  count,
+  lendsAction,
+}: {
+  readonly count: Count
+  readonly lendsAction: boolean
+}) {
   const session = useSession()
   const { object, field, value } = count
   const drafts = useValue(editorLinkOf(session).drafts)
@@ -44,7 +51,7 @@ function CountOffer({ count }: { readonly count: Count }) {
       text={`${found.file} still has ${field}: ${written}.`}
       detail="The next Apply goes back to that number."
       action={{ label: `Write ${value} in manifest`, run: () => writeCount(session, count) }}
-      lendsAction
+      lendsAction={lendsAction}
       onClose={() => lastCountStore(session).setState({ count: undefined })}
     />
   )

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { renderPage, type TestPage } from '../../testing/page/page'
+import { notify } from '../session/view/ui-state'
 
 const WEB = `apiVersion: apps/v1
 kind: Deployment
@@ -42,6 +43,10 @@ it('counts every press of a burst, undoes it at once, and offers to edit the man
   expect(page.roles('button', /in manifest/)).toEqual([])
 
   await page.click(page.role('button', 'Scale web to 1'))
+  await page.shows(() => page.role('button', 'Write 1 in manifest'))
+  notify(page.owner, 'Opened a file.')
+  await page.shows(() => expect(page.roles('button', /in manifest/)).toEqual([]))
+  await page.click('more-messages')
   await page.click(await page.shows(() => page.role('button', 'Write 1 in manifest')))
   await page.shows(() => expect(editorText(page)).toBe(WEB.replace('replicas: 2', 'replicas: 1')))
 })
