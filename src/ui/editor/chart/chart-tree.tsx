@@ -45,7 +45,7 @@ export default function ChartTree() {
         {title} <span>{current || charts.map(({ path }) => path).join(', ')}</span>
       </button>
       {isTreeOpen && <Files label={title} charts={charts} current={current} onOpen={openFile} />}
-      {isTreeOpen && latest && (
+      {isTreeOpen && latest && (!current || current.startsWith(`${latest.path}/`)) && (
         <LeftOut key={latest.path} app={latest.path} files={latest.leftOut} />
       )}
     </div>
