@@ -126,7 +126,8 @@ function installCopy(directory, packages, ...flags) {
   fs.mkdirSync(directory, { recursive: true })
   write('package.json', { scripts: {}, devDependencies: packages[''].devDependencies })
   write('package-lock.json', { packages })
-  fs.copyFileSync(path.join(root, '.npmrc'), path.join(directory, '.npmrc'))
+  const settings = path.join(root, '.npmrc')
+  if (fs.existsSync(settings)) fs.copyFileSync(settings, path.join(directory, '.npmrc'))
   const args = ['ci', '--include=dev', '--include=optional', '--no-dry-run', '--no-global']
   return npm([...args, ...flags], { cwd: directory, stdio: ['ignore', 2, 2] })
 }
