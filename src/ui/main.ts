@@ -21,26 +21,15 @@ import { isFirstVisit } from './session/runs/first-visit'
 import type { RunStart } from './session/runs/run-start'
 import { engineNameFor, freshRunStart, resolveRunStart } from './session/runs/tab-run'
 
-const root = document.getElementById('root')
-if (!root) throw new Error('index.html has no element with the id "root"')
-
 const isTeacherLink = takeTeacherSecret()
 supportTranslation()
 trackModality()
 correctZoomedRects()
 const packaged = packagedLesson()
 
-if (!isEmbedded) showOutages(packaged ? 'package' : 'page')
-
-if (packaged) startPackage(root, packaged).catch(showLoadError)
-else if (isAttachUrl()) startAttached(root)
-else if (isEmbedded) import('./player/main').catch(showLoadError)
-else if (studentScope && takeTabStudent() !== studentScope)
-  location.replace(`join${location.search}${location.hash}`)
-else if (teacherSecret() && (isTeacherLink || location.search === privateScreenQuery))
-  startTeacher(root).catch(showLoadError)
-else if (location.hash.startsWith('#lesson=')) startLesson(root).catch(showLoadError)
-else startSimulator(root).catch(showLoadError)
+// If a file failed to load, `page-guard.js` may already have replaced the page with its message.
+const root = document.getElementById('root')
+if (root) startPage(root)
 
 // A pasted link that differs only in its fragment doesn't load the page again.
 addEventListener(
@@ -48,6 +37,19 @@ addEventListener(
   () => location.hash.startsWith(teacherFragmentPrefix) && location.reload(),
 )
 if (!isAttachUrl()) addEventListener('hashchange', () => isAttachUrl() && location.reload())
+
+function startPage(root: HTMLElement): void {
+  if (!isEmbedded) showOutages(packaged ? 'package' : 'page')
+  if (packaged) startPackage(root, packaged).catch(showLoadError)
+  else if (isAttachUrl()) startAttached(root)
+  else if (isEmbedded) import('./player/main').catch(showLoadError)
+  else if (studentScope && takeTabStudent() !== studentScope)
+    location.replace(`join${location.search}${location.hash}`)
+  else if (teacherSecret() && (isTeacherLink || location.search === privateScreenQuery))
+    startTeacher(root).catch(showLoadError)
+  else if (location.hash.startsWith('#lesson=')) startLesson(root).catch(showLoadError)
+  else startSimulator(root).catch(showLoadError)
+}
 
 /** Shows a real cluster. No engine starts, and no run is stored. */
 function startAttached(root: HTMLElement): void {
