@@ -81,7 +81,7 @@ it.each([
   expect(read('k8s').leftOut).toEqual([expect.stringMatching(`^${name} was left out.*${reason}`)])
 })
 
-it("doesn't miss another variant of the app, but does miss a file that adds to it", () => {
+it('warns of a left-out file that adds to the app, but not of another variant', () => {
   const app = web + tier('db')
   write({ 'k8s/a.yaml': app, 'k8s/b.yaml': `${app}---\n${config}`, 'k8s/c.yaml': monitor })
   expect(filesOf('k8s')).toContain('a.yaml')
