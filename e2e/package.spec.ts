@@ -1,4 +1,4 @@
-import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
+import { type ChildProcess, execSync, spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -23,10 +23,10 @@ test.describe.configure({ mode: 'serial' })
 
 test.beforeAll(() => {
   directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-package-'))
-  execFileSync('npm', ['pack', '--silent', '--pack-destination', directory], { cwd: root, env })
+  execSync(`npm pack --silent --pack-destination "${directory}"`, { cwd: root, env })
   const [tarball = ''] = fs.readdirSync(directory)
   fs.writeFileSync(path.join(directory, 'package.json'), '{}')
-  execFileSync('npm', ['install', '--offline', `./${tarball}`], { cwd: directory, env })
+  execSync(`npm install --offline ./${tarball}`, { cwd: directory, env })
 })
 
 test.afterAll(() => {
@@ -34,7 +34,13 @@ test.afterAll(() => {
   fs.rmSync(directory, { recursive: true, force: true })
 })
 
-const command = () => path.join(directory, 'node_modules/.bin/kubarium')
+const isWindows = process.platform === 'win32'
+
+/** On Windows, npm's link is a batch file, which needs a shell that would keep signals from it. */
+const command = (...args: readonly string[]): [program: string, args: readonly string[]] =>
+  isWindows
+    ? [process.execPath, ['node_modules/kubarium/bin/kubarium.mjs', ...args]]
+    : [path.join(directory, 'node_modules/.bin/kubarium'), args]
 
 interface Started {
   readonly child: ChildProcess
@@ -45,7 +51,7 @@ interface Started {
 
 /** Starts the installed command on a free port. Its kubeconfigs go to the test's directory. */
 async function start(...args: readonly string[]): Promise<Started> {
-  const child = spawn(command(), [...args, '--port', '0'], {
+  const child = spawn(...command(...args, '--port', '0'), {
     cwd: directory,
     env: { ...env, XDG_CACHE_HOME: directory },
   })
@@ -58,15 +64,15 @@ async function start(...args: readonly string[]): Promise<Started> {
   return { child, url: /http:\/\/127\.0\.0\.1:\d+/.exec(output)?.[0] ?? '', output: () => output }
 }
 
-/** Sends SIGINT, as Ctrl+C does, and expects exit code 0. */
+/** Sends SIGINT, as Ctrl+C does, and expects exit code 0. On Windows, any signal kills. */
 async function interrupt(child: ChildProcess): Promise<void> {
   const ended = new Promise((resolve) => child.once('exit', resolve))
   child.kill('SIGINT')
-  expect(await ended).toBe(0)
+  expect(await ended).toBe(isWindows ? null : 0)
 }
 
 function run(...args: readonly string[]) {
-  const { status, stdout, stderr } = spawnSync(command(), args, { cwd: directory, env })
+  const { status, stdout, stderr } = spawnSync(...command(...args), { cwd: directory, env })
   return { status, stdout: String(stdout), stderr: String(stderr) }
 }
 

@@ -3,6 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { KubeConfig } from '@kubernetes/client-node'
 import { afterEach, expect, it } from 'vitest'
+import { expectPrivateFile } from '../../testing/fixtures/private-file'
 import { loadHostCertificates } from './host-certificates'
 import { exportLine, writeKubeconfig } from './kubeconfig'
 
@@ -15,7 +16,7 @@ it("writes a kubeconfig that clients can load and other users can't read", async
   const file = write()
   fs.chmodSync(file, 0o666)
   expect(write()).toBe(file)
-  expect(fs.statSync(file).mode & 0o777).toBe(0o600)
+  expectPrivateFile(file)
   expect(fs.readdirSync(path.dirname(file))).toEqual(['certificates.json', path.basename(file)])
   const config = new KubeConfig()
   config.loadFromFile(file)
@@ -25,7 +26,7 @@ it("writes a kubeconfig that clients can load and other users can't read", async
 it("keeps the host's certificates across restarts, until they near their expiry or are damaged", async () => {
   const file = path.join(directory, 'certificates.json')
   const first = await loadHostCertificates(directory)
-  expect(fs.statSync(file).mode & 0o777).toBe(0o600)
+  expectPrivateFile(file)
   expect(await loadHostCertificates(directory)).toEqual(first)
   const renewed = await loadHostCertificates(directory, Date.now() + 700 * 86_400_000)
   expect(renewed.serving.cert).not.toBe(first.serving.cert)

@@ -3,6 +3,7 @@ import ts from 'typescript'
 import { expect, it } from 'vitest'
 
 const src = path.resolve(import.meta.dirname, '../..')
+const pathInSrc = (file: string): string => path.relative(src, file).replaceAll(path.sep, '/')
 
 /** Creates a type-checked TypeScript program of the page's sources, without tests. */
 function pageProgram(): ts.Program {
@@ -35,7 +36,7 @@ function statusRead(node: ts.Node, checker: ts.TypeChecker): ts.Symbol | undefin
  */
 function isObjectStatus(property: ts.Symbol | undefined): boolean {
   return (property?.declarations ?? []).some((declaration) => {
-    const file = path.relative(src, declaration.getSourceFile().fileName)
+    const file = pathInSrc(declaration.getSourceFile().fileName)
     const owner = declaration.parent
     const isStatusResponse = ts.isInterfaceDeclaration(owner) && owner.name.text === 'Status'
     return file.startsWith('api/generated/') && !isStatusResponse
@@ -57,7 +58,7 @@ function readingsIn(file: ts.SourceFile, checker: ts.TypeChecker): readonly stri
   const visit = (node: ts.Node): void => {
     if (isObjectStatus(statusRead(node, checker)) || importsConditions(node)) {
       const { line } = file.getLineAndCharacterOfPosition(node.getStart())
-      found.push(`${path.relative(src, file.fileName)}:${line + 1}: ${node.getText()}`)
+      found.push(`${pathInSrc(file.fileName)}:${line + 1}: ${node.getText()}`)
     }
     ts.forEachChild(node, visit)
   }
@@ -70,7 +71,7 @@ it('the page reads the status of objects only in ui/kinds', () => {
   const checker = program.getTypeChecker()
   const readings = program
     .getSourceFiles()
-    .filter(({ fileName }) => path.relative(src, fileName).startsWith('ui/'))
+    .filter(({ fileName }) => pathInSrc(fileName).startsWith('ui/'))
     .flatMap((file) => readingsIn(file, checker))
     // The session reads a CRD's Established condition to start a watch, and never shows it.
     .filter((reading) => !reading.startsWith('ui/session/objects/lazy-reflectors.ts:'))

@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { expectPrivateFile } from '../../../testing/fixtures/private-file'
 import { loadCredentials, parseClassName } from './credentials'
 
 function stubCache() {
@@ -23,7 +24,7 @@ it('CL13 stores only the code and the secret, privately', () => {
   const first = loadCredentials('')
   const { code, secret } = first
   expect(JSON.parse(fs.readFileSync(file, 'utf8'))).toEqual({ code, secret })
-  expect(fs.statSync(file).mode & 0o777).toBe(0o600)
+  expectPrivateFile(file)
   const token = first.tokenFor(first.idForJoin(code, 'key')!)
   expect(loadCredentials('').idOfToken(token)).toBeDefined()
   expect(loadCredentials('', true).idOfToken(token)).toBeUndefined()

@@ -47,7 +47,7 @@ function replayFile(directory: string, path: string): FileReport {
     })
   }
   return {
-    file: relative(directory, path),
+    file: relative(directory, path).replaceAll('\\', '/'),
     section,
     total: directives.length,
     passed: directives.length - mismatches.length,

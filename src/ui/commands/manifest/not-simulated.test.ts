@@ -32,7 +32,7 @@ const engine = [
   readdirSync(path.join(src, directory), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts') && !/test|testing|-flags/.test(file))
     .map((file) => ({
-      file: `${directory}/${file}`,
+      file: `${directory}/${file.replaceAll(path.sep, '/')}`,
       text: readFileSync(path.join(src, directory, file), 'utf8').replace(commentLines, ''),
     })),
 )
