@@ -62,16 +62,8 @@ export default defineConfig({
       momentsPlugin.forWorkers(),
     ],
   },
-  // Pre-bundle the dependencies that only workers import. Otherwise the dev server discovers them
-  // late on a cold start, and reloads the page.
-  optimizeDeps: {
-    include: [
-      'monaco-yaml/yaml.worker',
-      'yaml',
-      'ipaddr.js',
-      'rfc6902',
-      'pure-rand/generator/xoroshiro128plus',
-    ],
-  },
+  // The dev server doesn't follow imports into workers. It would discover their dependencies late,
+  // and reload the page.
+  optimizeDeps: { entries: ['*.html', 'src/**/*.worker.ts'] },
   build: { target: buildTargets, chunkSizeWarningLimit: 6000 },
 })
