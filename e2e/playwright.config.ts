@@ -1,4 +1,6 @@
 import { defineConfig } from '@playwright/test'
+import { findChromium } from '../src/tools/install-browsers.mjs'
+import { root } from '../src/tools/project-files.mjs'
 import { availableCpus, capWorkers } from '../src/tools/test-workers'
 
 /** The web server's port. Set KUBARIUM_E2E_PORT to run two test runs at the same time. */
@@ -10,8 +12,8 @@ const noBackgroundTraffic = [
 ]
 
 export default defineConfig({
-  testDir: '.',
-  outputDir: '../test-results',
+  testDir: import.meta.dirname,
+  outputDir: `${root}/test-results`,
   // These timeouts only end a test that hangs. One assertion can wait for several clusters to boot,
   // which takes over 30 s on a busy computer.
   timeout: 600_000,
@@ -33,7 +35,7 @@ export default defineConfig({
     // Blocks service workers, because `page.route` doesn't intercept their requests.
     serviceWorkers: 'block',
     launchOptions: {
-      executablePath: process.env.KUBARIUM_CHROMIUM,
+      executablePath: findChromium(),
       args: [
         '--no-sandbox',
         '--disable-gpu',
@@ -46,9 +48,10 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `node ../src/tools/prepare.mjs && node ../bin/kubarium.mjs --port ${port}`,
+    command: `node src/tools/prepare.mjs && node bin/kubarium.mjs --port ${port}`,
+    cwd: root,
     url: `http://127.0.0.1:${port}`,
-    timeout: 180_000,
+    timeout: 600_000,
     reuseExistingServer: false,
   },
 })

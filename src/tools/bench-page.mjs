@@ -1,11 +1,12 @@
 // Benchmarks the built page in Chromium: `npm run bench:page [-- GROUP …]`.
 import { ensureAllBuilt } from './build.mjs'
 import { ensureDependencies } from './install.mjs'
-import { ensureChromium, runTypeScript } from './setup.mjs'
+import { ensureChromium } from './install-browsers.mjs'
+import { runTypeScript } from './setup.mjs'
 
 const args = process.argv.slice(2)
-ensureDependencies()
+await ensureDependencies()
 if (!args.includes('--dist')) await ensureAllBuilt()
-const chromium = ensureChromium()
+const chromium = await ensureChromium()
 if (chromium) process.env.KUBARIUM_CHROMIUM = chromium
 await runTypeScript('src/testing/bench-page/main.ts', args)

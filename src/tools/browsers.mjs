@@ -4,6 +4,6 @@ import { ensureAllBuilt } from './build.mjs'
 import { ensureDependencies } from './install.mjs'
 import { runTypeScript } from './setup.mjs'
 
-ensureDependencies()
+await ensureDependencies()
 await ensureAllBuilt()
 await runTypeScript('src/testing/browsers/main.ts', process.argv.slice(2))

@@ -1,14 +1,10 @@
-import fs from 'node:fs'
 import { expect, it } from 'vitest'
 import { sourcesOf } from './build.mjs'
 import { loadedBy, readImports } from './imports.mjs'
-import { withoutTestTools } from './install.mjs'
 import { listFiles } from './project-files.mjs'
 
-const imports = readImports(listFiles())
-const installed = withoutTestTools(
-  JSON.parse(fs.readFileSync('package-lock.json', 'utf8')).packages,
-)
+const files = listFiles()
+const imports = readImports(files)
 
 const pageEntries = [
   'src/ui/main.ts',
@@ -25,17 +21,13 @@ const commandEntries = [
 it.each([
   ['page', pageEntries],
   ['command', commandEntries],
-] as const)('the %s imports only its sources, and no test tool', (target, entries) => {
+] as const)('the %s imports only its sources', (target, entries) => {
   const loaded = [...loadedBy(imports, entries)]
   const sources = new Set(sourcesOf(target))
-  const isProvided = (name: string) =>
-    /^(node|virtual):/.test(name) ||
-    `node_modules/${/^(@.+?\/)?[^/]+/.exec(name)?.[0]}` in installed
   expect(loaded.length).toBeGreaterThan(1000)
-  expect(loaded.filter((name) => !sources.has(name) && !isProvided(name))).toEqual([])
+  expect(loaded.filter((name) => !sources.has(name) && files.includes(name))).toEqual([])
 })
 
-it('rebuilds nothing for a test or a README, and installs no test tool for a build', () => {
+it('rebuilds nothing for a test or a README', () => {
   expect(sourcesOf('page').filter((file) => /\.test\.|README/.test(file))).toEqual([])
-  expect(Object.keys(installed).filter((name) => /vitest|playwright|biome/.test(name))).toEqual([])
 })

@@ -74,7 +74,7 @@ export function cycleErrors(graph, known) {
     const allowed = Math.max(...files.map((file) => known[file] ?? 0))
     if (files.length <= allowed) return []
     const imports = files.map((file) => {
-      const inside = graph.get(file).filter((imported) => files.includes(imported))
+      const inside = (graph.get(file) ?? []).filter((imported) => files.includes(imported))
       return `  ${file} imports ${inside.join(', ')}\n`
     })
     const title = allowed ? `An import cycle grew from ${allowed} to` : 'A new import cycle has'
@@ -92,15 +92,15 @@ export function cycleErrors(graph, known) {
 /** @typedef {import('./imports.mjs').Import} Import */
 
 /** Returns the match of one side of a rule. `group` replaces `$1` in its patterns. */
-function matchSide({ path: pattern, pathNot = [] }, file, group = '') {
-  const match = file.match(pattern)
-  return match && !file.match([pathNot].flat().join('|').replace('$1', group) || '^$') && match
+function matchSide(side, file, group = '') {
+  const match = file.match(side.path)
+  return match && !file.match([side.pathNot].flat().join('|').replace('$1', group) || '^$') && match
 }
 
 /** @param {Import} imported */
 function exists({ to, target }) {
   if (target !== 'package') return target === 'file'
-  const [name] = /^(@[^/]+\/)?[^/]*/.exec(to)
+  const name = to.split('/', to.startsWith('@') ? 2 : 1).join('/')
   const isInstalled = (scope) => fs.existsSync(path.join(root, 'node_modules', scope, name))
   return isBuiltin(to) || to.startsWith('virtual:') || ['', '@types'].some(isInstalled)
 }

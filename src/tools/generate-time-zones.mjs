@@ -21,6 +21,7 @@ function readZone(file) {
   const data = readFileSync(file)
   if (data.toString('latin1', 0, 4) !== 'TZif') return undefined
   const counts = (at) => [0, 1, 2, 3, 4, 5].map((i) => data.readUInt32BE(at + 20 + 4 * i))
+  /** @type {(counts: number[], timeSize: number) => number} */
   const sizeOf = ([utc, std, leap, times, types, chars], timeSize) =>
     44 + times * (timeSize + 1) + types * 6 + chars + leap * (timeSize + 4) + std + utc
   const start = sizeOf(counts(0), 4)

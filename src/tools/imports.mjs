@@ -16,7 +16,7 @@ const endings = ['', '.ts', '.tsx', '/index.ts', '.d.ts']
 const importedType = /\bimport\('(\.[^']+)'\)/g
 const globDirectory = /\bimport\.meta\.glob\(\s*'([^'*{]*)\//g
 
-/** @returns {[specifier: string, kind: Import['kind']][]} */
+/** @returns {string[][]} The specifier and the kind of each import. */
 function parseImports(file, text) {
   const { staticImports, staticExports, dynamicImports } = parseSync(file, text).module
   // With `verbatimModuleSyntax`, `import { type T }` still loads the module.
@@ -62,7 +62,7 @@ export function readImports(
         .filter(({ target }) => target === 'file'),
       ...globbed
         .flatMap((directory) => files.filter((other) => other.startsWith(directory)))
-        .map((to) => ({ to, target: 'file', kind: 'asset' })),
+        .map((to) => /** @type {Import} */ ({ to, target: 'file', kind: 'asset' })),
     ]
   }
   const modules = files.filter((file) => /\.[cm]?[jt]sx?$/.test(file))

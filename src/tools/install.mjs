@@ -1,187 +1,75 @@
-// Installs the packages of package-lock.json: those that the builds need, or also the test tools.
-import { spawnSync } from 'node:child_process'
+// Runs `npm ci`, unless the packages of package-lock.json are installed.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { root } from './project-files.mjs'
 
-/** The dependencies that no build imports. `build.test.ts` checks that against the imports. */
-const testTools = [
-  '@biomejs/',
-  '@mdn/',
-  '@ngrok/',
-  '@playwright/',
-  '@testing-library/',
-  '@types/',
-  'axe-core',
-  'esbuild',
-  'fake-indexeddb',
-  'fast-check',
-  'fast-png',
-  'gifenc',
-  'jsdom',
-  'knip',
-  'oxc-parser',
-  'scorm-again',
-  'tsx',
-  'typescript',
-  'vitest',
-]
+/** npm writes this list last, so an interrupted installation has none. */
+const installedList = path.join(root, 'node_modules/.package-lock.json')
+const lockFile = path.join(root, 'package-lock.json')
+/** A directory that exists while a command installs. That command touches it every second. */
+const mutex = path.join(root, '.cache/installing')
+const mutexTimeoutMs = 10_000
 
-/** @typedef {Record<string, any>} Packages A lock file's entries, by their directories. */
+/** @typedef {{ os?: string[], cpu?: string[], libc?: string[] }} Platforms */
+/** @type {(file: string) => Record<string, Platforms & { version: string, optional?: true }>} */
+const readPackages = (file) => JSON.parse(fs.readFileSync(file, 'utf8') || '{}').packages ?? {}
 
-const modules = path.join(root, 'node_modules')
-
-/** npm's list of what it has installed. It is written last. */
-const npmRecord = '.package-lock.json'
-const copyPrefix = '.install-'
-
-const readJson = (file) => JSON.parse(fs.readFileSync(path.join(root, file), 'utf8'))
-
-/**
- * Returns the entries that the builds need, at any depth.
- * @param {Packages} packages
- * @returns {Packages}
- */
-export function withoutTestTools(packages) {
-  const needed = Object.entries(packages[''].devDependencies).filter(
-    ([name]) => !testTools.some((start) => name.startsWith(start)),
-  )
-  const kept = new Map([['', { ...packages[''], devDependencies: Object.fromEntries(needed) }]])
-  for (const [directory, entry] of kept) {
-    const { dependencies, devDependencies, optionalDependencies, peerDependencies = {} } = entry
-    const names = [
-      ...Object.keys({ ...dependencies, ...devDependencies, ...optionalDependencies }),
-      ...Object.keys(peerDependencies).filter(
-        (name) => !entry.peerDependenciesMeta?.[name]?.optional,
-      ),
-    ]
-    for (const name of names) {
-      const found = findLocked(packages, name, directory)
-      if (found) kept.set(found, packages[found])
-    }
-  }
-  return Object.fromEntries(kept)
-}
-
-/**
- * Returns the directory of the package `name` that Node would resolve from `directory`.
- * @param {Packages} packages
- * @param {string} name
- * @param {string} directory
- * @returns {string | undefined} Undefined if the lock file has none.
- */
-export function findLocked(packages, name, directory) {
-  const nested = path.posix.join(directory, 'node_modules', name)
-  if (packages[nested]) return nested
-  const parent = directory.slice(0, Math.max(0, directory.lastIndexOf('/node_modules/')))
-  return directory === '' ? undefined : findLocked(packages, name, parent)
-}
-
-/** @param {Packages} packages */
-function isInstalled(packages) {
-  try {
-    const installed = readJson(`node_modules/${npmRecord}`).packages
-    return Object.entries(packages).every(
-      ([directory, { version, optional, peer }]) =>
-        directory === '' ||
-        optional ||
-        peer ||
-        (installed[directory]?.version === version &&
-          fs.existsSync(path.join(root, directory, 'package.json'))),
-    )
-  } catch {
-    return false
-  }
-}
-
-/**
- * Adds each package's usual address in a registry. Without it, npm first downloads the list of all
- * versions of each package.
- * @param {Packages} packages
- * @param {string} registry
- * @returns {Packages}
- */
-function withAddresses(packages, registry) {
-  const entries = Object.entries(packages).map(([directory, entry]) => {
-    if (directory === '' || entry.inBundle) return [directory, entry]
-    const name = entry.name ?? directory.split('node_modules/').at(-1)
-    const file = `${name}/-/${path.basename(name)}-${entry.version}.tgz`
-    return [directory, { resolved: `${registry.replace(/\/$/, '')}/${file}`, ...entry }]
+/** @returns {string[]} Includes this platform's native packages, which are optional to npm. */
+function missingPackages() {
+  const installed = fs.existsSync(installedList) ? readPackages(installedList) : {}
+  const isGlibc =
+    process.platform === 'linux' && Object(process.report.getReport()).header.glibcVersionRuntime
+  /** @param {Platforms} platforms */
+  const isNative = ({ os, cpu, libc }) =>
+    os?.includes(process.platform) &&
+    cpu?.includes(process.arch) &&
+    (!libc || libc.includes(isGlibc ? 'glibc' : 'musl'))
+  return Object.entries(readPackages(lockFile)).flatMap(([directory, entry]) => {
+    if (directory === '' || (entry.optional && !isNative(entry))) return []
+    const exists = fs.existsSync(path.join(root, directory, 'package.json'))
+    return exists && installed[directory]?.version === entry.version ? [] : [directory]
   })
-  return Object.fromEntries(entries)
 }
 
-const npm = (args, options) =>
-  spawnSync('npm', args, { encoding: 'utf8', shell: process.platform === 'win32', ...options })
-
-/**
- * Runs `npm ci` in `directory`, for a copy of the project that has only these packages.
- * @param {string} directory
- * @param {Packages} packages
- * @param {string[]} flags
- */
-function installCopy(directory, packages, ...flags) {
-  const write = (name, changes) =>
-    fs.writeFileSync(path.join(directory, name), JSON.stringify({ ...readJson(name), ...changes }))
-  fs.mkdirSync(directory, { recursive: true })
-  write('package.json', { scripts: {}, devDependencies: packages[''].devDependencies })
-  write('package-lock.json', { packages })
-  const settings = path.join(root, '.npmrc')
-  if (fs.existsSync(settings)) fs.copyFileSync(settings, path.join(directory, '.npmrc'))
-  const args = ['ci', '--include=dev', '--include=optional', '--no-dry-run', '--no-global']
-  return npm([...args, ...flags], { cwd: directory, stdio: ['ignore', 2, 2] })
-}
-
-/** Whether `name` is the copy in which a running command installs. */
-function isCopyInUse(name) {
-  try {
-    return name.startsWith(copyPrefix) && process.kill(Number(name.slice(copyPrefix.length)), 0)
-  } catch {
-    return false
+/** @param {() => Promise<void>} install Runs alone, because `npm ci` deletes another's files. */
+async function withMutex(install) {
+  const release = () => fs.rmSync(mutex, { recursive: true, force: true })
+  for (let tries = 0; !fs.mkdirSync(mutex, { recursive: true }); tries++) {
+    if (tries === 0) console.error('Waiting for another installation to end …')
+    await sleep(1000)
+    const touchedMs = fs.statSync(mutex, { throwIfNoEntry: false })?.mtimeMs ?? Date.now()
+    if (Math.abs(Date.now() - touchedMs) > mutexTimeoutMs) release()
   }
+  const timer = setInterval(() => fs.utimesSync(mutex, new Date(), new Date()), 1000)
+  await install()
+  clearInterval(timer)
+  release()
 }
 
-/** Swaps the contents of `node_modules` for the copy's. The directory itself may be a mount. */
-function replaceModules(copy) {
-  const [fresh, old] = ['node_modules', 'old'].map((name) => path.join(copy, name))
-  const move = (name, from, to) => fs.renameSync(path.join(from, name), path.join(to, name))
-  fs.mkdirSync(old)
-  fs.rmSync(path.join(modules, npmRecord), { force: true })
-  for (const name of fs.readdirSync(modules)) if (!isCopyInUse(name)) move(name, modules, old)
-  for (const name of fs.readdirSync(fresh)) if (name !== npmRecord) move(name, fresh, modules)
-  move(npmRecord, fresh, modules)
+/** @type {(message: string) => never} */
+function fail(message) {
+  console.error(message)
+  process.exit(1)
 }
 
-/**
- * Installs into a temporary directory, so that an interruption leaves no half of a package in use.
- * @param {Packages} packages
- * @param {string} what
- */
-function ensureInstalled(packages, what) {
-  if (isInstalled(packages)) return
-  console.error(`Installing ${what} (once) …`)
-  const copy = path.join(modules, copyPrefix + process.pid)
-  fs.rmSync(copy, { recursive: true, force: true })
-  const registry = npm(['config', 'get', 'registry'], { cwd: root }).stdout?.trim() ?? ''
-  let run = installCopy(copy, withAddresses(packages, registry), '--fetch-retries=0')
-  if (run.status !== 0 && !run.signal) {
-    console.error('Trying again, in case the registry keeps its files at other addresses …')
-    run = installCopy(copy, packages)
-  }
-  if (run.status !== 0) {
-    console.error(`npm couldn't install ${what}. Fix the error above, and run the command again.`)
-    process.exit(1)
-  }
-  // Another command may have installed more meanwhile.
-  if (!isInstalled(packages)) replaceModules(copy)
-  fs.rmSync(copy, { recursive: true })
-}
-
-export function ensureBuildDependencies() {
-  const { packages } = readJson('package-lock.json')
-  ensureInstalled(withoutTestTools(packages), "the page's dependencies")
-}
-
-export function ensureDependencies() {
-  ensureInstalled(readJson('package-lock.json').packages, 'all dependencies, with the test tools')
+/** Exits with 1 if a package can't be installed. */
+export async function ensureDependencies() {
+  if (!fs.existsSync(lockFile)) fail('The lock file is missing. Run: git restore package-lock.json')
+  if (missingPackages().length === 0) return
+  fs.mkdirSync(path.dirname(mutex), { recursive: true })
+  await withMutex(async () => {
+    if (missingPackages().length === 0) return
+    console.error('Installing the dependencies into node_modules, with npm ci …')
+    fs.rmSync(installedList, { force: true })
+    // The flags undo inherited settings, such as NODE_ENV or those of `npm install --global`.
+    const command = 'npm ci --include=dev --include=optional --no-dry-run --no-global'
+    await once(spawn(command, { cwd: root, shell: true, stdio: ['ignore', 2, 2] }), 'exit')
+  })
+  if (!fs.existsSync(installedList)) fail('npm ci failed. Fix the error above, and try again.')
+  // npm succeeds even if it couldn't download an optional package.
+  const names = missingPackages().join(', ').replaceAll('node_modules/', '')
+  if (names) fail(`npm couldn't download ${names}. Check the network, and try again.`)
 }

@@ -1,7 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-
-const root = path.join(import.meta.dirname, '../..')
+import { listFiles, root } from './project-files.mjs'
 
 /**
  * Matches test code with state that would leak into the next test file, or in from the previous
@@ -14,10 +13,5 @@ const globalState =
 export const needsIsolation = (file: string): boolean =>
   globalState.test(fs.readFileSync(path.join(root, file), 'utf8'))
 
-export function isolatedPageTests(): string[] {
-  return fs
-    .readdirSync(path.join(root, 'src/ui'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.test\.tsx?$/.test(file))
-    .map((file) => `src/ui/${file.replaceAll('\\', '/')}`)
-    .filter(needsIsolation)
-}
+export const isolatedPageTests = (): string[] =>
+  listFiles('src/ui').filter((file) => /\.test\.tsx?$/.test(file) && needsIsolation(file))

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
+import { posix } from 'node:path'
 import { expect, it } from 'vitest'
-import { findLocked } from './install.mjs'
 
 interface LockedPackage {
   readonly resolved?: string
@@ -13,6 +13,11 @@ const lock = JSON.parse(
   readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8'),
 ) as { packages: { readonly [directory: string]: LockedPackage } }
 
+/** Whether Node would find the package `name` from `directory`. */
+const isLocked = (name: string, directory: string): boolean =>
+  posix.join(directory, 'node_modules', name) in lock.packages ||
+  (directory !== '.' && isLocked(name, posix.dirname(directory)))
+
 it('locks the dependencies of every platform, which npm ci requires', () => {
   const missing = Object.entries(lock.packages).flatMap(([directory, lockedPackage]) =>
     Object.keys({
@@ -20,7 +25,7 @@ it('locks the dependencies of every platform, which npm ci requires', () => {
       ...lockedPackage.devDependencies,
       ...lockedPackage.optionalDependencies,
     })
-      .filter((name) => !findLocked(lock.packages, name, directory))
+      .filter((name) => !isLocked(name, directory))
       .map((name) => `${directory} needs ${name}`),
   )
   expect(missing, 'npm install --package-lock-only fixes this').toEqual([])

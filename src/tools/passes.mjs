@@ -47,7 +47,7 @@ export class Passes {
     return [...modules, ...modules.flatMap((module) => this.#state.reads[module] ?? [])]
   }
 
-  /** @param {[module: string, path: string][]} reads */
+  /** @param {string[][]} reads Each is a module, and a path that it has read. */
   addReads(reads) {
     for (const [module, read] of reads) {
       this.#state.reads[module] ??= []

@@ -34,6 +34,6 @@ export default class ProgressReporter {
     this.#results.set(id, ok)
     const failed = [...this.#results.values()].filter((passed) => !passed).length
     const done = `${this.#results.size} of ${this.#total} ${this.#unit}`
-    if (process.connected) process.send(failed === 0 ? done : `${done}, ${failed} failed`)
+    if (process.connected) process.send?.(failed === 0 ? done : `${done}, ${failed} failed`)
   }
 }

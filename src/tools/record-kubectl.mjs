@@ -45,8 +45,7 @@ const hiddenFlags = {
 }
 
 const env = { HOME: '/root', KUBECONFIG: '/dev/null' }
-const stdio = ['ignore', 'pipe', 'ignore']
-const kubectl = (...args) => execFileSync(program, args, { encoding: 'utf8', env, stdio })
+const kubectl = (...args) => execFileSync(program, args, { encoding: 'utf8', env, stdio: 'pipe' })
 
 function takesRecord(commandPath) {
   try {

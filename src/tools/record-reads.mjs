@@ -7,7 +7,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { anyFile, generatedPath, root } from './project-files.mjs'
 
-const log = fs.openSync(process.env.TEST_READS_LOG, 'a')
+const log = fs.openSync(process.env.TEST_READS_LOG ?? '', 'a')
 const readers = ['readFile', 'readdir', 'opendir', 'open', 'stat', 'exists', 'access', 'copyFile']
 
 /** @returns {string | undefined} Undefined unless `file` is a path or URL in the project. */
@@ -27,7 +27,7 @@ function projectPath(file) {
 function caller() {
   const { prepareStackTrace, stackTraceLimit } = Error
   Object.assign(Error, { prepareStackTrace: (_error, frames) => frames, stackTraceLimit: 30 })
-  const files = new Error().stack.map((frame) => frame.getFileName() ?? 'node:')
+  const files = Object(new Error().stack).map((frame) => frame.getFileName() ?? 'node:')
   Object.assign(Error, { prepareStackTrace, stackTraceLimit })
   return [...files, globalThis.__vitest_worker__?.filepath]
     .filter((file) => file !== import.meta.url && !file?.startsWith('node:'))

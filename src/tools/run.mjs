@@ -6,7 +6,7 @@ import { ensureDependencies } from './install.mjs'
 import { runTypeScript } from './setup.mjs'
 
 const [entry, ...args] = process.argv.slice(2)
-ensureDependencies()
+await ensureDependencies()
 Object.assign(process.env, buildVariables())
 process.env.KUBARIUM_DESCRIPTIONS = descriptionsFile()
 if (entry) await runTypeScript(entry, args)

@@ -3,7 +3,7 @@
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ensureAllBuilt, ensureBuilt, ensureStories } from './build.mjs'
-import { ensureBuildDependencies } from './install.mjs'
+import { ensureDependencies } from './install.mjs'
 import { root } from './project-files.mjs'
 import { exitWithNpm } from './setup.mjs'
 
@@ -11,7 +11,7 @@ const args = process.argv.slice(2)
 const needsPage =
   !['serve', 'replay', 'lesson', 'what-if'].includes(args[0]) &&
   !args.some((arg) => ['--help', '-h', '--version'].includes(arg))
-ensureBuildDependencies()
+await ensureDependencies()
 if (needsPage && args[0] === 'export') await ensureAllBuilt()
 else await Promise.all([needsPage && ensureBuilt('page'), ensureBuilt('command')])
 exitWithNpm()

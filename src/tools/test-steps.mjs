@@ -6,9 +6,9 @@ import path from 'node:path'
 import { sourcesOf } from './build.mjs'
 import { layerErrors } from './check-layers.mjs'
 import { loadedBy, readImports } from './imports.mjs'
+import { ensureChromium, installOtherBrowsers } from './install-browsers.mjs'
 import { Passes } from './passes.mjs'
 import { anyFile, hashFile, listFiles, root } from './project-files.mjs'
-import { ensureChromium, installOtherBrowsers } from './setup.mjs'
 import { slowTestFiles, tierProjects } from './tiers.mjs'
 import { v8Flags } from './v8-flags.mjs'
 
@@ -60,7 +60,7 @@ async function run(name, [program, ...args], { env, onProgress } = {}) {
 /** @type {(exit: Exit) => Result} Counts a program as one test. */
 const countExit = ({ ok, log }) => ({ passed: Number(ok), failed: Number(!ok), output: log })
 
-/** @type {(skipped: string) => Result} */
+/** @type {(skipped?: string) => Result} */
 const skip = (skipped) => ({ passed: 0, failed: 0, output: '', skipped })
 
 /**
@@ -112,7 +112,7 @@ async function playwright(name, config, flags, { onProgress }) {
   const built = await startBuild()
   if (!built.ok) return countExit(built)
   const reportFile = path.join(cache, `${name}.json`)
-  const env = { KUBARIUM_CHROMIUM: ensureChromium(), PLAYWRIGHT_JSON_OUTPUT_NAME: reportFile }
+  const env = { KUBARIUM_CHROMIUM: await ensureChromium(), PLAYWRIGHT_JSON_OUTPUT_NAME: reportFile }
   const reporters = `--reporter=dot,json,${progressReporter}`
   const command = ['@playwright/test/cli.js', 'test', `--config=${config}`, ...flags, reporters]
   return countReport(

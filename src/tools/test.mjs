@@ -4,7 +4,7 @@
 import { ensureDependencies } from './install.mjs'
 import { slowTestFiles } from './tiers.mjs'
 
-ensureDependencies()
+await ensureDependencies()
 // The steps import installed packages.
 const { startBuild, steps } = await import('./test-steps.mjs')
 
@@ -46,7 +46,7 @@ async function runStep(name) {
     const result = await steps[name]({ tiers, onlyChanged, onProgress })
     return { ...result, seconds: secondsSince(start) }
   } catch (error) {
-    return { passed: 0, failed: 1, output: `${error.stack}\n`, seconds: secondsSince(start) }
+    return { passed: 0, failed: 1, output: `${error}\n`, seconds: secondsSince(start) }
   }
 }
 

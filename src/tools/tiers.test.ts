@@ -58,7 +58,6 @@ describe('the test tiers', () => {
     const report = readJsonOutput<JSONReport>(
       '@playwright/test/cli.js',
       'test',
-      '--config=e2e/playwright.config.ts',
       '--list',
       '--reporter=json',
     )
