@@ -5,7 +5,6 @@ import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
 import { buildVariables } from './src/tools/engine-version.mjs'
 import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts'
 import { lessonFiles } from './src/tools/lesson-files-plugin.ts'
-import { plainExports } from './src/tools/plain-exports.ts'
 import { hashOf } from './src/tools/project-files.mjs'
 import { availableCpus, capWorkers } from './src/tools/test-workers.ts'
 import { slowTestFiles } from './src/tools/tiers.mjs'
@@ -37,7 +36,7 @@ const cacheByConfig: Plugin = {
 
 function project(test: NonNullable<UserWorkspaceConfig['test']>): UserWorkspaceConfig {
   return {
-    plugins: [lessonFiles(), pageDescriptions(), plainExports(), engineBundle(), cacheByConfig],
+    plugins: [lessonFiles(), pageDescriptions(), engineBundle(), cacheByConfig],
     // Without `development`, packages load the builds that the page ships, which are faster.
     ssr: { resolve: { conditions: ['node'] } },
     oxc: { jsx: { runtime: 'automatic' } },

@@ -11,7 +11,6 @@ import { assetPlugin } from './asset-plugin.ts'
 
 const src = path.join(import.meta.dirname, '..')
 const bundleFile = path.join(src, '../.cache/engine.cjs')
-const loaderFile = path.join(import.meta.dirname, 'load-bundle.cjs')
 
 /** Returns the paths of the bundled modules, written as Vite's module ids. */
 const listModules = (): readonly string[] =>
@@ -68,7 +67,7 @@ export function engineBundle(): Plugin {
     },
     load(id) {
       if (!bundled.has(id)) return undefined
-      const exports = `require(${JSON.stringify(loaderFile)})[${JSON.stringify(id)}]()`
+      const exports = `require(${JSON.stringify(bundleFile)})[${JSON.stringify(id)}]()`
       return `Object.assign(__vite_ssr_exports__, ${exports})`
     },
   }

@@ -5,7 +5,6 @@ import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
 import { hashFile, hashOf, listFiles, root, unbuiltPath } from './project-files.mjs'
-import { v8Flags } from './v8-flags.mjs'
 
 const builds = {
   page: {
@@ -33,7 +32,7 @@ export const hashSources = (target) =>
 /** Runs a script, and ends it if this process exits first. */
 async function runNode(what, args) {
   console.error(`${what} …`)
-  const child = spawn(process.execPath, [...v8Flags(), ...args], {
+  const child = spawn(process.execPath, args, {
     cwd: root,
     stdio: ['ignore', 2, 2],
     env: { ...process.env, NODE_ENV: 'production' },

@@ -10,7 +10,6 @@ import { ensureChromium, installOtherBrowsers } from './install-browsers.mjs'
 import { Passes } from './passes.mjs'
 import { anyFile, hashFile, listFiles, root } from './project-files.mjs'
 import { slowTestFiles, tierProjects } from './tiers.mjs'
-import { v8Flags } from './v8-flags.mjs'
 
 /** @typedef {{ ok: boolean, log: string }} Exit The exit status and the output of a program. */
 /** @typedef {{ passed: number, failed: number, output: string, skipped?: string }} Result */
@@ -46,7 +45,7 @@ async function run(name, [program, ...args], { env, onProgress } = {}) {
   const logFile = path.join(cache, `${name}.log`)
   const output = fs.openSync(logFile, 'w')
   const script = path.resolve(root, 'node_modules', program)
-  const child = spawn(process.execPath, [...v8Flags(), script, ...args], {
+  const child = spawn(process.execPath, [script, ...args], {
     cwd: root,
     stdio: ['ignore', output, output, onProgress ? 'ipc' : 'ignore'],
     env: { ...process.env, FORCE_COLOR: process.stdout.isTTY ? '1' : '0', ...env },
@@ -122,10 +121,7 @@ async function playwright(name, config, flags, { onProgress }) {
   )
 }
 
-const vitestSettings = [
-  ...settings,
-  ...loadedBy(imports, ['vitest.config.ts', 'src/testing/load-bundle.cjs']),
-]
+const vitestSettings = [...settings, ...loadedBy(imports, ['vitest.config.ts'])]
 
 function unitInputs(test) {
   const setup = test.endsWith('.page.test.ts') ? ['src/testing/page/setup.ts'] : []

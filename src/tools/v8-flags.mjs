@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process'
 
 /**
- * Returns V8's flags for builds and tests, without those that this Node doesn't have.
+ * Returns V8's flags for unit tests, without those that this Node doesn't have. Together they save
+ * a quarter of the tests' CPU time.
  * @returns {string[]}
  */
 export function v8Flags() {
