@@ -1,6 +1,7 @@
 // kustomize's transformers for `namespace`, `namePrefix`, `nameSuffix`, `replicas` and `images`.
 import type { Subject } from '../../../api/generated/rbac-v1'
 import type { KubeObject } from '../../../api/object'
+import { compileGoRegexp } from '../../../std/regex/go-regexp'
 import { CliFailure } from '../../cobra/failure'
 import { appliesTo, kindText, withFields } from './field-specs'
 import type { FieldSpec, ImageRule, ReplicaRule, TransformerConfig } from './kustomization'
@@ -90,6 +91,7 @@ export function withReplicas(
 const imageFields = ['spec', 'spec/template/spec'].flatMap((spec): FieldSpec[] => [
   { path: `${spec}/containers[]/image` },
   { path: `${spec}/initContainers[]/image` },
+  { path: `${spec}/volumes[]/image/reference` },
 ])
 
 /** Like kustomize, makes two passes, so an image in `fieldSpecs` gets its `tagSuffix` twice. */
@@ -100,6 +102,7 @@ export function withImage(
 ): readonly KustomizeResource[] {
   const set = (old: unknown) => (typeof old === 'string' ? newImage(old, rule) : old)
   return all.map((resource) => {
+    if (resource.object.kind === 'CustomResourceDefinition') return resource
     const object = replaceImages(resource.object, rule) as KubeObject
     return withFields({ ...resource, object }, fieldSpecs, set)
   })
@@ -115,17 +118,28 @@ function replaceImages(value: unknown, rule: ImageRule): unknown {
     }
     return [
       field,
-      part.map((container: { readonly image?: string }) =>
-        container.image ? { ...container, image: newImage(container.image, rule) } : container,
+      part.map((container: { readonly image?: unknown } | null) =>
+        typeof container?.image === 'string'
+          ? { ...container, image: newImage(container.image, rule) }
+          : container,
       ),
     ]
   })
   return Object.fromEntries(changed)
 }
 
+/** kustomize's `IsImageMatched`: the rule's name is a regular expression. */
+function isImageMatched(image: string, { name = '' }: ImageRule): boolean {
+  const pattern = compileGoRegexp(`^${name}(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$`)
+  if (typeof pattern === 'string') throw new CliFailure(pattern)
+  return pattern.exec(image) !== undefined
+}
+
 function newImage(image: string, rule: ImageRule): string {
-  const [, name, tag = '', digest = ''] = /^(.+?)(?::([\w.-]+))?(?:@(.+))?$/.exec(image) ?? []
-  if (rule.name !== name) return image
+  if (!isImageMatched(image, rule)) return image
+  // A colon before the first slash belongs to the registry's port.
+  const [, name, tag = '', digest = ''] =
+    /^((?:[^/]+\/)?[^:@]*)(?::([^@]*))?(?:@(.*))?/.exec(image) ?? []
   const format = (newTag: string, newDigest = '') =>
     `${rule.newName || name}${newTag && `:${newTag}`}${newDigest && `@${newDigest}`}`
   const newTag = `${rule.newTag ?? ''}`
