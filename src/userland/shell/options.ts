@@ -67,13 +67,6 @@ export function* reportUnsimulated(
   if (notice) yield* process.reportError(notice)
 }
 
-/** Prints the notice for a signal that would stop a process, and returns whether it is one. */
-export function* reportStopSignal(process: Process, signal: string | undefined): Task<boolean> {
-  const isStop = ['STOP', 'TSTP', 'TTIN', 'TTOU'].includes(signal ?? '')
-  if (isStop) yield* reportUnsimulated(process, [`SIG${signal}`])
-  return isStop
-}
-
 /**
  * Reports a usage error and returns its exit code. GNU programs print the message and a hint;
  * busybox prints the usage text.

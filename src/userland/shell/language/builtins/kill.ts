@@ -1,7 +1,6 @@
 import type { Task } from '../../../../sim/task'
-import { findProcess } from '../../listed-process'
-import { reportStopSignal } from '../../options'
 import { kill as killProgram } from '../../programs/system/kill'
+import { sendSignal } from '../../send-signal'
 import { type Signal, signalNamed, signalNumbers } from '../../signals'
 import type { Shell } from '../shell'
 import { Applet } from './applet'
@@ -52,7 +51,6 @@ function* killAs(shell: Shell, process: Applet, args: readonly string[]): Task<n
   }
   if (words[0] === '--') words.shift()
   if (words.length === 0) return yield* usage(shell)
-  if (yield* reportStopSignal(process, signal)) return 0
   let code = 0
   for (const word of words) {
     const failed = yield* send(shell, process, word, signal)
@@ -88,20 +86,8 @@ function* send(shell: Shell, process: Applet, word: string, signal: Signal | '0'
     yield* shell.reportError(text, 'kill')
     return isBash ? 1 : 2
   }
-  const { processes } = process.computer
-  const pid = Number(word)
-  const group = pid === 0 ? processes.find(process.pid)?.group : -pid
-  const targets =
-    pid > 0
-      ? [findProcess(process.computer, pid) ?? []].flat()
-      : processes.all.filter((process) =>
-          pid === -1 ? process.pid !== 1 : process.group === group,
-        )
-  const { uid } = process.files.user
-  const permitted = targets.filter((target) => uid === 0 || target.files.user.uid === uid)
-  for (const process of permitted) if (signal !== '0') process.signal(signal)
-  if (permitted.length > 0) return 0
-  const why = targets.length > 0 ? 'Operation not permitted' : 'No such process'
+  const why = yield* sendSignal(process, Number(word), signal === '0' ? undefined : signal)
+  if (!why) return 0
   yield* shell.reportError(isBash ? `(${word}) - ${why}` : `${why}\n`, 'kill')
   return 1
 }

@@ -1,8 +1,8 @@
 // `kill`, `killall` and `pidof`.
 import type { Task } from '../../../../sim/task'
-import { findProcess } from '../../listed-process'
-import { type OptionRules, parseOptions, reportStopSignal, reportUsageError } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
+import { sendSignal, signalProcesses } from '../../send-signal'
 import { type Signal, signalNamed, signalNumbers } from '../../signals'
 import { hasProcessName, processesExcept } from './process-list'
 
@@ -10,9 +10,9 @@ const rules: OptionRules = { short: '', usage: '[-l] [-SIG] PID...' }
 
 /**
  * Removes a leading signal option such as `-9`, `-TERM` or `-s TERM` from `args`, and returns the
- * signal. The default is TERM; `'none'` means signal 0 or an invalid name.
+ * signal. The default is TERM; undefined means signal 0 or an invalid name.
  */
-function shiftSignalOption(args: string[]): { signal: Signal | 'none'; invalidName?: string } {
+function shiftSignalOption(args: string[]): { signal?: Signal; invalidName?: string } {
   const [first = ''] = args
   if (first === '--') args.shift()
   if (!/^-./.test(first) || first === '--') return { signal: 'TERM' }
@@ -21,9 +21,9 @@ function shiftSignalOption(args: string[]): { signal: Signal | 'none'; invalidNa
     ? (args.shift() ?? '')
     : first.replace(/^-(s(?=[A-Z]))?/, '')
   if (args[0] === '--') args.shift()
-  if (name === '0') return { signal: 'none' }
+  if (name === '0') return {}
   const signal = signalNamed(name)
-  return signal ? { signal } : { signal: 'none', invalidName: name }
+  return signal ? { signal } : { invalidName: name }
 }
 
 export function* kill(process: Process): Task<number> {
@@ -43,7 +43,6 @@ export function* kill(process: Process): Task<number> {
     yield* process.reportError('you need to specify whom to kill')
     return 1
   }
-  if (yield* reportStopSignal(process, signal)) return 0
   let code = 0
   for (const arg of args) {
     if (!/^-?\d+$/.test(arg)) {
@@ -52,20 +51,11 @@ export function* kill(process: Process): Task<number> {
       return 1
     }
     const pid = Number(arg)
-    const { processes } = process.computer
-    const found =
-      pid > 0
-        ? [findProcess(process.computer, pid)]
-        : processes.all.filter(({ group }) => pid === -1 || group === -pid)
-    const { user } = process.files
-    const targets = found.flatMap((process) => process ?? [])
-    const permitted = targets.filter(({ files }) => user.uid === 0 || files.user.uid === user.uid)
-    if (permitted.length === 0) {
-      const reason = targets.length > 0 ? 'Operation not permitted' : 'No such process'
+    const reason = yield* sendSignal(process, pid, signal)
+    if (reason) {
       yield* process.reportError(isGnu ? `(${pid}): ${reason}` : `can't kill pid ${pid}: ${reason}`)
       code = 1
     }
-    if (signal !== 'none') for (const process of permitted) process.signal(signal)
   }
   return code
 }
@@ -108,18 +98,20 @@ export function* killall(process: Process): Task<number> {
     yield* process.reportError('you need to specify whom to kill')
     return 1
   }
-  if (yield* reportStopSignal(process, signal)) return 0
   let code = 0
   for (const name of args) {
     const found = processesExcept(process.computer, process.pid).filter((process) =>
       hasProcessName(process, name),
     )
-    if (signal !== 'none') for (const process of found) process.signal(signal)
-    if (found.length > 0) continue
+    if (yield* signalProcesses(process, found, signal)) continue
     code = 1
     if (isQuiet) continue
+    for (const { pid } of found) {
+      if (isGnu) yield* process.errors.write(`${name}(${pid}): Operation not permitted\n`)
+      else yield* process.reportError(`can't kill pid ${pid}: Operation not permitted`)
+    }
     if (isGnu) yield* process.errors.write(`${name}: no process found\n`)
-    else yield* process.reportError(`${name}: no process killed`)
+    else if (found.length === 0) yield* process.reportError(`${name}: no process killed`)
   }
   return code
 }

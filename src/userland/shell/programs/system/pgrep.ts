@@ -5,9 +5,10 @@ import { Expression } from '../../../../std/regex/expression'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
 import type { ListedProcess } from '../../listed-process'
-import { type OptionRules, parseOptions, reportStopSignal, reportUsageError } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { commandOf } from '../../process-files'
+import { signalProcesses } from '../../send-signal'
 import { signalNamed } from '../../signals'
 import { commandLine, processesExcept } from './process-list'
 
@@ -71,9 +72,10 @@ export function* pkill(process: Process): Task<number> {
   }
   const found = yield* selectProcesses(process, options)
   if (typeof found === 'number') return found
-  if (yield* reportStopSignal(process, signal)) return 0
-  if (signal) for (const process of found) process.signal(signal)
-  return found.length > 0 ? 0 : 1
+  if (yield* signalProcesses(process, found, signal)) return 0
+  for (const { pid } of found)
+    yield* process.reportError(`killing pid ${pid} failed: Operation not permitted`)
+  return 1
 }
 
 /**
