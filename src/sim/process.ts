@@ -126,6 +126,8 @@ export type ProcessStatus = 'running' | 'exited' | 'crashed'
 export interface ProcessHandle {
   readonly name: string
   readonly status: ProcessStatus
+  /** When the process exited or lost power, on the monotonic clock. Undefined while it runs. */
+  readonly endedAt: Micros | undefined
   /**
    * Resolves with the process's exit code: 137 if it was killed, 143 if SIGTERM ended it without a
    * `stop` handler.

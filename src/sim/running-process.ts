@@ -45,6 +45,7 @@ export class RunningProcess implements ProcessHandle, Owner {
   readonly restarts: number
   alive = true
   status: ProcessStatus = 'running'
+  endedAt: Micros | undefined = undefined
   onUncaught: Owner['onUncaught'] = undefined
   readonly #machine: Machine
   /**
@@ -92,12 +93,14 @@ export class RunningProcess implements ProcessHandle, Owner {
    */
   losePower(): void {
     this.alive = false
+    this.endedAt = this.#machine.sim.now
     this.status = 'crashed'
   }
 
   #exit(code: number, status: ProcessStatus): void {
     if (!this.alive) return
     this.alive = false
+    this.endedAt = this.#machine.sim.now
     this.status = status
     this.#machine.processVersion++
     this.#machine.sim.note(this, 'process.exit', String(code))

@@ -17,7 +17,7 @@ type Fixture = ReturnType<typeof cluster>
 function inside(fixture: Fixture, container: string, script: string): string {
   const { api, runtime } = fixture
   const { containers } = runtime().pod(pod(api, 'it')?.metadata.uid ?? '')
-  const id = containers.find(({ config }) => config.name === container)?.id ?? ''
+  const id = containers.findLast(({ config }) => config.name === container)?.id ?? ''
   let output = ''
   api.sim.inject('test.exec', () => {
     const opened = runtime().openExec(id, {
@@ -48,6 +48,16 @@ describe('containers that share a process namespace', () => {
     inside(fixture, 'a', 'for p in $(pidof sleep); do echo new > /proc/$p/root/tmp/name; done')
     expect(inside(fixture, 'b', 'cat /tmp/name')).toBe('new\n')
     expect(inside(fixture, 'b', 'cd /proc/1/root && ls')).toContain('pause')
+  })
+
+  it('lose their sandbox if the pause process gets SIGTERM, but not SIGKILL', () => {
+    const fixture = cluster()
+    const { api } = fixture
+    run(api, 'it', { shareProcessNamespace: true, containers: [sleeper('a'), sleeper('b')] })
+    api.until(() => isReady(pod(api, 'it')))
+    expect(inside(fixture, 'a', 'touch /dev/shm/x; kill -9 1; pidof pause; kill 1')).toBe('1\n')
+    api.until(() => state(api, 'it')?.restartCount === 1 && isReady(pod(api, 'it')))
+    expect(inside(fixture, 'b', 'ls /dev/shm; pidof pause')).toBe('1\n')
   })
 
   it('can kill each other, and restart individually', () => {
@@ -87,6 +97,26 @@ it("kubectl debug --target sees the target's processes, and exits with the targe
     '<!DOCTYPE html>',
   )
   expect(execIn(fixture, 'it', ['ls', '/proc/1/root']).shown).toContain('docker-entrypoint.sh')
+  for (const name of ['web', 'debug']) {
+    expect(inside(fixture, name, 'kill -9 1 && kill -STOP 1 && sleep 0.1 && echo on')).toBe('on\n')
+  }
+  expect(inside(fixture, 'debug', 'pkill -9 nginx; killall -9 nginx; pidof nginx')).toBe('1\n')
   api.sim.inject('test.crash', () => runtime().crashContainer('default', 'it', 'web'))
   api.until(() => debugging()?.terminated?.exitCode === 137)
+})
+
+it("containers share their sandbox's files, of which a restart resets only /etc/hosts", () => {
+  const fixture = cluster()
+  const { api, runtime } = fixture
+  const readOnly = { securityContext: { readOnlyRootFilesystem: true } }
+  run(api, 'it', { containers: [sleeper('a'), sleeper('b', readOnly)] })
+  api.until(() => isReady(pod(api, 'it')))
+  const paths = '/dev/shm/x /etc/hosts /etc/resolv.conf'
+  const edited = (name: string) => inside(fixture, name, `echo $(grep -l pear ${paths})`).trim()
+  inside(fixture, 'a', `echo pear | tee -a ${paths}`)
+  expect(edited('b')).toBe(paths)
+  expect(inside(fixture, 'b', `touch ${paths}`)).toMatch(/^touch: .etc.resolv.conf: Read-only.*\n$/)
+  api.sim.inject('test.crash', () => runtime().crashContainer('default', 'it', 'a'))
+  api.until(() => state(api, 'it')?.restartCount === 1)
+  expect(edited('a')).toBe('/dev/shm/x /etc/resolv.conf')
 })

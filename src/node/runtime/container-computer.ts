@@ -70,13 +70,11 @@ export class ContainerComputer implements Computer {
   #retainedBytes = 0
   #hasUsedRandom = false
   #hasUsedKernel = false
+  #hasUsedSandboxFiles = false
   #replay: Replay | undefined
   /** Whether a program has read the hostname. If so, its behavior may differ from pod to pod. */
   #hasReadHostname = false
-  /**
-   * The accessed mounts whose contents differ between containers: `/etc` files and config volumes.
-   * Undefined if none.
-   */
+  /** The paths of the accessed config volumes. Undefined if none. */
   #accessedMounts: Set<string> | undefined
   /** When a program last woke from a sleep, on the monotonic clock. */
   #lastWakeAt: Micros = 0
@@ -222,7 +220,7 @@ export class ContainerComputer implements Computer {
 
   get files(): FileSystem {
     if (this.#files) return this.#files
-    const { sandbox, image, imageFiles, host } = this.#options
+    const { sandboxFiles, image, imageFiles, host } = this.#options
     const config = this.#config
     this.#files = containerFiles({
       computer: this,
@@ -230,7 +228,10 @@ export class ContainerComputer implements Computer {
       declaredVolumes: image.volumes ?? [],
       config,
       workingDir: config.workingDir ?? image.workingDir ?? '/',
-      resolvConf: sandbox.config.resolvConf ?? '',
+      sandboxFiles: () => {
+        this.#hasUsedSandboxFiles = true
+        return sandboxFiles
+      },
       machine: host.machineFiles,
       layerSpace: writableLayers(host.machine.host).newSpace(this.#options.id),
       memory: this.#owner.memory,
@@ -272,7 +273,7 @@ export class ContainerComputer implements Computer {
 
   /**
    * Whether the container can be discarded and replayed later: its only process waits for a first
-   * request, and it has not used randomness, outbound requests or a hostPath, so a replay would
+   * request, and it has not used randomness, outbound requests or shared files, so a replay would
    * reach the same state.
    */
   get isIdle(): boolean {
@@ -286,6 +287,7 @@ export class ContainerComputer implements Computer {
     const isDeterministic =
       !this.#hasUsedRandom &&
       !this.#hasUsedKernel &&
+      !this.#hasUsedSandboxFiles &&
       !this.#network?.hasSentRequests &&
       !all[0]?.hasComputed
     return (
@@ -305,13 +307,7 @@ export class ContainerComputer implements Computer {
     const { opened, hasReadAddress = false } = this.#network ?? {}
     if (!opened || opened.first !== opened.last || opened.last !== this.#lastWakeAt)
       return undefined
-    if (
-      this.#hasReadHostname ||
-      hasReadAddress ||
-      this.#accessedMounts?.has('/etc') ||
-      !this.isIdle
-    )
-      return undefined
+    if (this.#hasReadHostname || hasReadAddress || !this.isIdle) return undefined
     const listeners = this.#options.sockets.all.filter(({ owner }) => owner === this.#owner)
     const ports = listeners.map(({ port, protocol, pid }) => ({ port, protocol, pid }))
     const allocatedBytes = this.#owner.memory?.allocatedBytes ?? 0
@@ -331,10 +327,10 @@ export class ContainerComputer implements Computer {
     return this.#replay?.now ?? this.#options.host.env.clock.wall()
   }
 
-  watchPower(): () => boolean {
+  watchPower(): () => Micros | undefined {
     const { host, self } = this.#options.host.machine
     const shim = host.process(self.process)
-    return () => shim?.status === 'running'
+    return () => shim?.endedAt
   }
 
   sleep(delay: Micros): Future<void> {

@@ -10,7 +10,8 @@ import type { Computer } from '../../userland/shell/process'
 import { systemMounts } from '../../userland/shell/system-files'
 import { configVolumeDirectory } from './config-volume-directory'
 import type { ConfigVolumeFiles, ContainerConfig, Mount as GivenMount } from './cri'
-import { type MemoryCgroup, noPid } from './resources/memory-cgroup'
+import type { MemoryCgroup } from './resources/memory-cgroup'
+import type { SandboxFiles } from './sandbox-files'
 
 /** The inputs from which a container's file system is assembled. */
 export interface FilesSource {
@@ -21,8 +22,8 @@ export interface FilesSource {
   readonly config: ContainerConfig
   /** The working directory of the init process, which is created if it is missing. */
   readonly workingDir: string
-  /** The contents of the container's `/etc/resolv.conf`. */
-  readonly resolvConf: string
+  /** Returns the files that the pod's containers share. Called on the first access to them. */
+  readonly sandboxFiles: () => SandboxFiles
   /** Returns the node's file system, for hostPath and emptyDir mounts. */
   readonly machine: () => FileSystem
   /**
@@ -33,13 +34,12 @@ export interface FilesSource {
   readonly layerSpace: Space
   /** The cgroup to which files in a tmpfs are charged. Undefined for a pause container. */
   readonly memory: MemoryCgroup | undefined
-  /** Called on the first access to a mount whose contents differ between containers. */
+  /** Called on the first access to a config volume. */
   readonly onMountAccess: (path: string) => void
   /** Called for each file that a program doesn't find. Undefined if the image is complete. */
   readonly onMissing?: ((path: string) => void) | undefined
 }
 
-const sharedMemoryBytes = 64 * 2 ** 20
 const disk = '/dev/sda1'
 /** The directories that are mount points in every container. */
 const mountPointDirectories = [
@@ -64,23 +64,13 @@ function preparedImage(image: Directory): Directory {
  * Mounted trees are created lazily, because a cluster can have thousands of containers.
  */
 export function containerFiles(source: FilesSource): FileSystem {
-  const { config, computer, resolvConf } = source
+  const { config, computer } = source
   const tree = new FileTree(preparedImage(source.image())).chargeTo(source.layerSpace)
   const rootMount = { at: '', tree, source: 'overlay' }
   const system = new FileSystem([rootMount], () => computer.now())
   const files = system.for(root)
   for (const mount of kernelMounts(source)) system.mount(mount)
-  system.mount(sharedMemoryMount(source))
-  const etcFiles = lazy(() => {
-    source.onMountAccess('/etc')
-    const contents = { hosts: config.hosts ?? '', hostname: `${computer.hostname}\n` }
-    return new FileTree(
-      treeOf({ ...contents, 'resolv.conf': resolvConf }, undefined, computer.now()),
-    )
-  })
-  for (const name of ['hosts', 'hostname', 'resolv.conf']) {
-    system.mount(new LazyMount(`/etc/${name}`, etcFiles, { part: [name], source: disk }))
-  }
+  for (const mount of sandboxMounts(source)) system.mount(mount)
   if (config.terminationLog) {
     // Don't create a mount point under /dev, because that would force the lazy /dev tree to be
     // built.
@@ -157,14 +147,19 @@ function kernelMounts({ computer, config }: FilesSource, parent = ''): readonly 
   ]
 }
 
-/** The mount of /dev/shm, whose files count toward the container's memory. */
-function sharedMemoryMount({ memory }: FilesSource): Mount {
-  const tree = lazy(() => {
-    const charge = (bytes: number) => memory?.charge(noPid, bytes)
-    const empty = new FileTree(newDirectory({ mode: 0o1777 }), sharedMemoryBytes)
-    return empty.chargeTo({ availableBytes: sharedMemoryBytes, charge })
-  })
-  return new LazyMount('/dev/shm', tree, { source: 'shm', type: 'tmpfs' })
+/** The mounts of the sandbox's files. Those in /dev/shm count toward their writer's memory. */
+function sandboxMounts({ sandboxFiles, memory, config }: FilesSource): readonly Mount[] {
+  const etc = lazy(() => sandboxFiles().etc)
+  const sharedMemory = lazy(() => sandboxFiles().sharedMemory)
+  const reserveMemory = memory?.reserveTmpfs.bind(memory)
+  return [
+    new LazyMount('/dev/shm', sharedMemory, { source: 'shm', type: 'tmpfs', reserveMemory }),
+    ...['hosts', 'hostname', 'resolv.conf'].map((name) => {
+      // The kubelet mounts `hosts` itself, and always writable.
+      const readOnly = config.readOnlyRoot === true && name !== 'hosts'
+      return new LazyMount(`/etc/${name}`, etc, { part: [name], source: disk, readOnly })
+    }),
+  ]
 }
 
 function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): void {

@@ -15,6 +15,7 @@ import type { Sockets } from './network/sockets'
 import type { PodProgram } from './pod-program'
 import type { ContainerCpu } from './resources/container-cpu'
 import type { MachineMemory } from './resources/machine-memory'
+import type { SandboxFiles } from './sandbox-files'
 import type { StartupProfiles } from './startup-profiles'
 import type { Userland } from './userland'
 
@@ -65,6 +66,7 @@ export interface ContainerOptions {
   /** The image's native programs. Undefined for nearly all images, which have none. */
   readonly native: NativePrograms | undefined
   readonly sandbox: SandboxStatus
+  readonly sandboxFiles: SandboxFiles
   readonly sockets: Sockets
   readonly cpu: ContainerCpu
   /** Returns the PID namespace that the container joins. Undefined if it has its own. */

@@ -8,6 +8,7 @@ import {
   machineFilesIfUsed,
   nextChange,
 } from '../../userland/files/machine-files'
+import { tmpfsSpace } from '../../userland/files/machine-space'
 import { once } from '../../userland/images/bases/base'
 import { linuxKernel } from '../../userland/linux/kernel'
 import {
@@ -37,6 +38,7 @@ import { cpuSchedulerOf } from './resources/machine-cpu'
 import { type MachineMemory, machineMemory } from './resources/machine-memory'
 import { HostPidNamespace, machinePids } from './resources/machine-pids'
 import { PodCgroup } from './resources/pod-cgroup'
+import { SandboxFiles } from './sandbox-files'
 import { StartupProfiles } from './startup-profiles'
 import type { Userland } from './userland'
 
@@ -70,6 +72,8 @@ export interface ShimSandbox {
   containers: readonly RunningContainer[]
   readonly sockets: Sockets
   readonly cgroup: PodCgroup
+  /** Undefined until the first container is created. */
+  files?: SandboxFiles
   /**
    * The sandbox's pause container. Created on demand, and only if the pod shares its PID namespace.
    */
@@ -182,6 +186,7 @@ export class Shim implements Process {
 
   closeSandbox(id: string): void {
     this.#sandboxes.get(id)?.pause?.end()
+    this.#sandboxes.get(id)?.files?.close()
     this.#sandboxes.delete(id)
   }
 
@@ -194,6 +199,10 @@ export class Shim implements Process {
     // The pause container takes one PID.
     if (found && max > 0) found.pids ??= { max, current: 1 }
     const pod = found?.cgroup ?? new PodCgroup(this.cpu, this.#env.clock, sandbox.config.limits)
+    const sandboxFiles =
+      found?.files ?? new SandboxFiles(sandbox.config, tmpfsSpace(this.#env.host))
+    if (found) found.files = sandboxFiles
+    sandboxFiles.writeHosts(config.hosts ?? '', this.#env.clock.wall())
     // Build the options as one object literal with all fields, to save memory: every container
     // retains them.
     const options: ContainerOptions = {
@@ -205,6 +214,7 @@ export class Shim implements Process {
       imageFiles,
       native,
       sandbox,
+      sandboxFiles,
       sockets: found?.sockets ?? new Sockets(),
       cpu: new ContainerCpu(pod, profile, config),
       pidNamespace: undefined,

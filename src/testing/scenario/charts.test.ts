@@ -79,7 +79,8 @@ describe("Bitnami's images", () => {
       env: env({ MARIADB_ROOT_PASSWORD_FILE: secretFile, MARIADB_DATABASE: 'shop' }),
       readinessProbe: execProbe(['mariadb-admin', 'ping']),
     }
-    install('maria', container, { port: 3306, writable: ['/bitnami/mariadb'] })
+    const writable = ['/bitnami/mariadb', '/opt/bitnami/mariadb/tmp']
+    install('maria', container, { port: 3306, writable })
     expect(exec('maria', "mariadb -psesame -e 'show databases'")).toContain('shop')
   })
 

@@ -136,3 +136,50 @@ describe('Redis', () => {
     expect(topMiB()).toBe(empty)
   })
 })
+
+describe('a Unix socket', () => {
+  beforeAll(() => {
+    const env = ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'MYSQL_PWD'].map((name) => ({
+      name,
+      value: 'x',
+    }))
+    const volumeMounts = ['postgresql', 'mysqld', 'redis'].map((name) => ({
+      name: 'run',
+      mountPath: `/var/run/${name}`,
+    }))
+    const args = ['sh', '-c', 'apk add postgresql-client mysql-client redis; sleep 1d']
+    const containers = [
+      { name: 'pg', image: 'postgres:15', env, volumeMounts },
+      { name: 'my', image: 'mysql:8.0', env, volumeMounts },
+      { name: 'redis', image: 'redis:7', args: ['--unixsocket', '/run/redis/s'], volumeMounts },
+      { name: 'with', image: 'alpine', args, env, volumeMounts },
+      { name: 'without', image: 'alpine', args, env },
+    ]
+    const spec = { containers, volumes: [{ name: 'run', emptyDir: {} }] }
+    run(`kubectl run all --image=alpine --overrides='${JSON.stringify({ spec })}'; sleep 60`)
+  })
+
+  it.each([
+    ['psql -U postgres -c ""', '-h localhost', '.s.PGSQL.5432" failed: No such file or directory'],
+    ['pg_isready', '-h localhost', '/var/run/postgresql:5432 - no response'],
+    ['mysql -h localhost -e ""', '--protocol=tcp', "mysqld.sock' (2)"],
+    ['mysqladmin ping', '-h 127.0.0.1', "mysqld.sock' (2)"],
+    ['redis-cli -s /run/redis/s ping', '', 'Redis at /run/redis/s: No such file or directory'],
+  ])('needs a shared volume for %s', (command, tcpFlags, error) => {
+    const exec = (name: string) => `kubectl exec all -c ${name} -- ${command}`
+    expect(run(`${exec('with')} >/dev/null`)).toBe('')
+    expect(run(exec('without'))).toContain(error)
+    if (tcpFlags) expect(run(`${exec('without')} ${tcpFlags} >/dev/null`)).toBe('')
+  })
+})
+
+it("Redis keeps a dead machine's client for ten minutes", () => {
+  const node = run('kubectl get pod redis -o jsonpath={.spec.nodeName}')
+  const nodeName = node === 'worker-1' ? 'worker-2' : 'worker-1'
+  run(
+    `kubectl run doomed --image=redis:7 --overrides='${JSON.stringify({ spec: { nodeName } })}' -- sh -c 'sleep 1d | redis-cli -h redis'; sleep 60; lab powerOff ${nodeName}`,
+  )
+  const ping = 'kubectl exec redis -- redis-cli ping'
+  expect(run(`sleep 590; ${ping}`)).toContain('max number of clients reached')
+  expect(run(`sleep 20; ${ping}`)).toBe('PONG\n')
+})

@@ -1,30 +1,35 @@
-/** The errno codes of failed system calls, with their `strerror` messages. */
-const messages = {
-  EACCES: 'Permission denied',
-  EBUSY: 'Device or resource busy',
-  EEXIST: 'File exists',
-  EFBIG: 'File too large',
-  EINVAL: 'Invalid argument',
-  EIO: 'Input/output error',
-  EISDIR: 'Is a directory',
-  ELOOP: 'Too many levels of symbolic links',
-  ENAMETOOLONG: 'File name too long',
-  ENODEV: 'No such device',
-  ENOENT: 'No such file or directory',
-  ENOSPC: 'No space left on device',
-  ENOTDIR: 'Not a directory',
-  ENOTEMPTY: 'Directory not empty',
-  ENXIO: 'No such device or address',
-  EPERM: 'Operation not permitted',
-  EROFS: 'Read-only file system',
-  ETXTBSY: 'Text file busy',
-  EXDEV: 'Invalid cross-device link',
+/** The errno codes of failed system calls, with their numbers and `strerror` messages. */
+const errors = {
+  EACCES: [13, 'Permission denied'],
+  EBUSY: [16, 'Device or resource busy'],
+  ECONNREFUSED: [111, 'Connection refused'],
+  EEXIST: [17, 'File exists'],
+  EFBIG: [27, 'File too large'],
+  EINVAL: [22, 'Invalid argument'],
+  EIO: [5, 'Input/output error'],
+  EISDIR: [21, 'Is a directory'],
+  ELOOP: [40, 'Too many levels of symbolic links'],
+  ENAMETOOLONG: [36, 'File name too long'],
+  ENODEV: [19, 'No such device'],
+  ENOENT: [2, 'No such file or directory'],
+  ENOSPC: [28, 'No space left on device'],
+  ENOTDIR: [20, 'Not a directory'],
+  ENOTEMPTY: [39, 'Directory not empty'],
+  ENXIO: [6, 'No such device or address'],
+  EPERM: [1, 'Operation not permitted'],
+  EROFS: [30, 'Read-only file system'],
+  ETXTBSY: [26, 'Text file busy'],
+  EXDEV: [18, 'Invalid cross-device link'],
 } as const
 
-export type Errno = keyof typeof messages
+export type Errno = keyof typeof errors
 
 export function errorText(errno: Errno): string {
-  return messages[errno]
+  return errors[errno][1]
+}
+
+export function errorNumber(errno: Errno): number {
+  return errors[errno][0]
 }
 
 export type FileResult<T = undefined> =

@@ -2,7 +2,7 @@ import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
 import { done, type FileResult, fail } from './errno'
-import { type FileNode, newDirectory, newFile, newLink } from './node'
+import { type Device, type FileNode, newDevice, newDirectory, newFile, newLink } from './node'
 import { OpenFile } from './open-file'
 import type { PathSegments } from './tree'
 import { hasPermission, readAccess, type User, writeAccess } from './user'
@@ -219,6 +219,14 @@ export class UserFiles {
     if (!found.ok) return found
     if (found.value.node) return fail('EEXIST')
     return this.#add(found.value, newLink(target, this.#newMetadata(0o777)))
+  }
+
+  /** Creates a special file, like `mknod(2)`. */
+  makeDevice(path: string, device: Device, mode: number): FileResult {
+    const found = this.find(path, false)
+    if (!found.ok) return found
+    if (found.value.node) return fail('EEXIST')
+    return this.#add(found.value, newDevice(device, this.#newMetadata(mode)))
   }
 
   /** Creates a hard link to an existing file. */

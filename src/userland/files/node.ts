@@ -90,6 +90,8 @@ export interface Device {
    * Returns the error with which `open` currently fails, or undefined if the device can be opened.
    */
   openError?(): Errno | undefined
+  /** Whether the file is a Unix socket. */
+  readonly isSocket?: boolean
   /** The major and minor device numbers, which `ls -l` prints. */
   readonly numbers?: readonly [number, number]
 }
@@ -98,6 +100,9 @@ export type FileNode = RegularFile | Directory | SymbolicLink | DeviceFile
 
 export const isBlockDevice = (node: FileNode): boolean =>
   node.type === 'file' && node.blockNumbers !== undefined
+
+export const isSocket = (node: FileNode): boolean =>
+  node.type === 'device' && node.device.isSocket === true
 
 export function deviceNumbersOf(node: FileNode): readonly [number, number] | undefined {
   if (node.type === 'device') return node.device.numbers

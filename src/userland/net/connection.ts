@@ -1,4 +1,9 @@
 import { Future } from '../../sim/task'
+import { type Micros, seconds } from '../../sim/time'
+
+/** How long TCP's keepalive takes to give up a dead peer. 0 stands for Linux's default. */
+export const keepaliveTimeout = (idleSeconds = 0, intervalSeconds = 0, probes = 0): Micros =>
+  seconds((idleSeconds || 7_200) + (intervalSeconds || 75) * (probes || 9))
 
 /**
  * A TCP connection that a client keeps for several requests, which all reach the same server. Both
@@ -10,12 +15,12 @@ export class Connection {
   readonly id: string
   /** Private, because the network freezes the messages that carry a connection. */
   readonly #closed = new Future<string>()
-  /** Whether the client's machine still runs, which a server learns only by TCP's keepalive. */
-  readonly isClientAlive: () => boolean
+  /** Returns when the client's machine died, on the monotonic clock. Undefined while it runs. */
+  readonly clientDiedAt: () => Micros | undefined
 
-  constructor(id: string, isClientAlive: () => boolean) {
+  constructor(id: string, clientDiedAt: () => Micros | undefined = () => undefined) {
     this.id = id
-    this.isClientAlive = isClientAlive
+    this.clientDiedAt = clientDiedAt
   }
 
   /** Resolves with the server's last message, which is empty if it sent none. */

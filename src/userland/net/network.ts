@@ -163,6 +163,8 @@ export interface PortService {
   readonly isStandIn?: boolean
   /** The HTTP requests after which the server closes a kept connection. Undefined for no limit. */
   readonly connectionRequestsMax?: number
+  /** Returns how long the server keeps a dead client's connection. Undefined for Linux's default. */
+  readonly keepaliveTimeout?: () => Micros
   /**
    * Counts a stand-in's call against the server's limit on connections. Returns the server's
    * message if it refuses. `connection` is undefined if the caller doesn't keep it.

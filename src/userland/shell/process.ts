@@ -61,10 +61,10 @@ export interface Computer {
    */
   sleep(delay: Micros): Future<void>
   /**
-   * Returns a function that turns false when the machine loses power, which ends the processes
-   * without running any code. Undefined for a computer whose files no other computer shares.
+   * Returns a getter for the monotonic time of the machine's power cut, which ends the processes
+   * without running any code. The time is undefined until then. Absent outside containers.
    */
-  watchPower?(): () => boolean
+  watchPower?(): () => Micros | undefined
   /** Downloads a URL from the real network for a process. Undefined in pods and on machines. */
   download?(url: string, pid: number): Future<Download>
   /** Explains how to reach a host that has no DNS record. Undefined if there is no known way. */

@@ -27,7 +27,7 @@ const row = (paths: string, sentence: string, values?: RegExp): UnsimulatedField
 const security = (field: string) => `securityContext.${field} containers.securityContext.${field}`
 
 const unsimulated = [
-  row('hostIPC', "Programs here don't share memory."),
+  row('hostIPC', 'The pod keeps its own /dev/shm.'),
   row('imagePullSecrets', "Registries here don't check passwords."),
   row('schedulingGroup', 'Every pod is scheduled on its own.'),
   row(security('seLinuxOptions'), 'The nodes have no SELinux.'),

@@ -173,6 +173,6 @@ it('records an event for the fields that have no effect', () => {
     events(api, start({ ...spec, ...shell('true') })).filter((text) => text.startsWith('Simulated'))
   expect(notices({ hostIPC: false })).toEqual([])
   expect(notices({ hostIPC: true })).toEqual([
-    "Simulated: Kubarium doesn't simulate spec.hostIPC. Programs here don't share memory.",
+    "Simulated: Kubarium doesn't simulate spec.hostIPC. The pod keeps its own /dev/shm.",
   ])
 })

@@ -17,6 +17,7 @@ import { containerFiles } from '../container-files'
 import type { ContainerConfig } from '../cri'
 import { findProgram } from '../programs'
 import { createUserCgroup } from '../resources/machine-cpu'
+import { SandboxFiles } from '../sandbox-files'
 
 /** A container config with no settings, for code that needs one during a build. */
 export const emptyConfig: ContainerConfig = {
@@ -50,16 +51,18 @@ export class BuildComputer implements Computer {
     this.#env = env
     this.#image = image
     this.cgroup = createUserCgroup(env)
+    const space = { availableBytes: Number.POSITIVE_INFINITY, charge: () => {} }
+    const sandboxFiles = new SandboxFiles({ hostname: this.hostname }, space)
     this.files = containerFiles({
       computer: this,
       image: image.files,
       declaredVolumes: [],
       config: emptyConfig,
       workingDir: '/',
-      resolvConf: '',
+      sandboxFiles: () => sandboxFiles,
       machine: () => new FileSystem([], () => 0),
       imageFiles: () => undefined,
-      layerSpace: { availableBytes: Number.POSITIVE_INFINITY, charge: () => {} },
+      layerSpace: space,
       memory: undefined,
       onMountAccess: () => {},
     })
@@ -127,7 +130,7 @@ const offlineNetwork: Network = {
   connect: failOffline,
   http: failOffline,
   sendMessage: failOffline,
-  openConnection: () => new Connection('', () => true),
+  openConnection: () => new Connection(''),
   drain: () => Future.resolved(undefined),
   listen: () => true,
   close: () => {},

@@ -49,8 +49,8 @@ export interface ContainerNetworkDeps extends StubResolverDeps {
   /** The CPU on which servers handle their requests. Absent outside containers. */
   readonly cpu?: ContainerCpu
   readonly processes?: () => ProcessTable
-  /** The container's clock and its machine's power. Absent outside containers. */
-  readonly computer?: Pick<Computer, 'sleep' | 'watchPower'>
+  /** The power of the container's machine. Absent outside containers. */
+  readonly computer?: Pick<Computer, 'watchPower'>
 }
 
 type RequestContext = Pick<HttpRequest, 'chain' | 'trace'>
@@ -209,7 +209,7 @@ export class ContainerNetwork implements Network {
     const { computer, now } = this.#deps
     // The time keeps the id apart from those of the pod's other containers.
     const id = `${pid}.${now()}.${++this.#connectionCount}`
-    const connection = new Connection(id, computer?.watchPower?.() ?? (() => true))
+    const connection = new Connection(id, computer?.watchPower?.())
     this.#connectionsOf(pid).addOpened(connection)
     return connection
   }
@@ -220,7 +220,7 @@ export class ContainerNetwork implements Network {
 
   #connectionsOf(pid: number): OpenConnections {
     this.#connections ??= new Map()
-    const found = this.#connections.get(pid) ?? new OpenConnections(this.#deps.computer)
+    const found = this.#connections.get(pid) ?? new OpenConnections(this.#deps.now)
     this.#connections.set(pid, found)
     return found
   }

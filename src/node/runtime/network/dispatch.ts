@@ -43,6 +43,7 @@ export function dispatchPayload(port: ServedPort, payload: NetworkPayload, from:
   const { connections, cpu, connectionRequestsMax = Number.POSITIVE_INFINITY } = port
   const isRequest = http ? isHttpFor(port, payload) : protocolMessage !== undefined
   if (isRequest && cpu?.isOverloaded) return new Future()
+  connections?.expireDeadClients(port.keepaliveTimeout)
   const connection = connectionOf(payload)
   const refusal = http?.call && port.admit?.(connection, from)
   if (refusal) return noResponse(refusal)

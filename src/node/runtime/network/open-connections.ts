@@ -1,25 +1,23 @@
 import { Future } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
-import type { Connection } from '../../../userland/net/connection'
+import { type Connection, keepaliveTimeout } from '../../../userland/net/connection'
 import { type HttpResponse, noResponse } from '../../../userland/net/network'
-import type { Computer } from '../../../userland/shell/process'
 
-/** When Linux gives up a silent peer: `tcp_keepalive_time`, and then nine probes. */
-const keepaliveTime: Micros = seconds(7_200 + 9 * 75)
+const expiryCheckIntervalMin: Micros = seconds(1)
 
 /** The TCP connections of one process, which the kernel closes when the process exits. */
 export class OpenConnections {
-  readonly #clock: Pick<Computer, 'sleep'> | undefined
+  readonly #now: () => Micros
   /** The responses that the process owes. */
   readonly #owed = new Set<Future<HttpResponse>>()
   readonly #opened = new Set<Connection>()
   /** The kept connections of its clients, with the number of requests on each. */
   readonly #accepted = new Map<Connection, number>()
   #drained: Future<void> | undefined
-  #isKeepaliveDue = false
+  #expiryCheckedAt: Micros = 0
 
-  constructor(clock: Pick<Computer, 'sleep'> | undefined) {
-    this.#clock = clock
+  constructor(now: () => Micros) {
+    this.#now = now
   }
 
   addOpened(connection: Connection): void {
@@ -31,10 +29,7 @@ export class OpenConnections {
   accept(connection: Connection): number {
     const count = (this.#accepted.get(connection) ?? 0) + 1
     this.#accepted.set(connection, count)
-    if (count === 1) {
-      connection.closed.onDone(() => this.#accepted.delete(connection))
-      this.#scheduleKeepalive()
-    }
+    if (count === 1) connection.closed.onDone(() => this.#accepted.delete(connection))
     return count
   }
 
@@ -64,15 +59,17 @@ export class OpenConnections {
     this.#owed.clear()
   }
 
-  #scheduleKeepalive(): void {
-    if (this.#isKeepaliveDue || this.#accepted.size === 0) return
-    this.#isKeepaliveDue = true
-    this.#clock?.sleep(keepaliveTime).onDone(() => {
-      this.#isKeepaliveDue = false
-      for (const connection of this.#accepted.keys()) {
-        if (!connection.isClientAlive()) connection.close()
-      }
-      this.#scheduleKeepalive()
-    })
+  /**
+   * Closes the connections that TCP's keepalive has given up by now. Only a later request can observe
+   * that, so no timer is needed.
+   */
+  expireDeadClients(timeout: () => Micros = keepaliveTimeout): void {
+    const now = this.#now()
+    if (now - this.#expiryCheckedAt < expiryCheckIntervalMin) return
+    this.#expiryCheckedAt = now
+    for (const connection of this.#accepted.keys()) {
+      const diedAt = connection.clientDiedAt()
+      if (diedAt !== undefined && now - diedAt >= timeout()) connection.close()
+    }
   }
 }

@@ -1,18 +1,20 @@
 import { Future } from '../../../sim/task'
 import { textOf } from '../../../std/bytes'
-import { errorText } from '../../files/errno'
+import { errorNumber, errorText } from '../../files/errno'
+import type { UserFiles } from '../../files/file-system'
+import { readAccess } from '../../files/user'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process, Program } from '../../shell/process'
-import { writeErrorNumbers, writeErrorOf } from '../servers/data-files'
-import { canSwitchUser } from '../servers/drop-privileges'
+import { writeErrorOf } from '../servers/data-files'
+import { canSwitchUser, workerFiles } from '../servers/drop-privileges'
 import { pathOf } from '../servers/http'
 import { mimeType } from '../servers/mime'
 import { httpdSupport, unsimulatedNames } from '../servers/option-support'
 import { Server, simulateStartup } from '../servers/server'
 import { accessTime, apacheTime, httpTime } from '../servers/times'
 import { renderPhpPage } from './php'
-import type { PhpScript } from './script'
+import { type PhpScript, phpPage } from './script'
 
 export interface ApacheOptions {
   readonly version: string
@@ -33,6 +35,8 @@ export interface ApacheOptions {
   readonly scripts?: { readonly [path: string]: PhpScript }
 }
 
+const wwwData = { uid: 33, gid: 33 }
+
 const titles: { readonly [status: number]: readonly [title: string, text: string] } = {
   301: ['Moved Permanently', 'The document has moved.'],
   403: ['Forbidden', "You don't have permission to access this resource."],
@@ -49,10 +53,7 @@ function errorPage(
   return { status, headers: { ...headers, 'Content-Type': 'text/html; charset=iso-8859-1' }, body }
 }
 
-/**
- * Creates Apache's `httpd` program. Only `Listen`, `DocumentRoot` and `ServerName` are read from
- * its configuration.
- */
+/** Creates Apache's `httpd` program. `httpdSupport` lists the directives that it reads. */
 export function httpdOf(options: ApacheOptions): Program {
   return function* (process) {
     const { computer, files, args, pid } = process
@@ -88,11 +89,22 @@ export function httpdOf(options: ApacheOptions): Program {
     const server = new Server(process)
     const log = (module: string, line: string) =>
       `[${apacheTime(computer.now())}] [${module}] [pid ${pid}:tid ${pid}] ${line}\n`
-    const respond = (request: HttpRequest): HttpResponse | Future<HttpResponse> => {
+    const names = ['User', 'Group'].map(
+      (key) => setting(key) ?? process.variables.get(`APACHE_RUN_${key.toUpperCase()}`),
+    )
+    const served = workerFiles(process, names, wwwData)
+    const respond = (request: HttpRequest, from: string): HttpResponse | Future<HttpResponse> => {
       const [path, { method }] = [pathOf(request), request]
       const file = path.endsWith('/') ? `${path}index.php` : path
-      const script = files.exists(root + file) ? options.scripts?.[file] : undefined
-      return script?.(process, request) ?? serveFile(process, options, { root, method, path })
+      const script = served.canAccess(root + file, readAccess) ? options.scripts?.[file] : undefined
+      const deny = (reason: string) => {
+        server.printError(log('core:error', `(13)Permission denied: [client ${from}] ${reason}`))
+        return errorPage(403)
+      }
+      return (
+        script?.(process, request) ??
+        serveFile(process, options, { files: served, root, method, path, deny })
+      )
     }
     const finalizeResponse = (
       response: HttpResponse,
@@ -117,7 +129,7 @@ export function httpdOf(options: ApacheOptions): Program {
       connectionRequestsMax: 101,
       http: (request, from) => {
         const finish = (response: HttpResponse) => finalizeResponse(response, request, from)
-        const response = respond(request)
+        const response = respond(request, from)
         if (!(response instanceof Future)) return finish(response)
         const finalized = new Future<HttpResponse>()
         response.onDone((value) => finalized.resolve(finish(value)))
@@ -155,7 +167,7 @@ export function httpdOf(options: ApacheOptions): Program {
 function checkPidDirectory({ files }: Process, directory: string): string | undefined {
   const error = writeErrorOf(files, directory)
   if (!error) return undefined
-  const reason = `(${writeErrorNumbers[error]})${errorText(error)}`
+  const reason = `(${errorNumber(error)})${errorText(error)}`
   return `${reason}: AH00099: could not create ${directory}/httpd.pid\nAH00100: httpd: could not log pid to file ${directory}/httpd.pid\n`
 }
 
@@ -172,33 +184,39 @@ function unsimulatedDirectives(configuration: string): readonly string[] {
 }
 
 interface FileRequest {
+  readonly files: UserFiles
   readonly root: string
   readonly method: string
   readonly path: string
+  /** Logs a missing permission, and returns the response. */
+  readonly deny: (reason: string) => HttpResponse
 }
 
-function serveFile(
-  process: Process,
-  options: ApacheOptions,
-  { root, method, path }: FileRequest,
-): HttpResponse {
-  const { files } = process
+function serveFile(process: Process, options: ApacheOptions, request: FileRequest): HttpResponse {
+  const { files, root, method, path, deny } = request
   const fullPath = root + path
   const found = files.stat(fullPath.replace(/(.)\/$/, '$1'))
-  if (!found.ok) return errorPage(found.error === 'EACCES' ? 403 : 404)
+  if (!found.ok && found.error !== 'EACCES') return errorPage(404)
+  if (!found.ok)
+    return deny(
+      `AH00035: access to ${path} denied (filesystem path '${fullPath}') because search permissions are missing on a component of the path`,
+    )
   if (found.value.type === 'folder') {
     if (!path.endsWith('/')) return errorPage(301, { Location: `http://localhost${path}/` })
-    const index = [...(options.php ? ['index.php'] : []), 'index.html'].find((name) =>
-      files.exists(fullPath + name),
-    )
-    return index
-      ? serveFile(process, options, { root, method, path: path + index })
-      : errorPage(403)
+    const index = [...(options.php ? ['index.php'] : []), 'index.html'].find((name) => {
+      const file = files.stat(fullPath + name)
+      return file.ok || file.error === 'EACCES'
+    })
+    return index ? serveFile(process, options, { ...request, path: path + index }) : errorPage(403)
   }
   const read = files.read(fullPath)
-  if (!read.ok) return errorPage(403)
-  if (options.php && path.endsWith('.php'))
-    return renderPhpPage(process, textOf(read.value), options.php)
+  if (options.php && path.endsWith('.php')) {
+    if (read.ok) return renderPhpPage(process, textOf(read.value), options.php)
+    return phpPage(
+      `<br />\n<b>Warning</b>:  Unknown: Failed to open stream: ${errorText(read.error)} in <b>Unknown</b> on line <b>0</b><br />\n`,
+    )
+  }
+  if (!read.ok) return deny(`AH00132: file permissions deny server access: ${fullPath}`)
   if (!/^(GET|HEAD|POST)$/.test(method)) return errorPage(405)
   const type = mimeType(path)
   const headers = {

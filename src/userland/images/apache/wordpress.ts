@@ -10,6 +10,7 @@ import { changeOwnerRecursively, makeDirectories } from '../servers/data-files'
 import { replaceProcess } from '../servers/execute'
 import { queryOf } from '../servers/http'
 import { readEnvOrFile } from '../servers/secret'
+import { findEndpoint } from '../servers/unix-socket'
 import type { SqlRequest, SqlResponse } from '../sql/server'
 import type { Value } from '../sql/values'
 import { type PhpScript, phpPage } from './script'
@@ -70,7 +71,14 @@ function query(
   sql: string,
   respond: (result: SqlResponse) => HttpResponse,
 ): Future<HttpResponse> {
-  const [host = '', port = '3306'] = setting(process, 'HOST', 'mysql').split(':')
+  // For PHP, `localhost` is a socket, whose path may follow a colon.
+  const [address = '', path = '/tmp/mysql.sock'] = setting(process, 'HOST', 'mysql').split(
+    /:(?=\/)/,
+  )
+  const [host = '', port = '3306'] = address.split(':')
+  const socket = host === '' || host === 'localhost' ? path : undefined
+  const target = findEndpoint(process, socket, { host, port: Number(port) })
+  if (!target.ok) return Future.resolved(databaseErrorPage)
   const request: SqlRequest = {
     user: setting(process, 'USER', 'example username'),
     password: setting(process, 'PASSWORD', 'example password'),
@@ -78,7 +86,7 @@ function query(
     sql,
   }
   const response = new Future<HttpResponse>()
-  queryMysql(process, { host, port: Number(port), request }, (result) => {
+  queryMysql(process, { ...target.value, request }, (result) => {
     const isUsable = result.refused === undefined && result.fault?.kind !== 'write'
     response.resolve(isUsable ? respond(result) : databaseErrorPage)
   })

@@ -4,6 +4,7 @@ import type { Task } from '../../../sim/task'
 import { newLink } from '../../files/node'
 import { mysqlAdmin, mysqlClient } from '../mysql/client'
 import { systemDatabases } from '../mysql/entrypoint'
+import { clientSocketOf } from '../mysql/option-files'
 import { type MysqlProduct, mysqlServer, openData } from '../mysql/server'
 import { simulateWork } from '../servers/server'
 import type { BitnamiApplication } from './application'
@@ -54,8 +55,8 @@ function* setUp(
     const data = openData(process, product)
     data.initialize([...systemDatabases, database].filter(Boolean), passwords)
     process.files.makeDirectory(`${datadir}/mysql`, 0o750)
-    if (!(yield* setup.runInitScripts({ data, user: 'root', database, port: 3306 })))
-      return undefined
+    const session = { data, user: 'root', database, port: 3306, socket: clientSocketOf(process) }
+    if (!(yield* setup.runInitScripts(session))) return undefined
   }
   return [daemon, `--port=${setup.get('PORT_NUMBER') || 3306}`]
 }

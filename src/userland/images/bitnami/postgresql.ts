@@ -4,6 +4,7 @@ import type { Task } from '../../../sim/task'
 import { openData, writeControlFile } from '../postgres/data-directory'
 import { pgIsReady, psql } from '../postgres/psql'
 import { postgres } from '../postgres/server'
+import { socketIn } from '../postgres/socket'
 import { simulateWork } from '../servers/server'
 import type { BitnamiApplication } from './application'
 import type { Setup } from './setup'
@@ -53,7 +54,8 @@ function* setUp(setup: Setup): Task<readonly string[] | undefined> {
     data.initialize(['postgres', 'template0', 'template1', database], passwords)
     writeControlFile(setup.process, 'shut down')
     files.write(`${directory}/PG_VERSION`, `${variables.get('PG_MAJOR')}\n`, 0o600)
-    if (!(yield* setup.runInitScripts({ data, user, database, port: 5432 }))) return undefined
+    const session = { data, user, database, port: 5432, socket: socketIn('/tmp', 5432) }
+    if (!(yield* setup.runInitScripts(session))) return undefined
   }
   const method = password === '' ? 'trust' : 'md5'
   const rules = `host    all   all   0.0.0.0/0   ${method}\nlocal   all   all               ${method}\n`
@@ -61,5 +63,5 @@ function* setUp(setup: Setup): Task<readonly string[] | undefined> {
   const limit = `max_connections = ${setup.get('MAX_CONNECTIONS') || 100}\n`
   files.write(`${directory}/postgresql.conf`, limit, 0o600)
   files.write('/opt/bitnami/postgresql/tmp/.initialized', '')
-  return ['postgres', '-p', setup.get('PORT_NUMBER') || '5432', '-k', '/tmp']
+  return ['postgres', '-p', setup.get('PORT_NUMBER') || '5432']
 }

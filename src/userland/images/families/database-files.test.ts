@@ -216,3 +216,15 @@ it('mongo locks its data directory, and keeps its documents after a crash', () =
   expect(second.log()).toContain('Detected unclean shutdown')
   expect(second.run('mongosh', '--eval', 'db.orders.countDocuments()')).toBe('1\n')
 })
+
+it.each([
+  ['15', 'superuser_reserved_connections (3) must be less than max_connections (3)'],
+  [
+    '17',
+    '"superuser_reserved_connections" (3) plus "reserved_connections" (0) must be less than "max_connections" (3)',
+  ],
+])("postgres:%s doesn't start if all connections are reserved", (tag, message) => {
+  const options = { variables: { POSTGRES_PASSWORD: 'x' }, args: ['--max_connections=3'] }
+  const postgres = container(`postgres:${tag}`, { path: '/mnt', disk: newDisk() }, options)
+  expect(postgres.log()).toContain(`\npostgres: ${message}\n`)
+})

@@ -108,8 +108,7 @@ export function redisContents(tag: ImageTag): ImageContents {
 const mysqlFiles: FileList = {
   ...startupFiles,
   'docker-entrypoint-initdb.d': newDirectory(),
-  'etc/mysql/my.cnf':
-    '[mysqld]\nskip-name-resolve\ndatadir=/var/lib/mysql\nsocket=/var/run/mysqld/mysqld.sock\n',
+  'etc/mysql/my.cnf': '[mysqld]\nskip-name-resolve\ndatadir=/var/lib/mysql\n',
   'run/mysqld': newDirectory({ ...databaseOwner, mode: 0o1777 }),
   'var/lib/mysql': newDirectory({ ...databaseOwner, mode: 0o1777 }),
 }

@@ -261,3 +261,20 @@ describe('nginx', () => {
     expect(computerOf('1.27').boot(['nginx']).code).toBe(0)
   })
 })
+
+it.each([
+  ['alpine', '/usr/share/nginx/html', 'index.html" is forbidden (13: Permission denied)'],
+  ['alpine', '/usr/share/nginx/html/index.html', 'index.html" failed (13: Permission denied)'],
+  ['library/httpd:alpine', '/usr/local/apache2/htdocs', 'AH00035: access to /index.html denied'],
+  [
+    'library/httpd:alpine',
+    '/usr/local/apache2/htdocs/index.html',
+    'AH00132: file permissions deny',
+  ],
+])("the workers of %s can't read a root-only %s", (image, path, message) => {
+  const c = computerOf(image)
+  c.computer.files.for({ uid: 0, gid: 0 }).changeMode(path, 0o700)
+  const server = c.boot()
+  expect(c.run(['wget', '-O-', 'localhost']).stderr).toContain('403 Forbidden')
+  expect(server.stderr).toContain(message)
+})

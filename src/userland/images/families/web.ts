@@ -39,6 +39,7 @@ function httpd(tag: ImageTag): ImageContents {
       ...programsIn(`${apacheRoot}/bin`, 'httpd apachectl htpasswd ab'),
       'usr/local/bin/httpd-foreground': newProgram('httpd-foreground'),
     },
+    ...(tag.has('alpine') && { users: ['www-data:x:82:82::/home/www-data:/sbin/nologin'] }),
     cmd: ['httpd-foreground'],
     isComplete: true,
     workingDir: `/${apacheRoot}`,

@@ -70,9 +70,11 @@ function servePath({ files }: Process, method: string, path: string): HttpRespon
   if (!path.endsWith('/'))
     return { status: 301, headers: { Location: `${path}/`, 'Content-Length': '0' }, body: '' }
   const index = files.read(`${local}index.html`)
-  if (index.ok) return fileResponse('index.html', index)
+  if (files.exists(`${local}index.html`)) return fileResponse('index.html', index)
   const listed = files.list(local)
-  const names = (listed.ok ? listed.value : []).map((name) => {
+  if (!listed.ok)
+    return errorPage(404, 'No permission to list directory', 'Nothing matches the given URI.')
+  const names = listed.value.map((name) => {
     const node = files.stat(`${local}${name}`)
     const label = name + (node.ok && node.value.type === 'folder' ? '/' : '')
     return `<li><a href="${encodeUrlPath(label)}">${label}</a></li>\n`

@@ -5,13 +5,14 @@ import { errorText } from '../../files/errno'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
-import { readText, writeErrorOf } from '../servers/data-files'
+import { readText } from '../servers/data-files'
 import { guessNotice } from '../servers/guessed-service'
 import { newLineReader } from '../servers/lines'
 import { flagsOf, mongodSupport, unsimulatedNames } from '../servers/option-support'
 import { readEnvOrFile } from '../servers/secret'
 import { Server, simulateStartup } from '../servers/server'
 import { isoTime } from '../servers/times'
+import { bindSocket, findEndpoint } from '../servers/unix-socket'
 import { listInitScripts, runShellScript } from '../sql/init-script'
 import { type MongoResult, runMongoCommand, serverVersion } from './commands'
 import { parseConnectionString } from './connection-string'
@@ -103,9 +104,11 @@ export function* mongod(process: Process): Task<number> {
       return JSON.stringify({ ...reply, database: context.database })
     },
   })
-  const socketError = args.includes('--nounixsocket')
-    ? undefined
-    : writeErrorOf(process.files, '/tmp')
+  const hasSocket = isBound && !args.includes('--nounixsocket')
+  const bound = hasSocket
+    ? bindSocket(process, `/tmp/mongodb-${port}.sock`, { port, mode: 0o700 })
+    : undefined
+  const socketError = bound?.ok === false && bound.error
   if (!isBound || socketError) {
     const reason = socketError ? errorText(socketError) : 'Address already in use'
     server.close()
@@ -162,12 +165,23 @@ export function* mongosh(process: Process): Task<number> {
   const port = Number(flagValue('--port') ?? hostPort)
   const user = flagValue('-u', '--username') ?? fromUrl.user
   const password = flagValue('-p', '--password') ?? fromUrl.password
+  const path = (flagValue('--host') ?? host).replace(/%2F/gi, '/')
+  const target = findEndpoint(process, path.startsWith('/') ? path : undefined, { host, port })
+  if (!target.ok) {
+    yield* process.errors.write(`MongoNetworkError: connect ${target.error} ${path}\n`)
+    return 1
+  }
   let database = fromUrl.database || 'test'
   const send = function* (line: string): Task<MongoReply | undefined> {
     const request: MongoRequest = { database, line, user, password }
     const protocolMessage = { protocol: 'mongodb', session: '', text: JSON.stringify(request) }
     const outcome = yield* wait(
-      process.computer.network.sendMessage(host, port, protocolMessage, seconds(30)),
+      process.computer.network.sendMessage(
+        target.value.host,
+        target.value.port,
+        protocolMessage,
+        seconds(30),
+      ),
     )
     if (outcome.ok) {
       const reply = JSON.parse(outcome.value) as MongoReply

@@ -1,20 +1,25 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { errorText } from '../../files/errno'
+import { type Errno, errorNumber, errorText, type FileResult } from '../../files/errno'
 import type { Connection } from '../../net/connection'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
+import { lastValueOf } from '../servers/config-files'
 import { newLineReader } from '../servers/lines'
 import { promptForPassword } from '../servers/password-prompt'
+import { type Endpoint, findEndpoint } from '../servers/unix-socket'
 import type { SqlErrorReason } from '../sql/error'
 import { type SqlRequest, type SqlResponse, timeoutOf } from '../sql/server'
 import { mysqlTable } from '../sql/table-text'
 import type { Result } from '../sql/tables'
 import type { Value } from '../sql/values'
+import { clientSocketOf, readOptions } from './option-files'
 
 interface ClientOptions {
   host: string
   port: number
+  /** The path of the server's socket. Undefined if the client uses TCP. */
+  socket: string | undefined
   user: string
   password: string | undefined
   database: string
@@ -23,12 +28,13 @@ interface ClientOptions {
   forcesTable: boolean
 }
 
-function parseOptions({
-  args,
-  variables,
-}: Process): ClientOptions & { readonly rest: readonly string[] } {
+function parseOptions(process: Process): ClientOptions & { readonly rest: readonly string[] } {
+  const { args, variables } = process
+  const settings = readOptions(process, 'client')
+  let protocol = lastValueOf(settings, 'protocol')
   const options: ClientOptions = {
-    host: variables.get('MYSQL_HOST') ?? '',
+    host: lastValueOf(settings, 'host') ?? variables.get('MYSQL_HOST') ?? '',
+    socket: undefined,
     port: Number(variables.get('MYSQL_TCP_PORT')) || 3306,
     user: 'root',
     password: variables.get('MYSQL_PWD'),
@@ -45,6 +51,7 @@ function parseOptions({
       ? {
           host: 'h',
           port: 'P',
+          socket: 'S',
           user: 'u',
           password: 'p',
           database: 'D',
@@ -58,7 +65,8 @@ function parseOptions({
         : undefined
     if (flag === undefined) {
       if (!long) positional.push(arg)
-      else if (value === undefined && /^(protocol|socket|connect.timeout)$/.test(long)) rest.pop()
+      else if (long === 'protocol') protocol = value ?? rest.pop()
+      else if (value === undefined && /^connect.timeout$/.test(long)) rest.pop()
       continue
     }
     const attached = long ? value : arg.slice(2) || undefined
@@ -67,17 +75,31 @@ function parseOptions({
     if (flag === 'p') options.password = attached ?? options.password ?? ''
     else if (flag === 't') options.forcesTable = true
     else if (flag === 'N' || flag === 's') options.omitsColumnNames = true
-    else if ('hPuDe'.includes(flag)) {
+    else if ('hPSuDe'.includes(flag)) {
       const flagValue = attached ?? rest.pop() ?? ''
       if (flag === 'h') options.host = flagValue
       if (flag === 'P') options.port = Number(flagValue)
+      if (flag === 'S') options.socket = flagValue
       if (flag === 'u') options.user = flagValue
       if (flag === 'D') options.database = flagValue
       if (flag === 'e') options.sql = flagValue
     }
   }
-  return { ...options, rest: positional }
+  const host = options.host || 'localhost'
+  const isTcp = protocol ? /^tcp$/i.test(protocol) : !options.socket && portImpliesTcp(process)
+  const socket =
+    isTcp || host !== 'localhost' ? undefined : (options.socket ?? clientSocketOf(process))
+  return { ...options, host, socket, rest: positional }
 }
+
+/** MariaDB's client, which distributions install too, uses TCP if a flag names a port. */
+function portImpliesTcp({ args, variables }: Process): boolean {
+  const isMysql = variables.has('MYSQL_VERSION') || variables.get('BITNAMI_APP_NAME') === 'mysql'
+  return !isMysql && args.some((arg) => /^(-P|--port)/.test(arg))
+}
+
+const socketError = (socket: string | undefined, error: Errno): string =>
+  `Can't connect to local MySQL server through socket '${socket}' (${errorNumber(error)})`
 
 const passwordWarning = (name: string) =>
   `${name}: [Warning] Using a password on the command line interface can be insecure.\n`
@@ -107,7 +129,7 @@ class MysqlClient {
   readonly #process: Process
   readonly #options: ClientOptions
   /** Undefined before the login, and after a failure. */
-  #connection: Connection | undefined
+  #server: { readonly connection: Connection; readonly target: FileResult<Endpoint> } | undefined
 
   constructor(process: Process, options: ClientOptions) {
     this.#process = process
@@ -119,33 +141,47 @@ class MysqlClient {
    * error.
    */
   *query(sql: string): Task<SqlResponse | undefined> {
-    const { host, port, user, password, database } = this.#options
+    const { host, port, socket, user, password, database } = this.#options
+    const target = this.#server?.target ?? findEndpoint(this.#process, socket, { host, port })
+    if (!target.ok) {
+      yield* this.#process.errors.write(
+        `ERROR 2002 (HY000): ${socketError(socket, target.error)}\n`,
+      )
+      return undefined
+    }
     const isSetup = this.#process.computer.declared?.isBatch
-    const request: SqlRequest = { user, password, database, sql, isSetup }
-    const isLocal = host === '' || host === 'localhost'
+    const request: SqlRequest = {
+      user,
+      password,
+      database,
+      sql,
+      isSetup,
+      ...(socket && { isSocket: true }),
+    }
     const { network } = this.#process.computer
-    const kept = this.#connection
+    const kept = this.#server?.connection
     const connection = kept ?? network.openConnection(this.#process.pid)
     const text = JSON.stringify(request)
     const message = { protocol: 'mysql', session: connection.id, connection, text }
-    const target = isLocal ? '127.0.0.1' : host
-    const outcome = yield* wait(network.sendMessage(target, port, message, timeoutOf(sql)))
+    const outcome = yield* wait(
+      network.sendMessage(target.value.host, target.value.port, message, timeoutOf(sql)),
+    )
     const response =
       outcome.ok && outcome.value !== '' ? (JSON.parse(outcome.value) as SqlResponse) : undefined
     if (response && response.refused === undefined) {
       this.#options.database = response.database
-      this.#connection = connection
+      this.#server = { connection, target }
       return response
     }
     connection.close()
-    this.#connection = undefined
+    this.#server = undefined
     const lost = `2013 (HY000)${this.#process.terminal ? '' : ' at line 1'}: Lost connection to MySQL server during query`
     const errno = !outcome.ok && outcome.fault === 'timeout' ? 110 : 111
     const reason =
       (kept && lost) ||
       response?.refused ||
-      (isLocal
-        ? "2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
+      (socket
+        ? `2002 (HY000): ${socketError(socket, 'ECONNREFUSED')}`
         : !outcome.ok && /name|again/.test(outcome.fault)
           ? `2005 (HY000): Unknown MySQL server host '${host}' (${outcome.fault === 'name' ? -2 : -3})`
           : `2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${errno})`)
@@ -179,7 +215,7 @@ class MysqlClient {
       }
       pending += `${line}\n`
       if (!/(;|\\G|\\g)\s*$/.test(pending) && !/^\s*use\s+\w+\s*$/i.test(pending)) continue
-      if (!this.#connection) yield* this.#process.print('No connection. Trying to reconnect...\n')
+      if (!this.#server) yield* this.#process.print('No connection. Trying to reconnect...\n')
       yield* this.execute(pending)
       pending = ''
     }
@@ -256,18 +292,19 @@ function formatError(reason: SqlErrorReason, database: string, line: number): st
  * connections.
  */
 export function* mysqlAdmin(process: Process): Task<number> {
-  const { host, port, rest } = parseOptions(process)
+  const { host, port, socket, rest } = parseOptions(process)
   const name = process.args[0]?.split('/').at(-1)
-  const isLocal = host === '' || host === 'localhost'
-  const outcome = yield* wait(
-    process.computer.network.connect(isLocal ? '127.0.0.1' : host, port, seconds(5)),
-  )
+  const target = findEndpoint(process, socket, { host, port })
+  const { network } = process.computer
+  const outcome = target.ok
+    ? yield* wait(network.connect(target.value.host, target.value.port, seconds(5)))
+    : target
   if (!outcome.ok) {
-    const reason = isLocal
-      ? "Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
+    const reason = socket
+      ? socketError(socket, target.ok ? 'ECONNREFUSED' : target.error)
       : `Can't connect to MySQL server on '${host}:${port}' (111)`
     yield* process.errors.write(
-      `${name}: connect to server at '${host || 'localhost'}' failed\nerror: '${reason}'\n`,
+      `${name}: connect to server at '${host}' failed\nerror: '${reason}'\n`,
     )
     return 1
   }

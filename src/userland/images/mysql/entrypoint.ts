@@ -3,11 +3,13 @@
 import type { Task } from '../../../sim/task'
 import { errorText } from '../../files/errno'
 import type { Process, Program } from '../../shell/process'
+import { makeDirectories } from '../servers/data-files'
 import { dropPrivileges } from '../servers/drop-privileges'
 import { replaceProcess } from '../servers/execute'
 import { simulateWork } from '../servers/server'
 import { plainTime } from '../servers/times'
 import { listInitScripts, runInitScript } from '../sql/init-script'
+import { clientSocketOf, defaultSocketOf, serverSocketOf } from './option-files'
 import { dataDirectory, type MysqlProduct, mysqlUser, openData } from './server'
 import { checkDataDirectory, checkEnvironment, checkFlags, settingOf } from './startup-checks'
 
@@ -35,7 +37,11 @@ export function mysqlEntrypoint(product: MysqlProduct): Program {
       yield* log(process, flagError, 'ERROR')
       return 1
     }
+    const socket = serverSocketOf(process)
+    const socketDirectory = socket.slice(0, socket.lastIndexOf('/') + 1)
+    if (socketDirectory) makeDirectories(files, socketDirectory)
     if (files.user.uid === 0) {
+      files.changeOwner(socketDirectory, mysqlUser.uid, undefined)
       yield* log(process, "Switching to dedicated user 'mysql'")
       const owner = { user: mysqlUser, directory: dataDirectory }
       return yield* dropPrivileges(process, [args[0] as string, ...command], owner)
@@ -43,6 +49,9 @@ export function mysqlEntrypoint(product: MysqlProduct): Program {
     const code = files.exists(`${dataDirectory}/mysql`)
       ? undefined
       : yield* initialize(process, product)
+    // The entrypoint's `mysql_socket_fix`.
+    if (name === 'MySQL' && socket !== defaultSocketOf(process))
+      files.makeSymlink(socket, defaultSocketOf(process))
     return code ?? (yield* replaceProcess(process, command))
   }
 }
@@ -85,7 +94,7 @@ function* initialize(process: Process, product: MysqlProduct): Task<number | und
   if (isRandom) yield* log(process, `GENERATED ROOT PASSWORD: ${rootPassword}`)
   if (database) yield* log(process, `Creating database ${database}`)
   if (user) yield* log(process, `Creating user ${user}`)
-  const session = { data, user: 'root', database, port: 3306 }
+  const session = { data, user: 'root', database, port: 3306, socket: clientSocketOf(process) }
   for (const { path, verb } of listInitScripts(process)) {
     yield* log(process, `/usr/local/bin/docker-entrypoint.sh: ${verb} ${path}`)
     const response = yield* runInitScript(process, path, session)

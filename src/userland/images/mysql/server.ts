@@ -16,7 +16,9 @@ import {
 } from '../servers/option-support'
 import { Server, simulateStartup } from '../servers/server'
 import { isoTime } from '../servers/times'
+import { bindSocket } from '../servers/unix-socket'
 import { SqlData, type SqlRequest } from '../sql/server'
+import { configPaths, serverSocketOf } from './option-files'
 
 /** The names and version that distinguish a MySQL server from a MariaDB server. */
 export interface MysqlProduct {
@@ -29,17 +31,6 @@ export interface MysqlProduct {
 }
 
 export const dataDirectory = '/var/lib/mysql'
-/** The option files of the official images and of Bitnami's, and the directories with them. */
-const configPaths = [
-  '/etc/my.cnf',
-  '/etc/my.cnf.d',
-  '/etc/mysql/my.cnf',
-  '/etc/mysql/conf.d',
-  '/etc/mysql/mariadb.conf.d',
-  '/etc/mysql/mysql.conf.d',
-  '/opt/bitnami/mariadb/conf',
-  '/opt/bitnami/mysql/conf',
-]
 export const mysqlUser = { name: 'mysql', uid: 999, gid: 999 }
 /** The server locks this file, and leaves it empty after a clean shutdown. */
 const systemTablespaceOf = ({ datadir = dataDirectory }: MysqlProduct) => `${datadir}/ibdata1`
@@ -108,7 +99,14 @@ export function mysqlServer(product: MysqlProduct): Program {
       yield* log('ERROR', 'Aborting')
       return 1
     }
-    const ready = `/usr/sbin/${daemon}: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${port}  ${name} Community Server - GPL.`
+    const socket = serverSocketOf(process)
+    const bound = bindSocket(process, socket, { port })
+    if (!bound.ok) {
+      yield* log('ERROR', `Can't start server : Bind on unix socket: ${errorText(bound.error)}`)
+      yield* log('ERROR', 'Aborting')
+      return 1
+    }
+    const ready = `/usr/sbin/${daemon}: ready for connections. Version: '${version}'  socket: '${socket}'  port: ${port}  ${name} Community Server - GPL.`
     yield* log('System', ready)
     server.exitOnSignal(['TERM'], 0, 1_000, () => {
       files.write(systemTablespaceOf(product), '')
@@ -171,7 +169,7 @@ function listen(
       const request = JSON.parse(text) as SqlRequest
       const { user, password = '', database } = request
       const refuse = (refused: string) => JSON.stringify({ results: [], database, refused })
-      const host = from === network.address || from === '127.0.0.1' ? 'localhost' : from
+      const host = request.isSocket ? 'localhost' : from === network.address ? '127.0.0.1' : from
       const isNew = !sessions.has(connection)
       if (isNew && !data.authenticate(user, password)) {
         const usesPassword = password === '' ? 'NO' : 'YES'

@@ -1,7 +1,7 @@
 // The mistakes in a pod's spec that keep MySQL and MariaDB from starting.
-import { errorText } from '../../files/errno'
+import { errorNumber, errorText } from '../../files/errno'
 import type { Process } from '../../shell/process'
-import { writeErrorNumbers, writeErrorOf } from '../servers/data-files'
+import { writeErrorOf } from '../servers/data-files'
 import { readEnvOrFile, validateEnvFiles } from '../servers/secret'
 import { isoTime } from '../servers/times'
 import { dataDirectory, type MysqlProduct } from './server'
@@ -86,7 +86,7 @@ export function checkDataDirectory(
   ]) {
     const error = writeErrorOf(files, file.slice(0, file.lastIndexOf('/')))
     if (!error) continue
-    return `${daemon}: Can't create/write to file '${file}' (OS errno ${writeErrorNumbers[error]} - ${errorText(error)})\n`
+    return `${daemon}: Can't create/write to file '${file}' (OS errno ${errorNumber(error)} - ${errorText(error)})\n`
   }
   if (name === 'MariaDB' || /^5\.[56]\b/.test(version)) return undefined
   const ignoresLostFound =

@@ -1,5 +1,6 @@
 import type { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
+import { type Errno, errorNumber, errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
 import type { HttpRequest, HttpResponse, Network } from '../../net/network'
 import { queryOf } from '../servers/http'
@@ -9,14 +10,15 @@ import { MatchLimitError, prefixedPattern } from './pcre'
 import type { Site, SiteServer } from './site'
 import type { Directive } from './syntax'
 
-type LogLevel = 'error' | 'alert'
+type LogLevel = 'error' | 'crit' | 'alert'
 
 /** The state of a running nginx that request handling needs. */
 export interface NginxWorker {
   readonly version: string
   readonly hostname: string
   readonly pid: number
-  readonly files: UserFiles
+  /** The files, with the permissions of the `user` directive. A reload replaces them. */
+  files: UserFiles
   readonly network: Network
   now(): Micros
   logError(text: string, level: LogLevel): void
@@ -228,6 +230,10 @@ export class Exchange {
       this.logError(error.message, 'alert')
       return false
     }
+  }
+
+  logFileError(text: string, error: Errno, level?: LogLevel): void {
+    this.logError(`${text} (${errorNumber(error)}: ${errorText(error)})`, level)
   }
 
   logError(text: string, level: LogLevel = 'error'): void {

@@ -4,13 +4,15 @@ import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import { type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
-import { errorText } from '../../files/errno'
+import { errorNumber, errorText } from '../../files/errno'
+import type { UserFiles } from '../../files/file-system'
 import { writeAccess } from '../../files/user'
 import type { HttpRequest } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process, Program } from '../../shell/process'
 import { serverCertificate } from '../servers/certificate'
-import { writeErrorNumbers, writeErrorOf } from '../servers/data-files'
+import { writeErrorOf } from '../servers/data-files'
+import { workerFiles } from '../servers/drop-privileges'
 import { nginxSupport, unsimulatedNames } from '../servers/option-support'
 import { Server, simulateStartup } from '../servers/server'
 import { slashTime } from '../servers/times'
@@ -272,7 +274,7 @@ function* serve(
       return computer.hostname
     },
     pid,
-    files: files.user.uid === 0 ? files.copy(nginxUser) : files.copy(),
+    files: workerFilesOf(process, site),
     network: computer.network,
     now: () => computer.now(),
     logError: (text, level) => {
@@ -325,6 +327,7 @@ function* serve(
       server.close()
       site = next
       worker.resolverCache.clear()
+      worker.files = workerFilesOf(process, site)
       worker.keepaliveCaches.clear()
       listenOnAllPorts()
     })
@@ -358,7 +361,7 @@ function checkWriteAccess(
   const describeError = (path: string) => {
     const directory = path.replace(/\/[^/]+\/?$/, '') || '/'
     const error = files.exists(directory) ? writeErrorOf(files, directory) : undefined
-    return error && `${writeErrorNumbers[error]}: ${errorText(error)}`
+    return error && `${errorNumber(error)}: ${errorText(error)}`
   }
   const hasHttp = site.main.some(({ name }) => name === 'http')
   for (const use of hasHttp ? ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'] : []) {
@@ -463,4 +466,8 @@ const combinedParts = splitFormat(combinedFormat)
 function partsOf(format: Directive): readonly string[] {
   const strings = format.args.slice(1).filter((arg) => !arg.startsWith('escape='))
   return splitFormat(strings.join(''))
+}
+
+function workerFilesOf(process: Process, { main }: Site): UserFiles {
+  return workerFiles(process, main.find(({ name }) => name === 'user')?.args ?? [], nginxUser)
 }

@@ -202,23 +202,34 @@ function checkAccess(exchange: Exchange): HttpResponse | undefined {
     return statusPage(exchange, 403)
   }
   const realm = exchange.setting('auth_basic')?.[0]
-  if (realm === undefined || realm === 'off' || isAuthenticated(exchange)) return undefined
-  return statusPage(exchange, 401, { 'WWW-Authenticate': `Basic realm="${realm}"` })
+  if (realm === undefined || realm === 'off') return undefined
+  const status = authenticate(exchange)
+  if (status === undefined) return undefined
+  return statusPage(
+    exchange,
+    status,
+    status === 401 ? { 'WWW-Authenticate': `Basic realm="${realm}"` } : {},
+  )
 }
 
-/** Checks a request's basic authentication credentials against the `auth_basic_user_file`. */
-function isAuthenticated(exchange: Exchange): boolean {
+/** Checks credentials against the `auth_basic_user_file`. Returns the status if they fail. */
+function authenticate(exchange: Exchange): number | undefined {
   const credentials = /^Basic (.*)$/.exec(exchange.request.headers.authorization ?? '')?.[1]
   const path = resolveNginxPath(exchange.setting('auth_basic_user_file')?.[0] ?? '')
   const read = exchange.worker.files.read(path)
-  if (credentials === undefined || !read.ok) return false
+  if (credentials === undefined) return 401
+  if (!read.ok) {
+    const isMissing = read.error === 'ENOENT'
+    exchange.logFileError(`open() "${path}" failed`, read.error, isMissing ? 'error' : 'crit')
+    return isMissing ? 403 : 500
+  }
   const [, user = '', password = ''] =
     /^([^:]*):([\s\S]*)$/.exec(textOf(decodeBase64(credentials))) ?? []
   const line = read.value.split('\n').find((candidate) => candidate.startsWith(`${user}:`))
   if (line === undefined) exchange.logError(`user "${user}" was not found in "${path}"`)
-  else if (verifyPassword(password, line.slice(user.length + 1).trim())) return true
+  else if (verifyPassword(password, line.slice(user.length + 1).trim())) return undefined
   else exchange.logError(`user "${user}": password mismatch`)
-  return false
+  return 401
 }
 
 function isAccessRule({ name }: Directive): boolean {
@@ -267,7 +278,10 @@ function tryFiles(
 ): PendingResponse | undefined {
   for (const candidate of args.slice(0, -1)) {
     const uri = exchange.expand(candidate)
-    const found = exchange.worker.files.stat(filePath(exchange, uri))
+    const file = filePath(exchange, uri)
+    const found = exchange.worker.files.stat(file)
+    if (!found.ok && found.error === 'EACCES')
+      exchange.logFileError(`stat() "${file}" failed`, found.error, 'crit')
     if (found.ok && (found.value.type === 'folder') === uri.endsWith('/')) {
       exchange.uri = uri
       return undefined

@@ -1,9 +1,10 @@
 // nginx's static, index and autoindex modules.
 
 import { bytesOf } from '../../../std/bytes'
-import type { FileResult } from '../../files/errno'
+import type { Errno, FileResult } from '../../files/errno'
 import { fileSize } from '../../files/extents'
 import type { FileNode } from '../../files/node'
+import { readAccess } from '../../files/user'
 import type { HttpResponse } from '../../net/network'
 import { mimeType } from '../servers/mime'
 import { accessTime, httpTime } from '../servers/times'
@@ -31,19 +32,22 @@ export function serveStatic(exchange: Exchange): HttpResponse {
   return serveFile(exchange, path, exchange.worker.files.stat(path))
 }
 
+function fileError(exchange: Exchange, text: string, error: Errno): HttpResponse {
+  exchange.logFileError(text, error)
+  return statusPage(exchange, error === 'ENOENT' || error === 'ENOTDIR' ? 404 : 403)
+}
+
 function serveFile(exchange: Exchange, path: string, found: FileResult<FileNode>): HttpResponse {
   const { request, worker, uri } = exchange
   if (request.method !== 'GET' && request.method !== 'HEAD') return statusPage(exchange, 405)
-  if (found.ok && found.value.type === 'folder') {
+  const failure = `open() "${path}" failed`
+  if (!found.ok) return fileError(exchange, failure, found.error)
+  if (found.value.type === 'folder') {
+    if (!worker.files.canAccess(path, readAccess)) return fileError(exchange, failure, 'EACCES')
     return statusPage(exchange, 301, { Location: `${origin(exchange)}${uri}/` })
   }
   const read = worker.files.read(path)
-  if (!found.ok || !read.ok) {
-    const isForbidden = (found.ok ? undefined : found.error) === 'EACCES' || found.ok
-    const reason = isForbidden ? '13: Permission denied' : '2: No such file or directory'
-    exchange.logError(`open() "${path}" failed (${reason})`)
-    return statusPage(exchange, isForbidden ? 403 : 404)
-  }
+  if (!read.ok) return fileError(exchange, failure, read.error)
   const { modified } = found.value
   const seconds = Math.floor(modified / 1_000_000)
   return {
@@ -80,7 +84,11 @@ function serveDirectory(exchange: Exchange): HttpResponse {
     const target = file.startsWith('/') ? file : uri + file
     const indexPath = filePath(exchange, target)
     const found = worker.files.stat(indexPath)
-    if (!found.ok) continue
+    if (!found.ok) {
+      if (found.error === 'ENOENT' && worker.files.exists(path)) continue
+      const problem = found.error === 'EACCES' ? 'forbidden' : 'not found'
+      return fileError(exchange, `"${indexPath}" is ${problem}`, found.error)
+    }
     if (target === uri) {
       exchange.logError('rewrite or internal redirection cycle')
       return statusPage(exchange, 500)
@@ -88,15 +96,13 @@ function serveDirectory(exchange: Exchange): HttpResponse {
     exchange.uri = target
     return target.endsWith('/') ? serveDirectory(exchange) : serveFile(exchange, indexPath, found)
   }
-  const listed = worker.files.list(path)
-  if (!listed.ok) {
-    exchange.logError(`"${path}index.html" is not found (2: No such file or directory)`)
-    return statusPage(exchange, 404)
-  }
   if (exchange.setting('autoindex')?.[0] !== 'on') {
     exchange.logError(`directory index of "${path}" is forbidden`)
     return statusPage(exchange, 403)
   }
+  const listed = worker.files.list(path)
+  if (!listed.ok)
+    return fileError(exchange, `opendir() "${path.slice(0, -1)}" failed`, listed.error)
   return {
     status: 200,
     headers: { 'Content-Type': 'text/html' },

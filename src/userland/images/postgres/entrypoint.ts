@@ -12,6 +12,7 @@ import { simulateWork } from '../servers/server'
 import { listInitScripts, runInitScript } from '../sql/init-script'
 import type { SqlData } from '../sql/server'
 import { dataDirectoryOf, openData, versionOf, writeControlFile } from './data-directory'
+import { defaultSocketDirectoryOf, socketIn } from './socket'
 
 const home = '/var/lib/postgresql'
 
@@ -96,8 +97,10 @@ export function* postgresEntrypoint(process: Process): Task<number> {
       `chmod: changing permissions of '${directory}': ${errorText(restricted.error)}\n`,
     )
   }
+  makeDirectories(files, defaultSocketDirectoryOf(process))
   if (files.user.uid === 0) {
     const { uid = 999, gid = 999 } = new Accounts(files).userNamed('postgres') ?? {}
+    files.changeOwner(defaultSocketDirectoryOf(process), uid, undefined)
     return yield* dropPrivileges(process, [args[0] as string, ...command], {
       user: { name: 'postgres', uid, gid },
       directory,
@@ -206,7 +209,8 @@ function* runInitScripts(process: Process, data: SqlData): Task<number | undefin
   const port = Number(process.variables.get('PGPORT')) || 5432
   for (const { path, verb } of listInitScripts(process)) {
     yield* process.print(`/usr/local/bin/docker-entrypoint.sh: ${verb} ${path}\n`)
-    const response = yield* runInitScript(process, path, { data, user, database, port })
+    const socket = socketIn(defaultSocketDirectoryOf(process), port)
+    const response = yield* runInitScript(process, path, { data, user, database, port, socket })
     if (typeof response === 'number') return response
     if (!response) continue
     yield* process.print(`${response.results.map(({ tag }) => `${tag}\n`).join('')}\n`)

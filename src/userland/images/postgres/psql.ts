@@ -7,12 +7,14 @@ import type { Connection } from '../../net/connection'
 import type { Process } from '../../shell/process'
 import { newLineReader } from '../servers/lines'
 import { promptForPassword } from '../servers/password-prompt'
+import { findEndpoint } from '../servers/unix-socket'
 import type { SqlErrorReason } from '../sql/error'
 import { translateMetaCommands } from '../sql/meta-commands'
 import { type SqlRequest, type SqlResponse, timeoutOf } from '../sql/server'
 import { psqlTable } from '../sql/table-text'
 import type { Result } from '../sql/tables'
 import type { Value } from '../sql/values'
+import { defaultSocketDirectoryOf, socketOf } from './socket'
 
 interface PsqlOptions {
   host: string
@@ -120,10 +122,12 @@ function* parseOptions(
     options.host = url[3] || options.host
     options.port = Number(url[4] ?? options.port)
     options.database = url[5] ?? ''
+    applyKeywords(options, database?.slice(url[0].length).replaceAll('&', ' ') ?? '')
   } else if (database?.includes('=')) applyKeywords(options, database)
   else if (database) options.database = database
   if (name) options.user = name
   options.database ||= options.user
+  options.host ||= defaultSocketDirectoryOf(process)
   return options
 }
 
@@ -209,7 +213,7 @@ class Psql {
   #send(connection: Connection, address: string, sql: string) {
     const { host, port, user, database, password } = this.#options
     const { declared, network } = this.#process.computer
-    const isSocket = host === '' || host.startsWith('/')
+    const isSocket = host.startsWith('/')
     const isLoopback = isSocket || /^(localhost$|127\.|::1$)/.test(host)
     const login = { user, database, password, isSocket, isLoopback }
     const text = JSON.stringify({ ...login, sql, isSetup: declared?.isBatch } satisfies SqlRequest)
@@ -244,13 +248,15 @@ class Psql {
   /** Opens a connection, which replaces the present one. Returns the error if that fails. */
   *#connect(): Task<string | undefined> {
     const { host, port, user } = this.#options
-    const isLocal = host === '' || host.startsWith('/')
-    const socket = `${host || '/var/run/postgresql'}/.s.PGSQL.${port}`
-    const target = isLocal ? '127.0.0.1' : host
+    const socket = socketOf(host, port)
+    const socketError = (reason: string) =>
+      `connection to server on socket "${socket}" failed: ${reason}\n\tIs the server running locally and accepting connections on that socket?`
+    const target = findEndpoint(this.#process, socket, { host, port })
+    if (!target.ok) return socketError(errorText(target.error))
     const { network } = this.#process.computer
-    const found = yield* wait(network.resolve(target, seconds(5)))
+    const found = yield* wait(network.resolve(target.value.host, seconds(5)))
     const address = found.ok ? found.value[0] : undefined
-    const attempt = isLocal
+    const attempt = socket
       ? `connection to server on socket "${socket}"`
       : `connection to server at "${host}"${address === host ? '' : ` (${address})`}, port ${port}`
     const isTemporaryFailure = !found.ok && found.fault !== 'name'
@@ -263,15 +269,9 @@ class Psql {
     const outcome = yield* wait(this.#send(connection, address, ''))
     if (!outcome.ok || outcome.value === '') {
       const reason =
-        !outcome.ok && outcome.fault === 'timeout'
-          ? 'Connection timed out'
-          : isLocal
-            ? 'No such file or directory'
-            : 'Connection refused'
-      const hint = isLocal
-        ? 'locally and accepting connections on that socket'
-        : 'on that host and accepting TCP/IP connections'
-      return `${attempt} failed: ${reason}\n\tIs the server running ${hint}?`
+        !outcome.ok && outcome.fault === 'timeout' ? 'Connection timed out' : 'Connection refused'
+      if (socket) return socketError(reason)
+      return `${attempt} failed: ${reason}\n\tIs the server running on that host and accepting TCP/IP connections?`
     }
     const response = JSON.parse(outcome.value) as SqlResponse
     if (response.refused === undefined) {
@@ -356,7 +356,7 @@ class Psql {
       return error ? 2 : 0
     }
     if (name === '\\conninfo') {
-      const via = host === '' ? 'via socket in "/var/run/postgresql"' : `on host "${host}"`
+      const via = socketOf(host, port) ? `via socket in "${host}"` : `on host "${host}"`
       yield* this.#process.print(
         `You are connected to database "${database}" as user "${user}" ${via} at port "${port}".\n`,
       )
@@ -518,9 +518,11 @@ export function* pgIsReady(process: Process): Task<number> {
   const options = yield* parseOptions(process, 'hpUdt')
   if (!options) return 0
   const { host, port, isQuiet } = options
-  const target = host === '' || host.startsWith('/') ? '127.0.0.1' : host
-  const outcome = yield* wait(process.computer.network.connect(target, port, seconds(3)))
-  const address = `${host || '/var/run/postgresql'}:${port}`
+  const target = findEndpoint(process, socketOf(host, port), { host, port })
+  const outcome = target.ok
+    ? yield* wait(process.computer.network.connect(target.value.host, port, seconds(3)))
+    : target
+  const address = `${host}:${port}`
   if (!isQuiet)
     yield* process.print(`${address} - ${outcome.ok ? 'accepting connections' : 'no response'}\n`)
   return outcome.ok ? 0 : 2

@@ -3,10 +3,10 @@
 import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import type { Task } from '../../../sim/task'
 import { errorText } from '../../files/errno'
+import { keepaliveTimeout } from '../../net/connection'
 import type { PortService } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { lastValueOf, readConfigFiles, settingsIn } from '../servers/config-files'
-import { writeErrorOf } from '../servers/data-files'
 import {
   flagsOf,
   type GivenOption,
@@ -16,6 +16,7 @@ import {
 } from '../servers/option-support'
 import { Server, simulateStartup, simulateWork } from '../servers/server'
 import { fraction, plainTime } from '../servers/times'
+import { bindSocket } from '../servers/unix-socket'
 import type { SqlData, SqlRequest } from '../sql/server'
 import {
   checkDataDirectory,
@@ -29,9 +30,20 @@ import {
   versionText,
   writeControlFile,
 } from './data-directory'
+import { defaultSocketDirectoryOf, socketIn } from './socket'
 
-const socketDirectoryOf = ({ args }: Process): string =>
-  (args.includes('-k') && args[args.indexOf('-k') + 1]) || '/var/run/postgresql'
+/** The defaults of the numeric settings. For keepalive, 0 stands for Linux's value. */
+const defaults = {
+  max_connections: 100,
+  reserved_connections: 0,
+  superuser_reserved_connections: 3,
+  tcp_keepalives_count: 0,
+  tcp_keepalives_idle: 0,
+  tcp_keepalives_interval: 0,
+}
+const secondsPerUnit: { readonly [unit: string]: number } = { min: 60, h: 3_600 }
+
+type Limits = Readonly<typeof defaults>
 
 /** Returns the flags on a command line, with `-c name=value` and `--name=value` as settings. */
 function settingsOf(args: readonly string[]): readonly GivenOption[] {
@@ -95,10 +107,17 @@ export function* postgres(process: Process): Task<number> {
   const log = (entries: readonly LogEntry[]) => process.errors.write(formatLog(process, entries))
   for (const notice of noticesOf(process)) yield* log([['WARNING', notice]])
   const data = openData(process)
-  let errors = readLimits(process, data) ?? checkDataDirectory(process)
+  const limits = readLimits(process)
+  const limitsError = validateLimits(process, limits)
+  if (limitsError) {
+    yield* process.errors.write(`postgres: ${limitsError}\n`)
+    return 1
+  }
+  for (const [name, value] of Object.entries(limits)) data.sessions.limits.set(name, value)
+  let errors = checkDataDirectory(process)
   if (errors.length === 0) {
     yield* log([['LOG', `starting ${versionText(process)}`]])
-    errors = start(server, data, port)
+    errors = start(server, data, { port, limits })
   }
   if (errors.length > 0) {
     server.close()
@@ -107,7 +126,7 @@ export function* postgres(process: Process): Task<number> {
   }
   const lines = [
     `listening on IPv4 address "0.0.0.0", port ${port}`,
-    `listening on Unix socket "${socketDirectoryOf(process)}/.s.PGSQL.${port}"`,
+    ...socketsOf(process, port).map((socket) => `listening on Unix socket "${socket}"`),
     ...describePreviousRun(process),
     'database system is ready to accept connections',
   ]
@@ -130,21 +149,48 @@ export function* postgres(process: Process): Task<number> {
   return yield* server.run()
 }
 
-/** Sets the limits on connections. Returns the log of a failure, or undefined on success. */
-function readLimits(process: Process, { sessions }: SqlData): readonly LogEntry[] | undefined {
-  const settings = [...readFileSettings(process), ...settingsOf(process.args)]
-  const max = Number(lastValueOf(settings, 'max_connections') ?? 100)
-  const reserved = Number(lastValueOf(settings, 'superuser_reserved_connections') ?? 3)
-  sessions.limits.set('max_connections', max).set('superuser_reserved_connections', reserved)
-  const error = `superuser_reserved_connections (${reserved}) must be less than max_connections (${max})`
-  return reserved < max ? undefined : [['FATAL', error]]
+const readSettings = (process: Process): readonly GivenOption[] => [
+  ...readFileSettings(process),
+  ...settingsOf(process.args),
+]
+
+function socketsOf(process: Process, port: number): readonly string[] {
+  const given = readSettings(process).findLast(([name = '']) =>
+    /^(-k|unix.socket.directories)$/.test(name),
+  )
+  const directories = given
+    ? (given.join().match(/\/[^\s,']*/g) ?? [])
+    : [defaultSocketDirectoryOf(process)]
+  return directories.map((directory) => socketIn(directory, port))
 }
 
-function newService(server: Server, data: SqlData): PortService {
+function readLimits(process: Process): Limits {
+  const settings = readSettings(process)
+  const entries = Object.entries(defaults).map(([name, fallback]) => {
+    const [, value = fallback, unit = ''] =
+      /^(\d+)(min|h)?/.exec(lastValueOf(settings, name) ?? '') ?? []
+    return [name, Number(value) * (secondsPerUnit[unit] ?? 1)]
+  })
+  return Object.fromEntries(entries)
+}
+
+const unreservedSlots = (limits: Limits): number =>
+  limits.max_connections - limits.superuser_reserved_connections - limits.reserved_connections
+
+/** Returns `PostmasterMain`'s error if all connections are reserved, or else undefined. */
+function validateLimits(process: Process, limits: Limits): string | undefined {
+  if (unreservedSlots(limits) > 0) return undefined
+  const major = Number.parseInt(versionOf(process), 10)
+  const format = (name: keyof Limits) => `${major < 17 ? name : `"${name}"`} (${limits[name]})`
+  const others = major < 16 ? '' : ` plus ${format('reserved_connections')}`
+  return `${format('superuser_reserved_connections')}${others} must be less than ${format('max_connections')}`
+}
+
+function newService(server: Server, data: SqlData, limits: Limits): PortService {
   const { process } = server
   const { sessions, firstUser } = data
   const trusted = trustedClients(process)
-  const [max = 0, reserved = 0] = sessions.limits.values()
+  const max = limits.max_connections
   const tooMany = 'sorry, too many clients already'
   const log = (refused: string) => {
     if (refused !== 'password') server.printError(formatLog(process, [['FATAL', refused]]))
@@ -152,6 +198,12 @@ function newService(server: Server, data: SqlData): PortService {
   }
   return {
     name: 'postgres',
+    keepaliveTimeout: () =>
+      keepaliveTimeout(
+        limits.tcp_keepalives_idle,
+        limits.tcp_keepalives_interval,
+        limits.tcp_keepalives_count,
+      ),
     admit: (connection, from) => {
       const login = [firstUser, process.variables.get('POSTGRES_DB') || firstUser, from] as const
       return sessions.admit(connection, max, login) ? undefined : `FATAL: ${log(tooMany)}`
@@ -164,23 +216,30 @@ function newService(server: Server, data: SqlData): PortService {
       const isTrusted = trusted === 'all' || (trusted === 'local' && isLoopback === true)
       const refused = sessions.size >= max ? tooMany : checkLogin(data, request, isTrusted)
       if (refused && !sessions.has(connection)) return refuse(refused)
-      const limit = user === firstUser ? max : max - reserved
+      const limit = user === firstUser ? max : unreservedSlots(limits)
       const session = sessions.admit(connection, limit, [user, database, isSocket ? null : from])
       if (session) return data.respond(request, session)
       const major = Number.parseInt(versionOf(process), 10)
       const superusers =
         major < 16 ? 'non-replication superuser connections' : 'roles with the SUPERUSER attribute'
-      return refuse(`remaining connection slots are reserved for ${superusers}`)
+      const isLast = sessions.size >= max - limits.superuser_reserved_connections
+      const roles = isLast
+        ? superusers
+        : 'roles with privileges of the "pg_use_reserved_connections" role'
+      return refuse(`remaining connection slots are reserved for ${roles}`)
     },
   }
 }
 
 /** Loads the data and opens the port. Returns the log of a failure, or nothing on success. */
-function start(server: Server, data: SqlData, port: number): readonly LogEntry[] {
+function start(
+  server: Server,
+  data: SqlData,
+  { port, limits }: { readonly port: number; readonly limits: Limits },
+): readonly LogEntry[] {
   const { process } = server
-  const { files } = process
   if (!data.load()) return [['FATAL', 'invalid page in block 0 of relation base/tables']]
-  if (!server.listen(port, newService(server, data))) {
+  if (!server.listen(port, newService(server, data, limits))) {
     return [
       ['LOG', 'could not bind IPv4 address "0.0.0.0": Address already in use'],
       [
@@ -191,11 +250,12 @@ function start(server: Server, data: SqlData, port: number): readonly LogEntry[]
       ['FATAL', 'could not create any TCP/IP sockets'],
     ]
   }
-  const socketDirectory = socketDirectoryOf(process)
-  const error = writeErrorOf(files, socketDirectory)
-  if (!error) return []
-  const lockFile = `${socketDirectory}/.s.PGSQL.${port}.lock`
-  return [['FATAL', `could not create lock file "${lockFile}": ${errorText(error)}`]]
+  for (const socket of socketsOf(process, port)) {
+    const bound = bindSocket(process, socket, { port })
+    if (!bound.ok)
+      return [['FATAL', `could not create lock file "${socket}.lock": ${errorText(bound.error)}`]]
+  }
+  return []
 }
 
 /** Returns why a login is refused, which is `password` if the client sent none. */

@@ -1,11 +1,13 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
+import { errorText } from '../../files/errno'
 import type { Connection } from '../../net/connection'
 import { networkErrorMessages } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 import { newLineReader } from '../servers/lines'
+import { findEndpoint } from '../servers/unix-socket'
 import { decodeResp, formatReply, type Reply, splitRedisArgs } from './resp'
 
 const passwordWarning =
@@ -14,6 +16,8 @@ const passwordWarning =
 interface CliOptions {
   host: string
   port: number
+  /** The path of the server's socket. Undefined if the client uses TCP. */
+  socket?: string | undefined
   password: string | undefined
   database: string | undefined
   isRaw: boolean
@@ -36,6 +40,7 @@ export function* redisCli(process: Process): Task<number> {
     if (flag === '-h') options.host = args.shift() ?? ''
     else if (flag === '-p') options.port = Number(args.shift())
     else if (flag === '-a' || flag === '--pass') options.password = args.shift()
+    else if (flag === '-s') options.socket = args.shift()
     else if (flag === '-u') applyUri(options, args.shift() ?? '')
     else if (flag === '-n') options.database = args.shift()
     else if (flag === '--raw') options.isRaw = true
@@ -86,7 +91,7 @@ class RedisClient {
   }
 
   get #address(): string {
-    return `${this.#options.host}:${this.#options.port}`
+    return this.#options.socket ?? `${this.#options.host}:${this.#options.port}`
   }
 
   /**
@@ -94,8 +99,16 @@ class RedisClient {
    * connection fails, prints the error and returns `'gone'`.
    */
   *runCommand(argv: readonly string[]): Task<Reply | 'gone'> {
-    const { password, database } = this.#options
+    const { password, database, socket, host, port } = this.#options
     if (!this.#connection) {
+      const target = findEndpoint(this.#process, socket, { host, port })
+      if (!target.ok) {
+        yield* this.#process.errors.write(
+          `Could not connect to Redis at ${socket}: ${errorText(target.error)}\n`,
+        )
+        return 'gone'
+      }
+      Object.assign(this.#options, target.value)
       this.#connection = this.#process.computer.network.openConnection(this.#process.pid)
       if ((yield* this.#send([])) === 'gone') return 'gone'
       if (password !== undefined) {

@@ -13,6 +13,7 @@ import { redisSupport, unsimulatedNames } from '../servers/option-support'
 import { Server, simulateStartup } from '../servers/server'
 import { Sessions } from '../servers/sessions'
 import { dayFirstTime } from '../servers/times'
+import { bindSocket } from '../servers/unix-socket'
 import { emptyBytes, Memory } from './memory'
 import { Persistence } from './persistence'
 import { encodeResp, parseRespCommand, type Reply, splitRedisArgs } from './resp'
@@ -36,6 +37,7 @@ const defaultSettings: { readonly [name: string]: string } = {
   requirepass: '',
   save: '3600 1 300 100 60 10000',
   'stop-writes-on-bgsave-error': 'yes',
+  'tcp-keepalive': '300',
   timeout: '0',
 }
 
@@ -141,6 +143,9 @@ export function redisServer(version: string) {
     const partialCommands = new Map<string, string>()
     const isBound = server.listen(port, {
       name: 'redis',
+      // `anetKeepAlive` waits for this time, and then sends three probes within the same time.
+      keepaliveTimeout: () =>
+        seconds(2 * Number(settings.get('tcp-keepalive'))) || Number.POSITIVE_INFINITY,
       admit: (connection, from) => redis.admit(connection, from),
       onMessage: ({ protocol, session, text, connection }, from) => {
         const error = redis.admit(connection, from)
@@ -168,7 +173,7 @@ export function redisServer(version: string) {
     }
     yield* process.print(formatLog('*', `Running mode=standalone, port=${port}.`))
     yield* process.print(formatLog('*', 'Server initialized'))
-    if (redis.load()) redis.log('*', 'Ready to accept connections tcp')
+    if (redis.openSocket(port) && redis.load()) redis.log('*', 'Ready to accept connections tcp')
     else server.exit(1)
     server.process.handle('TERM', () => redis.onSignal('TERM'))
     server.process.handle('INT', () => redis.onSignal('INT'))
@@ -201,6 +206,16 @@ class Redis {
     const options = { server, store: this.#store, settings, log }
     this.#persistence = new Persistence(options)
     this.#memory = new Memory(options)
+  }
+
+  /** Creates the `unixsocket`, if one is set. Returns false if the server can't start. */
+  openSocket(port: number): boolean {
+    const path = this.#settings.get('unixsocket')
+    if (!path) return true
+    const mode = Number.parseInt(this.#settings.get('unixsocketperm') ?? '', 8) || 0o755
+    const bound = bindSocket(this.#server.process, path, { port, mode })
+    if (!bound.ok) this.log('#', `Failed opening Unix socket: bind: ${errorText(bound.error)}`)
+    return bound.ok
   }
 
   /** Loads the data from disk. Returns false if the server can't start. */

@@ -35,9 +35,9 @@ export function tryDecode<T>(text: string, decode: (text: string) => T): T | und
 
 /** Returns a function that checks whether a process still runs. No code runs at a power cut. */
 export function livenessOf({ computer, pid }: Process): () => boolean {
-  const isPoweredOn = computer.watchPower?.() ?? (() => true)
+  const powerLostAt = computer.watchPower?.()
   const running = computer.processes.find(pid)
-  return () => isPoweredOn() && running?.exited.done === false
+  return () => powerLostAt?.() === undefined && running?.exited.done === false
 }
 
 /**
@@ -84,9 +84,6 @@ export function writeErrorOf(files: UserFiles, directory: string): 'EROFS' | 'EA
   const found = files.find(directory)
   return found.ok && found.value.mount.readOnly ? 'EROFS' : 'EACCES'
 }
-
-/** The numbers of the errors of `writeErrorOf`, which many servers print. */
-export const writeErrorNumbers = { EACCES: 13, EROFS: 30 } as const
 
 /** Creates a directory and its parents, like `mkdir -p`. Returns the first failure. */
 export function makeDirectories(files: UserFiles, path: string): FileResult {

@@ -1,7 +1,9 @@
-// How the official database images' entrypoints go from root to the server's user.
+// How servers and their images' entrypoints go from root to the server's user.
 import type { Task } from '../../../sim/task'
 import { errorText } from '../../files/errno'
+import type { UserFiles } from '../../files/file-system'
 import type { User } from '../../files/user'
+import { Accounts } from '../../shell/accounts'
 import { lacksCapability } from '../../shell/hardware'
 import type { Process } from '../../shell/process'
 import { changeOwnerRecursively } from './data-files'
@@ -29,4 +31,22 @@ export function* dropPrivileges(
       : `error: failed switching to "${user.name}": operation not permitted\n`,
   )
   return 1
+}
+
+/**
+ * Returns the files as a web server's workers see them. Under root, they switch to the user and
+ * group of the configuration, each a name or `#ID`, or to `fallback` if there is no such user.
+ */
+export function workerFiles(
+  { files }: Process,
+  [userName = '', groupName = '']: readonly (string | undefined)[],
+  fallback: User,
+): UserFiles {
+  if (files.user.uid !== 0) return files.copy()
+  const accounts = new Accounts(files)
+  const account = accounts.userNamed(userName)
+  const user = account ? accounts.login(account) : fallback
+  const idOf = (name: string) => (/^#\d+$/.test(name) ? Number(name.slice(1)) : undefined)
+  const gid = idOf(groupName) ?? accounts.groupNamed(groupName)?.gid ?? user.gid
+  return files.copy({ ...user, uid: idOf(userName) ?? user.uid, gid })
 }

@@ -26,7 +26,8 @@ export function fileServer(files: UserFiles, root: string) {
     const index = files.read(`${fullPath}index.html`)
     if (index.ok) return fileResponse('index.html', index.value, found.value.modified)
     const listed = files.list(fullPath)
-    const names = (listed.ok ? listed.value : []).map((name) => {
+    if (!listed.ok) return textResponse('403 Forbidden\n', 403)
+    const names = listed.value.map((name) => {
       const node = files.stat(`${fullPath}${name}`)
       return name + (node.ok && node.value.type === 'folder' ? '/' : '')
     })

@@ -21,28 +21,30 @@ export const nginxSupport: OptionSupport = {
 
 /** Apache's directives. The redundant ones have the values of the image's own configuration. */
 export const httpdSupport: OptionSupport = {
-  simulated: 'DocumentRoot Listen ServerName',
+  simulated: 'DocumentRoot Group Listen ServerName User',
   redundant: `<Directory AllowOverride=None CustomLog=/proc/self/fd/1 DirectoryIndex=index.html
-    ErrorLog=/proc/self/fd/2 Group LoadModule LogLevel=warn Options=Indexes Require=all=granted
-    ServerAdmin ServerRoot User`,
+    ErrorLog=/proc/self/fd/2 LoadModule LogLevel=warn Options=Indexes Require=all=granted
+    ServerAdmin ServerRoot`,
 }
 
 export const redisSupport: OptionSupport = {
   simulated: `appendonly dbfilename dir masterauth maxclients maxmemory maxmemory-policy port
-    replicaof requirepass save stop-writes-on-bgsave-error`,
+    replicaof requirepass save stop-writes-on-bgsave-error tcp-keepalive unixsocket unixsocketperm`,
   redundant: `appendfsync bind=* bind=0.0.0.0 daemonize=no databases=16 logfile= loglevel=notice
-    protected-mode=no tcp-backlog tcp-keepalive timeout=0`,
+    protected-mode=no tcp-backlog timeout=0`,
 }
 
+const postgresSettings = `max_connections reserved_connections superuser_reserved_connections
+  tcp_keepalives_count tcp_keepalives_idle tcp_keepalives_interval unix_socket_directories`
+
 export const postgresSupport: OptionSupport = {
-  simulated: `-k -p config_file max-connections max_connections port
-    superuser-reserved-connections superuser_reserved_connections`,
+  simulated: `-k -p config_file port ${postgresSettings} ${postgresSettings.replaceAll('_', '-')}`,
   redundant: 'listen_addresses=* listen_addresses=0.0.0.0',
 }
 
 /** The settings in `postgresql.conf`. The redundant ones have the values that `initdb` writes. */
 export const postgresFileSupport: OptionSupport = {
-  simulated: 'max_connections superuser_reserved_connections',
+  simulated: postgresSettings,
   redundant: `${postgresSupport.redundant} shared_buffers=128MB`,
 }
 
@@ -51,18 +53,18 @@ export const postgresFileSupport: OptionSupport = {
  * the official image and of Bitnami's charts.
  */
 export const mysqlFileSupport: OptionSupport = {
-  simulated: 'max-connections max_connections server-id server_id',
+  simulated: 'max-connections max_connections server-id server_id socket',
   redundant: `!includedir=/etc/mysql/conf.d !includedir=/etc/mysql/conf.d/ authentication_policy=*
     basedir bind-address=* bind-address=0.0.0.0 binlog_expire_logs_seconds=2592000
     character-set-server=UTF8 collation-server=utf8_general_ci datadir=/bitnami/mariadb/data
     datadir=/bitnami/mysql/data datadir=/var/lib/mysql default-character-set=UTF8
     explicit_defaults_for_timestamp log-error=/opt/bitnami/mariadb/logs/mysqld.log
     log-error=/opt/bitnami/mysql/logs/mysqld.log long_query_time max_allowed_packet=16M mysqlx=0
-    mysqlx_port pid-file plugin_dir port=3306 skip-name-resolve slow_query_log=0 socket tmpdir`,
+    mysqlx_port pid-file plugin_dir port=3306 skip-name-resolve slow_query_log=0 tmpdir`,
 }
 
 export const mysqlSupport: OptionSupport = {
-  simulated: '--max-connections --max_connections --port --server-id --server_id',
+  simulated: '--max-connections --max_connections --port --server-id --server_id --socket',
   redundant: '--bind-address=0.0.0.0 --datadir=/var/lib/mysql --skip-name-resolve --user',
 }
 

@@ -7,6 +7,7 @@ import type { Process } from '../../shell/process'
 import { runChild } from '../servers/execute'
 import { guessNotice } from '../servers/guessed-service'
 import { Server } from '../servers/server'
+import { bindSocket } from '../servers/unix-socket'
 import { translateMetaCommands } from './meta-commands'
 import type { SqlData, SqlRequest, SqlResponse } from './server'
 
@@ -14,8 +15,9 @@ export interface InitSession {
   readonly data: SqlData
   readonly user: string
   readonly database: string
-  /** The port of the temporary server, to which the clients in a shell script connect. */
+  /** The port and the socket of the temporary server, for the clients in a shell script. */
   readonly port: number
+  readonly socket: string
 }
 
 /** Returns the scripts, each with what the entrypoint logs about it, such as `running`. */
@@ -45,7 +47,7 @@ export function* runShellScript(process: Process, path: string, functions = '') 
 export function* runInitScript(
   process: Process,
   path: string,
-  { data, port, ...login }: InitSession,
+  { data, port, socket, ...login }: InitSession,
 ): Task<SqlResponse | number | undefined> {
   if (/\.sql\.(xz|zst)$/.test(path))
     yield* process.errors.write(guessNotice(`${path} succeeds. It has no effect here`))
@@ -71,10 +73,12 @@ export function* runInitScript(
       return JSON.stringify(data.run({ ...(JSON.parse(text) as SqlRequest), isSetup: true }))
     },
   })
+  bindSocket(process, socket, { port })
   const isPostgres = process.variables.has('PG_MAJOR')
   const client = isPostgres ? 'psql -U' : '$(command -v mariadb || echo mysql) -u'
   const sql = `docker_process_sql() { ${client} ${login.user} ${login.database} "$@"; }`
   const code = yield* runShellScript(process, path, `${sql}; mysql_note() { echo "$@"; };`)
   server.close()
+  process.files.remove(socket)
   return code
 }

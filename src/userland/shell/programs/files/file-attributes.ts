@@ -1,6 +1,6 @@
 import { extentsOf, fileSize, usageOf } from '../../../files/extents'
 import type { FileNode } from '../../../files/node'
-import { isBlockDevice } from '../../../files/node'
+import { isBlockDevice, isSocket } from '../../../files/node'
 
 /** Returns a file's size in bytes, as `stat` reports it. */
 export function sizeOf(node: FileNode): number {
@@ -33,7 +33,8 @@ const typeLetters = { file: '-', folder: 'd', link: 'l', device: 'c' }
 
 /** Formats a file's type and permissions as `ls -l` does, such as `drwxr-xr-x`. */
 export function formatFileMode(node: FileNode): string {
-  return (isBlockDevice(node) ? 'b' : typeLetters[node.type]) + formatPermissions(node.mode)
+  const letter = isSocket(node) ? 's' : typeLetters[node.type]
+  return (isBlockDevice(node) ? 'b' : letter) + formatPermissions(node.mode)
 }
 
 /**

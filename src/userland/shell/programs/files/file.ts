@@ -49,6 +49,7 @@ function describeFile(node: FileNode): string {
   if (node.type === 'link') return `symbolic link to ${node.target}`
   if (node.type === 'file' && node.blockNumbers)
     return `block special (${node.blockNumbers.join('/')})`
+  if (node.type === 'device' && node.device.isSocket) return 'socket'
   if (node.type === 'device')
     return `character special (${(node.device.numbers ?? [0, 0]).join('/')})`
   const { content } = node

@@ -4,7 +4,7 @@ import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { errorText } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
-import { deviceNumbersOf, isBlockDevice } from '../../../files/node'
+import { deviceNumbersOf, isBlockDevice, isSocket } from '../../../files/node'
 import type { ResolvedPath } from '../../../files/walk'
 import { Accounts } from '../../accounts'
 import { formatDate } from '../../dates'
@@ -157,6 +157,7 @@ export class StatFormatter {
 const typeBits = { file: 0x8000, folder: 0x4000, link: 0xa000, device: 0x2000 }
 
 function describeType(node: FileNode): string {
+  if (isSocket(node)) return 'socket'
   if (isBlockDevice(node)) return 'block special file'
   if (node.type === 'file') return sizeOf(node) === 0 ? 'regular empty file' : 'regular file'
   return { folder: 'directory', link: 'symbolic link', device: 'character special file' }[node.type]

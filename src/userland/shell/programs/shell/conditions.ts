@@ -1,7 +1,7 @@
 // The operators that `test` and `[[ … ]]` share.
 
 import type { FileNode } from '../../../files/node'
-import { isBlockDevice } from '../../../files/node'
+import { isBlockDevice, isSocket } from '../../../files/node'
 import { executeAccess, readAccess, writeAccess } from '../../../files/user'
 import type { Process } from '../../process'
 
@@ -32,9 +32,9 @@ const fileTests: { readonly [operator: string]: (node: FileNode, process: Proces
   '-h': (node) => node.type === 'link',
   '-s': (node) => node.type !== 'file' || node.content !== '' || node.extents !== undefined,
   '-b': isBlockDevice,
-  '-c': (node) => node.type === 'device',
+  '-c': (node) => node.type === 'device' && !isSocket(node),
   '-p': () => false,
-  '-S': () => false,
+  '-S': isSocket,
   '-u': (node) => (node.mode & 0o4000) !== 0,
   '-g': (node) => (node.mode & 0o2000) !== 0,
   '-k': (node) => (node.mode & 0o1000) !== 0,

@@ -1,6 +1,6 @@
 import { type Micros, seconds } from '../../../../../sim/time'
 import { Expression } from '../../../../../std/regex/expression'
-import { isBlockDevice } from '../../../../files/node'
+import { isBlockDevice, isSocket } from '../../../../files/node'
 import { executeAccess, readAccess, writeAccess } from '../../../../files/user'
 import { Accounts } from '../../../accounts'
 import { matches } from '../../../language/pattern'
@@ -167,7 +167,11 @@ function parseType(reader: ExpressionReader, primary: string): Check {
     )
   }
   return ({ node }) =>
-    letters.some((letter) => (isBlockDevice(node) ? letter === 'b' : types[letter] === node.type))
+    isSocket(node)
+      ? letters.includes('s')
+      : letters.some((letter) =>
+          isBlockDevice(node) ? letter === 'b' : types[letter] === node.type,
+        )
 }
 
 /**
