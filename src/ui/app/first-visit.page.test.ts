@@ -1,10 +1,13 @@
 // The demo app of a first visit: its guide, and when it makes way.
 import { afterEach, expect, it, vi } from 'vitest'
-import { demoManifest } from '../../lessons/demo/manifest'
+import { demoFile, demoManifest } from '../../lessons/demo/manifest'
 import { clearBrowserStorage, closePage } from '../../testing/page/lifecycle'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
+import { currentSharedPage } from '../runs/shared-page'
 import { isFirstVisit } from '../session/runs/first-visit'
+import { allRuns } from '../session/runs/storage'
+import { recordedWorkerCount } from '../session/runs/worker-count'
 import { beginFirstVisit } from '../welcome/welcome-state'
 
 afterEach(() => vi.restoreAllMocks())
@@ -49,6 +52,18 @@ it('leads through a worker, two masters and the replicas, once', async () => {
 
   await page.reload()
   expect([stepOf(page), hasDemo(page)]).toEqual([undefined, true])
+})
+
+it("shares the demo's tab while the demo runs, and counts an added worker", async () => {
+  const page = await firstVisit()
+  const shared = () => currentSharedPage(page.owner, { note: '' })
+  page.owner.editor.open(demoFile, demoManifest)
+  await page.command({ type: 'addWorker' })
+  expect(shared()).toMatchObject({ texts: [{ name: demoFile }], workers: 3 })
+  expect(recordedWorkerCount(await page.session.engine.lab.run())).toBe(3)
+  await page.shows(async () => expect(await allRuns()).toMatchObject([{ workers: 3 }]))
+  await type(page, 'kubectl delete deployment welcome')
+  expect(shared().texts).toEqual([])
 })
 
 it('makes way for the Kubernetes Basics tutorial, and comes back with Undo', async () => {

@@ -1,8 +1,10 @@
 import type { RunFile } from '../../lab/runs/run-file'
+import { demoManifest, demoName, isDemo } from '../../lessons/demo/manifest'
 import { isPlainObject } from '../../std/plain-object'
 import { subjectOfPath } from '../session/objects/object-path'
 import type { Page } from '../session/owners/page'
 import type { CopyRecord } from '../session/runs/copy-record'
+import { workerCountOf } from '../session/runs/worker-count'
 import type { Subject } from '../session/subject'
 import {
   type Arrangement,
@@ -24,6 +26,8 @@ export interface SharedTask {
 export interface SharedPage extends SharedTask {
   /** The user's editor tabs. */
   readonly texts: readonly { readonly name: string; readonly text: string }[]
+  /** The number of workers at the run's end. Undefined in the files of earlier versions. */
+  readonly workers?: number | undefined
   readonly arrangement: Arrangement
   readonly selection?: Subject | undefined
   /** Undefined unless the run began as a copy of a real cluster. */
@@ -34,11 +38,19 @@ export function currentSharedPage(page: Page, { note, isExercise }: SharedTask):
   return {
     note: note.trim(),
     isExercise: isExercise || undefined,
-    texts: (page.features.editor?.userFiles() ?? []).map(({ name, text }) => ({ name, text })),
+    texts: sharedTabs(page).map(({ name, text }) => ({ name, text })),
+    workers: workerCountOf(page.run.present),
     arrangement: arrangementStore(page).getState().arrangement,
     selection: uiStore(page.run).getState().selection,
     copy: page.run.start.copy,
   }
+}
+
+/** The user's own tabs, and the demo's unedited manifest while the demo runs. */
+function sharedTabs({ features: { editor }, run }: Page): SharedPage['texts'] {
+  const own = editor?.userFiles() ?? []
+  if (!editor || !isDemo(run.present.cluster.deployments.get(`default/${demoName}`))) return own
+  return editor.files().filter((tab) => own.includes(tab) || tab.text === demoManifest)
 }
 
 /**
@@ -46,11 +58,14 @@ export function currentSharedPage(page: Page, { note, isExercise }: SharedTask):
  * defaults.
  */
 export function parseSharedPage({ page }: RunFile): SharedPage {
-  const { note, isExercise, texts, arrangement, selection, copy } = isPlainObject(page) ? page : {}
+  const { note, isExercise, texts, workers, arrangement, selection, copy } = isPlainObject(page)
+    ? page
+    : {}
   return {
     note: typeof note === 'string' ? note : '',
     isExercise: isExercise === true,
     texts: Array.isArray(texts) ? texts.filter(isTab) : [],
+    workers: typeof workers === 'number' ? workers : undefined,
     arrangement: parseArrangement(arrangement),
     selection: parseSubject(selection),
     copy: parseCopyRecord(copy),

@@ -12,6 +12,7 @@ import { parseSharedPage } from '../../runs/shared-page'
 import { usePage } from '../../session/owners/contexts'
 import type { RunStart } from '../../session/runs/run-start'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
+import { recordedWorkerCount } from '../../session/runs/worker-count'
 import { leaveWelcome } from '../../welcome/welcome-state'
 
 type Shared = RunFile | 'damaged' | undefined
@@ -53,7 +54,7 @@ export function SharedDialog({ onSwitchRun }: { onSwitchRun(next: RunStart): voi
       </DialogFrame>
     )
   }
-  const { note, isExercise } = parseSharedPage(shared)
+  const { note, isExercise, workers = recordedWorkerCount(shared) } = parseSharedPage(shared)
   const open = async () => {
     const next = await runStartFrom(shared)
     close()
@@ -69,7 +70,8 @@ export function SharedDialog({ onSwitchRun }: { onSwitchRun(next: RunStart): voi
           </p>
         )}
         <p className="text-muted">
-          {describeSize(spec)}, after {clockText(time, 0)}. Your own cluster and manifests are kept.
+          {describeSize({ ...spec, workers })}, after {clockText(time, 0)}. Your own cluster and
+          manifests are kept.
         </p>
         {isExercise && (
           <p className="text-muted">

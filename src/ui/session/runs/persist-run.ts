@@ -13,6 +13,7 @@ import { BACKGROUND_TIMEOUT_MS, findRun, putRun, type StoredRun } from './storag
 import { pruneOldRuns, releaseOtherRuns, setTabRunId } from './tab-run'
 import { taskStore } from './task'
 import { THIS_BUILD } from './this-build'
+import { workerCountOf } from './worker-count'
 
 /**
  * How often the run is persisted. Short enough that a crash loses less than a second, even on a
@@ -123,6 +124,7 @@ class RunPersister {
       id,
       ...THIS_BUILD,
       spec,
+      workers: workerCountOf(this.#session),
       time,
       traceHash,
       selection,

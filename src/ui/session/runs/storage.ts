@@ -18,6 +18,8 @@ export interface StoredRun extends Build {
   /** Another engine resumes a copy of the run, under a new id. */
   readonly id: string
   readonly spec: ClusterSpec
+  /** The number of workers at `time`. Undefined means the number in `spec`. */
+  readonly workers?: number | undefined
   /** The virtual time that the run has reached, in microseconds. */
   readonly time: number
   /** The trace hash at `time`. Undefined in the records of earlier versions. */
