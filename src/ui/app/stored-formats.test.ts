@@ -173,9 +173,9 @@ it('loads the editor tabs and the shell history saved by 50d60180', () => {
   )
 })
 
-it("loads the tabs of an app's files, saved by 719c7fdf", () => {
+it.each(['719c7fdf', 'fb58020e'])('loads the tabs saved by %s', (commit) => {
   const read = (file: string) =>
-    JSON.parse(readFixture(`../../../../testing/stored/testdata/719c7fdf/${file}`))
+    JSON.parse(readFixture(`../../../../testing/stored/testdata/${commit}/${file}`))
   const saved: Record<string, string> = read('browser.json').localStorage
   for (const [key, text] of Object.entries(saved)) localStorage.setItem(key, text)
   const expected = read('expect.json')

@@ -85,6 +85,7 @@ describe.each([1, 2, 3])('format %i', (format) => {
 describe.each([
   ['a release and a controller', 'testdata/stored/50d60180', '01916c463bfc'],
   ['an app with calls', '../../testing/stored/testdata/719c7fdf', 'e5366a458396'],
+  ['the demo and an added worker', '../../testing/stored/testdata/fb58020e', '6a17fb2383e9'],
 ])('the saved run with %s', (_, directory, engine) => {
   const readSaved = (file: string) =>
     fs.readFileSync(path.join(import.meta.dirname, directory, file), 'utf8')
