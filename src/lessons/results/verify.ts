@@ -3,6 +3,7 @@
 import { durationText } from '../../lab/explanations/words'
 import type { Build } from '../../lab/runs/build'
 import { minutes } from '../../sim/time'
+import { formatScore } from '../exam/score'
 import type { Lesson } from '../format/lesson'
 import { parseLesson } from '../format/parse-lesson'
 import { parseVariant } from '../format/parse-variant'
@@ -86,7 +87,7 @@ export function stepsEarnedIn(runs: readonly VerifiedRun[]): ReadonlySet<number>
 
 async function checkRun(
   run: ResultRun,
-  { lessonId, steps }: Result,
+  { lessonId, steps, sitting }: Result,
   verifier: Verifier,
 ): Promise<CheckedRun | Rejection> {
   const build = { engine: run.engine, version: run.version }
@@ -109,6 +110,8 @@ async function checkRun(
   if (error) return { reason: error }
   try {
     const verified = await verifyRun(run, { ...verifier, lesson })
+    // With other checks, the same work may rightly earn other points.
+    if (run.revision === revisionOf(lesson)) verifyPoints(verified, sitting?.points)
     const { predictedChoices } = await import('../predictions/stored-choice')
     const predictions = await predictedChoices(lesson, steps)
     const earned = [...stepsEarnedIn([verified])]
@@ -123,6 +126,15 @@ async function checkRun(
     const recordedBy = run.engine === verifier.engineVersion ? undefined : build
     return { reason: shorten(reason, reasonLengthMax), recordedBy }
   }
+}
+
+/** Throws if another engine's exam has lost points, which may have relied on that engine's behavior. */
+function verifyPoints({ exam, recordedBy }: VerifiedRun, reported = 0): void {
+  if (!exam || !recordedBy || exam.points >= reported) return
+  const shown = formatScore({ ...exam, points: reported })
+  throw new NotVerified(
+    `The student's page showed ${shown}, but the replay earns ${formatScore(exam)}.`,
+  )
 }
 
 /** Finds the faults that need no replay. Undefined if there are none. */
