@@ -20,7 +20,7 @@ import {
 } from './state'
 
 /** Raise it with every change of a message. A page of another version is asked to reload. */
-export const PROTOCOL_VERSION = 2
+export const PROTOCOL_VERSION = 3
 
 /** The relay's WebSocket and the light page, relative to the playground's URL. */
 export const RELAY_PATH = 'class'

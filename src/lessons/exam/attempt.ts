@@ -8,6 +8,10 @@ export interface AttemptReport {
   readonly number: number
   /** Whether the review of an earlier attempt had shown solutions or explanations. */
   readonly wereSolutionsShown: boolean
+  /** The `round` of the class's rules. Undefined if the page had received no rules. */
+  readonly round?: number
+  /** Like `wereSolutionsShown`, but only within that round. */
+  readonly isAfterReview?: boolean
 }
 
 /** The first attempt has the learner's own number, as a lesson does. */
@@ -17,9 +21,10 @@ export function variantOfAttempt(learnerVariant: number, attempt: number): numbe
 
 /** Undefined if the report is missing or damaged. */
 export function parseAttemptReport(json: unknown): AttemptReport | undefined {
-  const { number, wereSolutionsShown } = isPlainObject(json) ? json : {}
+  const { number, wereSolutionsShown, round, isAfterReview } = isPlainObject(json) ? json : {}
   if (typeof number !== 'number' || !Number.isSafeInteger(number) || number < 1) return undefined
-  return { number, wereSolutionsShown: wereSolutionsShown === true }
+  const inClass = typeof round === 'number' && { round, isAfterReview: isAfterReview === true }
+  return { number, wereSolutionsShown: wereSolutionsShown === true, ...inClass }
 }
 
 /** Returns a sentence for the teacher. */

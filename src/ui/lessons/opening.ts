@@ -31,6 +31,7 @@ import { presenterStore } from '../session/view/presenter-mode'
 import { notify } from '../session/view/ui-state'
 import { clearEarnedSteps } from './attempt-runs'
 import { loadProofs } from './earned-steps'
+import { isPracticing } from './exam/attempts'
 import { pauseExamWhileOpening } from './exam/restoring'
 import { limitAttempts } from './exam/sitting'
 import { showError } from './homework/homework-dialog'
@@ -74,7 +75,8 @@ export async function openLesson(page: Page, source: LessonSource, step?: number
   )
   await loadProofs(page, source.id)
   // An exam that hasn't started gets a new cluster, because the user may have changed the old one.
-  const resumes = lesson.exam ? progressIn(page, source.id).sitting : step === undefined
+  const progress = progressIn(page, source.id)
+  const resumes = lesson.exam ? progress.sitting && !isPracticing(progress) : step === undefined
   const first = lesson.exam ? 0 : wanted
   await (resumes ? resume(task, subject, first) : beginAt(task, subject, first))
 }

@@ -1,5 +1,6 @@
 // The stored format of the user's progress. `docs/develop/stored-formats.md` describes it.
 import { type AttemptReport, parseAttemptReport } from '../../lessons/exam/attempt'
+import { type ClassRules, parseRules } from '../../lessons/exam/class-rules'
 import { variantOf } from '../../lessons/format/variant-number'
 
 export const PROGRESS_FORMAT = 3
@@ -71,8 +72,12 @@ export interface LessonProgress {
   readonly sitting?: Sitting | undefined
   /** Undefined until an exam has been started. */
   readonly attempts?: Attempts | undefined
-  /** Whether the teacher allows no second attempt at the exam. Undefined is false. */
+  /** Whether the teacher's link allows no second attempt at the exam. Undefined is false. */
   readonly allowsOneAttempt?: boolean | undefined
+  /** Undefined until the teacher of a live class has brought the user to the exam. */
+  readonly rules?: ClassRules | undefined
+  /** The attempts in the round of `rules`. Undefined without those. */
+  readonly roundAttempts?: Attempts | undefined
   /** An exam's best score. Undefined until an attempt has been judged. */
   readonly score?: StoredScore | undefined
 }
@@ -130,6 +135,8 @@ function parseLesson(json: unknown): LessonProgress {
     sitting,
     attempts: parseAttempts(attempts) ?? uncounted,
     allowsOneAttempt: fieldsOf(json).allowsOneAttempt === true || undefined,
+    rules: parseRules(fieldsOf(json).rules),
+    roundAttempts: parseAttempts(fieldsOf(json).roundAttempts),
     score,
   }
 }

@@ -75,7 +75,9 @@ function handleChange(
   if (!open) return
   if (isSameStep && before) announceChanges(open, before)
   else arrangeStep(open)
-  if (open.status === before?.status) return
+  // The same exam may open again, now with its solutions.
+  const isNewExamText = open.lesson.exam && open.lesson !== before?.lesson
+  if (open.status === before?.status && !isNewExamText) return
   // If two tabs have a lesson open, the tab that the user works in holds the attempt.
   const { present, start } = page.run
   if (present === open.session) void recordRun(open, start.id)

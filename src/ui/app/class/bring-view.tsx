@@ -1,6 +1,7 @@
 // Shows the teacher what goes to the students, before anything is sent.
 
 import { useEffect, useState } from 'react'
+import { useStore } from 'zustand'
 import { randomCode } from '../../../class/code'
 import { TITLE_LENGTH_MAX } from '../../../class/limits'
 import { fitsInParts } from '../../../class/parts'
@@ -8,6 +9,7 @@ import { clip } from '../../../class/state'
 import type { RecordedRun } from '../../../lab/runs/run'
 import { filesIn, secretsIn } from '../../../lab/runs/run-contents'
 import { serializeRun } from '../../../lab/runs/run-file'
+import { type ClassRules, openRules } from '../../../lessons/exam/class-rules'
 import { hasReview } from '../../../lessons/exam/review'
 import { withoutReview } from '../../../lessons/format/without-solutions'
 import { Button } from '../../base/button'
@@ -18,9 +20,16 @@ import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { SHARED_COPY_WARNING } from '../../session/runs/copy-record'
 import { THIS_BUILD } from '../../session/runs/this-build'
-import { type LessonSource, lessonStore, type OpenLesson } from '../../session/teaching/open-lesson'
+import { lessonStore, type OpenLesson } from '../../session/teaching/open-lesson'
 import { notify, openDialog } from '../../session/view/ui-state'
-import { type DestinationFile, parseDestination } from './destination'
+import type { DestinationFile } from './destination'
+import { privateScreenStore } from './projector'
+import type { ClassRecord } from './record/class-record'
+import { ConfirmRules } from './record/confirm-rules'
+import type { RulesEntry } from './record/entries'
+import { needsConfirmation, rulesToBring } from './record/rule-changes'
+import { RuleSwitches } from './record/rule-switches'
+import { openRecord } from './record/verifying'
 import { teacherOf } from './teacher'
 import { teachingStore } from './teaching'
 
@@ -29,19 +38,27 @@ interface Offer {
   readonly file: DestinationFile
 }
 
-function lessonOffer(open: OpenLesson, hidesSolutions: boolean, allowsOneAttempt: boolean): Offer {
+function lessonOffer(open: OpenLesson, rules: ClassRules): Offer {
   const { lesson, status } = open
-  const text = hidesSolutions ? withoutReview(open.source.text, status.step) : open.source.text
-  const source = { ...open.source, text }
-  if (lesson.exam) return { title: lesson.title, file: { lesson: { ...source, allowsOneAttempt } } }
+  const text = rules.hidesSolutions
+    ? withoutReview(open.source.text, status.step)
+    : open.source.text
+  const source = { id: open.source.id, text }
+  if (lesson.exam) return { title: lesson.title, file: { lesson: source, rules } }
   const suffix = lesson.steps.length > 1 ? `, step ${status.step + 1}` : ''
   return { title: lesson.title + suffix, file: { lesson: source, step: status.step } }
 }
 
-/** The lesson as the class last got it, so that the switches keep their positions. */
-function lastSent(page: Page, source: LessonSource): LessonSource {
-  const file = parseDestination(teachingStore(page).getState().brought?.text ?? '')
-  return file && 'lesson' in file && file.lesson.id === source.id ? file.lesson : source
+/** Where the switches start. Of a lesson that isn't an exam, only `hidesSolutions` is used. */
+function initialRules(record: ClassRecord, { source, lesson }: OpenLesson): ClassRules {
+  const sent = record.find('lesson', source.id) ?? source
+  const hidesSolutions = lesson.exam ? !hasReview(lesson) : sent.text !== source.text
+  const allowsOneAttempt = source.allowsOneAttempt === true
+  return rulesToBring(record, source.id, {
+    allowsOneAttempt,
+    hidesSolutions,
+    countsAfterReview: !hidesSolutions,
+  })
 }
 
 /** Only the tabs that the run already has go with it, so the others stay private. */
@@ -65,25 +82,72 @@ function bring(page: Page, { title, file }: Offer): string | undefined {
   return undefined
 }
 
-export function BringView({ onBack }: { onBack(): void }) {
+interface Props {
+  readonly classId: string
+  readonly showsNames: boolean
+  onBack(): void
+}
+
+export function BringView({ classId, showsNames, onBack }: Props) {
   const page = usePage()
   const { engine } = useSession()
   const open = lessonStore.use((state) => state.open)
   const isOpening = lessonStore.use((state) => state.opening !== undefined)
+  const hasPrivateScreen = privateScreenStore.use((state) => state.isOpen)
   const [target, setTarget] = useState<'step' | 'cluster'>('step')
-  const [sent] = useState(() => open && lastSent(page, open.source))
-  const [hidesSolutions, setHidesSolutions] = useState(sent?.text !== open?.source.text)
-  const [allowsOneAttempt, setAllowsOneAttempt] = useState(sent?.allowsOneAttempt === true)
+  const record = openRecord(classId)
+  const { entries, error: storageError } = useStore(record.store)
+  // Only the switches that the teacher has touched, so that the others follow another window.
+  const [changes, setChanges] = useState<Partial<ClassRules>>({})
+  const [isConfirming, setConfirming] = useState(false)
   const [run, setRun] = useState<RecordedRun>()
   const [error, setError] = useState<string>()
   useEffect(() => void engine.lab.run().then(setRun, (cause) => setError(String(cause))), [engine])
-  const lesson =
-    open && target === 'step' ? lessonOffer(open, hidesSolutions, allowsOneAttempt) : undefined
+  const draft: RulesEntry | undefined =
+    open && target === 'step'
+      ? { kind: 'rules', id: open.source.id, rules: { ...initialRules(record, open), ...changes } }
+      : undefined
+  const lesson = open && draft && lessonOffer(open, draft.rules)
   const isExam = open?.lesson.exam !== undefined
   const hasSolutions = isExam
     ? hasReview(open.lesson)
     : open?.lesson.steps.slice(open.status.step).some(({ solutions }) => solutions[0]?.length)
-  const submit = () => setError(bring(page, lesson ?? clusterOffer(page, run!)))
+  const exam = isExam ? draft : undefined
+  const stored = exam && record.rulesOf(exam.id)
+  const hidesSolutions = draft?.rules.hidesSolutions === true
+  const change = (more: Partial<ClassRules>) => setChanges({ ...changes, ...more })
+  // Leaving the solutions out also excludes retakes after a review. Showing them doesn't undo that.
+  const setHidesSolutions = (isOn: boolean) => {
+    const before = stored ?? openRules
+    const isNewlyHidden = isOn && !before.hidesSolutions
+    change({ hidesSolutions: isOn, countsAfterReview: before.countsAfterReview && !isNewlyHidden })
+  }
+  const send = async () => {
+    const isStored = !exam || (await record.write([exam]))
+    setConfirming(false)
+    setError(
+      isStored ? bring(page, lesson ?? clusterOffer(page, run!)) : record.store.getState().error,
+    )
+  }
+  const submit = () => (exam && needsConfirmation(record, exam) ? setConfirming(true) : send())
+  if (!entries && !storageError) return <p role="status">Opening the record…</p>
+  if (exam && isConfirming) {
+    const cancel = () => {
+      setConfirming(false)
+      if (stored) setChanges({})
+    }
+    return (
+      <ConfirmRules
+        record={record}
+        draft={exam}
+        showsNames={showsNames}
+        isListHidden={hasPrivateScreen}
+        submitLabel="Change and bring"
+        onConfirm={send}
+        onCancel={cancel}
+      />
+    )
+  }
   return (
     <>
       {open && (
@@ -111,9 +175,18 @@ export function BringView({ onBack }: { onBack(): void }) {
           {isExam ? 'Leave out solutions and explanations' : 'Leave out solutions'}
         </Toggle>
       )}
-      {lesson && isExam && (
-        <Toggle isOn={allowsOneAttempt} onChange={setAllowsOneAttempt}>
-          Allow only one attempt
+      {exam && <RuleSwitches record={record} draft={exam} onChange={change} />}
+      {exam && stored && (
+        <Toggle
+          isOn={exam.rules.round > stored.round}
+          onChange={(isOn) =>
+            change({
+              round: stored.round + Number(isOn),
+              countsPractice: !isOn && stored.countsPractice,
+            })
+          }
+        >
+          Start over, and treat all attempts so far as practice
         </Toggle>
       )}
       <p className="text-muted">Each student's own run is kept. Students who join later follow.</p>

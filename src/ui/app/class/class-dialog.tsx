@@ -47,7 +47,9 @@ export function ClassDialog() {
             onRecord={() => setView('record')}
           />
         )}
-        {info && view === 'bring' && <BringView onBack={showRoom} />}
+        {info && view === 'bring' && (
+          <BringView classId={info.classId} showsNames={showsNames} onBack={showRoom} />
+        )}
         {info && view === 'record' && (
           <>
             <RecordView classId={info.classId} showsNames={showsNames} />

@@ -2,11 +2,12 @@
 
 import { parseJson } from '../../../class/messages'
 import { type Input, isSpeed, stepBegunBy } from '../../../lab/runs/run'
+import { type ClassRules, parseRules } from '../../../lessons/exam/class-rules'
 import { isPlainObject } from '../../../std/plain-object'
 import { readSetting, writeSetting } from '../../base/saved-data'
-import { limitAttempts } from '../../lessons/exam/sitting'
+import { isPracticing, receiveRules } from '../../lessons/exam/attempts'
 import { openLesson } from '../../lessons/opening'
-import { progressIn } from '../../lessons/progress'
+import { progressIn, updateLessonProgress } from '../../lessons/progress'
 import { countOf } from '../../lessons/progress-format'
 import { loadRunFile } from '../../lessons/stored-run-file'
 import { leaveLesson } from '../../lessons/track-lesson'
@@ -24,24 +25,37 @@ import { applySharedPage } from '../apply-shared-page'
 
 /** Without a step, the lesson continues where the student stopped. `run` is a run file's text. */
 export type DestinationFile =
-  | { readonly lesson: LessonSource; readonly step?: number | undefined }
+  | {
+      readonly lesson: LessonSource
+      readonly step?: number | undefined
+      readonly rules?: ClassRules | undefined
+    }
   | { readonly run: string }
 
 const KEPT_SUFFIX = ', before the class moved on'
 
 /** `follow` opens the destination that arrived during the student's exam. Undefined if none did. */
-export const postponedStore = pageStore<{ follow?(): void }>(() => ({}))
+export const postponedStore = pageStore<{
+  follow?(): void
+  /** Whether that destination is the exam that the student is practicing. */
+  readonly isPractice?: boolean
+}>(() => ({}))
 
 /** Undefined unless the text is such a file. */
 export function parseDestination(text: string): DestinationFile | undefined {
   const value = parseJson(text)
-  const { lesson, step, run } = isPlainObject(value) ? value : {}
+  const { lesson, step, rules, run } = isPlainObject(value) ? value : {}
   if (typeof run === 'string') return { run }
   if (!isPlainObject(lesson) || typeof lesson.id !== 'string') return undefined
   if (typeof lesson.text !== 'string' || !/^[\w:-]{1,80}$/.test(lesson.id)) return undefined
+  // A teacher's tab may still hold a destination from before there were `rules`.
   const allowsOneAttempt =
     typeof lesson.allowsOneAttempt === 'boolean' ? lesson.allowsOneAttempt : undefined
-  return { lesson: { id: lesson.id, text: lesson.text, allowsOneAttempt }, step: countOf(step) }
+  return {
+    lesson: { id: lesson.id, text: lesson.text, allowsOneAttempt },
+    step: countOf(step),
+    rules: parseRules(rules),
+  }
 }
 
 /** Opens the lesson in which the student last closed the page. An exam whose time is up then gets its score. */
@@ -69,13 +83,17 @@ export async function openDestination(page: Page, text: string): Promise<void> {
     return !tab.getState().isOpen || Boolean(open ?? failure)
   })
   const { open } = lesson.getState()
-  const isThere = 'lesson' in file && open?.source.id === file.lesson.id
+  if ('lesson' in file && file.rules) applyRules(page, file.lesson.id, file.rules)
+  // A student who has only practiced the exam still has to come to its start.
+  const needsStart = 'lesson' in file && isPracticing(progressIn(page, file.lesson.id))
+  const isThere = 'lesson' in file && open?.source.id === file.lesson.id && !needsStart
   const isSitting = open && isExamRunning(open) && progressIn(page, open.source.id).sitting
   postponedStore(page).setState({}, true)
-  if (isSitting && isThere) return limitAttempts(page, file.lesson)
+  if (isSitting && isThere) return
   if (isSitting) {
+    const isPractice = isPracticing(progressIn(page, open.source.id))
     // A later destination drops `follow`, so that only the latest one opens.
-    await new Promise<void>((follow) => postponedStore(page).setState({ follow }))
+    await new Promise<void>((follow) => postponedStore(page).setState({ follow, isPractice }))
     return openDestination(page, text)
   }
   if (isThere && (file.step === undefined || open.status.step === file.step)) {
@@ -87,8 +105,12 @@ export async function openDestination(page: Page, text: string): Promise<void> {
   if (!open) await keepRun(page.run.start.id)
   if ('run' in file) return openCluster(page, file.run)
   for (const { id } of Object.values(progressIn(page, file.lesson.id).runs)) await keepRun(id)
-  await openLesson(page, file.lesson, file.step)
+  await openLesson(page, file.lesson, needsStart ? 0 : file.step)
   notify(page, 'Your teacher brought the class here. Your earlier work is under Menu, Runs.')
+}
+
+function applyRules(page: Page, id: string, rules: ClassRules): void {
+  updateLessonProgress(page, id, (progress) => receiveRules(progress, rules))
 }
 
 async function openCluster(page: Page, text: string): Promise<void> {

@@ -20,7 +20,7 @@ export default function StudentLayer() {
   const client = studentOf(page)
   const isSmall = small.use()
   const examView = lessonTabStore.use((state) => state.examView)
-  const { follow } = postponedStore.use()
+  const { follow, isPractice } = postponedStore.use()
   if (!client) return null
   return (
     <aside className="class-bars" aria-label="Class">
@@ -30,6 +30,11 @@ export default function StudentLayer() {
         </p>
       )}
       <ClassOffers client={client} />
+      {isPractice && examView === 'screen' && (
+        <p role="status" className="class-note tone-blue">
+          Your teacher has now set this exam. Finish this practice, then follow the class.
+        </p>
+      )}
       {follow && examView !== 'screen' && (
         <p role="status" className="class-note tone-blue">
           The class has moved on.

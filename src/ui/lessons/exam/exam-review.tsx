@@ -40,7 +40,9 @@ export default function ExamReview({ open }: { readonly open: OpenLesson }) {
   const { tasks } = open.status
   const isTimed = useSitting(open)?.isTimed
   const passMark = passMarksStore.use((marks) => marks[open.source.id])
-  const { canStart, summary } = useAttempts(open)
+  const { canStart, summary, rules } = useAttempts(open)
+  // The exam's text has its solutions if the student has opened it from Learn.
+  const showsSolutions = hasReview(open.lesson) && !rules?.hidesSolutions
   if (!tasks) return null
   const score = scoreExam(steps, tasks)
   return (
@@ -69,12 +71,18 @@ export default function ExamReview({ open }: { readonly open: OpenLesson }) {
         </Revealed>
         <div>
           {steps.map((task, index) => (
-            <TaskReview key={task.line} number={index + 1} task={task} result={tasks[index]!} />
+            <TaskReview
+              key={task.line}
+              number={index + 1}
+              task={task}
+              result={tasks[index]!}
+              showsSolution={showsSolutions}
+            />
           ))}
         </div>
         <p className="text-[13px] text-muted">
-          {!hasReview(open.lesson) && 'This exam comes without solutions. '}Changes to the cluster
-          no longer count.
+          {!showsSolutions && 'This exam comes without solutions. '}Changes to the cluster no longer
+          count.
         </p>
       </div>
       <div className="lesson-buttons gap-1 border-t border-line">
@@ -99,10 +107,11 @@ interface TaskProps {
   readonly number: number
   readonly task: Step
   readonly result: TaskResult
+  readonly showsSolution: boolean
 }
 
 /** A task that lost points begins expanded. */
-function TaskReview({ number, task, result }: TaskProps) {
+function TaskReview({ number, task, result, showsSolution }: TaskProps) {
   const score = scoreTask(task, result)
   const [solution = []] = task.solutions
   const mistakes = task.mistakes.filter((_, index) => result.mistakes[index]?.holds)
@@ -141,8 +150,8 @@ function TaskReview({ number, task, result }: TaskProps) {
             </span>
           </p>
         ))}
-        {solution.length > 0 && <h3 className="lesson-label">Solution</h3>}
-        <LessonText text={[...solution, ...task.why]} />
+        {showsSolution && solution.length > 0 && <h3 className="lesson-label">Solution</h3>}
+        {showsSolution && <LessonText text={[...solution, ...task.why]} />}
       </div>
     </details>
   )

@@ -1,5 +1,6 @@
 // The user's attempt at the open exam: its start, its end and its score.
 
+import { EXCLUSION_TEXTS, exclusionOf } from '../../../lessons/exam/class-rules'
 import { hasReview } from '../../../lessons/exam/review'
 import { percentOf, scoreExam } from '../../../lessons/exam/score'
 import type { Lesson } from '../../../lessons/format/lesson'
@@ -10,8 +11,9 @@ import { deleteProofs, findProof, proofsOf, putProof } from '../../session/runs/
 import type { LessonSource, OpenLesson } from '../../session/teaching/open-lesson'
 import { continues } from '../earned-steps'
 import { progressIn, progressStore, requestPersistence, updateLessonProgress } from '../progress'
-import { betterScore, lessonProgressOf, mergeAttempts, type Sitting } from '../progress-format'
+import { betterScore, lessonProgressOf, type Sitting } from '../progress-format'
 import { runFileOf } from '../stored-run-file'
+import { canStartAttempt, isLimited, nextAttempt, recordReview, startAttempt } from './attempts'
 
 /** Undefined until the user starts the exam. */
 export function useSitting({ source }: OpenLesson): Sitting | undefined {
@@ -25,30 +27,24 @@ export function limitAttempts(page: Page, { id, allowsOneAttempt }: LessonSource
 
 /** `summary` describes the current attempt, or else the next one. */
 export function useAttempts({ source }: OpenLesson) {
-  const { attempts, sitting, score, allowsOneAttempt } = progressStore.use((progress) =>
-    lessonProgressOf(progress, source.id),
-  )
-  const count = attempts?.count ?? 0
-  const canStart = !allowsOneAttempt || count === 0
+  const progress = progressStore.use((all) => lessonProgressOf(all, source.id))
+  const { attempts, sitting, score, rules } = progress
+  const [canStart, allowsOneAttempt] = [canStartAttempt(progress), isLimited(progress)]
+  const attempt = sitting ? sitting.attempt : nextAttempt(progress)
+  const hasPracticed = (attempts?.count ?? 0) > (progress.roundAttempts?.count ?? Infinity)
+  const nextExclusion = canStart && exclusionOf(nextAttempt(progress), rules)
   const sentences = [
-    (sitting || canStart) &&
-      `This is attempt ${sitting ? (sitting.attempt?.number ?? count) : count + 1}.`,
+    (sitting || canStart) && `This is attempt ${attempt?.number ?? attempts?.count}.`,
     score && `Your best score is ${percentOf(score)}%${score.isTimed ? '' : ', untimed'}.`,
     allowsOneAttempt && 'Your teacher allows only one attempt.',
+    hasPracticed && !rules?.countsPractice && EXCLUSION_TEXTS.practice,
+    nextExclusion && EXCLUSION_TEXTS[nextExclusion],
   ]
-  return { canStart, allowsOneAttempt, summary: sentences.filter(Boolean).join(' ') }
+  return { canStart, allowsOneAttempt, rules, summary: sentences.filter(Boolean).join(' ') }
 }
 
 export function startSitting({ session, source }: OpenLesson, isTimed: boolean): void {
-  const sitting = { startedAtMs: Date.now(), isTimed, isOver: false, task: 0, flagged: [] }
-  updateLessonProgress(session.page, source.id, ({ attempts }) => {
-    const count = (attempts?.count ?? 0) + 1
-    const wereSolutionsShown = attempts?.wereSolutionsShown ?? false
-    return {
-      sitting: { ...sitting, attempt: { number: count, wereSolutionsShown } },
-      attempts: { count, wereSolutionsShown },
-    }
-  })
+  updateLessonProgress(session.page, source.id, (progress) => startAttempt(progress, isTimed))
 }
 
 export function updateSitting({ session, source }: OpenLesson, changes: Partial<Sitting>): void {
@@ -75,10 +71,10 @@ export async function recordExam({ source, lesson, status, session }: OpenLesson
   const { points, pointsMax } = scoreExam(lesson.steps, status.tasks)
   const isTimed = progressIn(session.page, source.id).sitting?.isTimed ?? false
   const latest = { points, pointsMax, isTimed }
-  updateLessonProgress(session.page, source.id, ({ score, sitting, attempts }) => ({
-    sitting: sitting && { ...sitting, points },
-    attempts: mergeAttempts(attempts, { count: 1, wereSolutionsShown: hasReview(lesson) }),
-    score: betterScore(score, latest),
+  updateLessonProgress(session.page, source.id, (progress) => ({
+    ...recordReview(progress, hasReview(lesson)),
+    sitting: progress.sitting && { ...progress.sitting, points },
+    score: betterScore(progress.score, latest),
   }))
   void requestPersistence(session.page)
   const run = await runFileOf(session).catch(() => undefined)

@@ -14,6 +14,7 @@ import { ENGINE_VERSION } from '../../session/runs/tab-run'
 import { lessonStore } from '../../session/teaching/open-lesson'
 import { notify } from '../../session/view/ui-state'
 import { addProofs, loadProofs, migratedProofs } from '../earned-steps'
+import { mergeRounds } from '../exam/attempts'
 import { progressIn, progressStore, updateLessonProgress, updateProgress } from '../progress'
 import {
   type AttemptRun,
@@ -89,6 +90,8 @@ export async function openProgress(page: Page, file: ChosenFile): Promise<void> 
       runs: { ...local.runs, ...runs },
       attempts: mergeAttempts(local.attempts, added.attempts),
       allowsOneAttempt: local.allowsOneAttempt ?? added.allowsOneAttempt,
+      // The rules of a class hold only in that class.
+      ...(own && student?.code === own.code && mergeRounds(local, added)),
       score: betterScore(local.score, added.score),
       sitting: isAdopted ? added.sitting : (local.sitting ?? added.sitting),
       latestStep: isAdopted ? added.latestStep : local.latestStep,

@@ -117,7 +117,11 @@ it('merges a stored file once, as unverified, and keeps names as text', async ()
   expect(csv).toContain(`"'=Ada <b>","Student 1","Present",,,"Waiting for replay"`)
   await record.merge({ ...file, students: file.students.map((one) => ({ ...one, name: 'Other' })) })
   expect(gradesCsv(record)).toBe(csv)
-  expect(parseRecord(serializeRecord(await record.toFile()))).toEqual({ ...file, classId: 'file' })
+  expect(parseRecord(serializeRecord(await record.toFile()))).toEqual({
+    ...file,
+    classId: 'file',
+    format: 2,
+  })
   expect(parseRecord(sample.slice(0, -9))).toContain("isn't a whole record")
   expect(parseRecord(sample.replace('"days"', '"dais"'))).toContain('unknown field "dais"')
   await record.merge({ ...file, students: [{ ...file.students[0]!, id: 'twin' }] })

@@ -1,9 +1,11 @@
 // A class's record in IndexedDB. Each window has the entries in memory, but not the results' texts.
 import { createStore as createDatabase, getMany, promisifyRequest, type UseStore } from 'idb-keyval'
 import { createStore } from 'zustand/vanilla'
+import type { ClassRules } from '../../../../lessons/exam/class-rules'
 import { jsonEqual } from '../../../../std/json-equal'
 import {
   type Entry,
+  migratedRules,
   type Received,
   type RecordFile,
   type ResultEntry,
@@ -58,6 +60,11 @@ export class ClassRecord {
     return this.store.getState().entries?.get(keyOf({ kind, id, student })) as
       | EntryOf<Kind>
       | undefined
+  }
+
+  /** Undefined unless the teacher has set that exam. */
+  rulesOf(id: string): ClassRules | undefined {
+    return this.find('rules', id)?.rules
   }
 
   has(student: string, id: string): boolean {
@@ -117,19 +124,24 @@ export class ClassRecord {
       classId: this.classId,
       students: this.all('student'),
       lessons: this.all('lesson'),
+      rules: this.all('rules'),
     }
     return { ...file, results: await this.read(this.all('result')) }
   }
 
-  /** Adds what this record lacks. Its own names, lessons and checks stay. */
+  /** Adds what this record lacks. Its own names, lessons, rules and checks stay. */
   merge(file: RecordFile): Promise<boolean> {
     const students = file.students.map((added) => {
       const own = this.find('student', added.id) ?? added
       return { ...own, days: [...new Set([...own.days, ...added.days])] }
     })
-    const lessons = file.lessons.filter(({ id }) => !this.find('lesson', id))
+    // A rule of format 1 in a lesson would take effect at the next load, without a confirmation.
+    const lessons = file.lessons
+      .filter(({ id }) => !this.find('lesson', id))
+      .map(({ allowsOneAttempt: _, ...lesson }) => lesson)
+    const rules = file.rules.filter(({ id }) => !this.rulesOf(id))
     const results = file.results.filter(({ student, id }) => !this.has(student, id))
-    return this.write([...students, ...lessons], results)
+    return this.write([...students, ...lessons, ...rules], results)
   }
 
   #setError(error: string | undefined): void {
@@ -139,7 +151,14 @@ export class ClassRecord {
 
   async #load(): Promise<void> {
     const range = IDBKeyRange.upperBound(TEXT_PREFIX)
-    this.#apply(await this.#database('readonly', (all) => promisifyRequest(all.getAll(range))), [])
+    const stored = await this.#database('readonly', (all) =>
+      promisifyRequest<Entry[]>(all.getAll(range)),
+    )
+    const migrated = stored.flatMap((entry) =>
+      entry.kind === 'lesson' ? migratedRules(entry) : [],
+    )
+    // Stored rules replace the migrated ones.
+    this.#apply([...migrated, ...stored], [])
   }
 
   #apply(put: readonly Entry[], removed: readonly Entry[]): void {

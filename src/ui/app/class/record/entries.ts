@@ -10,7 +10,10 @@ import {
   optional,
   time,
 } from '../../../../lab/commands/checks'
+import { type ClassRules, openRules, validateRules } from '../../../../lessons/exam/class-rules'
+import { hasReview } from '../../../../lessons/exam/review'
 import type { Score } from '../../../../lessons/exam/score'
+import { parseLesson } from '../../../../lessons/format/parse-lesson'
 import {
   parseResult,
   RESULT_BYTES_MAX,
@@ -37,7 +40,29 @@ export interface LessonEntry {
   readonly title: string
   readonly text: string
   readonly atMs: number
+  /** An exam's only rule in format 1. Only `migratedRules` reads it. */
   readonly allowsOneAttempt?: boolean | undefined
+}
+
+/** The rules of the exam with that id. They are apart from its copy, which every Bring replaces. */
+export interface RulesEntry {
+  readonly kind: 'rules'
+  readonly id: string
+  readonly rules: ClassRules
+}
+
+/** The rules that keep the scores of format 1, whose attempts are all in round 0. */
+export function migratedRules({ id, text, allowsOneAttempt }: LessonEntry): RulesEntry[] {
+  if (allowsOneAttempt === undefined) return []
+  const parsed = parseLesson(text)
+  const hidesSolutions = parsed.ok && !hasReview(parsed.lesson)
+  const rules = {
+    ...openRules,
+    allowsOneAttempt,
+    hidesSolutions,
+    countsAfterReview: !hidesSolutions,
+  }
+  return [{ kind: 'rules', id, rules }]
 }
 
 /** A result file, as the teacher's page received it. */
@@ -53,6 +78,8 @@ export interface Check {
   /** Undefined if the result isn't verified. The first note then has the reason. */
   readonly score?: Score | undefined
   readonly steps?: readonly number[] | undefined
+  /** Whether the result isn't verified because another version of Kubarium recorded it. */
+  readonly needsOtherVersion?: boolean
   readonly notes: readonly string[]
   readonly fingerprints?: readonly string[]
 }
@@ -71,7 +98,7 @@ export interface ResultEntry extends Omit<Received, 'text'> {
   readonly check?: Check | undefined
 }
 
-export type Entry = StudentEntry | LessonEntry | ResultEntry
+export type Entry = StudentEntry | LessonEntry | RulesEntry | ResultEntry
 
 /** A damaged result gets an entry too, and its check reports the damage. */
 export function resultEntryOf({ text, ...received }: Received): ResultEntry {
@@ -93,10 +120,11 @@ export interface RecordFile {
   readonly classId: string
   readonly students: readonly StudentEntry[]
   readonly lessons: readonly LessonEntry[]
+  readonly rules: readonly RulesEntry[]
   readonly results: readonly Received[]
 }
 
-const FORMAT = 1
+const FORMAT = 2
 const content = text(RESULT_BYTES_MAX)
 const student = { id: identifier, name: identifier, alias: identifier, days: listOf(identifier) }
 const lesson = { id: identifier, title: content, text: content, atMs: time }
@@ -108,6 +136,7 @@ const validateFile = fields({
   lessons: listOf(
     fields({ kind: oneOf('lesson'), ...lesson, allowsOneAttempt: optional(boolean) }),
   ),
+  rules: listOf(fields({ kind: oneOf('rules'), id: identifier, rules: validateRules })),
   results: listOf(
     shape<Received>({ id: identifier, student: identifier, atMs: time, text: content }),
   ),
@@ -122,8 +151,10 @@ export function parseRecord(json: string): RecordFile | string {
   if (!isPlainObject(value) || value.kubarium !== 'record') {
     return "The file isn't a whole record. Choose a file from Save record."
   }
-  if (value.format !== FORMAT)
+  if (value.format !== 1 && value.format !== FORMAT)
     return 'A later version of Kubarium saved this record. Open it there.'
-  const error = validateFile(value)
-  return error ? `The record ${error}. Save it again.` : (value as unknown as RecordFile)
+  const error = validateFile(value.format === 1 ? { ...value, rules: [] } : value)
+  if (error) return `The record ${error}. Save it again.`
+  const file = value as unknown as RecordFile
+  return value.format === 1 ? { ...file, rules: file.lessons.flatMap(migratedRules) } : file
 }

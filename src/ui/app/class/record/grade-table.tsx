@@ -1,23 +1,32 @@
 import { useState } from 'react'
-import { percentOf } from '../../../../lessons/exam/score'
+import { type ClassRules, describeRules } from '../../../../lessons/exam/class-rules'
 import { Button } from '../../../base/button'
 import { downloadText } from '../../../base/download'
 import type { ClassRecord } from './class-record'
 import type { ResultEntry } from './entries'
-import { describeResult, type Grade, gradesIn } from './grades'
+import { type Grade, scoreText } from './grade'
+import { describeResult, gradesIn } from './grades'
 
 const TONES: { readonly [status: string]: string } = {
   Verified: 'text-green',
   'Not verified': 'text-red',
 }
 
-export function GradeTable({ record, showsNames }: { record: ClassRecord; showsNames: boolean }) {
+interface Props {
+  readonly record: ClassRecord
+  readonly showsNames: boolean
+  /** The exam whose button gets the focus back. */
+  readonly focused: string | undefined
+  onChangeRules(exam: string): void
+}
+
+export function GradeTable({ record, showsNames, focused, onChangeRules }: Props) {
   const { lessons, days, rows, notesOn } = gradesIn(record, showsNames)
   const [expanded, setExpanded] = useState<string>()
   const save = async (result: ResultEntry) => {
     for (const { text } of await record.read([result])) downloadText('kubarium-result.json', text)
   }
-  const cell = (grade: Grade, key: string) => (
+  const cell = (grade: Grade, key: string, rules: ClassRules | undefined) => (
     <td key={key}>
       {grade.status === 'Missing' ? (
         'Missing'
@@ -35,7 +44,7 @@ export function GradeTable({ record, showsNames }: { record: ClassRecord; showsN
       {(key === expanded || grade.isExam || !grade.score) &&
         grade.results.map((result) => (
           <div key={result.id} className="text-xs text-muted">
-            {describeResult(result)}
+            {describeResult(result, rules)}
             {key === expanded && <p className="w-60 whitespace-normal">{notesOn(result)}</p>}
             {key === expanded && result.steps && (
               <Button onClick={() => save(result)}>Save result</Button>
@@ -49,12 +58,24 @@ export function GradeTable({ record, showsNames }: { record: ClassRecord; showsN
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table
     <section aria-label="Students by lessons" tabIndex={0} className="max-h-[55vh] overflow-auto">
       <table className="text-left text-[13px] tabular-nums [&_:is(td,th)]:px-2 [&_:is(td,th)]:py-1.5">
-        <thead className="sticky top-0 z-1 bg-surface align-bottom [&_th]:font-semibold">
+        <thead className="sticky top-0 z-1 bg-surface align-top [&_th]:font-semibold">
           <tr>
             <th className="sticky left-0 bg-surface">Student</th>
-            {lessons.map(({ id, title }) => (
+            {lessons.map(({ id, title, rules }) => (
               <th key={id} className="min-w-36">
                 {title}
+                {rules && (
+                  <div className="w-56 text-xs font-normal">
+                    <p className="mb-1 text-muted">{describeRules(rules)}</p>
+                    <Button
+                      aria-label={`Change rules of ${title}`}
+                      autoFocus={id === focused}
+                      onClick={() => onChangeRules(id)}
+                    >
+                      Change rules…
+                    </Button>
+                  </div>
+                )}
               </th>
             ))}
             {days.map((day) => (
@@ -71,7 +92,9 @@ export function GradeTable({ record, showsNames }: { record: ClassRecord; showsN
                 <bdi translate="no">{row.label}</bdi>
                 {showsNames && <span className="block text-xs text-muted">{row.alias}</span>}
               </th>
-              {lessons.map(({ id }, index) => cell(row.grades[index]!, `${row.id}/${id}`))}
+              {lessons.map(({ id, rules }, index) =>
+                cell(row.grades[index]!, `${row.id}/${id}`, rules),
+              )}
               {days.map((day) => (
                 <td key={day}>{row.days.includes(day) ? 'Present' : 'Absent'}</td>
               ))}
@@ -81,10 +104,4 @@ export function GradeTable({ record, showsNames }: { record: ClassRecord; showsN
       </table>
     </section>
   )
-}
-
-function scoreText({ score, isExam, status }: Grade): string {
-  if (!score) return ''
-  const text = isExam ? `${percentOf(score)}%` : `${score.points} of ${score.pointsMax}`
-  return status === 'Verified' ? text : `At least ${text}`
 }

@@ -1,53 +1,27 @@
 // Derives the table of students by lessons from a record, for the page and the CSV file.
 import { findLesson } from '../../../../lessons/catalog'
-import { formatScore, percentOf, type Score } from '../../../../lessons/exam/score'
+import {
+  type ClassRules,
+  describeRules,
+  exclusionOf,
+  openRules,
+} from '../../../../lessons/exam/class-rules'
+import { formatScore, percentOf } from '../../../../lessons/exam/score'
 import { formatCsv } from '../../../../lessons/results/csv'
 import { groupBy } from '../../../../std/group-by'
 import { formatCount } from '../../../base/words'
 import type { ClassRecord } from './class-record'
 import type { ResultEntry } from './entries'
+import { gradeOf } from './grade'
 
-export interface Grade {
-  readonly status: 'Verified' | 'Waiting for replay' | 'Not verified' | 'Not finished' | 'Missing'
-  /** Has only verified work. Undefined if there is none. */
-  readonly score: Score | undefined
-  readonly isExam: boolean
-  readonly results: readonly ResultEntry[]
+const EXCLUDED = { practice: 'Practice, not counted.', afterReview: 'Not counted.' }
+
+export function describeResult(result: ResultEntry, rules: ClassRules | undefined): string {
+  const exclusion = result.sitting && exclusionOf(result.sitting.attempt, rules)
+  return exclusion ? `${describeWork(result)} ${EXCLUDED[exclusion]}` : describeWork(result)
 }
 
-export const isPending = ({ steps, check }: ResultEntry) => steps !== undefined && !check
-export const isRejected = ({ check }: ResultEntry) => check !== undefined && !check.score
-const attemptOf = ({ sitting }: ResultEntry) => sitting?.attempt?.number ?? 1
-
-/** A lesson counts each step that any result proves. An exam counts its best attempt, timed if any is. */
-export function gradeOf(all: readonly ResultEntry[], allowsOneAttempt = false): Grade {
-  const isExam = all.some(({ sitting, check }) => (check?.score ? !check.steps : sitting))
-  const hasEnded = (begun: ResultEntry) =>
-    (isExam && !begun.sitting) ||
-    all.some((one) => one.steps && attemptOf(one) === attemptOf(begun))
-  const results = all
-    .filter((result) => result.steps || !hasEnded(result))
-    .sort((a, b) => a.atMs - b.atMs)
-  const ended = results.filter(({ steps }) => steps)
-  const timed = ended.filter(({ sitting }) => sitting?.isTimed)
-  const eligible = timed.length > 0 ? timed : ended
-  const counted = isExam && allowsOneAttempt ? eligible.slice(0, 1) : eligible
-  const scores = counted.flatMap(({ check }) => check?.score ?? [])
-  const [best] = scores.sort((a, b) =>
-    isExam ? b.points / b.pointsMax - a.points / a.pointsMax : b.pointsMax - a.pointsMax,
-  )
-  const done = new Set(counted.flatMap(({ check }) => check?.steps ?? []))
-  const grade = { score: best && !isExam ? { ...best, points: done.size } : best, isExam, results }
-  // Only a result that could raise the score leaves it in doubt.
-  const open = counted.filter(
-    ({ steps }) => !best || isExam || steps?.some((step) => !done.has(step)),
-  )
-  if (open.some(isPending)) return { ...grade, status: 'Waiting for replay' }
-  if (open.some(isRejected)) return { ...grade, status: 'Not verified' }
-  return { ...grade, status: best ? 'Verified' : all.length > 0 ? 'Not finished' : 'Missing' }
-}
-
-export function describeResult({ steps, sitting, check }: ResultEntry): string {
+function describeWork({ steps, sitting, check }: ResultEntry): string {
   const untimed = sitting?.isTimed ? '' : ', untimed'
   const attempt = sitting ? `Attempt ${sitting.attempt?.number ?? 1}${untimed}: ` : ''
   if (!steps) return sitting ? `${attempt}not finished.` : 'Opened, with no step done.'
@@ -70,13 +44,15 @@ export function gradesIn(record: ClassRecord, showsNames: boolean) {
   const byLesson = groupBy(dated, (entry) => (entry.kind === 'lesson' ? entry.id : entry.lesson))
   const lessons = Array.from(byLesson, ([id, entries]) => {
     const copy = record.find('lesson', id)
-    return { ...copy, id, title: (findLesson(id) ?? copy ?? entries.at(-1)!).title }
+    const hasAttempts = entries.some((entry) => entry.kind === 'result' && entry.sitting)
+    const rules = record.rulesOf(id) ?? (hasAttempts ? openRules : undefined)
+    return { id, rules, title: (findLesson(id) ?? copy ?? entries.at(-1)!).title }
   })
   const byStudent = groupBy(results, ({ student }) => student)
   const students = record.all('student').filter((one) => !one.isRemoved || byStudent.has(one.id))
   const rows = students.map((student) => {
     const own = groupBy(byStudent.get(student.id) ?? [], ({ lesson }) => lesson)
-    const grades = lessons.map((one) => gradeOf(own.get(one.id) ?? [], one.allowsOneAttempt))
+    const grades = lessons.map((one) => gradeOf(own.get(one.id) ?? [], one.rules))
     // Each of the teacher's browsers numbers the students itself.
     const isShared = students.some((other) => other !== student && other.alias === student.alias)
     const alias = isShared ? `${student.alias} (${student.id.slice(0, 4)})` : student.alias
@@ -102,8 +78,10 @@ export function gradesCsv(record: ClassRecord): string {
     row.name,
     row.alias,
     ...days.map((day) => (row.days.includes(day) ? 'Present' : 'Absent')),
-    ...row.grades.flatMap(({ score, status, results }) => {
-      const details = results.map((one) => `${describeResult(one)} ${notesOn(one)}`.trim())
+    ...row.grades.flatMap(({ score, status, results }, column) => {
+      const { rules } = lessons[column]!
+      const details = results.map((one) => `${describeResult(one, rules)} ${notesOn(one)}`.trim())
+      if (rules) details.push(`Rules: ${describeRules(rules)}`)
       return [score?.points, score?.pointsMax, status, details.join(' ')]
     }),
   ])

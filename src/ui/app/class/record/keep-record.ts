@@ -52,13 +52,14 @@ export async function keepRecord(page: Page, client: TeacherClient): Promise<voi
   await verifyAgain(record)
 }
 
-async function addLesson(record: ClassRecord, { id, text, allowsOneAttempt }: LessonSource) {
+/** Stores the teacher's copy of a lesson. It never changes an exam's rules. */
+async function addLesson(record: ClassRecord, { id, text }: LessonSource) {
   const parsed = parseLesson(text)
   if (!parsed.ok) return
-  const { atMs = Date.now() } = record.find('lesson', id) ?? {}
-  await record.write([
-    { kind: 'lesson', id, title: parsed.lesson.title, text, atMs, allowsOneAttempt },
-  ])
+  const { atMs = Date.now(), allowsOneAttempt } = record.find('lesson', id) ?? {}
+  // The copy of an exam in format 1 stays, because its rules are derived from it.
+  if (allowsOneAttempt !== undefined) return
+  await record.write([{ kind: 'lesson', id, title: parsed.lesson.title, text, atMs }])
   await verifyAgain(record)
 }
 

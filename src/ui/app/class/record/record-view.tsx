@@ -1,26 +1,42 @@
 // The teacher's record with its files. It needs neither a connection nor a cluster.
 import { useState } from 'react'
 import { useStore } from 'zustand'
+import { type ClassRules, openRules } from '../../../../lessons/exam/class-rules'
 import { Button } from '../../../base/button'
 import { downloadText } from '../../../base/download'
 import { formatCount } from '../../../base/words'
 import { FileButton } from '../../../lessons/homework/file-button'
-import { parseRecord, type RecordFile, serializeRecord } from './entries'
+import { ConfirmRules } from './confirm-rules'
+import { parseRecord, type RecordFile, type RulesEntry, serializeRecord } from './entries'
+import { isPending, isRejected } from './grade'
 import { GradeTable } from './grade-table'
-import { gradesCsv, isPending, isRejected } from './grades'
+import { gradesCsv } from './grades'
+import { mergeFile } from './rule-changes'
+import { RuleSwitches } from './rule-switches'
 import { openRecord, verifyAgain } from './verifying'
+
+/** A change of an exam's rules that the teacher hasn't confirmed. */
+interface Proposal {
+  readonly id: string
+  readonly rules: Partial<ClassRules>
+  readonly isFromFile?: boolean
+}
 
 export function RecordView(props: { readonly classId: string; readonly showsNames: boolean }) {
   const record = openRecord(props.classId)
   const { entries, error } = useStore(record.store)
   const [status, setStatus] = useState<{ text?: string; otherClass?: RecordFile }>({})
+  const [[proposal, ...laterProposals], setProposals] = useState<readonly Proposal[]>([])
+  const [focused, setFocused] = useState<string>()
   const results = record.all('result').filter(({ steps }) => steps)
   const left = results.filter(isPending).length
   const fail = (cause: unknown) =>
     setStatus({ text: `The file couldn't be read or saved: ${cause}` })
   const merge = async (file: RecordFile) => {
     setStatus({ text: 'Adding the file…' })
-    setStatus((await record.merge(file)) ? { text: 'Added the file to this record.' } : {})
+    const unconfirmed = await mergeFile(record, file)
+    setProposals(unconfirmed?.map((entry) => ({ ...entry, isFromFile: true })) ?? [])
+    setStatus(unconfirmed ? { text: 'Added the file to this record.' } : {})
   }
   const open = async (json: string) => {
     const file = parseRecord(json)
@@ -34,6 +50,40 @@ export function RecordView(props: { readonly classId: string; readonly showsName
   const save = async () =>
     downloadText('kubarium-record.json', serializeRecord(await record.toFile()))
   if (!entries) return <p role="status">{error ?? 'Opening the record…'}</p>
+  if (proposal) {
+    const { id, rules, isFromFile } = proposal
+    const draft: RulesEntry = {
+      kind: 'rules',
+      id,
+      rules: { ...openRules, ...record.rulesOf(id), ...rules },
+    }
+    const close = () => {
+      setProposals(laterProposals)
+      setFocused(id)
+    }
+    return (
+      <ConfirmRules
+        key={id}
+        record={record}
+        draft={draft}
+        showsNames={props.showsNames}
+        submitLabel="Change rules"
+        onConfirm={() => record.write([draft]).then(close)}
+        onCancel={close}
+      >
+        {isFromFile ? (
+          <p>The file's results were added, but the file has other rules for this exam.</p>
+        ) : (
+          <RuleSwitches
+            record={record}
+            draft={draft}
+            onChange={(changes) => setProposals([{ id, rules: { ...rules, ...changes } }])}
+          />
+        )}
+        <p className="text-muted">Students get new rules when you next bring them to this exam.</p>
+      </ConfirmRules>
+    )
+  }
   return (
     <div className="grid grid-cols-[minmax(0,1fr)] gap-3 text-sm" data-testid="record">
       <div className="flex flex-wrap items-center gap-1.5">
@@ -65,7 +115,12 @@ export function RecordView(props: { readonly classId: string; readonly showsName
         {status.text}
         {status.otherClass && <Button onClick={() => merge(status.otherClass!)}>Add anyway</Button>}
       </p>
-      <GradeTable record={record} showsNames={props.showsNames} />
+      <GradeTable
+        focused={focused}
+        onChangeRules={(id) => setProposals([{ id, rules: {} }])}
+        record={record}
+        showsNames={props.showsNames}
+      />
     </div>
   )
 }

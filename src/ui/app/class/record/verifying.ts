@@ -1,11 +1,13 @@
 // Replays a record's results in the background, one at a time and newest first.
 import { findLesson } from '../../../../lessons/catalog'
 import { parseLesson } from '../../../../lessons/format/parse-lesson'
+import { parseResult } from '../../../../lessons/results/result-file'
 import { checkFile, resultRows } from '../../../../lessons/results/result-rows'
 import { pageVerifier } from '../../../lessons/homework/page-verifier'
+import { THIS_BUILD } from '../../../session/runs/this-build'
 import { ClassRecord } from './class-record'
 import type { Check, ResultEntry } from './entries'
-import { isPending, isRejected } from './grades'
+import { isPending, isRejected } from './grade'
 
 const records = new Map<string, ClassRecord>()
 
@@ -53,31 +55,41 @@ async function verifyNext(record: ClassRecord): Promise<boolean> {
     old.lesson === result.lesson &&
     old.atMs < result.atMs &&
     (old.check?.steps ?? old.steps)?.every((step) => check.steps?.includes(step))
-  if (!record.has(result.student, result.id)) return true
+  // Another window may have removed or verified the result meanwhile.
+  const current = record.find('result', result.id, result.student)
+  if (!current || current.check?.score) return true
   const covered = check.steps && record.all('result').filter(isCovered)
   if (!(await record.write([{ ...result, check }], [], covered))) return false
   // The teacher's copy may have arrived meanwhile.
   return copy === record.find('lesson', result.lesson) || verifyAgain(record)
 }
 
+function checkUnreadable(text: string): Check {
+  const parsed = parseResult(text, THIS_BUILD.engine)
+  if (!parsed.ok && parsed.writtenBy) return { notes: [parsed.error], needsOtherVersion: true }
+  return { notes: ['The result is damaged. Ask for a result file.'] }
+}
+
 async function replay(record: ClassRecord, result: ResultEntry): Promise<Check> {
   const text =
     (await findLesson(result.lesson)?.loadText()) ?? record.find('lesson', result.lesson)?.text
   const parsed = parseLesson(text ?? '')
-  if (!result.lesson) return { notes: ['The result is damaged. Ask for a result file.'] }
-  if (!parsed.ok) return { notes: ['Open this lesson once, because your copy has its checks.'] }
   const [received] = await record.read([result])
+  if (!result.lesson) return checkUnreadable(received?.text ?? '')
+  if (!parsed.ok) return { notes: ['Open this lesson once, because your copy has its checks.'] }
   const verifier = pageVerifier(parsed.lesson, new AbortController().signal)
   const checked = await checkFile('', received?.text ?? '', verifier)
   // The id has chosen the lesson. A student's page lacks the title of an own lesson that isn't open.
   const claims = checked.claims && { ...checked.claims, lesson: parsed.lesson.title }
   const {
     reason = '',
+    status,
     scores,
     notes,
     runs,
   } = resultRows(parsed.lesson, [{ ...checked, claims }])[0]!
-  if (!scores) return { notes: [reason, ...notes] }
+  if (!scores)
+    return { notes: [reason, ...notes], needsOtherVersion: status === "can't be verified here" }
   const { exam, steps, stepsDone } = scores
   return {
     score: { points: exam?.points ?? stepsDone, pointsMax: exam?.pointsMax ?? steps.length },

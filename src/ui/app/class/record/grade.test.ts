@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
+import { openRules } from '../../../../lessons/exam/class-rules'
 import type { ResultEntry } from './entries'
-import { gradeOf } from './grades'
+import { gradeOf } from './grade'
 
 const begun: ResultEntry = {
   kind: 'result',
@@ -47,5 +48,9 @@ it.each([
 it('CL19 lists each attempt once, and counts the first if only one is allowed', () => {
   const all = [begun, attempt(1), attempt(1, 4), attempt(2), attempt(2, 9), attempt(3)]
   expect(gradeOf(all).results).toEqual([attempt(1, 4), attempt(2, 9), attempt(3)])
-  expect([false, true].map((isOne) => gradeOf(all, isOne).score?.points)).toEqual([9, 4])
+  expect(
+    [false, true].map(
+      (isOne) => gradeOf(all, { ...openRules, allowsOneAttempt: isOne }).score?.points,
+    ),
+  ).toEqual([9, 4])
 })

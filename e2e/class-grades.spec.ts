@@ -1,0 +1,109 @@
+// An exam's grade and rules, from a student's practice to the review.
+import fs from 'node:fs'
+import path from 'node:path'
+import { expect, type Page, test } from '@playwright/test'
+import { encodeLessonHash } from '../src/ui/lessons/homework/lesson-link'
+import { axeViolations } from './axe'
+import { ClassServer } from './class-server'
+import { minimal, Playground, waitForSave } from './page'
+
+const text = fs.readFileSync(
+  path.join(import.meta.dirname, '../src/lessons/exam/testdata/sample.md'),
+  'utf8',
+)
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true })
+const follow = (page: Page, hash: string) => page.evaluate((to) => location.assign(to), hash)
+
+async function press(page: Page, ...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names) await button(page, name).click()
+}
+
+async function openBring(teacher: Page): Promise<void> {
+  await teacher.getByTestId('class-button').click()
+  await press(teacher, 'Bring everyone here…')
+}
+
+let server: ClassServer
+test.afterEach(() => server.stop())
+
+test('CL23 CL24 an exam keeps its rules and grades', async ({ page: teacher, browser }) => {
+  server = new ClassServer(test.info().outputPath())
+  await server.start()
+  const exam = await encodeLessonHash({ lesson: { text }, hidesSolutions: false })
+  const ada = await browser.newPage()
+  const review = ada.getByRole('region', { name: 'Exam review' })
+  const dialog = teacher.getByTestId('class')
+  await new Playground(teacher).goto(server.link('Teacher', '127.0.0.1'), minimal)
+  await ada.goto(server.link('Students', '127.0.0.1'))
+  await ada.getByRole('textbox', { name: 'Your name' }).fill('Ada')
+  await press(ada, 'Join')
+  await expect(button(ada, 'Ada')).toBeVisible()
+
+  await test.step('practice uses up no attempt', async () => {
+    await follow(ada, exam)
+    await press(ada, 'Start exam', 'Finish…', 'Finish exam')
+    await press(teacher, 'See the room', 'Show record')
+    await expect(dialog).toContainText('Attempt 1: 0 points')
+    await teacher.keyboard.press('Escape')
+    await follow(teacher, exam)
+    await expect(button(teacher, 'Start exam')).toBeVisible()
+    await openBring(teacher)
+    await teacher.getByText('Allow only one attempt').click()
+    await teacher.getByText('Leave out solutions and explanations').click()
+    await press(teacher, 'Bring everyone')
+    await expect(dialog).toContainText('Student 1: from 0% to Not counted')
+    await press(teacher, 'Change and bring')
+    await press(ada, 'Start exam')
+    await expect(ada.getByTestId('terminal-screen')).toContainText('root@controlplane:')
+    await ada.getByTestId('terminal-screen').click()
+    await ada.keyboard.type('kubectl label node node01 disk=ssd\n')
+    await expect(ada.getByTestId('terminal-screen')).toContainText('labeled')
+    await press(ada, 'Finish…', 'Finish exam')
+    await expect(review).toContainText('2 of 10 points')
+  })
+
+  await test.step('another lesson and a reload change no rule', async () => {
+    await follow(teacher, '#lesson=quorum')
+    await expect(teacher.getByTestId('lesson')).toContainText('Lose the majority')
+    await openBring(teacher)
+    await press(teacher, 'Bring everyone')
+    await expect(ada.getByTestId('lesson')).toContainText('Lose the majority')
+    await waitForSave(teacher)
+    await teacher.reload()
+    await expect(teacher.getByTestId('lesson')).toContainText('Lose the majority')
+    await follow(teacher, exam)
+    await expect(button(teacher, 'Start exam')).toBeVisible()
+    await openBring(teacher)
+    await expect(dialog.getByRole('switch', { checked: true })).toHaveCount(2)
+    await press(teacher, 'Bring everyone')
+    await expect(review).toContainText('This exam comes without solutions.')
+    await expect(button(ada, 'Try again…')).toHaveCount(0)
+  })
+
+  await test.step('a review changes no grade', async () => {
+    await openBring(teacher)
+    await teacher.getByText('Leave out solutions and explanations').click()
+    await teacher.getByText('Allow only one attempt').click()
+    await press(teacher, 'Bring everyone')
+    await expect(dialog).toContainText('This changes no grade.')
+    await press(teacher, 'Change and bring')
+    await expect(review).toContainText('kubectl scale')
+    await expect(review).toContainText("Retakes after seeing the solutions don't count.")
+  })
+
+  await test.step('the record shows whose grade other rules would change', async () => {
+    await teacher.getByTestId('class-button').click()
+    await press(teacher, 'Show record')
+    await expect(dialog).toContainText(/Best attempt\. Solutions shown\..*20% Verified/)
+    await press(teacher, /^Change rules of/)
+    await teacher.getByText('Allow only one attempt').click()
+    await teacher.getByText('Count practice').click()
+    await expect(dialog).toContainText('Student 1: from 20% to 0%')
+    expect(await axeViolations(teacher, '[role="dialog"]')).toEqual([])
+    await press(teacher, 'Keep rules')
+    await expect(button(teacher, /^Change rules of/)).toBeFocused()
+    await expect(dialog).toContainText('20% Verified')
+  })
+  await ada.close()
+})
