@@ -27,7 +27,8 @@ function describeWork({ steps, sitting, check }: ResultEntry): string {
   if (!steps) return sitting ? `${attempt}not finished.` : 'Opened, with no step done.'
   if (check?.steps)
     return `${check.steps.length} of ${formatCount(check.score!.pointsMax, 'step')}.`
-  const shown = sitting?.attempt?.wereSolutionsShown ? ' Solutions shown before.' : ''
+  const when = sitting?.attempt?.isAfterReview === false ? 'in practice' : 'before'
+  const shown = sitting?.attempt?.wereSolutionsShown ? ` Solutions shown ${when}.` : ''
   if (check?.score)
     return `${attempt}${percentOf(check.score)}%, ${formatScore(check.score)}.${shown}`
   const claim = sitting
