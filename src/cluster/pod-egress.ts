@@ -29,8 +29,8 @@ export function inPodNetwork(pod: SandboxConfig, factory: ProcessFactory): Proce
 
 /** Applies `inPodNetwork` to each program. */
 export function withEgressPolicies(programs: { readonly [repository: string]: PodProgram }) {
-  const confine = ({ path, start }: PodProgram): PodProgram => ({
-    path,
+  const confine = ({ start, ...program }: PodProgram): PodProgram => ({
+    ...program,
     start: (context) => inPodNetwork(context.pod, start(context)),
   })
   return Object.fromEntries(Object.entries(programs).map(([name, one]) => [name, confine(one)]))

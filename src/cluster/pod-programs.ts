@@ -43,15 +43,18 @@ export function podProgramsOf(
     'docker.io/coredns/coredns': coreDnsProgram(apiServer, extras),
     'quay.io/metallb/controller': {
       path: '/controller',
+      logsNotes: true,
       start: () => extras().metallbController(apiServer),
     },
     'quay.io/metallb/speaker': {
       path: '/speaker',
+      logsNotes: true,
       start: () =>
         extras().metallbSpeaker(apiServer, { router: outsideName(spec), routes: publicAddresses }),
     },
     'registry.k8s.io/ingress-nginx/controller': {
       path: '/nginx-ingress-controller',
+      logsNotes: true,
       start: (context) => extras().ingressNginx(apiServer, context),
     },
     [metricsServerRepository]: {
@@ -78,7 +81,7 @@ export function storagePrograms(
   if (!storage) return {}
   const start: PodProgram['start'] = (context) =>
     extras().csiDriver(storage.driverOptions(apiServerOf(spec)), context)
-  return { [csiDriverRepository]: { path: '/csi-disk-driver', start } }
+  return { [csiDriverRepository]: { path: '/csi-disk-driver', logsNotes: true, start } }
 }
 
 /** The program that runs a user's own controller. */

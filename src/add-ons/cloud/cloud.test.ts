@@ -3,6 +3,7 @@ import type { Event, Node, Pod, Service } from '../../api/generated/core-v1'
 import { EVENTS, NODES, PODS, SERVICES } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
+import { workstationAt } from '../../testing/workstation/workstation'
 
 const cloud = { masters: 1, workers: 2, provider: 'cloud' } as const
 
@@ -159,6 +160,10 @@ it('MetalLB assigns an address from its pool, and fails over when the announcing
   c.until('the first node announces the address again', () => route() === first, minutes(2))
   c.delete(SERVICES, 'default/web')
   c.until('no node announces the address', () => route() === '')
+  const { stdout } = workstationAt(c).type('kubectl -n metallb-system logs -l app=metallb')
+  expect(stdout).toContain('"event":"ipAllocated","ip":["192.168.254.1"],"level":"info"')
+  expect(stdout).toMatch(/NodeLeave.*\n.*serviceAnnounced/)
+  expect(stdout).toContain('"msg":"withdrawing service announcement","reason":"serviceDeleted"')
 })
 
 describe('an instance', () => {

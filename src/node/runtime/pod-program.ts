@@ -2,6 +2,7 @@ import type { ProcessEnv, ProcessFactory, ProcessHandle } from '../../sim/proces
 import type { Future } from '../../sim/task'
 import type { UserFiles } from '../../userland/files/file-system'
 import type { Network } from '../../userland/net/network'
+import { formatComponentLine } from './component-log'
 import type { LineText } from './container-logs'
 import type { ContainerConfig, SandboxConfig } from './cri'
 import type { ContainerCpu } from './resources/container-cpu'
@@ -33,6 +34,11 @@ export interface PodProgramContext {
 export interface PodProgram {
   /** The path of the program's executable in the image, such as `/nginx-ingress-controller`. */
   readonly path: string
+  /**
+   * Whether the process's `program.output` notes go to the container's log. Informers, work queues
+   * and leader elections report their errors that way.
+   */
+  readonly logsNotes?: boolean
   start(context: PodProgramContext): ProcessFactory
 }
 
@@ -78,7 +84,7 @@ export class PodProcess {
     const name = path.slice(path.lastIndexOf('/') + 1)
     const uniqueName = host.process(name)?.status === 'running' ? numberedName(env, name) : name
     const shimProcess = host.process(self.process)
-    this.#process = host.start(uniqueName, (processEnv) => {
+    const factory: ProcessFactory = (processEnv) => {
       if (shimProcess) processEnv.whenDone(shimProcess.exited, () => processEnv.exit(exitKilled))
       const crash = (error: unknown) => {
         onCrash(error)
@@ -90,6 +96,10 @@ export class PodProcess {
       } catch (error) {
         return { start: () => crash(error) }
       }
+    }
+    this.#process = host.start(uniqueName, factory, (kind, detail) => {
+      if (program.logsNotes && kind === 'program.output')
+        context.print(formatComponentLine(name, env.clock.wall(), kind, detail))
     })
   }
 

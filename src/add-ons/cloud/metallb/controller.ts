@@ -15,6 +15,7 @@ import { addressesOf, wantsBalancer } from '../manager/load-balancer-spec'
 import { reportUnsimulatedAnnotations } from '../unsimulated-annotations'
 import { metallbAccount } from './account'
 import { type Assignment, allocate, formatIps, metallbAnnotations } from './allocator'
+import { log, logStart } from './log'
 import { type Pool, parseConfig, poolConfigMap } from './pool'
 
 const poolAnnotation = 'metallb.io/ip-allocated-from-pool'
@@ -58,6 +59,7 @@ class MetallbController implements Process {
   }
 
   start(): void {
+    logStart(this.#env)
     const enqueue = (service: Service) => {
       const key = keyOf(service)
       // A Service with a `loadBalancerClass` gets its address from another controller.
@@ -80,15 +82,15 @@ class MetallbController implements Process {
 
   /** Loads the pools. If the configuration is invalid, the last valid one stays in effect. */
   #loadConfig({ data }: ConfigMap): void {
-    const log = (level: string, msg: string) =>
-      this.#env.note('program.output', JSON.stringify({ level, msg, op: 'setConfig' }))
+    const report = (level: 'warn' | 'error', msg: string) =>
+      log(this.#env, 'main.go:140', { level, msg, op: 'setConfig' })
     const config = parseConfig(data?.config ?? '')
     if (typeof config === 'string') {
-      log('error', config)
+      report('error', config)
       return
     }
     const notice = notSimulatedNotice(config.unsimulated, 'field')
-    if (notice) log('warn', notice)
+    if (notice) report('warn', notice)
     this.#pools = config.pools
     for (const service of this.#services.values()) {
       if (wantsBalancer(service)) this.#queue.add(keyOf(service))
@@ -125,6 +127,8 @@ class MetallbController implements Process {
     if (typeof allocation === 'string') {
       const message = `Failed to allocate IP for ${goQuote(key)}: ${allocation}`
       this.#recorder.event(service, 'Warning', 'AllocationFailed', message)
+      const fields = { error: allocation, msg: 'IP allocation failed', op: 'allocateIPs' }
+      log(this.#env, 'service.go:179', { level: 'error', ...fields })
       return yield* this.#write({ service, ips: [] }, undefined)
     }
     return yield* this.#write({ service, ips: allocation.ips }, allocation.pool)
@@ -146,6 +150,8 @@ class MetallbController implements Process {
     if (!written.ok) return ignoreNotFound(written)
     if (pool !== undefined) {
       this.#recorder.event(service, 'Normal', 'IPAllocated', `Assigned IP ${formatIps(ips)}`)
+      const msg = 'IP address assigned by controller'
+      log(this.#env, 'service.go:186', { event: 'ipAllocated', ip: ips, msg })
     }
     return synced
   }

@@ -1,5 +1,6 @@
 import type { ProcessEnv } from '../../../sim/process'
 import { type Micros, millis } from '../../../sim/time'
+import { log } from './log'
 
 export const memberlistPort = 7946
 export const probeTimeout: Micros = millis(500)
@@ -39,7 +40,10 @@ export class Memberlist {
         if (result.ok) this.#failures.delete(node)
         else if (result.error === 'refused') this.#failures.set(node, suspicionProbes)
         else this.#failures.set(node, (this.#failures.get(node) ?? 0) + 1)
-        if (wasAlive !== this.isAlive(node)) this.#onChange()
+        if (wasAlive === this.isAlive(node)) return
+        const fields = { 'node event': wasAlive ? 'NodeLeave' : 'NodeJoin', 'node name': node }
+        log(this.#env, 'speakerlist.go:310', { msg: 'node event - forcing sync', ...fields })
+        this.#onChange()
       })
     }
   }

@@ -15,6 +15,7 @@ import { goQuote } from '../../../std/go-text'
 import { addressesOf, wantsBalancer } from '../manager/load-balancer-spec'
 import type { PublicRoutes } from '../provider/account'
 import { metallbAccount } from './account'
+import { log, logStart } from './log'
 import { Memberlist, memberlistPort, probeTimeout } from './memberlist'
 
 const serviceIndex = 'service'
@@ -65,6 +66,7 @@ class MetallbSpeaker implements Process {
   }
 
   start(): void {
+    logStart(this.#env)
     this.#slices.addIndex(serviceIndex, owningServiceKey)
     const service = (one: Service) => this.#sync(keyOf(one))
     this.#services.addHandler({ onAdd: service, onUpdate: service, onDelete: service })
@@ -126,10 +128,16 @@ class MetallbSpeaker implements Process {
     for (const address of before) {
       if (!isNeeded(address)) this.#network.routes.withdraw(address, localNode)
     }
+    if (before.some((address) => !isElected || !addresses.includes(address))) {
+      const [msg, reason] = ['withdrawing service announcement', withdrawalReason(service, before)]
+      log(this.#env, 'main.go:464', { event: 'serviceWithdrawn', ip: before, msg, reason })
+    }
     if (!isElected || addresses.every((address) => before.includes(address))) return
     this.#announce()
     const message = `announcing from node ${goQuote(localNode)} with protocol "layer2"`
     this.#recorder.event(service, 'Normal', 'nodeAssigned', message)
+    const fields = { ips: addresses, msg: 'service has IP, announcing', protocol: 'layer2' }
+    log(this.#env, 'main.go:420', { event: 'serviceAnnounced', ...fields })
   }
 
   /** Points the router to this node for its addresses, like a gratuitous ARP. It needs the link. */
@@ -167,6 +175,15 @@ class MetallbSpeaker implements Process {
       .sort((a, b) => a.hash - b.hash)
       .map(({ name }) => name)
   }
+}
+
+/** In layer 2 mode, MetalLB also gives `notOwner` for a Service without endpoints. */
+function withdrawalReason(service: Service | undefined, announced: readonly string[]): string {
+  if (!service) return 'serviceDeleted'
+  if (!wantsBalancer(service)) return 'notLoadBalancer'
+  const addresses = addressesOf(service)
+  if (addresses.length === 0) return 'noIPAllocated'
+  return addresses.join() === announced.join() ? 'notOwner' : 'loadBalancerIPChanged'
 }
 
 const canAnnounce = ({ metadata }: Node): boolean => metadata.labels?.[excludeLabel] === undefined
