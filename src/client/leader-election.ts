@@ -184,14 +184,14 @@ export class LeaderElection {
     }
     const found = yield* this.#client.get(LEASES, { namespace, name })
     if (!found.ok) {
-      if (isRefused(found.error)) {
-        const fields = `err=${goQuote(found.error.message)} lock="${namespace}/${name}"`
-        const line = `E leaderelection.go:452] "Error retrieving lease lock" ${fields}`
-        this.#env.note('program.output', line)
-        this.#options.onRefused?.(found.error.message)
-      }
-      if (!isNotFound(found.error)) return false
-      return this.#observeWrite(yield* this.#client.create(LEASES, this.#newLease()))
+      if (isNotFound(found.error))
+        return this.#observeWrite(yield* this.#client.create(LEASES, this.#newLease()))
+      const fields = `err=${goQuote(found.error.message)} lock="${namespace}/${name}"`
+      const line = `E leaderelection.go:452] "Error retrieving lease lock" ${fields}`
+      // A starting API server responds with 5xx until etcd is up, where a real one doesn't listen yet.
+      if (this.#observed || found.error.code < 500) this.#env.note('program.output', line)
+      if (isRefused(found.error)) this.#options.onRefused?.(found.error.message)
+      return false
     }
     if (found.value.metadata.resourceVersion !== this.#observed?.metadata.resourceVersion) {
       this.#observe(found.value)
@@ -295,7 +295,13 @@ export class LeaderElection {
   }
 }
 
-type ComponentCandidate = Readonly<{ name: string; hostname?: string; lead: () => void }>
+interface ComponentCandidate {
+  readonly name: string
+  readonly hostname?: string
+  readonly lead: () => void
+  /** The component's last log line after it has lost the lease. */
+  readonly lostLine: string
+}
 
 /**
  * The leader election of a control plane component, on the Lease of its name in kube-system. The
@@ -304,14 +310,17 @@ type ComponentCandidate = Readonly<{ name: string; hostname?: string; lead: () =
 export function componentElection(
   env: ProcessEnv,
   client: ApiClient,
-  { lead, hostname, ...options }: Partial<ElectionOptions> & ComponentCandidate,
+  { lead, hostname, lostLine, ...options }: Partial<ElectionOptions> & ComponentCandidate,
 ): LeaderElection {
   return new LeaderElection(env, client, {
     namespace: 'kube-system',
     identity: candidateIdentity(env, hostname),
     ...options,
     onStartedLeading: lead,
-    onStoppedLeading: () => env.exit(1),
+    onStoppedLeading: () => {
+      env.note('program.output', lostLine)
+      env.exit(1)
+    },
   })
 }
 

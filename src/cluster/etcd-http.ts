@@ -102,7 +102,7 @@ function checkResponse(errors: { readonly [check: string]: string }, query: stri
   return { status: 200, body, isStillHealthy: () => true }
 }
 
-function metricsOf({ size, hasLeader, isLeader }: EtcdMember): string {
+function metricsOf({ size, hasLeader, isLeader, syncDurations }: EtcdMember): string {
   const gauges = {
     etcd_mvcc_db_total_size_in_bytes: size.bytes,
     etcd_mvcc_db_total_size_in_use_in_bytes: size.bytesInUse,
@@ -110,9 +110,10 @@ function metricsOf({ size, hasLeader, isLeader }: EtcdMember): string {
     etcd_server_is_leader: Number(isLeader),
     etcd_server_quota_backend_bytes: size.quotaBytes,
   }
-  return Object.entries(gauges)
-    .map(([name, value]) => `# TYPE ${name} gauge\n${name} ${value}\n`)
-    .join('')
+  const lines = Object.entries(gauges).map(
+    ([name, value]) => `# TYPE ${name} gauge\n${name} ${value}\n`,
+  )
+  return syncDurations.format() + lines.join('')
 }
 
 function json(status: number, body: object): HttpResponse {

@@ -71,6 +71,7 @@ export class ControllerManagerProcess implements Process {
     const client = this.#client('leader-election')
     const recorder = new EventRecorder(env, client, name)
     this.#election = componentElection(env, client, {
+      lostLine: 'E controllermanager.go:440] "leaderelection lost/stopped"',
       ...this.#settings.election,
       name,
       recorder,

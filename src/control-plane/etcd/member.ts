@@ -258,6 +258,10 @@ export class EtcdMember implements StateMachine {
     return this.#driver.appliedIndex
   }
 
+  get syncDurations(): RaftDriver['syncDurations'] {
+    return this.#driver.syncDurations
+  }
+
   get isLeader(): boolean {
     return this.#driver.isLeader
   }

@@ -21,6 +21,7 @@ import {
 } from '../raft'
 import { log } from './log'
 import { Quiescer } from './quiescer'
+import { SyncDurations } from './sync-durations'
 import { type RecoveredState, Wal } from './wal'
 
 /** The exit code of a Go program that panics. */
@@ -78,6 +79,7 @@ export interface RaftDriverOptions {
  * next batch.
  */
 export class RaftDriver {
+  readonly syncDurations: SyncDurations
   readonly #env: ProcessEnv
   readonly #options: RaftDriverOptions
   readonly #wal: Wal
@@ -95,6 +97,7 @@ export class RaftDriver {
   appliedTerm: number
   #snapshotIndex: number
   #syncing = false
+  #syncStartedAt: Micros = 0
   /** The `Ready` whose writes are being synced, if any. */
   #syncingReady: Ready | undefined
   #working = false
@@ -108,6 +111,7 @@ export class RaftDriver {
   constructor(env: ProcessEnv, options: RaftDriverOptions) {
     this.#env = env
     this.#options = options
+    this.syncDurations = new SyncDurations(env)
     this.#wal = new Wal(env.disk, options.directory)
     this.#quiescer = new Quiescer({
       env,
@@ -284,11 +288,13 @@ export class RaftDriver {
     if (ready.mustSync || ready.snapshot) {
       this.#syncing = true
       this.#syncingReady = ready
+      this.#syncStartedAt = this.#env.clock.monotonic()
       this.#env.whenDone(this.#wal.sync(), this.#afterWalSync)
     } else this.#finish(ready)
   }
 
   readonly #afterWalSync = (): void => {
+    this.syncDurations.observe(this.#env.clock.monotonic() - this.#syncStartedAt)
     const delay = this.#options.machine.commitDelay()
     if (delay > 0) this.#env.clock.after(delay, this.#afterSync, 'etcd.commit')
     else this.#afterSync()

@@ -112,7 +112,14 @@ export class KubeScheduler implements Process {
     const lead = () => void env.spawn(this.#lead())
     const candidate = client.as(client.identity, 'leader-election')
     const lease = { name: 'kube-scheduler', ...election }
-    this.#election = componentElection(env, candidate, { ...lease, hostname, recorder, lead })
+    const lostLine = 'E server.go:338] "Leaderelection lost"'
+    this.#election = componentElection(env, candidate, {
+      ...lease,
+      hostname,
+      recorder,
+      lead,
+      lostLine,
+    })
   }
 
   start(): void {

@@ -24,8 +24,8 @@ const entries: { readonly [kind: string]: (detail: string) => Entry } = {
   'lease.acquired': (name) =>
     info('leaderelection.go:271', `"Successfully acquired lease" lock="kube-system/${name}"`),
   'lease.lost': (name) => ({
-    severity: 'E',
-    source: 'leaderelection.go:436',
+    severity: 'I',
+    source: 'leaderelection.go:304',
     text: `"Failed to renew lease" lock="kube-system/${name}" err="context deadline exceeded"`,
   }),
 }

@@ -114,7 +114,8 @@ class ClusterAutoscaler implements Process {
     })
     const lead = () => void env.spawn(this.#lead())
     const candidate = client.as(identity, 'leader-election')
-    this.#election = componentElection(env, candidate, { name, lead })
+    const lostLine = 'F main.go:420] lost master'
+    this.#election = componentElection(env, candidate, { name, lead, lostLine })
   }
 
   start(): void {

@@ -54,7 +54,8 @@ class CloudControllerManager implements Process {
     const client = this.#client('leader-election', options.credentials)
     const recorder = new EventRecorder(env, client, name)
     const lead = () => void env.spawn(this.#lead())
-    this.#election = componentElection(env, client, { name, recorder, lead })
+    const lostLine = 'E controllermanager.go:274] "leaderelection lost"'
+    this.#election = componentElection(env, client, { name, recorder, lead, lostLine })
   }
 
   start(): void {
