@@ -45,13 +45,14 @@ export class ReviewClient {
     this.#ttls = ttls
   }
 
-  /** Returns a bearer token's user. Undefined if the token is invalid or the request failed. */
-  *reviewToken(token: string | Jwt): Task<Identity | undefined> {
+  /** Returns a bearer token's user. The value is undefined if the token is invalid. */
+  *reviewToken(token: string | Jwt): Task<Result<Identity | undefined>> {
     const key = typeof token === 'string' ? `token ${token}` : token
     const review = yield* this.#review('TokenReview', { token }, key)
-    if (!review.ok || !review.value.authenticated || !review.value.user) return undefined
+    if (!review.ok) return review
+    if (!review.value.authenticated || !review.value.user) return { ok: true, value: undefined }
     const { username, ...rest } = review.value.user
-    return { ...rest, user: username }
+    return { ok: true, value: { ...rest, user: username } }
   }
 
   /** `attributes` has either `resourceAttributes` or `nonResourceAttributes`. */

@@ -80,7 +80,8 @@ export class DelegatedAuth {
       }
     }
     const token = /^Bearer\s+(\S+)/i.exec(headers.authorization ?? '')?.[1]
-    if (token) return yield* this.#reviews.reviewToken(token)
-    return clientCertificate ? undefined : anonymous
+    if (!token) return clientCertificate ? undefined : anonymous
+    const review = yield* this.#reviews.reviewToken(token)
+    return review.ok ? review.value : undefined
   }
 }

@@ -58,7 +58,7 @@ export function kubeletUnit(
       const taints = isControlPlane ? [controlPlaneTaint] : []
       const installation = {
         commandLine: parseCommandLine(args.join('\n')),
-        runtimeSocket: runtimeKinds[node.runtime ?? 'containerd'].socket,
+        runtime: runtimeKinds[node.runtime ?? 'containerd'],
         files: () => kubeletFiles(spec, node),
       }
       return kubeletCommand({ taints, ...options, version }, installation)(env)

@@ -2,6 +2,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { isReady, lacksPodNetwork } from '../../api/machinery/conditions'
 import type { ApiServer } from '../../control-plane/apiserver/server'
 import type { ClusterSpec } from '../../lab/spec/spec'
+import { criServiceName } from '../../node/runtime/cri'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'
@@ -177,6 +178,8 @@ export class Readiness {
         ? machine.power === 'on' && kubelet && this.#reachesApi(machine)
         : undefined
       const ready = isReady(node)
+      // The Node stays Ready for the first 30 seconds without a runtime.
+      if (alive && !machine?.find(criServiceName)) return false
       // The kubelet itself reports that it has no pod network, and that lasts until the user acts.
       if (alive && lacksPodNetwork(node)) continue
       if (alive !== undefined && alive !== ready) return false

@@ -20,7 +20,8 @@ import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFilesIfUsed } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
 import { linuxKernel, settingKey } from '../../userland/linux/kernel'
-import { validateEndpoint } from '../runtime/cri'
+import { criServiceName, validateEndpoint } from '../runtime/cri'
+import type { RuntimeKind } from '../runtime/runtime-kind'
 import { flagDefaults, type KubeletConfiguration, parseConfiguration } from './configuration'
 import { validateConfiguration } from './configuration-validation'
 import { evictionPolicy } from './eviction/thresholds'
@@ -57,19 +58,18 @@ export interface CommandLine extends Pick<KubeletOptions, 'cloudProvider' | 'lab
 export interface Installation {
   /** The parsed flags, or the error for an invalid one. */
   readonly commandLine: CommandLine | string
-  /** The path of the socket on which the machine's container runtime listens. */
-  readonly runtimeSocket: string
+  readonly runtime: RuntimeKind
   /** Returns the files of a machine whose disk is untouched, which saves building the file system. */
   files(): ReadonlyMap<string, FileContent>
 }
 
 /**
  * Creates the kubelet as kubeadm's systemd unit starts it. It exits at once if its flags, its
- * configuration or its credentials are missing or invalid.
+ * configuration or its credentials are missing or invalid, or if the container runtime is down.
  */
 export function kubeletCommand(
   options: CommandOptions,
-  { commandLine, runtimeSocket, files: installed }: Installation,
+  { commandLine, runtime, files: installed }: Installation,
 ): ProcessFactory {
   return (env) => {
     const fail = (
@@ -88,8 +88,14 @@ export function kubeletCommand(
     const open = files ? lazyReader(files.for(root)) : openIn(installed())
     const loaded = loadOptions(env, open, commandLine)
     if (typeof loaded === 'string') return fail(loaded)
-    const error = validateEndpoint(loaded.configuration.containerRuntimeEndpoint, runtimeSocket)
+    const endpoint = loaded.configuration.containerRuntimeEndpoint || `unix://${runtime.socket}`
+    const error = validateEndpoint(endpoint, runtime.socket)
     if (error !== undefined) return fail(`failed to run Kubelet: ${error}`)
+    if (!env.host.find(criServiceName)) {
+      const exit = env.causes.faults.lastExit(env.self.machine, runtime.process)
+      const saw = 'found that the container runtime is down'
+      return fail(`failed to run Kubelet: ${validateEndpoint(endpoint, '')}`, saw, exit)
+    }
     const { failSwapOn, memorySwap } = loaded.configuration
     const swapBytes = linuxKernel(env).swap.totalBytes
     if (swapBytes > 0 && failSwapOn) {

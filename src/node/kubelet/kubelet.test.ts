@@ -429,8 +429,17 @@ describe('a kubelet', () => {
     api.until(() => isReady(pod(api, 'web')) && isReady(pod(api, 'brief')))
     const before = state(api, 'web')
     api.sim.inject('test', () => machine.process('containerd')?.kill())
-    api.until(() => !isReady(get<Node>(api, NODES, nodeName)), seconds(15))
-    api.advance(seconds(20))
+    const messageAfter = (count: number) => {
+      api.advance(seconds(count))
+      const { conditions } = get<Node>(api, NODES, nodeName)?.status ?? {}
+      return conditions?.find(({ type }) => type === 'Ready')?.message
+    }
+    expect(messageAfter(29)).toBe('kubelet is posting ready status')
+    expect(messageAfter(2)).toBe('container runtime is down')
+    expect(messageAfter(148)).toBe('container runtime is down')
+    expect(messageAfter(12)).toMatch(
+      /^\[container runtime is down, PLEG is not healthy: pleg was last seen active 3m[\d.]+s ago; threshold is 3m0s]$/,
+    )
     api.sim.inject('test', () => {
       const factory = containerd({
         network: (env) => new PodNetwork(env),

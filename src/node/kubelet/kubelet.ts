@@ -34,6 +34,7 @@ import { PodWorker } from './pod-worker'
 import { preemptFor } from './preemption'
 import type { ContainerSummary } from './probes/probe-summary'
 import { RuntimeConnection } from './runtime-connection'
+import { aggregate, RuntimeState } from './runtime-state'
 import { KubeletServer } from './server/kubelet-server'
 import type { KubeletServerHost } from './server/server-host'
 import { ManifestDirectory } from './static-pods/manifest-directory'
@@ -93,6 +94,8 @@ export class Kubelet implements Process, ShutdownInhibitor {
   readonly #orphans = new Set<string>()
   /** Resolves on the next change of the Node. Undefined if no volume waits for one. */
   #nextNodeUpdate: Future<void> | undefined
+  /** Undefined until the kubelet has connected to a runtime. */
+  #runtimeState: RuntimeState | undefined
   #isShuttingDown = false
 
   constructor(env: ProcessEnv, options: KubeletOptions) {
@@ -146,6 +149,7 @@ export class Kubelet implements Process, ShutdownInhibitor {
       options,
       nodes: this.#nodes.store,
       facts: () => this.#facts(),
+      onPeriodicCheck: () => this.#runtimeState?.logNetworkError(),
     })
     this.#mirrors = new MirrorPods(env, client, {
       staticPods: () => this.#manifests.pods,
@@ -452,6 +456,8 @@ export class Kubelet implements Process, ShutdownInhibitor {
   }
 
   #onRuntimeUp(cri: Cri): void {
+    this.#runtimeState?.stop()
+    this.#runtimeState = new RuntimeState(this.#env, cri)
     this.#eviction.onRuntimeUp(cri)
     cri.subscribe(({ podUid }) => this.#context.pleg.markChanged(podUid))
     const node = this.#nodes.store.get(this.#options.nodeName)
@@ -467,6 +473,7 @@ export class Kubelet implements Process, ShutdownInhibitor {
     // start it when the puller is reset.
     for (const worker of this.#workers.values()) worker.interrupt()
     this.#context.puller.reset()
+    this.#runtimeState?.markLost(() => this.#nodeStatus.sync())
     this.#nodeStatus.syncNow()
   }
 
@@ -490,24 +497,17 @@ export class Kubelet implements Process, ShutdownInhibitor {
   }
 
   #facts(): NodeFacts {
-    const { cri } = this.#runtime
+    const runtime = this.#runtimeState
+    const errors = runtime?.errors ?? ['container runtime status check may not have completed yet']
+    const shutdown = this.#isShuttingDown ? ['node is shutting down'] : []
     return {
       bootCount: this.#env.host.bootCount,
-      runtimeVersion: cri ? `${cri.name}://${cri.version}` : 'Unknown',
-      notReadyMessage: this.#notReadyMessage(cri),
-      images: cri?.images() ?? [],
+      runtimeVersion: runtime?.version ?? 'Unknown',
+      notReadyMessage: aggregate([...errors, ...shutdown]),
+      images: runtime?.images ?? [],
       pressure: this.#eviction.conditions,
       volumesInUse: this.#context.volumeManager.current?.volumesInUse,
       now: this.#env.clock.wall(),
     }
-  }
-
-  #notReadyMessage(cri: Cri | undefined): string | undefined {
-    if (this.#isShuttingDown) return 'node is shutting down'
-    if (!cri) return 'container runtime is down'
-    const { networkReady, networkReason, networkMessage } = cri.status()
-    if (networkReady) return undefined
-    const reason = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
-    return `container runtime network not ready: ${reason}`
   }
 }

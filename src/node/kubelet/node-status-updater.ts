@@ -27,6 +27,7 @@ const registerBackoffMax: Micros = seconds(7)
 const healthyReasons = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID']
 const leaseNamespace = 'kube-node-lease'
 const statusFailure = 'Error updating node status, will retry'
+const registerFailure = 'Unable to register node with API server'
 const ensureFailure = 'Failed to ensure lease exists, will retry'
 
 /**
@@ -39,6 +40,7 @@ export class NodeStatusUpdater {
   readonly #recorder: EventRecorder
   readonly #options: KubeletOptions
   readonly #facts: () => NodeFacts
+  readonly #onPeriodicCheck: () => void
   readonly #nodes: Reflector<Node>
   readonly #reportInterval: Micros
   #lease: Lease | undefined
@@ -62,6 +64,8 @@ export class NodeStatusUpdater {
       readonly options: KubeletOptions
       readonly nodes: Reflector<Node>
       readonly facts: () => NodeFacts
+      /** Called every `nodeStatusUpdateFrequency`, once the Node is registered. */
+      readonly onPeriodicCheck: () => void
     },
   ) {
     this.#env = env
@@ -71,6 +75,7 @@ export class NodeStatusUpdater {
     this.#nodes = node.nodes
     this.#reportInterval = periodOf(node.options.configuration.nodeStatusReportFrequency)
     this.#facts = node.facts
+    this.#onPeriodicCheck = node.onPeriodicCheck
   }
 
   /** The Node object as the API server has it, or as it will be registered. */
@@ -106,6 +111,7 @@ export class NodeStatusUpdater {
       yield* wait(clock.sleep(backoff, 'kubelet.register'))
       backoff = Math.min(backoff * 2, registerBackoffMax)
     }
+    this.#logNode('I kubelet_node_status.go:81] "Successfully registered node"')
     this.#recordStartEvents(this.#registered)
     this.#env.spawn(this.#renewLeaseLoop())
     const { causes, self } = this.#env
@@ -115,6 +121,8 @@ export class NodeStatusUpdater {
     for (;;) {
       if (!this.#reporting) yield* this.#syncStatus()
       yield* wait(clock.sleep(statusCheckInterval, 'kubelet.status'))
+      this.#onPeriodicCheck()
+      this.#logMissingNode()
       // A periodic report has no cause, unless it corrects a status that the kubelet didn't write.
       const isCorrection = readyOf(this.node.status) === 'Unknown'
       causes.current = isCorrection
@@ -134,10 +142,20 @@ export class NodeStatusUpdater {
         this.#reportedAt = this.#env.clock.monotonic()
         return true
       }
-      if (!isAlreadyExists(created.error)) return false
+      if (!isAlreadyExists(created.error)) {
+        const error = goQuote(created.error.message)
+        this.#logNode(`E kubelet_node_status.go:111] "${registerFailure}" err=${error}`)
+        return false
+      }
     }
     const found = yield* this.#client.get<Node>(NODES, { name: this.#options.nodeName })
-    if (!found.ok) return false
+    if (!found.ok) {
+      const message = configuration.registerNode
+        ? `${registerFailure}, error getting existing node`
+        : statusFailure
+      this.#logError('kubelet_node_status.go:117', message, found.error.message)
+      return false
+    }
     this.#registered = found.value
     return yield* this.#reconcileLabels(found.value, node)
   }
@@ -233,8 +251,11 @@ export class NodeStatusUpdater {
 
   #recordReadinessEvent(before: NodeStatus | undefined, status: NodeStatus): void {
     const now = readyOf(status)
-    if (now !== readyOf(before))
-      this.#recordStatusEvent(now === 'True' ? 'NodeReady' : 'NodeNotReady')
+    if (now === readyOf(before)) return
+    this.#recordStatusEvent(now === 'True' ? 'NodeReady' : 'NodeNotReady')
+    if (now === 'True') return
+    const condition = JSON.stringify(status.conditions?.find(({ type }) => type === 'Ready'))
+    this.#logNode('I setters.go:547] "Node became not ready"', ` condition=${condition}`)
   }
 
   #recordCordonEvent(): void {
@@ -301,6 +322,18 @@ export class NodeStatusUpdater {
     })
     if (created.ok) this.#lease = created.value
     else this.#logError('controller.go:201', ensureFailure, created.error.message)
+  }
+
+  #logMissingNode(): void {
+    const { nodeName } = this.#options
+    if (!this.#nodes.synced || this.#nodes.get(nodeName)) return
+    const error = `error getting node "${nodeName}": node "${nodeName}" not found`
+    this.#logError('kubelet_node_status.go:474', statusFailure, error)
+  }
+
+  /** Logs a line with the field `node` between its two parts. */
+  #logNode(start: string, end = ''): void {
+    this.#env.note('program.output', `${start} node="${this.#options.nodeName}"${end}`)
   }
 
   #logError(source: string, message: string, error: string): void {

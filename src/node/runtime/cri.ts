@@ -19,8 +19,12 @@ export function validateEndpoint(endpoint: string, runtimeSocket: string): strin
   const path = endpoint.replace(/^unix:\/\//, '')
   const resolve = (socket: string) => socket.replace(/^\/var\/run\//, '/run/')
   if (endpoint === '' || resolve(path) === resolve(runtimeSocket)) return undefined
-  return `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: no such file or directory"`
+  return `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${dialError(path)}`
 }
+
+/** gRPC's error for a call to a Unix socket that doesn't exist. */
+export const dialError = (path: string): string =>
+  `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${path}: connect: no such file or directory"`
 
 /** The comment line in a pod's `/etc/hosts` that precedes its `hostAliases` entries. */
 export const hostAliasesHeader = '# Entries added by HostAliases.'

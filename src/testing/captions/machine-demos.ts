@@ -2,6 +2,7 @@ import { DEPLOYMENTS, NODES, PODS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import { webDeployment } from '../scenario/manifest'
 import { nodeOf, podsOf } from '../scenario/queries'
+import { workstationAt } from '../workstation/workstation'
 import { type Demo, imagePatch } from './demo'
 
 const failures: Demo = {
@@ -42,6 +43,11 @@ const machines: Demo = {
     runner.observe(minutes(1))
     scenario.machine('worker-3').crash('containerd')
     runner.observe(minutes(1))
+    const { type } = workstationAt(scenario)
+    for (const verb of ['stop', 'start']) {
+      type(`ssh worker-3 systemctl ${verb} containerd`)
+      runner.observe(minutes(1))
+    }
     scenario.machine('lb-1').powerOff()
     runner.observe(minutes(2))
     scenario.machine('lb-1').powerOn()

@@ -66,6 +66,8 @@ export class AuthFilter {
       const resourceAttributes = { verb, version: 'v1', resource: 'nodes', subresource, name }
       const review = yield* this.#reviews.reviewAccess(user, { resourceAttributes })
       if (!review.ok) {
+        const fields = `err=${goQuote(review.error.message)} user=${goQuote(user.user)} verb="${verb}" resource="nodes" subresource="${subresource}"`
+        this.#env.note('program.output', `E server.go:394] "Authorization error" ${fields}`)
         return { status: 500, body: `Authorization error (${summary}, subresource=${subresource})` }
       }
       if (review.value.allowed) return undefined
@@ -88,9 +90,9 @@ export class AuthFilter {
       if (error === undefined) return { user: certificate.commonName, groups }
     }
     if (token && authentication.webhook.enabled) {
-      const user = yield* this.#reviews.reviewToken(token)
-      if (user) return user
-      error ??= 'invalid bearer token'
+      const review = yield* this.#reviews.reviewToken(token)
+      if (review.ok && review.value) return review.value
+      error ??= review.ok ? 'invalid bearer token' : review.error.message
     }
     if (error === undefined) return authentication.anonymous.enabled ? anonymous : undefined
     const message = 'Unable to authenticate the request due to an error'
