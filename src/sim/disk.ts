@@ -50,6 +50,11 @@ export interface Disk {
   list(prefix: string): string[]
   /** Resolves when everything written before the call would survive a power cut, like `fsync`. */
   sync(): Future<void>
+  /**
+   * Returns the mutable object that is stored under `name`, and creates it on first use. Its changes
+   * bypass the write cache: they take no time, and a power cut loses none.
+   */
+  durableObject<T extends object>(name: string, create: () => T): T
 }
 
 /**
@@ -58,6 +63,7 @@ export interface Disk {
  */
 export class VirtualDisk implements Disk {
   readonly #files = new Map<string, DiskFile>()
+  readonly #objects = new Map<string, object>()
   /** Undo records for the writes that are not yet durable, oldest first. */
   #undo: Undo[] = []
   /** Index in `#undo` of the first write that is not yet durable. */
@@ -114,6 +120,11 @@ export class VirtualDisk implements Disk {
 
   list(prefix: string): string[] {
     return [...this.#files.keys()].filter((name) => name.startsWith(prefix)).sort()
+  }
+
+  durableObject<T extends object>(name: string, create: () => T): T {
+    if (!this.#objects.has(name)) this.#objects.set(name, create())
+    return this.#objects.get(name) as T
   }
 
   /** The number of writes that a power cut could lose. */

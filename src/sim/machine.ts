@@ -247,6 +247,8 @@ export class Machine implements LinkEndpoint {
   }
 
   #cutPower(): void {
+    for (const { alive, program } of this.#processes.values())
+      if (alive) program.materializeWrites?.()
     if (this.#powerEvent) this.sim.cancel(this.#powerEvent)
     this.bootOwner.alive = false
     for (const process of this.#processes.values()) process.losePower()

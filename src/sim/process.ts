@@ -19,6 +19,11 @@ export interface Process {
    */
   stop?(): void
   /**
+   * Makes the writes that a real program would have made by now, and that this one computes lazily.
+   * Called just before a kill or a power loss. It must do nothing else.
+   */
+  materializeWrites?(): void
+  /**
    * Returns the process's internal state as read-only plain data, for the lab channel and the
    * checkers.
    */

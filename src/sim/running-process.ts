@@ -84,6 +84,7 @@ export class RunningProcess implements ProcessHandle, Owner {
   }
 
   kill(): void {
+    if (this.alive) this.program.materializeWrites?.()
     this.#exit(exitKilled, 'crashed')
   }
 

@@ -1,21 +1,28 @@
 import { formatTime, monthNames } from '../../api/machinery/time'
+import { machineIds } from '../../userland/linux/machine-ids'
+import { bootHeader } from '../../userland/shell/journal-path'
 import type { Journal, JournalLine } from './systemd'
 
-interface JournalQuery {
+interface UnitQuery {
   readonly machine: string
-  /** The systemd unit whose journal lines to show. Undefined for all units. */
-  readonly unit?: string
-  /** How many of the most recent journal lines to show. Undefined for all lines. */
-  readonly count?: number
+  readonly unit: string
+  readonly count: number
 }
 
-/** Formats a machine's systemd journal as `journalctl` prints it. */
-export function journalText(journal: Journal | undefined, query: JournalQuery): string {
-  const { machine, unit, count = Number.POSITIVE_INFINITY } = query
-  const all = journal?.lines ?? []
-  const lines = unit === undefined ? all : all.filter((line) => line.unit === unit)
-  const last = count < lines.length ? lines.slice(-count) : lines
-  return last.map((line) => formatLine(machine, line)).join('')
+/** Formats a unit's last lines of the current boot, as `systemctl status` prints them. */
+export function unitJournalText(journal: Journal, { machine, unit, count }: UnitQuery): string {
+  const lines = journal.lines.filter((line) => line.unit === unit).slice(-count)
+  return lines.map((line) => formatLine(machine, line)).join('')
+}
+
+/** Formats all boots of a machine's systemd journal, as the file that `journalctl` reads. */
+export function journalText(journal: Journal, machine: string): string {
+  return journal.boots
+    .flatMap(({ bootCount, lines }) => [
+      bootHeader(machineIds(machine, bootCount).bootID.replaceAll('-', '')),
+      ...lines.map((line) => formatLine(machine, line)),
+    ])
+    .join('')
 }
 
 function formatLine(machine: string, { at, identifier, pid, text }: JournalLine): string {

@@ -49,22 +49,42 @@ export interface JournalLine {
   readonly text: string
 }
 
-const maxJournalLines = 2_000
+interface JournalBoot {
+  readonly bootCount: number
+  readonly lines: JournalLine[]
+}
+
+const bootLinesMax = 2_000
+const earlierBootLinesMax = 500
+const bootsMax = 10
 
 /**
- * A machine's systemd journal: the log lines that its units have written since boot. When the
- * journal exceeds 2,000 lines, only the latest 1,000 are kept.
+ * A machine's persistent systemd journal: the log lines of its units, by boot. When the current boot
+ * exceeds `bootLinesMax` lines, its older half is dropped.
  */
 export class Journal {
+  #boots: readonly JournalBoot[] = []
   #lines: JournalLine[] = []
+
+  startBoot(bootCount: number): void {
+    this.#lines.splice(0, this.#lines.length - earlierBootLinesMax)
+    this.#lines = []
+    this.#boots = [...this.#boots, { bootCount, lines: this.#lines }].slice(-bootsMax)
+  }
 
   add(line: JournalLine): void {
     this.#lines.push(line)
-    if (this.#lines.length > maxJournalLines) this.#lines = this.#lines.slice(-maxJournalLines / 2)
+    if (this.#lines.length > bootLinesMax) this.#lines.splice(0, bootLinesMax / 2)
   }
 
+  /** The lines of the current boot. */
   get lines(): readonly JournalLine[] {
     return this.#lines
+  }
+
+  /** The boots, oldest first. */
+  get boots(): readonly JournalBoot[] {
+    return this.#boots
   }
 }
 

@@ -411,11 +411,11 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   return units
 }
 
-/** Returns a function that formats a machine's systemd journal since its last boot. */
+/** Returns a function that formats a machine's systemd journal. */
 function journalOf(sim: Simulation, machine: string): () => string {
   return () => {
     const systemd = sim.machine(machine)?.process(systemdName)?.program as Systemd | undefined
-    return journalText(systemd?.journal, { machine })
+    return systemd ? journalText(systemd.journal, machine) : ''
   }
 }
 

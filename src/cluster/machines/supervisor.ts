@@ -58,13 +58,14 @@ const serviceOf = (record: UnitRecord): Service | undefined =>
   record.unit.command === undefined ? undefined : parseService(filesOf(record))
 
 class Supervisor implements Process, Systemd {
-  readonly journal = new Journal()
+  readonly journal: Journal
   readonly #env: ProcessEnv
   readonly #units: readonly UnitRecord[]
   #stopping = false
 
   constructor(env: ProcessEnv, units: readonly Unit[]) {
     this.#env = env
+    this.journal = env.disk.durableObject('journal', () => new Journal())
     this.#units = units.map((unit) => ({
       unit,
       files: undefined,
@@ -93,11 +94,11 @@ class Supervisor implements Process, Systemd {
   #boot(): void {
     const { host } = this.#env
     host.provide(systemdName, this)
+    this.journal.startBoot(host.bootCount)
     const files = host.bootCount > 1 ? this.#files : undefined
     if (files) this.reload()
     for (const text of files ? configureKernel(linuxKernel(this.#env), files) : []) {
-      const at = this.#env.clock.wall()
-      this.journal.add({ at, unit: 'sysinit', pid: 1, identifier: 'systemd', text })
+      this.#logAs('sysinit', text)
     }
     for (const record of this.#units) {
       const { name, command } = record.unit
@@ -127,6 +128,7 @@ class Supervisor implements Process, Systemd {
   stop(name?: string): void {
     if (name === undefined) {
       this.#stopping = true
+      this.#logAs('shutdown', 'Shutting down.')
       this.#env.exit(0)
       return
     }
@@ -211,8 +213,12 @@ class Supervisor implements Process, Systemd {
   }
 
   #log({ unit }: UnitRecord, text: string): void {
+    this.#logAs(unit.name, text)
+  }
+
+  #logAs(unit: string, text: string): void {
     const at = this.#env.clock.wall()
-    this.journal.add({ at, unit: unit.name, pid: 1, identifier: 'systemd', text })
+    this.journal.add({ at, unit, pid: 1, identifier: 'systemd', text })
   }
 
   /**

@@ -48,17 +48,17 @@ function sizeOnDisk(lines: readonly LogLine[]): number {
   return bytes
 }
 
-const stateName = 'container-logs'
-const logFiles = 'containerd/log/'
-
 /**
- * Stores the logs of a machine's containers, with rotation. The logs of running containers are in
- * the machine's page cache: they survive a restart of the runtime, but not a power loss.
+ * Stores the logs of a machine's containers, with rotation. A log stays on the disk until its
+ * container is removed.
  */
 export class ContainerLogs {
   readonly #env: ProcessEnv
   readonly #materialize: (id: string) => void
-  readonly #cache: Map<string, LogLine[]>
+  /** All logs on the disk, by container ID. */
+  readonly #files: Map<string, LogLine[]>
+  /** The entries of `#files` whose containers are running. */
+  readonly #open = new Map<string, LogLine[]>()
   readonly #followers = new Map<string, Set<LogFollower>>()
   #count = 0
   /**
@@ -74,16 +74,12 @@ export class ContainerLogs {
   constructor(env: ProcessEnv, materialize: (id: string) => void) {
     this.#env = env
     this.#materialize = materialize
-    const { kernelState } = env.host
-    const cached = kernelState.get(stateName) as Map<string, LogLine[]> | undefined
-    this.#cache = cached ?? new Map()
-    kernelState.set(stateName, this.#cache)
-    for (const lines of this.#cache.values()) this.#count += lines.length
+    this.#files = env.disk.durableObject('container logs', () => new Map())
   }
 
   /** Appends a line to a running container's log. Lines for any other container are dropped. */
   write(id: string, text: LineText, isPartial = false, at = this.#env.clock.wall()): void {
-    const lines = this.#cache.get(id)
+    const lines = this.#open.get(id)
     if (!lines) return
     const line = lineOf(at, text, isPartial)
     lines.push(line)
@@ -112,8 +108,7 @@ export class ContainerLogs {
   /** Returns a container's log lines, oldest first. Undefined if it has no log. */
   read(id: string): readonly LogLine[] | undefined {
     this.#materialize(id)
-    const lines = this.#cache.get(id)
-    return lines ?? (this.#env.disk.read(logFiles + id) as readonly LogLine[] | undefined)
+    return this.#files.get(id)
   }
 
   /** Returns the end of what a container logged since a wall-clock time, as one bounded text. */
@@ -124,33 +119,32 @@ export class ContainerLogs {
 
   /** Returns the size of a container's log files, without running a deferred startup. */
   bytesOf(id: string): number {
-    const lines =
-      this.#cache.get(id) ?? (this.#env.disk.read(logFiles + id) as LogLine[] | undefined)
-    return truncatedLogs(this.#env.host).bytesOf(id) + sizeOnDisk(lines ?? [])
+    return truncatedLogs(this.#env.host).bytesOf(id) + sizeOnDisk(this.#files.get(id) ?? [])
   }
 
   /** Creates an empty log for a container that is starting. */
   create(id: string): void {
-    if (!this.#cache.has(id)) this.#cache.set(id, [])
+    if (this.#open.has(id)) return
+    const lines: LogLine[] = []
+    this.#files.set(id, lines)
+    this.#open.set(id, lines)
   }
 
-  /**
-   * Moves the log of an exited container to the disk, where the next sync persists it, and notifies
-   * its followers.
-   */
+  /** Closes the log of an exited container, and notifies its followers. */
   finish(id: string): void {
-    const lines = this.#cache.get(id)
-    if (!lines) return
-    this.#env.disk.put(logFiles + id, lines)
-    this.#drop(id)
+    this.#close(id)
     const followers = this.#followers.get(id)
     this.#followers.delete(id)
     if (followers) for (const follower of followers) follower.end()
   }
 
+  ids(): readonly string[] {
+    return [...this.#files.keys()]
+  }
+
   remove(id: string): void {
-    this.#drop(id)
-    this.#env.disk.remove(logFiles + id)
+    this.#close(id)
+    this.#files.delete(id)
     truncatedLogs(this.#env.host).set(id, 0)
   }
 
@@ -173,13 +167,13 @@ export class ContainerLogs {
     return this.#followers.has(id)
   }
 
-  #drop(id: string): void {
-    this.#count -= this.#cache.get(id)?.length ?? 0
-    this.#cache.delete(id)
+  #close(id: string): void {
+    this.#count -= this.#open.get(id)?.length ?? 0
+    this.#open.delete(id)
   }
 
   #truncate(id: string, count: number): void {
-    const dropped = this.#cache.get(id)?.splice(0, count) ?? []
+    const dropped = this.#open.get(id)?.splice(0, count) ?? []
     this.#count -= count
     const onDisk = truncatedLogs(this.#env.host)
     onDisk.set(id, Math.min(logBytesMax, onDisk.bytesOf(id) + sizeOnDisk(dropped)))
@@ -188,8 +182,7 @@ export class ContainerLogs {
   /** Drops the older half of the machine's longest log. */
   #truncateLongest(): void {
     let longest = { id: '', length: 0 }
-    for (const [id, { length }] of this.#cache)
-      if (length > longest.length) longest = { id, length }
+    for (const [id, { length }] of this.#open) if (length > longest.length) longest = { id, length }
     this.#truncate(longest.id, Math.ceil(longest.length / 2))
   }
 }

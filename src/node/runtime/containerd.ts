@@ -143,6 +143,8 @@ export class Containerd implements Process, Cri {
     for (const id of this.#records.recover(this.#shim)) {
       this.#watch(id, this.#shim.container(id) as RunningContainer)
     }
+    // A power cut can lose the record of a container that had just started.
+    for (const id of this.#logs.ids()) if (!this.#records.container(id)) this.#logs.remove(id)
   }
 
   /**

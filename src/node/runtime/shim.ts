@@ -167,6 +167,10 @@ export class Shim implements Process {
     this.#env.clock.after(shutdownGrace, finish, 'containerd.stop')
   }
 
+  materializeWrites(): void {
+    for (const container of this.#containers.values()) container.materializeLog()
+  }
+
   openSandbox({ id, firstHostId, config: { hostNetwork, limits } }: SandboxStatus): void {
     // Linux loads the module of a file system when it is first mounted.
     linuxKernel(this.#env).loadModule('overlay')

@@ -227,7 +227,7 @@ describe('the log of a pod', () => {
     })
   })
 
-  it('outlives its container, but is lost in a power cut', () => {
+  it('outlives its container and a power cut', () => {
     const c = startPods()
     const crash = { container: 'crash', previous: 'true' }
     c.until('the crash container has exited once', () => log(c, 'two', crash).status === 200)
@@ -241,9 +241,7 @@ describe('the log of a pod', () => {
       () => log(c, 'two', { container: 'ticks', previous: 'true' }).status === 200,
       minutes(3),
     )
-    expect(log(c, 'two', { container: 'ticks', previous: 'true' }).body).toMatch(
-      /^unable to retrieve container logs for containerd:\/\/[0-9a-f]{64}$/,
-    )
+    expect(log(c, 'two', { container: 'ticks', previous: 'true' }).body).toMatch(/^tick 0\n/)
     c.until(
       'the crash container has run again',
       () => log(c, 'two', crash).body === 'begin\nfatal: ünlucky\n',

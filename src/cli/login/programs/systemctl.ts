@@ -14,7 +14,7 @@ import type { Options } from '../../../userland/shell/getopt'
 import { matches } from '../../../userland/shell/language/pattern'
 import { type OptionRules, parseOptions, reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
-import { journalText } from '../journal-text'
+import { unitJournalText } from '../journal-text'
 import { type Systemd, systemdOf, type UnitState } from '../systemd'
 import { adminDirectory, isEnabled, isMasked, readUnitFiles, wantsDirectory } from '../unit-files'
 import { requestShutdown } from './shutdown'
@@ -96,7 +96,7 @@ const queries: { readonly [verb: string]: UnitVerb } = {
     yield* process.print(statusText(files, unit, process.computer.now()))
     const count = Number(options.value('n') ?? statusJournalLines)
     const query = { machine: env.self.machine, unit: unit.name, count }
-    if (count > 0) yield* process.print(journalText(systemd.journal, query))
+    if (count > 0) yield* process.print(unitJournalText(systemd.journal, query))
     return unit.state === 'active' ? 0 : inactiveExitCode
   },
   *'is-active'(call, { state }) {
