@@ -20,8 +20,7 @@ import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFilesIfUsed } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
 import { linuxKernel, settingKey } from '../../userland/linux/kernel'
-import { criServiceName, validateEndpoint } from '../runtime/cri'
-import type { RuntimeKind } from '../runtime/runtime-kind'
+import { type Cri, criServiceName, validateEndpoint } from '../runtime/cri'
 import { flagDefaults, type KubeletConfiguration, parseConfiguration } from './configuration'
 import { validateConfiguration } from './configuration-validation'
 import { evictionPolicy } from './eviction/thresholds'
@@ -58,7 +57,7 @@ export interface CommandLine extends Pick<KubeletOptions, 'cloudProvider' | 'lab
 export interface Installation {
   /** The parsed flags, or the error for an invalid one. */
   readonly commandLine: CommandLine | string
-  readonly runtime: RuntimeKind
+  readonly runtime: Pick<Cri, 'process' | 'socket'>
   /** Returns the files of a machine whose disk is untouched, which saves building the file system. */
   files(): ReadonlyMap<string, FileContent>
 }

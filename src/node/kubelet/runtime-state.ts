@@ -3,7 +3,6 @@ import { type Micros, minutes, seconds } from '../../sim/time'
 import { formatGoDuration } from '../../std/go-duration'
 import { goQuote } from '../../std/go-text'
 import { type Cri, dialError, type ImageStatus } from '../runtime/cri'
-import { runtimeKinds } from '../runtime/runtime-kind'
 
 /** The kubelet's `maxWaitForContainerRuntime` and `genericPlegRelistThreshold`. */
 const runtimeThreshold: Micros = seconds(30)
@@ -87,8 +86,7 @@ export class RuntimeState {
   }
 
   #logFailedCheck(): void {
-    const { socket } = runtimeKinds[this.#cri.name as keyof typeof runtimeKinds]
-    const error = goQuote(dialError(socket))
+    const error = goQuote(dialError(this.#cri.socket))
     this.#log(`E generic.go:312] "GenericPLEG: Unable to retrieve pods" err=${error}`)
     this.#log(`E kubelet.go:3262] "Container runtime sanity check failed" err=${error}`)
     const reason = aggregate(this.#runtimeErrors)

@@ -9,7 +9,6 @@ import type { CompletionContext } from '../../userland/shell/language/typing/com
 import { AttachedSandbox } from './attached-sandbox'
 import type { RunningContainer } from './container'
 import { type ContainerDiagnosis, diagnose } from './container-diagnosis'
-import type { ContainerLogs } from './container-logs'
 import { ContainerRecords } from './container-records'
 import type { ContainerExit } from './container-state'
 import { resolveContainerUser } from './container-user'
@@ -111,6 +110,10 @@ export class Containerd implements Process, Cri {
     return this.#kind.version
   }
 
+  get socket(): string {
+    return this.#kind.socket
+  }
+
   get process(): string {
     return this.#kind.process
   }
@@ -144,7 +147,8 @@ export class Containerd implements Process, Cri {
       this.#watch(id, this.#shim.container(id) as RunningContainer)
     }
     // A power cut can lose the record of a container that had just started.
-    for (const id of this.#logs.ids()) if (!this.#records.container(id)) this.#logs.remove(id)
+    for (const id of this.#shim.logs.ids())
+      if (!this.#records.container(id)) this.#shim.logs.remove(id)
   }
 
   /**
@@ -331,7 +335,7 @@ export class Containerd implements Process, Cri {
       const request = { config, image, imageFiles: this.#imageFiles, native }
       const running = this.#shim.create(id, sandbox, request)
       const now = this.#env.clock.wall()
-      this.#logs.create(id)
+      this.#shim.logs.create(id)
       const isNative = native?.podProgram ?? native?.processProgram
       const error = (isNative ? undefined : validateMountPoints(status, image)) ?? running.start()
       if (error) {
@@ -367,10 +371,6 @@ export class Containerd implements Process, Cri {
   #running(id: string): RunningContainer | undefined {
     const container = this.#shim.container(id)
     return container?.exited.done ? undefined : container
-  }
-
-  get #logs(): ContainerLogs {
-    return this.#shim.logs
   }
 
   stopContainer(id: string, grace: Micros): Future<CriResult<undefined>> {
@@ -445,7 +445,7 @@ export class Containerd implements Process, Cri {
   containerUsage(id: string): ContainerUsage {
     const { residentBytes = 0, workingSetBytes = 0 } = this.#running(id)?.memory ?? {}
     const rootfsBytes = emptyLayerBytes + writableLayers(this.#env.host).bytesOf(id)
-    const logBytes = this.#logs.bytesOf(id)
+    const logBytes = this.#shim.logs.bytesOf(id)
     const isThrottled = this.#running(id)?.cpu.isThrottled ?? false
     return { residentBytes, workingSetBytes, rootfsBytes, logBytes, isThrottled }
   }
@@ -467,11 +467,11 @@ export class Containerd implements Process, Cri {
   }
 
   logs(id: string): readonly LogLine[] | undefined {
-    return this.#logs.read(id)
+    return this.#shim.logs.read(id)
   }
 
   followLogs(id: string, follower: LogFollower): () => void {
-    return this.#logs.follow(id, follower)
+    return this.#shim.logs.follow(id, follower)
   }
 
   http(sandboxId: string, request: PodHttpRequest, timeout: Micros): Future<PodHttpResult> {
@@ -553,7 +553,7 @@ export class Containerd implements Process, Cri {
     const status = this.#records.container(id)
     if (!status) return
     this.#shim.forget(id, status.sandboxId)
-    this.#logs.finish(id)
+    this.#shim.logs.finish(id)
     const exited: ContainerStatus = {
       ...status,
       state: 'exited',
@@ -579,7 +579,7 @@ export class Containerd implements Process, Cri {
     this.#running(id)?.kill()
     const sandboxId = this.#records.container(id)?.sandboxId
     if (sandboxId !== undefined) this.#shim.forget(id, sandboxId)
-    this.#logs.remove(id)
+    this.#shim.logs.remove(id)
     writableLayers(this.#env.host).set(id, 0)
     this.#records.removeContainer(id)
   }

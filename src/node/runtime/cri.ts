@@ -382,6 +382,8 @@ export interface Cri {
   readonly version: string
   /** The name of the runtime's process on the machine. */
   readonly process: string
+  /** The path of the runtime's Unix socket. */
+  readonly socket: string
   status(): RuntimeStatus
   /**
    * Sets the node's pod CIDR, like the CRI's `UpdateRuntimeConfig`. Dual-stack CIDRs are

@@ -2,7 +2,6 @@
 // whose syntax and messages differ from cobra's.
 import { notSimulatedNotice, optionNames } from '../../../api/machinery/not-simulated'
 import { type Cri, criServiceName, validateEndpoint } from '../../../node/runtime/cri'
-import { runtimeKinds } from '../../../node/runtime/runtime-kind'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../std/bytes'
@@ -141,7 +140,7 @@ function connect({ host }: ProcessEnv, { files, variables }: Process, global: Op
     const reason = cri ? 'permission denied' : 'connection refused'
     throw new CliFailure(`validate service connection: connect: ${reason}`)
   }
-  const { socket } = runtimeKinds[cri.name as keyof typeof runtimeKinds]
+  const { socket } = cri
   const error =
     validateEndpoint(endpoint ?? '', socket) ?? validateEndpoint(global.value('i') ?? '', socket)
   if (error !== undefined) throw new CliFailure(error)
