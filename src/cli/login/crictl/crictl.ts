@@ -134,8 +134,6 @@ function connect({ host }: ProcessEnv, { files, variables }: Process, global: Op
     /^runtime-endpoint: *"?([^"\s]*)/m.exec(file.ok ? textOf(file.value) : '') ?? []
   const endpoint = global.value('r') ?? variables.get('CONTAINER_RUNTIME_ENDPOINT') ?? configured
   const cri = host.find<Cri>(criServiceName)
-  const downError = !cri && validateEndpoint(endpoint ?? '', '')
-  if (downError) throw new CliFailure(downError)
   if (!cri || files.user.uid !== 0) {
     const reason = cri ? 'permission denied' : 'connection refused'
     throw new CliFailure(`validate service connection: connect: ${reason}`)
