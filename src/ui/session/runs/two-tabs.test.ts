@@ -75,7 +75,7 @@ class Cluster {
       if (this.page.ended.aborted) await new Promise(() => {})
       return { inputs: this.inputs.slice(from), time: this.inputs.length }
     }
-    const state = { activity: 'playing' } as LabState
+    const state = { activity: 'playing', machines: [] } as Partial<LabState> as LabState
     const engine = { lab: { run }, close() {} }
     this.page.run = new Run(start, sessionFixture(state, { page: this.page, engine }).session)
   }
