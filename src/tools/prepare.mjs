@@ -5,6 +5,11 @@ import { ensureAllBuilt } from './build.mjs'
 import { ensureDependencies } from './install.mjs'
 import { root } from './project-files.mjs'
 
+if (process.argv.length > 2) {
+  console.error('The build takes no arguments. For another directory, run: npm run export -- DIR')
+  process.exit(2)
+}
+
 const { npm_command: command = '', INIT_CWD: initialDirectory = root } = process.env
 const isInstallInClone =
   ['ci', 'install', 'install-test', 'install-ci-test'].includes(command) &&

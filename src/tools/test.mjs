@@ -46,7 +46,8 @@ async function runStep(name) {
     const result = await steps[name]({ tiers, onlyChanged, onProgress })
     return { ...result, seconds: secondsSince(start) }
   } catch (error) {
-    return { passed: 0, failed: 1, output: `${error}\n`, seconds: secondsSince(start) }
+    const output = `${error instanceof Error ? error.stack : error}\n`
+    return { passed: 0, failed: 1, output, seconds: secondsSince(start) }
   }
 }
 
