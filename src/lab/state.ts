@@ -2,6 +2,7 @@ import type { Deadline } from '../api/deadline'
 import type { DetachWait } from '../api/storage/attachments'
 import type { NetworkGroups, TrafficResponse } from './commands/commands'
 import type { RegistrySetting } from './commands/registries'
+import type { Diagnosis } from './diagnosis/diagnosis'
 import type { AutoState } from './explanations/auto'
 import type { StepStatus } from './lessons/lesson-step'
 import type { RequestCount } from './traffic/requests'
@@ -64,6 +65,8 @@ export interface LabState {
   readonly failedRequests?: number
   /** The requests of the last minute, by route and outcome. Undefined if there were none. */
   readonly requests?: readonly RequestCount[]
+  /** Undefined during the boot, for a real cluster, and until a client has subscribed to the captions. */
+  readonly diagnosis?: Diagnosis | undefined
   /** The workloads whose requests wait for CPU time, the busiest first. Undefined if there are none. */
   readonly bottlenecks?: readonly Bottleneck[]
   /** The app's Services that have stopped working. Undefined if there are none, or no streams. */

@@ -17,6 +17,7 @@ export type ReplayableState = Omit<
   | 'steps'
   | 'deadlines'
   | 'requests'
+  | 'diagnosis'
   | 'bottlenecks'
   | 'servicesDown'
   | 'isInferred'

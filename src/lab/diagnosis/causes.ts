@@ -1,0 +1,467 @@
+// Every cause of the diagnosis, with its figures and its words. The type `Cause` follows from these
+// tables, so no cause can lack its words.
+
+import { capitalize, formatCount, formatList, pluralize } from '../explanations/words'
+
+/** A few words for a card, and complete sentences. */
+export type Words = readonly [short: string, long: string]
+
+/** Words a cause. `when` is ` in 4:10` if the wait has a deadline, and otherwise empty. */
+type Wording = (figures: never, when: string) => Words
+type Table = { readonly [type: string]: Wording }
+type Names = readonly string[]
+type On = { readonly machine: string }
+type In = { readonly container: string }
+
+/** The most names that a sentence lists. */
+const namesMax = 3
+
+const names = (all: Names, noun: string) =>
+  all.length > namesMax ? formatCount(all.length, noun) : formatList(all)
+const be = (all: Names) => pluralize(all.length, 'is')
+const quote = (message: string) => `“${message.replace(/\.$/, '')}”`
+
+interface QuorumFigures {
+  readonly members: number
+  readonly votes: number
+  /** `master` or `etcd machine`. */
+  readonly noun: string
+  readonly off: Names
+  readonly starting: Names
+  /** The machines that are on, but whose etcd doesn't run. */
+  readonly stopped: Names
+}
+
+function noQuorumText({ members, votes, noun, off, starting, stopped }: QuorumFigures): string {
+  const needed = Math.floor(members / 2) + 1
+  const reasons = [
+    off.length > 0 && `${off.length} of ${formatCount(members, noun)} ${be(off)} off`,
+    starting.length > 0 && `${names(starting, noun)} ${be(starting)} still starting`,
+    stopped.length > 0 && `etcd isn't running on ${names(stopped, noun)}`,
+    members - off.length - starting.length - stopped.length >= needed &&
+      'No side of the network has a majority',
+  ].filter((reason) => reason !== false)
+  const reason = formatList(reasons.map((text, i) => (i > 0 ? text.replace(/^No/, 'no') : text)))
+  if (members === 1) return `${reason}, so nothing can be changed.`
+  return `${reason}, so etcd has no quorum (${votes} left, ${needed} needed) and nothing can be changed.`
+}
+
+const controlPlaneCauses = {
+  mastersOff: ({ count }: { count: number }) => [
+    'masters off',
+    `${count === 1 ? 'The master is' : 'All masters are'} off. Pods keep running, but nothing replaces them.`,
+  ],
+  mastersReset: () => [
+    'masters reset',
+    'Every master was reset. Run kubeadm init on one to create a new cluster.',
+  ],
+  noQuorum: (figures: QuorumFigures) => ['no quorum', noQuorumText(figures)],
+  /** A remark. */
+  quorumKept: ({ votes, members }: { votes: number; members: number }) => [
+    `${votes} of ${members} members`,
+    `etcd still has a quorum (${votes} of ${members} members are connected).`,
+  ],
+  electing: () => ['electing', 'etcd is electing a leader.'],
+  etcdFull: () => [
+    'etcd is full',
+    'etcd has exceeded its space quota, so it accepts only reads and deletions.',
+  ],
+  balancerDown: ({ how }: { how: 'off' | 'starting' | 'cut off' }) => [
+    'API unreachable',
+    `The load balancer is ${how}, so clients and workers can't reach the masters.`,
+  ],
+  noApiServer: ({ isStarting }: { isStarting: boolean }) => [
+    'no API server',
+    isStarting ? 'No API server is ready yet.' : 'No API server is running with access to etcd.',
+  ],
+  apiSilent: ({ message }: { message?: string | undefined }) => [
+    'API unreachable',
+    message ? `The API fails with ${quote(message)}.` : "The API doesn't respond yet.",
+  ],
+  /** `roles` are `the controller manager` and `the scheduler`. */
+  takeover: ({ roles, hasStandby }: { roles: Names; hasStandby: boolean }, when: string) => [
+    'taking over',
+    `${capitalize(formatList(roles))} ${pluralize(roles.length, 'has')} no leader. ${hasStandby ? 'A standby' : 'The restarted process'} takes over${when || ' when the old Lease has expired'}.`,
+  ],
+  noLeader: ({ roles }: { roles: Names }) => [
+    'no leader',
+    `No working master runs ${formatList(roles)}.`,
+  ],
+  noDns: () => ['no DNS', "DNS has no pods, so pods can't resolve any name."],
+} as const satisfies Table
+
+const machineCauses = {
+  off: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
+    'off',
+    `${machine} is off${isNodeReady ? ', but its Node is still Ready' : ''}.`,
+  ],
+  booting: ({ machine }: On) => ['starting', `${machine} is starting.`],
+  shuttingDown: ({ machine }: On) => ['shutting down', `${machine} is shutting down.`],
+  cutOff: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
+    'cut off',
+    `${machine} is cut off from the control plane${isNodeReady ? ', but its Node is still Ready' : ''}.`,
+  ],
+  linkCut: ({ machine, others }: On & { others: Names }) => [
+    'link cut',
+    `${machine} can't reach ${names(others, 'machine')}.`,
+  ],
+  /** `process` is such as `the kubelet`. */
+  processDown: (down: On & { process: string; isReturning: boolean }) => [
+    down.isReturning ? 'restarting' : 'stopped',
+    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? 'is starting' : "isn't running"}.`,
+  ],
+  reset: ({ machine }: On) => ['reset', `${machine} is waiting for kubeadm join.`],
+  joining: ({ machine }: On) => ['joining', `${machine} is on, and its Node will be Ready soon.`],
+  noNode: ({ machine }: On) => ['no Node', `${machine} is on, but has no Node.`],
+  noMachine: ({ machine }: On) => ['no machine', `Node ${machine} has no machine anymore.`],
+  noPodNetwork: ({ machine }: On) => [
+    'no pod network',
+    `${machine} is NotReady without a pod network.`,
+  ],
+  notReady: ({ machine, message }: On & { message: string }) => [
+    'NotReady',
+    `${machine} is NotReady${message && `, with ${quote(message)}`}.`,
+  ],
+  pressure: ({ machine, condition }: On & { condition: string }) => [
+    condition,
+    `${machine} reports ${condition}.`,
+  ],
+} as const satisfies Table
+
+/** What becomes of the pods on a machine that is down. */
+export type Fate =
+  | 'unnoticed'
+  | 'replaced'
+  | 'evicted'
+  | 'returning'
+  | 'stopping'
+  | 'noControlPlane'
+  | 'noWorker'
+  | 'notEvicted'
+  | 'tolerated'
+  | 'unconfirmed'
+  | 'tied'
+  | 'noController'
+
+interface LostFigures {
+  readonly count: number
+  readonly wanted: number
+  readonly machines: Names
+  /** Whether their containers still run, as on a machine that is only cut off. */
+  readonly isRunning: boolean
+  readonly fate: Fate
+}
+
+function lostText({ count, wanted, machines, isRunning, fate }: LostFigures, when: string): string {
+  const where = names(machines, 'node')
+  const which =
+    wanted === 1 && count === 1 ? 'The pod' : `${count} of ${Math.max(count, wanted)} pods`
+  const lost = `${which} ${pluralize(count, 'is')} ${isRunning ? 'out of reach' : 'lost'} on ${where}`
+  const [it, them] = count === 1 ? ['It is', 'it'] : ['They are', 'them']
+  const texts: { readonly [key in Fate]: string } = {
+    unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
+    replaced: `${lost}, and will be replaced${when}.`,
+    evicted: `${lost}, and will be evicted${when}.`,
+    returning: `${which} ${count === 1 ? 'comes' : 'come'} back with ${where}.`,
+    stopping: `${which} ${count === 1 ? 'stops' : 'stop'} with ${where}.`,
+    noControlPlane: `${lost}. Without the control plane, nothing replaces ${them}.`,
+    noWorker: `${lost}. No other worker can take ${them}.`,
+    notEvicted: `${lost}. So many Nodes are NotReady that Kubernetes evicts nothing.`,
+    tolerated: `${lost}. Its toleration has no time limit, so nothing evicts ${them}.`,
+    unconfirmed: `${lost}. ${it} replaced only once the Node is back, deleted or marked out of service.`,
+    tied: `${lost}. A DaemonSet's pod belongs to its node, so nothing replaces ${them}.`,
+    noController: `${lost}. It has no controller, so nothing replaces it.`,
+  }
+  return texts[fate]
+}
+
+const workloadCauses = {
+  podsLost: (figures: LostFigures, when: string) => [
+    `${figures.count} ${figures.isRunning ? 'out of reach' : 'lost'}`,
+    lostText(figures, when),
+  ],
+  reconciling: ({ controller }: { controller: string }) => [
+    'starting',
+    `The ${controller} controller has yet to act on the latest change.`,
+  ],
+  starting: ({ pod }: { pod: string }) => ['starting', `${pod} is starting.`],
+  pulling: ({ machine, image }: On & { image: string }) => [
+    'pulling',
+    `${machine} is pulling ${image}.`,
+  ],
+  stopping: ({ pod }: { pod: string }) => ['stopping', `${pod} has to stop first.`],
+  terminating: ({ pod }: { pod: string }) => ['Terminating', `${pod} is being deleted.`],
+  held: ({ name, finalizer }: { name: string; finalizer: string }) => [
+    'Terminating',
+    `The finalizer ${finalizer} keeps ${name} from being deleted.`,
+  ],
+  minReady: (_: object, when: string) => [
+    'starting',
+    `A new pod counts as available${when || ' after minReadySeconds'}.`,
+  ],
+  paused: () => ['paused', 'The rollout is paused.'],
+  oldPodBlocks: ({ pod }: { pod: string }) => [
+    'old pod is broken',
+    `${pod} has an earlier template, and never becomes ready. It isn't replaced until you delete it.`,
+  ],
+  /** A remark. */
+  noEligibleNode: () => ['no node fits', 'No node matches it, so it needs no pods.'],
+  jobFailed: ({ message }: { message: string }) => [
+    'failed',
+    `The Job has failed with ${quote(message)}.`,
+  ],
+  firstRun: (_: object, when: string) => ['scheduled', `Its first Job starts${when}.`],
+  podFailed: ({ pod, message }: { pod: string; message: string }) => [
+    'failed',
+    `${pod} has failed with ${quote(message)}, and isn't restarted.`,
+  ],
+  quotaExceeded: (quota: { name: string; resource: string; needs: string; hard: string }) => [
+    'quota exceeded',
+    `ResourceQuota ${quota.name} has no room for ${quota.needs} more of ${quota.resource}. It allows ${quota.hard} in all.`,
+  ],
+  quotaDemands: ({ name, resource }: { name: string; resource: string }) => [
+    `needs ${resource}`,
+    `ResourceQuota ${name} requires every container to set ${resource}.`,
+  ],
+  podSecurity: ({ level, violation }: { level: string; violation: string }) => [
+    'violates PodSecurity',
+    `The namespace enforces the Pod Security level ${level}, which rejects ${quote(violation)}.`,
+  ],
+  refused: ({ message }: { message: string }) => [
+    'pods refused',
+    `The API server refuses its pods with ${quote(message)}.`,
+  ],
+} as const satisfies Table
+
+const schedulingCauses = {
+  scheduling: ({ pod }: { pod: string }) => ['Pending', `${pod} waits for the scheduler.`],
+  awaitsRoom: ({ pod, what }: { pod: string; what: string }) => [
+    'Pending',
+    `${pod} is Pending until ${what}.`,
+  ],
+  gated: ({ gate }: { gate: string }) => [
+    'SchedulingGated',
+    `The scheduling gate ${gate} holds the pod back.`,
+  ],
+  noScheduler: ({ name }: { name: string }) => [
+    'no such scheduler',
+    `No scheduler with the name ${name} has taken the pod.`,
+  ],
+  tooLittle: (need: { resource: string; requested: string; free: string }) => [
+    `too little ${need.resource}`,
+    `A pod requests ${need.requested} of ${need.resource}, but no node has more than ${need.free} left.`,
+  ],
+  noNodeLabel: ({ label }: { label: string }) => [
+    'no node matches',
+    `No node that takes pods has the label ${label}.`,
+  ],
+  tainted: ({ machines, taint }: { machines: Names; taint: string }) => [
+    'taint not tolerated',
+    `The pod doesn't tolerate the taint ${taint} of ${names(machines, 'node')}.`,
+  ],
+  needsNode: ({ machines, why }: { machines: Names; why: 'cordoned' | 'unavailable' }) => [
+    `node ${why}`,
+    `The pod is Pending because it needs ${machines.length > 1 ? 'one of ' : ''}${names(machines, 'node')}, which ${be(machines)} ${why}.`,
+  ],
+  /** `reasons` is a clause such as `3 nodes have its port in use`. */
+  unschedulable: ({ reasons }: { reasons: string }) => [
+    'no node fits',
+    `The pod is Pending because ${reasons}.`,
+  ],
+} as const satisfies Table
+
+export type PullProblem = 'absent' | 'denied' | 'invalid' | 'never' | 'other'
+
+const pullTexts: { readonly [problem in PullProblem]: (image: string) => Words } = {
+  absent: (image) => ['image not found', `No registry has the image ${image}.`],
+  denied: (image) => ['image not found', `The image ${image} doesn't exist, or needs a password.`],
+  invalid: (image) => ['invalid image name', `${image} isn't a valid image name.`],
+  never: (image) => [
+    'image not on node',
+    `${image} isn't on the node, and imagePullPolicy forbids pulling it.`,
+  ],
+  other: (image) => ['pull fails', `${image} can't be pulled.`],
+}
+
+interface ProbeFigures extends In {
+  readonly probe: 'readiness' | 'liveness' | 'startup'
+  /** Continues the sentence, such as `, which gets the status 404 for /healthz`. Can be empty. */
+  readonly detail: string
+}
+
+const containerCauses = {
+  image: ({ image, problem }: { image: string; problem: PullProblem }) => pullTexts[problem](image),
+  /** `outage` is a clause such as `its registry is down`. */
+  registry: ({ image, outage }: { image: string; outage: string }) => [
+    'pull fails',
+    `${image} can't be pulled, because ${outage}.`,
+  ],
+  noProgram: ({ image, program }: { image: string; program: string }) => [
+    `no ${program}`,
+    `The image ${image} has no program ${program}.`,
+  ],
+  runsAsRoot: ({ container, user }: In & { user: string }) => [
+    'runAsNonRoot violated',
+    user === ''
+      ? `Container ${container} would run as root, which runAsNonRoot forbids.`
+      : `runAsNonRoot needs a numeric user, but the user of container ${container} is ${user}.`,
+  ],
+  cannotStart: ({ message }: { message: string }) => [
+    "can't start",
+    `The pod can't start, and its kubelet reports ${quote(message)}.`,
+  ],
+  hookFails: ({ container }: In) => [
+    'postStart fails',
+    `The postStart hook of container ${container} fails, so the kubelet kills it.`,
+  ],
+  outOfMemory: ({ container, limit }: In & { limit: string | undefined }) => [
+    'OOMKilled',
+    `Container ${container} ${limit ? `uses more memory than its limit of ${limit}` : 'runs out of memory'}, so it is killed.`,
+  ],
+  crashesBecause: ({ container, reason, fix }: In & { reason: string; fix: string }) => [
+    'crashing',
+    `Container ${container} crashes because ${reason}. ${fix}`,
+  ],
+  crashes: (crash: In & { exitCode: number; isRepeated: boolean }, when: string) => [
+    'crashing',
+    crash.isRepeated
+      ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}. Its log may show why.`
+      : `Container ${crash.container} ended with exit code ${crash.exitCode}, and gets another try${when}.`,
+  ],
+  completes: ({ container }: In) => [
+    'keeps ending',
+    `The command of container ${container} ends with exit code 0, so the kubelet keeps restarting it.`,
+  ],
+  /** The cause is gone, or was a single event. */
+  retrying: ({ what }: { what: string }, when: string) => [
+    'retrying',
+    `Kubernetes tries again to ${what}${when}.`,
+  ],
+  probeFails: ({ container, probe, detail }: ProbeFigures) => [
+    `${probe} probe fails`,
+    `Container ${container} ${probe === 'readiness' ? 'fails' : 'is killed for failing'} its ${probe} probe${detail}.`,
+  ],
+  probeDelay: ({ container, probe }: Omit<ProbeFigures, 'detail'>, when: string) => [
+    'starting',
+    `The ${probe} probe of container ${container} first runs${when}.`,
+  ],
+  probing: ({ container, probe }: Omit<ProbeFigures, 'detail'>) => [
+    'not ready yet',
+    `Container ${container} has yet to pass its ${probe} probe.`,
+  ],
+  initializing: ({ container }: In) => [
+    'initializing',
+    `Init container ${container} hasn't finished.`,
+  ],
+  readinessGate: ({ condition }: { condition: string }) => [
+    'readiness gate',
+    `Nothing has set the condition ${condition}, which is a readiness gate.`,
+  ],
+} as const satisfies Table
+
+const referenceCauses = {
+  applying: () => ['applying', 'The rest of the manifest is still being applied.'],
+  missingObject: ({
+    kind,
+    name,
+    elsewhere,
+  }: {
+    kind: string
+    name: string
+    elsewhere?: string
+  }) => [
+    `no such ${kind}`,
+    `${kind} ${name} doesn't exist${elsewhere ? ` in this namespace. There is one in ${elsewhere}` : ''}.`,
+  ],
+  /** `noun` is `key`, `port` or `listener`. */
+  missingPart: (part: { owner: string; noun: string; value: string; others: Names }) => [
+    `no ${part.noun} ${part.value}`,
+    `${part.owner} has no ${part.noun} ${part.value}${part.others.length > 0 && part.others.length <= namesMax ? `, only ${formatList(part.others)}` : ''}.`,
+  ],
+  noMatch: ({ selector }: { selector: string }) => [
+    'matches no pods',
+    `No pod has the labels ${selector}.`,
+  ],
+  noEndpoints: () => ['no endpoints', 'It has no selector, and no EndpointSlice has an address.'],
+  notListening: ({ pod, port, others }: { pod: string; port: number; others: Names }) => [
+    `nothing on port ${port}`,
+    `Nothing listens on port ${port} in ${pod}${others.length > 0 ? `. It listens on ${names(others, 'other port')}` : ''}.`,
+  ],
+  onlyLoopback: ({ pod, port }: { pod: string; port: number }) => [
+    'only on localhost',
+    `${pod} listens on port ${port} only for localhost.`,
+  ],
+  deadEndpoint: (dead: On & { isRemoved: boolean }, when: string) => [
+    'dead endpoint',
+    `Some requests still go to a pod on ${dead.machine}, and fail. ${dead.isRemoved ? `That ends${when || ' when its endpoint is removed'}` : 'Nothing can remove its endpoint'}.`,
+  ],
+  staleRules: ({ machine }: On) => [
+    'outdated rules',
+    `${machine} gets no new rules, so it sends requests to pods that it can't reach.`,
+  ],
+  endpointCutOff: ({ machine, other }: On & { other: string }) => [
+    'link cut',
+    `Requests from ${machine} to its pod on ${other} fail, because that link is cut.`,
+  ],
+  policyBlocks: ({
+    policy,
+    caller,
+    target,
+  }: {
+    policy: string
+    caller: string
+    target: string
+  }) => [
+    'blocked by policy',
+    `NetworkPolicy ${policy} blocks the calls of ${caller} to ${target}.`,
+  ],
+  noIngressClass: () => [
+    'no class',
+    'It has no ingressClassName, and no IngressClass is the default. No controller serves it.',
+  ],
+  routeRejected: ({ message }: { message: string }) => [
+    'not accepted',
+    `Its Gateway reports ${quote(message)}.`,
+  ],
+  /** A remark. `what` is such as `an ingress controller`. */
+  notInstalled: ({ what }: { what: string }) => [
+    'no address',
+    `It gets no address, because the cluster has no ${what}.`,
+  ],
+  /** The words of `explain/storage`. */
+  storage: ({ brief, sentence }: { brief: string; sentence: string }) => [brief, sentence],
+  noMetrics: ({ brief, reason }: { brief: string; reason: string }) => [
+    brief,
+    `The autoscaler can't act, because ${reason}.`,
+  ],
+  rescaling: ({ from, to }: { from: number; to: number }, when: string) => [
+    `scales to ${to}`,
+    `It scales from ${from} to ${formatCount(to, 'pod')}${when}.`,
+  ],
+  hidden: ({ kind }: { kind: string }) => [
+    'unknown',
+    `The page can't read the cluster's ${kind}s.`,
+  ],
+} as const satisfies Table
+
+const causes = {
+  ...controlPlaneCauses,
+  ...machineCauses,
+  ...workloadCauses,
+  ...schedulingCauses,
+  ...containerCauses,
+  ...referenceCauses,
+}
+
+type Causes = typeof causes
+type FiguresOf<Word> = Word extends (figures: infer Figures, when: string) => Words
+  ? Figures
+  : never
+
+export type Cause = {
+  [Type in keyof Causes]: Readonly<{ type: Type } & FiguresOf<Causes[Type]>>
+}[keyof Causes]
+
+export function wordsOf(cause: Cause, when = ''): Words {
+  return (causes[cause.type] as (figures: Cause, when: string) => Words)(cause, when)
+}

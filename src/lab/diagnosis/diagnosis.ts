@@ -1,0 +1,135 @@
+// What works in a cluster at one instant, what doesn't, and why. `explain/diagnosis` computes it.
+
+import type { StepObject } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
+import type { Cause } from './causes'
+
+/**
+ * - `ok`: it does what it was asked to.
+ * - `waiting`: it doesn't yet, and Kubernetes is on its way.
+ * - `stuck`: nothing that Kubernetes will do removes the cause.
+ * - `unknown`: the facts are missing.
+ */
+export type State = 'ok' | 'waiting' | 'stuck' | 'unknown'
+
+export type FieldPath = readonly (string | number)[]
+
+/** Where a cause begins. An object is the one that the user wrote, and not its pod. */
+export type Source =
+  | { readonly type: 'machine'; readonly machine: string }
+  | { readonly type: 'link'; readonly from: string; readonly to: string }
+  /** `field` exists in the object: for a missing field, it is the parent. */
+  | { readonly type: 'object'; readonly object: StepObject; readonly field: FieldPath }
+
+export type WaitType =
+  /** The rest of an Apply. */
+  | 'apply'
+  /** A machine or one of its components that is starting. */
+  | 'boot'
+  | 'shutdown'
+  | 'quorum'
+  | 'election'
+  | 'leaseExpiry'
+  | 'nodeNotReady'
+  | 'nodeTaint'
+  | 'podEviction'
+  | 'pressureEnd'
+  /** The next action of a controller, or a status that has yet to be reported. */
+  | 'controller'
+  | 'scheduler'
+  | 'volume'
+  | 'detach'
+  | 'pull'
+  /** A container that has yet to start, to finish its work as an init container, or to listen. */
+  | 'start'
+  | 'probeDelay'
+  | 'backOff'
+  | 'gracePeriod'
+  | 'rescale'
+  | 'schedule'
+
+export interface Wait {
+  readonly type: WaitType
+  /** When this wait ends, unless the user acts. Another may follow. Undefined if that is unknown. */
+  readonly until?: Micros | undefined
+}
+
+/** A workload's pods. Those that have finished, or that are only stopping, don't count. */
+export interface Counts {
+  readonly wanted: number
+  /** The pods that are Ready in the API, and that really run. */
+  readonly ready: number
+  /** The pods that aren't ready and aren't lost, whether or not they will ever start. */
+  readonly starting: number
+  /** The pods on machines that are off, cut off or NotReady, until they are evicted. */
+  readonly lost: number
+  /** The number of pods that are Ready in the API. Undefined if that is the same as `ready`. */
+  readonly reportedReady?: number | undefined
+  /** How many of the ready pods have an earlier template. Undefined unless an update is open. */
+  readonly old?: number | undefined
+}
+
+/** A state with its reason. */
+export interface Verdict {
+  readonly state: State
+  /** For `ok`, it is undefined or only a remark, such as a load balancer without an address. */
+  readonly cause?: Cause | undefined
+  /** Undefined if the cause isn't known, or is only a normal step. */
+  readonly source?: Source | undefined
+  /** Undefined unless the state is `waiting`. */
+  readonly wait?: Wait | undefined
+  /** True if the cause rests on a guess about a stand-in. */
+  readonly isGuess?: true | undefined
+  /** Kubernetes' own message, verbatim. Undefined if it has none. */
+  readonly message?: string | undefined
+  /** A pod that shows the cause, as `namespace/name`. Undefined if the cause isn't a pod's. */
+  readonly pod?: string | undefined
+  /** The id of the entry that the cause is inherited from. Undefined if it begins in this one. */
+  readonly via?: string | undefined
+}
+
+export type EntryType =
+  | 'control-plane'
+  | 'dns'
+  | 'machine'
+  /** A Deployment, StatefulSet, DaemonSet, Job, CronJob, or a ReplicaSet or pod without a controller. */
+  | 'workload'
+  | 'service'
+  /** An Ingress, or a route of the Gateway API. */
+  | 'route'
+  | 'claim'
+  | 'autoscaler'
+
+export interface Entry extends Verdict {
+  /** `control-plane`, `dns`, `machine/worker-1`, or the result of `objectId`. */
+  readonly id: string
+  readonly type: EntryType
+  /** Undefined for the control plane, DNS and machines. */
+  readonly object?: StepObject | undefined
+  /** Undefined unless the entry is a workload's. */
+  readonly counts?: Counts | undefined
+}
+
+/** The control plane comes first, then DNS, the machines, and the user's objects. */
+export interface Diagnosis {
+  readonly entries: readonly Entry[]
+}
+
+/** Returns `deployment/web`, or `deployment/shop/web` outside the namespace `default`. */
+export function objectId({ kind, namespace, name }: StepObject): string {
+  const prefix = namespace === '' || namespace === 'default' ? '' : `${namespace}/`
+  return `${kind.toLowerCase()}/${prefix}${name}`
+}
+
+export const machineId = (machine: string): string => `machine/${machine}`
+
+/** The entries by id. Keyed weakly by the diagnosis, because every card looks itself up. */
+const entriesCache = new WeakMap<Diagnosis, ReadonlyMap<string, Entry>>()
+
+/** Undefined if there is no such entry. */
+export function entryOf(diagnosis: Diagnosis | undefined, id: string): Entry | undefined {
+  if (!diagnosis) return undefined
+  const entries = entriesCache.get(diagnosis) ?? new Map(diagnosis.entries.map((e) => [e.id, e]))
+  entriesCache.set(diagnosis, entries)
+  return entries.get(id)
+}

@@ -1,0 +1,67 @@
+// Puts the entries of a diagnosis into sentences.
+
+import type { Micros } from '../../sim/time'
+import { countdownText } from '../explanations/caption'
+import { formatCount } from '../explanations/words'
+import { wordsOf } from './causes'
+import { type Diagnosis, type Entry, objectId, type Source, type Verdict } from './diagnosis'
+
+const guessNotice = "That is a guess, because the image's program isn't known."
+
+/** A few words for a card. Empty if there is no cause. */
+export const shortText = ({ cause }: Verdict): string => (cause ? wordsOf(cause)[0] : '')
+
+/** The cause in complete sentences, with the countdown as of `now`. Empty if there is no cause. */
+export function longText({ cause, wait, isGuess }: Verdict, now: Micros): string {
+  if (!cause) return ''
+  const left = (wait?.until ?? now) - now
+  const [, text] = wordsOf(cause, left > 0 ? ` in ${countdownText(left)}` : '')
+  return isGuess ? `${text} ${guessNotice}` : text
+}
+
+/** Names what doesn't work, in a sentence. Empty if `longText` does that already. */
+export function leadText({ type, object, state, counts, cause }: Entry): string {
+  if (state === 'ok') return ''
+  if (type === 'dns') return cause?.type === 'noDns' ? '' : "DNS doesn't fully work."
+  if (!object) return ''
+  const { kind, name } = object
+  if (!counts || state === 'unknown') {
+    const verb = { waiting: 'is waiting', stuck: 'is stuck', unknown: "can't be checked" }[state]
+    const isFailing = state === 'stuck' && (type === 'service' || type === 'route')
+    return isFailing ? `Requests to ${kind} ${name} fail.` : `${kind} ${name} ${verb}.`
+  }
+  const { wanted, ready, old } = counts
+  if (old && state === 'stuck' && cause?.type !== 'podsLost') {
+    return `The update of ${name} is stuck, and ${formatCount(old, 'old pod')} still ${old === 1 ? 'serves' : 'serve'}.`
+  }
+  if (ready >= wanted || /Job$/.test(kind)) return `${name} is ${state}.`
+  return wanted === 1 ? `${name} isn't ready.` : `${name} has ${ready} of ${wanted} pods ready.`
+}
+
+/** Returns `machine/worker-2`, or an object with its field: `service/web spec.ports[0].targetPort`. */
+export function sourceText(source: Source): string {
+  if (source.type === 'machine') return `machine/${source.machine}`
+  if (source.type === 'link') return `link/${source.from}/${source.to}`
+  const field = source.field.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`))
+  return `${objectId(source.object)} ${field.join('').slice(1)}`.trimEnd()
+}
+
+/** Returns the entries that aren't `ok`, without those that inherit their cause from another of them. */
+export function problemsOf({ entries }: Diagnosis): readonly Entry[] {
+  const problems = entries.filter(({ state }) => state !== 'ok')
+  const ids = new Set(problems.map(({ id }) => id))
+  return problems.filter(({ via }) => via === undefined || !ids.has(via))
+}
+
+/** The output of `lab diagnose`: a line for each entry. */
+export function formatDiagnosis({ entries }: Diagnosis, now: Micros): string {
+  const width = Math.max(...entries.map(({ id }) => id.length))
+  return entries
+    .map((entry) => {
+      const source = entry.source ? ` [${sourceText(entry.source)}]` : ''
+      const line = `${entry.id.padEnd(width)}  ${entry.state.padEnd(7)}  ${longText(entry, now)}${source}`
+      // A message can have line breaks, and a user's text can have control characters.
+      return `${line.replace(/\p{Cc}+/gu, ' ').trimEnd()}\n`
+    })
+    .join('')
+}
