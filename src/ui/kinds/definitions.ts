@@ -1,8 +1,9 @@
 // The one definition of each noun on the stage, for a reader who knows only Docker.
+
+import { typeOf } from '../../explain/references/object-type'
 import { kindOfPlural, partsOfPath, pathOfSubject } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
-import { typeOf } from './graph/node-id'
 import { componentCatalog, parseComponentKey } from './machine/component-catalog'
 import { roleWord } from './machine/etcd'
 

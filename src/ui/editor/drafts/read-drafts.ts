@@ -2,6 +2,8 @@
 
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
 import type { KubeObject } from '../../../api/object'
+import { typeOf } from '../../../explain/references/object-type'
+import { referencesOf } from '../../../explain/references/references'
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import { behaviorAnnotation } from '../../../lab/calls/behavior'
 import { type Fields, fieldOf, isPlainObject } from '../../../std/plain-object'
@@ -14,8 +16,7 @@ import {
 } from '../../commands/manifest/kubernetes-schema'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { annotationPath, originPaths } from '../../kinds/graph/calls'
-import { idOf, typeOf } from '../../kinds/graph/node-id'
-import { referencesOf } from '../../kinds/graph/references'
+import { idOf } from '../../kinds/graph/node-id'
 import { imageFields } from '../../kinds/graph/unpulled'
 import { customKindFor } from '../../session/objects/object-path'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'

@@ -1,6 +1,7 @@
 // Finds the live objects that the targets of a stage direction name.
 import { useMemo } from 'react'
 import type { KubeObject } from '../../../api/object'
+import { typeOf } from '../../../explain/references/object-type'
 import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
 import { objectMatcher, resolveResource } from '../../../lab/lessons/stage-targets'
 import { compareText } from '../../../std/go-text'
@@ -9,7 +10,6 @@ import { ObjectTable } from '../../session/objects/table'
 import { useSession } from '../../session/owners/contexts'
 import { deriveAsIs } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
-import { typeOf } from '../graph/node-id'
 import { createdAt } from '../objects/created-at'
 
 /** Returns all tables but those that change with every heartbeat or event. */

@@ -1,8 +1,8 @@
 // Reads and changes the behavior that a workload's pod template states.
 import type { KubeObject } from '../../../api/object'
+import { templateOf } from '../../../explain/references/pod-template'
 import { behaviorAnnotation, splitBehavior } from '../../../lab/calls/behavior'
 import type { BehaviorEdit } from '../../session/owners/features'
-import { templateOf } from './workloads'
 
 /** Undefined if the workload has no such annotation. */
 export function behaviorOf(workload: KubeObject): string | undefined {

@@ -1,5 +1,6 @@
 // Turns an edit on the picture into the value of the workload's annotation.
 import type { KubeObject } from '../../../api/object'
+import { templateOf } from '../../../explain/references/pod-template'
 import {
   type CallEntry,
   callsAnnotation,
@@ -13,7 +14,6 @@ import { annotationPath, type FoundCall, searchCalls } from './calls'
 import type { AppGraph, GraphNode } from './graph'
 import { nodeId } from './node-id'
 import type { ObjectIndex } from './object-index'
-import { templateOf } from './workloads'
 
 /** Returns the annotation with all of a workload's calls after an edit, or why there is none. */
 export function annotationAfter(

@@ -1,20 +1,22 @@
 // The calls of stand-in workloads, as links of the graph.
 import type { ConfigMap, Container, Secret } from '../../../api/generated/core-v1'
 import { type KubeObject, splitKey } from '../../../api/object'
+import { typeOf } from '../../../explain/references/object-type'
+import { templateOf } from '../../../explain/references/pod-template'
+import { itemsAt } from '../../../explain/references/reference'
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import type { Call, Services } from '../../../lab/calls/call'
 import { findCalls } from '../../../lab/calls/find-calls'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
+import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
 import { hasToolName } from '../../../lab/entrances/side-tools'
 import { groupBy } from '../../../std/group-by'
 import type { CallOrigin } from '../../session/owners/features'
 import type { AppGraph, GraphEdge } from './graph'
 import type { Link, LinkScope } from './links'
 import { missingObject, missingPart } from './mistakes'
-import { idOf, nodeId, type ObjectName, typeOf } from './node-id'
+import { idOf, nodeId, type ObjectName } from './node-id'
 import type { Entry, ObjectIndex } from './object-index'
-import { type FieldPath, itemsAt } from './reference'
-import { templateOf } from './workloads'
 
 const SOURCE_FIELDS = ['env', 'envFrom', 'command', 'args', 'volumeMounts'] as const
 

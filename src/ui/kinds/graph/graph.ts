@@ -1,4 +1,5 @@
 // The App view's model: the user's objects and their relations, as plain data.
+import type { Relation } from '../../../explain/references/reference'
 import type { Call } from '../../../lab/calls/call'
 import type { HelmRelease, HelmRevision } from '../../../lab/inspections/helm-release'
 import type { CallOrigin } from '../../session/owners/features'
@@ -64,16 +65,6 @@ export interface GraphNode {
   /** Whether the node is a workload with a stand-in among its containers. */
   readonly isStandIn?: boolean
 }
-
-export type Relation =
-  | 'routes'
-  | 'selects'
-  | 'calls'
-  | 'uses'
-  | 'scales'
-  | 'protects'
-  | 'isolates'
-  | 'grants'
 
 /** All references of one relation from one node to another. */
 export interface GraphEdge {

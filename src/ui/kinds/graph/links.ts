@@ -1,7 +1,14 @@
 // Resolves references against a set of objects.
 import type { StatefulSet } from '../../../api/generated/apps-v1'
+import { WORKLOAD_TYPES } from '../../../explain/references/pod-template'
+import type {
+  NameReference,
+  Relation,
+  SelectorReference,
+} from '../../../explain/references/reference'
+import { referencesOf } from '../../../explain/references/references'
 import { selectorText } from '../objects/relations'
-import type { GraphEdge, Presence, Relation } from './graph'
+import type { GraphEdge, Presence } from './graph'
 import {
   type Mistake,
   missingObject,
@@ -11,9 +18,6 @@ import {
 } from './mistakes'
 import { nodeId, type ObjectName } from './node-id'
 import type { Entry, ObjectIndex } from './object-index'
-import type { NameReference, SelectorReference } from './reference'
-import { referencesOf } from './references'
-import { WORKLOAD_TYPES } from './workloads'
 
 /** A resolved reference. */
 export interface Link extends Pick<GraphEdge, 'call' | 'origin'> {

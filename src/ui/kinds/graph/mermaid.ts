@@ -1,5 +1,6 @@
+import type { Relation } from '../../../explain/references/reference'
 import { groupBy } from '../../../std/group-by'
-import type { AppGraph, GraphNode, Relation } from './graph'
+import type { AppGraph, GraphNode } from './graph'
 
 const WIRES: readonly Relation[] = ['routes', 'selects', 'calls']
 const BROKEN_STYLE = 'stroke:#c62828,color:#c62828'

@@ -1,16 +1,14 @@
-// The ways in which a reference can be broken, each with its message and near match.
-import type { ConfigMap, Secret, Service } from '../../../api/generated/core-v1'
 import type { Gateway, ReferenceGrant } from '../../../api/generated/gateway-v1'
 import type { Labels } from '../../../api/machinery/selectors'
-import { isListedSecret } from '../../../lab/host/attachment'
+import { partsOf } from '../../../explain/references/parts'
+import type { Reference, SelectorReference } from '../../../explain/references/reference'
+import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
 import { closestWord } from '../../../std/closest-word'
 import { formatList } from '../../base/words'
 import { selectorText } from '../objects/relations'
 import type { Problem } from './graph'
 import type { ObjectName } from './node-id'
 import type { Entry, ObjectIndex } from './object-index'
-import type { FieldPath, Part, Reference, SelectorReference } from './reference'
-import { templateOf } from './workloads'
 
 export interface Mistake extends Pick<Problem, 'brief' | 'text' | 'path' | 'misspelled'> {
   /** Searches for a near match, which compares the name with every candidate. */
@@ -82,7 +80,7 @@ export function missingPart(
   targets: readonly Entry[],
 ): Mistake | undefined {
   for (const { noun, value, path } of parts) {
-    const offers = targets.map((target) => partsOf(target, noun))
+    const offers = targets.map(({ object, pods }) => object && partsOf(object, noun, pods))
     if (offers.some((offer) => !offer || offer.includes(value))) continue
     const others = [...new Set(offers.flat())]
       .filter((other) => other && typeof other === typeof value)
@@ -100,36 +98,6 @@ export function missingPart(
     }
   }
   return undefined
-}
-
-/** Returns an object's keys, ports or listeners. Undefined if any value may be valid. */
-function partsOf(
-  { type, object, pods }: Entry,
-  noun: Part['noun'],
-): readonly unknown[] | undefined {
-  if (!object) return undefined
-  if (noun === 'key') {
-    if (isListedSecret(object)) return undefined
-    const config = object as Pick<Secret, 'type' | 'data' | 'stringData'> &
-      Pick<ConfigMap, 'binaryData'>
-    // The token controller adds the keys.
-    if (config.type === 'kubernetes.io/service-account-token') return undefined
-    return Object.keys({ ...config.data, ...config.stringData, ...config.binaryData })
-  }
-  if (type === 'Service' || type === 'Gateway') {
-    const { spec } = object as Service
-    if (spec?.type === 'ExternalName') return undefined
-    const ports = spec?.ports ?? (object as Gateway).spec?.listeners ?? []
-    return ports.flatMap(({ name, port }) => [name, port])
-  }
-  const specs = [templateOf(object), ...pods].flatMap((pod) => pod?.spec ?? [])
-  if (specs.length === 0) return undefined
-  return specs
-    .flatMap(({ containers, initContainers = [] }) => [
-      ...containers,
-      ...initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always'),
-    ])
-    .flatMap(({ ports = [] }) => ports.map(({ name }) => name))
 }
 
 /** Checks a reference of the Gateway API across namespaces. Undefined if it may be allowed. */

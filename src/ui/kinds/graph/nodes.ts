@@ -2,12 +2,13 @@ import type { Service } from '../../../api/generated/core-v1'
 import type { Gateway, HTTPRoute } from '../../../api/generated/gateway-v1'
 import type { Ingress } from '../../../api/generated/networking-v1'
 import { controllerOf } from '../../../api/object'
+import { WORKLOAD_TYPES } from '../../../explain/references/pod-template'
+import { portMappings } from '../../../explain/references/references'
 import { subjectOf } from '../../session/objects/object-path'
 import type { GraphNode, NodeRole, Presence } from './graph'
 import { nodeId, type ObjectName } from './node-id'
 import type { Entry, ObjectIndex } from './object-index'
-import { portMappings } from './references'
-import { hostOf, WORKLOAD_TYPES } from './workloads'
+import { hostOf } from './workloads'
 
 const ATTACHMENTS = `ConfigMap Secret PersistentVolumeClaim PersistentVolume StorageClass
 HorizontalPodAutoscaler PodDisruptionBudget ServiceAccount Role RoleBinding ClusterRole

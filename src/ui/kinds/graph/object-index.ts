@@ -2,9 +2,10 @@ import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { type Labels, matchesLabels, selectorRequirements } from '../../../api/machinery/selectors'
 import type { KubeObject } from '../../../api/object'
+import { predictLabels } from '../../../explain/references/pod-template'
 import type { Services } from '../../../lab/calls/call'
 import { idOf, nodeId, type ObjectName } from './node-id'
-import { hostOf, type ObjectsByUid, predictLabels } from './workloads'
+import { hostOf, type ObjectsByUid } from './workloads'
 
 /** An object that can be a node. */
 export interface Entry extends ObjectName {

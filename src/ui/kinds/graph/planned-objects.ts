@@ -1,9 +1,9 @@
 import type { KubeObject } from '../../../api/object'
+import { templateOf } from '../../../explain/references/pod-template'
 import { fieldOf, isPlainObject } from '../../../std/plain-object'
 import { lastApplied } from '../objects/last-applied'
 import { idOf } from './node-id'
 import { ObjectIndex } from './object-index'
-import { templateOf } from './workloads'
 
 /** Indexes the objects as they would be after applying `manifests`. */
 export function plannedIndex(

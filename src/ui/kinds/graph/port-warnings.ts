@@ -1,11 +1,11 @@
 // A Service's `targetPort` that a stand-in doesn't declare. Either port may be the wrong one.
 import type { Service } from '../../../api/generated/core-v1'
+import { templateOf } from '../../../explain/references/pod-template'
 import { standInsOf } from './calls'
 import type { GraphNode } from './graph'
 import type { Link } from './links'
 import { nodeId } from './node-id'
 import type { ObjectIndex } from './object-index'
-import { templateOf } from './workloads'
 
 /** Undefined unless the link leads from a Service to a stand-in that declares only other ports. */
 export function portWarning({ source, target }: Link, index: ObjectIndex): GraphNode['warning'] {

@@ -1,10 +1,10 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
+import { typeOf } from '../../../explain/references/object-type'
 import { managingRelease } from '../../../lab/inspections/helm-release'
 import { fieldOf } from '../../../std/plain-object'
 import { type Derived, deriveAsIs, type Source } from '../../session/sources/derive'
 import { revisionOf } from '../workloads/revisions'
-import { typeOf } from './node-id'
 import { isGenerated } from './user-objects'
 import { podController } from './workloads'
 

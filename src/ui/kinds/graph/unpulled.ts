@@ -2,14 +2,14 @@
 import type { Container } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { type KubeObject, keyOf } from '../../../api/object'
+import { templateOf } from '../../../explain/references/pod-template'
+import { itemsAt } from '../../../explain/references/reference'
 import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { unpulledContainers } from '../pod/container-view'
 import { idOf } from './node-id'
-import { itemsAt } from './reference'
 import { graphOf } from './source'
-import { templateOf } from './workloads'
 
 /** Derives `ID IMAGE` for each workload's failed pulls. Empty while explanations are hidden. */
 export const unpulledOf = perSession((session) =>

@@ -1,9 +1,10 @@
 // Separates the user's objects from the cluster's own, mostly by their field managers.
 import type { KubeObject } from '../../../api/object'
+import { typeOf } from '../../../explain/references/object-type'
 import { isBuiltInObject } from '../objects/built-in-objects'
 import { LAST_APPLIED } from '../objects/last-applied'
 import { isSystemNamespace } from '../objects/system-namespaces'
-import { idOf, typeOf } from './node-id'
+import { idOf } from './node-id'
 
 const INSTALLERS = /^(kubeadm|minikube|kube-apiserver)/
 const USER_CLIENTS = /^(kubectl|helm|kubarium)/

@@ -1,9 +1,9 @@
 // Recognizes the objects that open the close-up of a user's own controller.
 import type { KubeObject } from '../../../api/object'
+import { templateOf } from '../../../explain/references/pod-template'
 import { controllerImage } from '../../../lab/inspections/scripts'
 import type { CloseUp, ObjectsTarget } from '../../../lab/lessons/stage-direction'
 import { customKindFor } from '../../session/objects/object-path'
-import { templateOf } from '../graph/workloads'
 
 /** A ReplicaSet doesn't count, so that it still opens the controllers that keep the script running. */
 export function runsScript(object: KubeObject): boolean {

@@ -1,22 +1,9 @@
 // Converts between API objects, their API paths and the page's subjects.
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
 import { type KubeObject, keyOf, type ResourceRef, resourcePath } from '../../../api/object'
+import { builtInKinds } from '../../../explain/references/object-type'
 import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
 import type { Subject } from '../subject'
-
-/** The built-in kinds that support `get`. */
-const KINDS = `ComponentStatus ConfigMap Endpoints Event LimitRange Namespace Node PersistentVolume
-PersistentVolumeClaim Pod PodTemplate ReplicationController ResourceQuota Secret Service
-ServiceAccount APIService ControllerRevision DaemonSet Deployment ReplicaSet StatefulSet
-HorizontalPodAutoscaler CronJob Job CertificateSigningRequest ClusterTrustBundle Ingress
-IngressClass IPAddress NetworkPolicy ServiceCIDR PodDisruptionBudget ClusterRole
-ClusterRoleBinding Role RoleBinding CSIDriver CSINode CSIStorageCapacity StorageClass
-VolumeAttachment VolumeAttributesClass MutatingAdmissionPolicy MutatingAdmissionPolicyBinding
-MutatingWebhookConfiguration ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding
-ValidatingWebhookConfiguration CustomResourceDefinition PriorityClass Lease RuntimeClass
-EndpointSlice DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice FlowSchema
-PriorityLevelConfiguration GatewayClass Gateway GRPCRoute HTTPRoute ReferenceGrant
-BackendTLSPolicy`.split(/\s+/)
 
 /** The resource name of a kind, as in API paths: `deployments`, `networkpolicies`, `ingresses`. */
 export function pluralOf(kind: string): string {
@@ -26,7 +13,7 @@ export function pluralOf(kind: string): string {
   return /[^aeiou]y$/.test(name) ? `${name.slice(0, -1)}ies` : `${name}s`
 }
 
-const kindByPlural = new Map(KINDS.map((kind) => [pluralOf(kind), kind]))
+const kindByPlural = new Map(builtInKinds.map((kind) => [pluralOf(kind), kind]))
 
 /** A kind that a CRD defines, in the version that the page reads. */
 export interface CustomKind extends ResourceRef {
@@ -157,7 +144,7 @@ export function subjectOfPath(path: string): Subject {
 /** The target that names one object in a stage direction. */
 export function targetOfObject({ kind = '', namespace, name }: Reference): ObjectsTarget {
   const custom = [...customKinds.values()].find((each) => each.kind === kind)
-  const resource = custom && !KINDS.includes(kind) ? custom.resource : pluralOf(kind)
+  const resource = custom && !builtInKinds.includes(kind) ? custom.resource : pluralOf(kind)
   return { type: 'objects', resource, namespace: namespace || undefined, name }
 }
 

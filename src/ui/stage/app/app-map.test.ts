@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
+import type { Relation } from '../../../explain/references/reference'
 import type { RequestRoute } from '../../../lab/traffic/requests'
-import type { GraphEdge, GraphNode, NodeRole, Relation } from '../../kinds/graph/graph'
+import type { GraphEdge, GraphNode, NodeRole } from '../../kinds/graph/graph'
 import { appMap } from './app-map'
 import { groupsOf, unfoldedNodes } from './groups'
 import { routeLinks } from './route-links'

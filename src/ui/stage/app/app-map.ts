@@ -1,8 +1,9 @@
 // Turns the app's graph into the cards and links that the view lays out and draws.
 
+import type { Relation } from '../../../explain/references/reference'
 import type { Entrance } from '../../../lab/entrances/entrances'
 import { groupBy } from '../../../std/group-by'
-import type { AppGraph, GraphEdge, GraphNode, Problem, Relation } from '../../kinds/graph/graph'
+import type { AppGraph, GraphEdge, GraphNode, Problem } from '../../kinds/graph/graph'
 import { releaseKey } from '../../kinds/graph/releases'
 import type { Group } from './groups'
 import type { AppMap, CardRole, MapCard, MapLink } from './layout/map'

@@ -10,10 +10,10 @@ import {
 import { NAMESPACES, SECRETS } from '../../../api/resources'
 import type { ApiResponse } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
+import { templateOf } from '../../../explain/references/pod-template'
+import { referencesOf } from '../../../explain/references/references'
 import type { UnreadResource } from '../../../transfer/copy/plan'
 import { copiedResources, customResourcesOf } from '../../../transfer/copy/sources'
-import { referencesOf } from '../../kinds/graph/references'
-import { templateOf } from '../../kinds/graph/workloads'
 import { isIntercepted, retryAfterMs } from '../../session/attached/retry-policy'
 
 const PAGE_SIZE = 500

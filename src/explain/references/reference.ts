@@ -1,7 +1,15 @@
-import type { LabelSelector } from '../../../api/generated/meta-v1'
-import type { Problem, Relation } from './graph'
+import type { LabelSelector } from '../../api/generated/meta-v1'
+import type { FieldPath } from '../../lab/diagnosis/diagnosis'
 
-export type FieldPath = Problem['path']
+export type Relation =
+  | 'routes'
+  | 'selects'
+  | 'calls'
+  | 'uses'
+  | 'scales'
+  | 'protects'
+  | 'isolates'
+  | 'grants'
 
 /** A key, port or listener that a reference needs in its target. */
 export interface Part {

@@ -1,12 +1,8 @@
 // The references of a pod spec. Unlike `podReferences`, which authorizes kubelets, they have field
 // paths, keys and `optional`.
-import type {
-  ConfigMapProjection,
-  Container,
-  PodSpec,
-  Volume,
-} from '../../../api/generated/core-v1'
-import { type FieldPath, itemsAt, type NameReference, partAt } from './reference'
+import type { ConfigMapProjection, Container, PodSpec, Volume } from '../../api/generated/core-v1'
+import type { FieldPath } from '../../lab/diagnosis/diagnosis'
+import { itemsAt, type NameReference, partAt } from './reference'
 
 const relation = 'uses'
 const CONFIG_FIELDS = [
