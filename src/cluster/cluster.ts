@@ -11,6 +11,7 @@ import type {
   TypedLine,
   TypedLineResult,
 } from '../lab/commands/commands'
+import type { Diagnosis } from '../lab/diagnosis/diagnosis'
 import type { DownloadResponse } from '../lab/host/download'
 import type { HelmRequest } from '../lab/inspections/charts'
 import type { HistoryRequest } from '../lab/inspections/history'
@@ -28,7 +29,7 @@ import type { StepStatus } from '../lab/lessons/lesson-step'
 import type { FinalState, Outcome } from '../lab/runs/outcome'
 import type { ClusterSpec } from '../lab/spec/spec'
 import { isSystemNamespace } from '../lab/spec/system-namespaces'
-import type { LabState } from '../lab/state'
+import type { ApiHealth, LabState } from '../lab/state'
 import { PublicAddresses } from '../node/network/public-addresses'
 import { RouteTable } from '../node/network/route-table'
 import { UserImages } from '../node/runtime/images/user-images'
@@ -51,6 +52,7 @@ import { addMachines, type MachineDeps, outsideBootMicros } from './machines/mac
 import { isWorker } from './machines/workers'
 import { NetworkSplit } from './network-split'
 import { pendingDeadlines } from './observe/deadlines'
+import type { Diagnoser } from './observe/diagnoser'
 import { inspect } from './observe/inspection'
 import { MachineStateCache } from './observe/machine-state-cache'
 import { MessageTap } from './observe/message-tap'
@@ -108,6 +110,8 @@ export class Cluster {
   observation: Observation = {}
   /** Called after each `perform`, when the command has taken effect. It must only read. */
   onPerformed: (() => void) | undefined
+  /** Whether the API responds to the user's computer. Undefined unless a host probes it. */
+  apiHealth: (() => ApiHealth) | undefined
   readonly visitListeners = new Set<VisitListener>()
   readonly #machineDeps: MachineDeps
   readonly #readiness: Readiness
@@ -119,6 +123,7 @@ export class Cluster {
   readonly #cloud: Cloud | undefined
   #commandLog: CommandLog | undefined
   #lessonSteps: LessonSteps | undefined
+  #diagnoser: Diagnoser | undefined
 
   constructor(
     spec: ClusterSpec,
@@ -355,6 +360,32 @@ export class Cluster {
   objects(): readonly KubeObject[] {
     const stored = newestMember(this.sim, this.spec)?.peek('/registry/') ?? []
     return stored.map(({ value }) => value as KubeObject).filter((object) => object.metadata?.uid)
+  }
+
+  /** What works at this instant, what doesn't, and why. It only observes, and needs the extras. */
+  diagnose(): Diagnosis {
+    return this.#createDiagnoser().diagnose()
+  }
+
+  /** Like `diagnose`, but only for a display: it is reused while nothing has happened. */
+  get recentDiagnosis(): Diagnosis {
+    return this.#createDiagnoser().recent(this.apiHealth?.())
+  }
+
+  #createDiagnoser(): Diagnoser {
+    const { sim, spec } = this
+    const { extras, writes } = this.#machineDeps
+    this.#diagnoser ??= new (extras().Diagnoser)({
+      sim,
+      spec,
+      lastWriter: () => writes.lastMember,
+      state: () => {
+        const machines = this.#machineStates()
+        const deadlines = pendingDeadlines(sim, spec, machines)
+        return { ...this.stateWith(machines, false), deadlines, api: this.apiHealth?.() }
+      },
+    })
+    return this.#diagnoser
   }
 
   /** Whether a Service has an endpoint that is ready, powered and listening. It only observes. */

@@ -30,6 +30,7 @@ import { createAuto, createStories } from './create-stories'
 import { createFileServer } from './file-server'
 import { loginOptions } from './login-options'
 import { machineNetwork } from './machine-network'
+import { Diagnoser } from './observe/diagnoser'
 import { inspectRaft } from './observe/raft-logs'
 import { inspectRequests } from './observe/request-tracks'
 import { inspectChartFiles } from './workstation/home-charts'
@@ -70,7 +71,8 @@ export const extras = {
   adviceOnMachine,
   machinePrograms,
   systemProcesses,
-  // The sentences of the captions, Follow and Why, and Auto's beats.
+  // The diagnosis, the sentences of the captions, Follow and Why, and Auto's beats.
+  Diagnoser,
   createAuto,
   createNarration,
   createStories,

@@ -12,6 +12,7 @@ import {
   writeKeys,
 } from '../client/causes'
 import type { AppliedWrite } from '../control-plane/etcd/applier'
+import type { EtcdMember } from '../control-plane/etcd/member'
 import type { WatchEvent } from '../control-plane/etcd/rpc'
 import type { Simulation } from '../sim/simulation'
 import { memberOn } from './etcd-members'
@@ -22,6 +23,8 @@ import { memberOn } from './etcd-members'
  * before it responds.
  */
 export class WriteRecorder {
+  /** A member that had the latest recorded write. Its store stays readable after it has exited. */
+  lastMember: EtcdMember | undefined
   readonly #sim: Simulation
   readonly #members: readonly string[]
   /** The requests that are recorded. Every member applies each of them, and again after a restart. */
@@ -47,6 +50,7 @@ export class WriteRecorder {
       return
     }
     this.#recorded.add(origin)
+    this.#noteLastMember(event.kv.modRevision)
     const write: Write = {
       subresource: caller?.subresource ?? '',
       before,
@@ -68,6 +72,13 @@ export class WriteRecorder {
     }
     const { causes } = this.#sim
     causes.within(origin.cause, () => causes.add(action, writeKeys(write)))
+  }
+
+  #noteLastMember(revision: number): void {
+    for (const machine of this.#members) {
+      const member = memberOn(this.#sim.machine(machine))
+      if (member?.revision === revision) this.lastMember = member
+    }
   }
 
   /** Finds the leader that committed an entry. It has none if it died just after the commit. */

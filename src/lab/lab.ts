@@ -1,6 +1,7 @@
 import type { KubeObject } from '../api/object'
 import type { StepId } from '../sim/causes'
 import type { CommandResult, LabCommand } from './commands/commands'
+import type { Diagnosis } from './diagnosis/diagnosis'
 import type { AutoRequest } from './explanations/auto'
 import type { Caption } from './explanations/caption'
 import type {
@@ -66,6 +67,8 @@ export interface LabChannel {
   replayAttempt(attempt: Attempt): Promise<string | undefined>
   /** Returns all objects of these kinds directly from etcd, even if no API server is available. */
   objects(kinds: readonly string[]): Promise<readonly KubeObject[]>
+  /** Returns what works at this instant, what doesn't, and why. */
+  diagnosis(): Promise<Diagnosis>
   /** Returns up to `limit` trace events with an id greater than `from`, oldest first. */
   trace(from: number, limit: number): Promise<readonly TraceRecord[]>
   /**
@@ -137,6 +140,7 @@ export const labMethods: {
   restoreReport: 'read',
   replayAttempt: 'input',
   objects: 'read',
+  diagnosis: 'read',
   trace: 'read',
   cancel: 'setting',
   story: 'read',

@@ -51,6 +51,7 @@ export const overview = (): string =>
     'It is part of Kubarium, not of Kubernetes.',
     '',
     ...offeredTypes.map((type) => `  ${usageOf(type)}`),
+    '  lab diagnose',
     '  lab eval CHECK',
     '',
     'Run "lab help COMMAND" for the values that a command accepts.',
@@ -73,7 +74,7 @@ function candidatesAfter(
   prefix: string,
   machines: readonly string[],
 ): readonly string[] {
-  if (name === undefined) return [...offeredTypes, 'eval', 'help']
+  if (name === undefined) return [...offeredTypes, 'diagnose', 'eval', 'help']
   if (name === 'help') return args.length === 0 ? offeredTypes : []
   const type = typeNamed(name)
   if (!type) return []

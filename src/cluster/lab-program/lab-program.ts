@@ -4,6 +4,8 @@ import type { CommandLog } from '../../cli/workstation/command-log'
 import { describeCommand } from '../../explain/stories/command-clauses'
 import type { LabCommand, TrafficResponse } from '../../lab/commands/commands'
 import { parseDuration } from '../../lab/commands/duration'
+import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
+import { formatDiagnosis } from '../../lab/diagnosis/text'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { respondingPod } from '../../lab/traffic/hop-text'
 import type { Simulation } from '../../sim/simulation'
@@ -31,6 +33,7 @@ export interface LabHost {
   perform(command: LabCommand): string | undefined
   request(from: string, url: string): Future<TrafficResponse> | string
   build(command: BuildCommand): Future<BuildReport>
+  diagnose(): Diagnosis
   createSettleDetector(): { settled(): boolean }
 }
 
@@ -48,9 +51,15 @@ export function labProgram(host: LabHost): Program {
       return yield* refuse(process, 'not available during an exam, except "lab powerOn MACHINE"')
     }
     if (name === 'eval') return yield* evaluate(host, process, args.join(' '))
+    if (name === 'diagnose' && !args.includes('--help') && !args.includes('-h')) {
+      if (args[0])
+        return yield* refuse(process, `unexpected argument "${args[0]}"\nUsage: lab diagnose`)
+      return yield* succeed(process, formatDiagnosis(host.diagnose(), host.sim.now))
+    }
     const isHelp = ['help', '--help', '-h'].includes(name)
     const subject = isHelp ? args[0] : name
-    if (subject === undefined || subject === 'eval') return yield* succeed(process, overview())
+    if (subject === undefined || subject === 'eval' || subject === 'diagnose')
+      return yield* succeed(process, overview())
     const type = typeNamed(subject)
     if (!type) return yield* refuse(process, `unknown command "${subject}"; "lab help" lists them`)
     if (refusals[type]) return yield* refuse(process, `${type}: ${refusals[type]}`)

@@ -53,6 +53,7 @@ export class ApiProbe {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
+    cluster.apiHealth = () => this.#health
     this.#schedule()
   }
 

@@ -157,6 +157,10 @@ export class KubeScheduler implements Process {
     return this.#decisions.report(pod)
   }
 
+  isRequeued(uid: string): boolean {
+    return this.#queue.isRequeued(uid)
+  }
+
   /**
    * Runs when this replica becomes the leader. As with upstream's `delayCacheUntilActive`, a
    * standby has no watches, so a new leader first syncs its informers.

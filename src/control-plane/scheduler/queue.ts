@@ -106,6 +106,12 @@ export class SchedulingQueue {
     this.#entries.delete(uid)
   }
 
+  /** Whether a pod is due for another attempt, and doesn't wait for a change. */
+  isRequeued(uid: string): boolean {
+    const location = this.#entries.get(uid)?.location
+    return location === 'active' || location === 'backoff' || location === 'in flight'
+  }
+
   /** Resolves with the next pod to schedule. Only one caller may wait at a time. */
   pop(): Future<PodInfo> {
     const future = new Future<PodInfo>()

@@ -3,9 +3,9 @@ import type { ContainerDetail } from '../../client/causes'
 import type { Caption } from '../../lab/explanations/caption'
 import type { CauseRecord, StepId } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
+import type { CrashReason } from '../diagnosis/crash-reasons'
 import { CaptionList } from './caption-list'
 import type { ClusterFacts } from './cluster-facts'
-import type { CrashReason } from './crash-reasons'
 import { ObjectIndex } from './object-index'
 
 /** A caption without the fields that the current step supplies. */

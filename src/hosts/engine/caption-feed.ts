@@ -21,6 +21,10 @@ export class CaptionFeed {
     this.#createNarration = createNarration
   }
 
+  get isWritten(): boolean {
+    return this.#narration !== undefined
+  }
+
   get bottlenecks(): LabState['bottlenecks'] {
     return this.#narration?.bottlenecks.current
   }

@@ -150,9 +150,12 @@ export class Driver {
     const { auto, pacer } = this.#clock
     const { bottlenecks } = this.captions
     const servicesDown = physical.traffic && this.captions.servicesDown
+    const isTold =
+      this.captions.isWritten && this.#activity !== 'booting' && this.#activity !== 'replaying'
     auto?.setTimers(physical)
     return {
       ...physical,
+      ...(isTold && { diagnosis: this.cluster.recentDiagnosis }),
       ...(bottlenecks && { bottlenecks }),
       ...(servicesDown && { servicesDown }),
       ...(auto && { auto: auto.state }),

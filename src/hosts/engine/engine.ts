@@ -4,6 +4,7 @@ import type { Cluster } from '../../cluster/cluster'
 import { memberOn } from '../../cluster/etcd-members'
 import { inspectController } from '../../cluster/observe/controller-inspection'
 import type { CommandResult, LabCommand } from '../../lab/commands/commands'
+import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import type { AutoRequest } from '../../lab/explanations/auto'
 import type { Caption } from '../../lab/explanations/caption'
 import type {
@@ -122,6 +123,11 @@ export class Engine implements LabChannel {
   async objects(kinds: readonly string[]): Promise<readonly KubeObject[]> {
     await this.#queue.whenReadable
     return this.cluster.objects().filter(({ kind = '' }) => kinds.includes(kind))
+  }
+
+  async diagnosis(): Promise<Diagnosis> {
+    await this.#queue.whenWritable
+    return this.cluster.diagnose()
   }
 
   async inspect(request: InspectRequest): Promise<Inspection | undefined> {

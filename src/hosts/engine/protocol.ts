@@ -62,8 +62,8 @@ export interface StateChange {
    * reordered.
    */
   readonly names?: readonly string[]
-  /** Set if `state` omits `requests`, because they haven't changed. */
-  readonly keepsRequests?: true
+  /** The fields that `state` omits, because they haven't changed. */
+  readonly kept?: readonly ('requests' | 'diagnosis')[]
 }
 
 /** The difference between a run's captions and those that were last sent. */

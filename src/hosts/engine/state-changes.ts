@@ -1,19 +1,21 @@
 import type { LabState, MachineState } from '../../lab/state'
 import type { StateChange } from './protocol'
 
-/**
- * Computes the difference between successive lab states, so that only changed machines and request
- * counts are sent to the page.
- */
+/** The large fields that keep their identity while they don't change. */
+const keptFields = ['requests', 'diagnosis'] as const
+
+/** Computes the difference between successive lab states, so that only changes are sent to the page. */
 export class StateChanges {
   #sent: readonly MachineState[] = []
-  #sentRequests: LabState['requests']
+  #last: LabState | undefined
 
   since(state: LabState): StateChange {
-    const { requests, ...rest } = state
-    const isKept = requests !== undefined && requests === this.#sentRequests
-    this.#sentRequests = requests
-    return isKept ? { ...this.#diffMachines(rest), keepsRequests: true } : this.#diffMachines(state)
+    const kept = keptFields.filter((field) => state[field] && state[field] === this.#last?.[field])
+    this.#last = state
+    if (kept.length === 0) return this.#diffMachines(state)
+    const rest = { ...state }
+    for (const field of kept) delete rest[field]
+    return { ...this.#diffMachines(rest), kept }
   }
 
   #diffMachines({ machines, ...state }: LabState): StateChange {
@@ -32,9 +34,8 @@ export class StateChanges {
 
 /** Applies a change to the previous lab state. Unchanged parts keep their object identity. */
 export function applyStateChange(before: LabState | undefined, change: StateChange): LabState {
-  const state = change.keepsRequests
-    ? { ...change.state, requests: before?.requests }
-    : change.state
+  const state = { ...change.state }
+  for (const field of change.kept ?? []) Object.assign(state, { [field]: before?.[field] })
   const old = before?.machines ?? []
   if (change.machines.length === 0 && !change.names) return { ...state, machines: old }
   const byName = new Map(old.map((machine) => [machine.id, machine]))

@@ -127,7 +127,7 @@ async function handleStory(
 }
 
 const routes =
-  'GET /lab/v1/state, GET /lab/v1/run, POST /lab/v1/commands, POST /lab/v1/terminal, POST /lab/v1/cancel, GET /lab/v1/trace, GET /lab/v1/inspect, GET /lab/v1/follow, GET /lab/v1/why'
+  'GET /lab/v1/state, GET /lab/v1/diagnosis, GET /lab/v1/run, POST /lab/v1/commands, POST /lab/v1/terminal, POST /lab/v1/cancel, GET /lab/v1/trace, GET /lab/v1/inspect, GET /lab/v1/follow, GET /lab/v1/why'
 
 /** Routes a request under `/lab/v1/` to the lab channel. */
 export async function handleLab(
@@ -139,6 +139,7 @@ export async function handleLab(
 ): Promise<void> {
   const route = `${method} ${url.pathname}`
   if (route === 'GET /lab/v1/state') sendJson(response, 200, await lab.state())
+  else if (route === 'GET /lab/v1/diagnosis') sendJson(response, 200, await lab.diagnosis())
   else if (route === 'GET /lab/v1/run') {
     sendText(response, 'application/json', serializeRun({ ...(await lab.run()), ...thisBuild() }))
   } else if (route === 'POST /lab/v1/commands') await handleCommands(lab, body, response)

@@ -78,6 +78,7 @@ const controlPlaneCauses = {
     'API unreachable',
     message ? `The API fails with ${quote(message)}.` : "The API doesn't respond yet.",
   ],
+  clientCutOff: () => ['API unreachable', 'Your computer is cut off from the load balancer.'],
   /** `roles` are `the controller manager` and `the scheduler`. */
   takeover: ({ roles, hasStandby }: { roles: Names; hasStandby: boolean }, when: string) => [
     'taking over',
@@ -131,6 +132,7 @@ const machineCauses = {
 /** What becomes of the pods on a machine that is down. */
 export type Fate =
   | 'unnoticed'
+  | 'untainted'
   | 'replaced'
   | 'evicted'
   | 'returning'
@@ -160,6 +162,7 @@ function lostText({ count, wanted, machines, isRunning, fate }: LostFigures, whe
   const [it, them] = count === 1 ? ['It is', 'it'] : ['They are', 'them']
   const texts: { readonly [key in Fate]: string } = {
     unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
+    untainted: `${lost}. The Node gets the taint that evicts ${them}${when}.`,
     replaced: `${lost}, and will be replaced${when}.`,
     evicted: `${lost}, and will be evicted${when}.`,
     returning: `${which} ${count === 1 ? 'comes' : 'come'} back with ${where}.`,
@@ -189,8 +192,7 @@ const workloadCauses = {
     'pulling',
     `${machine} is pulling ${image}.`,
   ],
-  stopping: ({ pod }: { pod: string }) => ['stopping', `${pod} has to stop first.`],
-  terminating: ({ pod }: { pod: string }) => ['Terminating', `${pod} is being deleted.`],
+  stopping: ({ pod }: { pod: string }) => ['stopping', `${pod} is still stopping.`],
   held: ({ name, finalizer }: { name: string; finalizer: string }) => [
     'Terminating',
     `The finalizer ${finalizer} keeps ${name} from being deleted.`,
@@ -223,6 +225,10 @@ const workloadCauses = {
     `needs ${resource}`,
     `ResourceQuota ${name} requires every container to set ${resource}.`,
   ],
+  limitRange: ({ rule }: { rule: string }) => [
+    'violates LimitRange',
+    `A LimitRange refuses its pods, because the ${rule}.`,
+  ],
   podSecurity: ({ level, violation }: { level: string; violation: string }) => [
     'violates PodSecurity',
     `The namespace enforces the Pod Security level ${level}, which rejects ${quote(violation)}.`,
@@ -249,7 +255,7 @@ const schedulingCauses = {
   ],
   tooLittle: (need: { resource: string; requested: string; free: string }) => [
     `too little ${need.resource}`,
-    `A pod requests ${need.requested} of ${need.resource}, but no node has more than ${need.free} left.`,
+    `A pod's request for ${need.resource} is ${need.requested}, but no node has more than ${need.free} left.`,
   ],
   noNodeLabel: ({ label }: { label: string }) => [
     'no node matches',
@@ -270,12 +276,13 @@ const schedulingCauses = {
   ],
 } as const satisfies Table
 
-export type PullProblem = 'absent' | 'denied' | 'invalid' | 'never' | 'other'
+export type PullProblem = 'absent' | 'denied' | 'invalid' | 'noHost' | 'never' | 'other'
 
 const pullTexts: { readonly [problem in PullProblem]: (image: string) => Words } = {
   absent: (image) => ['image not found', `No registry has the image ${image}.`],
   denied: (image) => ['image not found', `The image ${image} doesn't exist, or needs a password.`],
   invalid: (image) => ['invalid image name', `${image} isn't a valid image name.`],
+  noHost: (image) => ['no such registry', `The registry of ${image} doesn't exist.`],
   never: (image) => [
     'image not on node',
     `${image} isn't on the node, and imagePullPolicy forbids pulling it.`,
@@ -322,15 +329,18 @@ const containerCauses = {
     'crashing',
     `Container ${container} crashes because ${reason}. ${fix}`,
   ],
-  crashes: (crash: In & { exitCode: number; isRepeated: boolean }, when: string) => [
+  crashes: (
+    crash: In & { exitCode: number; isRepeated: boolean; lastLine?: string },
+    when: string,
+  ) => [
     'crashing',
     crash.isRepeated
-      ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}. Its log may show why.`
+      ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}. ${crash.lastLine ? `Its log ends with ${quote(crash.lastLine)}` : 'Its log may show why'}.`
       : `Container ${crash.container} ended with exit code ${crash.exitCode}, and gets another try${when}.`,
   ],
-  completes: ({ container }: In) => [
-    'keeps ending',
-    `The command of container ${container} ends with exit code 0, so the kubelet keeps restarting it.`,
+  commandEnds: ({ container, exitCode }: In & { exitCode: number }) => [
+    `exits with ${exitCode}`,
+    `The command of container ${container} ends with exit code ${exitCode}${exitCode === 0 ? ', so the kubelet keeps restarting it' : ''}.`,
   ],
   /** The cause is gone, or was a single event. */
   retrying: ({ what }: { what: string }, when: string) => [
@@ -383,9 +393,13 @@ const referenceCauses = {
     `No pod has the labels ${selector}.`,
   ],
   noEndpoints: () => ['no endpoints', 'It has no selector, and no EndpointSlice has an address.'],
-  notListening: ({ pod, port, others }: { pod: string; port: number; others: Names }) => [
+  notListening: ({ pod, port, others }: { pod: string; port: string; others: Names }) => [
     `nothing on port ${port}`,
     `Nothing listens on port ${port} in ${pod}${others.length > 0 ? `. It listens on ${names(others, 'other port')}` : ''}.`,
+  ],
+  notListeningYet: ({ pod, port }: { pod: string; port: number }) => [
+    'not listening yet',
+    `${pod} gets requests, but doesn't listen on port ${port} yet.`,
   ],
   onlyLoopback: ({ pod, port }: { pod: string; port: number }) => [
     'only on localhost',
@@ -423,6 +437,8 @@ const referenceCauses = {
     'not accepted',
     `Its Gateway reports ${quote(message)}.`,
   ],
+  /** A remark. */
+  noAddress: () => ['no address', 'No load balancer has given it an external address.'],
   /** A remark. `what` is such as `an ingress controller`. */
   notInstalled: ({ what }: { what: string }) => [
     'no address',
@@ -430,6 +446,15 @@ const referenceCauses = {
   ],
   /** The words of `explain/storage`. */
   storage: ({ brief, sentence }: { brief: string; sentence: string }) => [brief, sentence],
+  binding: ({ claim }: { claim: string }) => [
+    'Binding',
+    `Claim ${claim} is being bound to a volume.`,
+  ],
+  /** `difference` is a predicate such as `has only 1Gi`. */
+  volumeMismatch: (near: { claim: string; volume: string; difference: string }) => [
+    'No matching volume',
+    `No volume matches claim ${near.claim}. ${near.volume} ${near.difference}.`,
+  ],
   noMetrics: ({ brief, reason }: { brief: string; reason: string }) => [
     brief,
     `The autoscaler can't act, because ${reason}.`,

@@ -78,6 +78,8 @@ export interface Verdict {
   readonly source?: Source | undefined
   /** Undefined unless the state is `waiting`. */
   readonly wait?: Wait | undefined
+  /** True for a Service or a route of which some requests still succeed. */
+  readonly isPartial?: true | undefined
   /** True if the cause rests on a guess about a stand-in. */
   readonly isGuess?: true | undefined
   /** Kubernetes' own message, verbatim. Undefined if it has none. */

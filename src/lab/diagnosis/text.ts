@@ -20,7 +20,7 @@ export function longText({ cause, wait, isGuess }: Verdict, now: Micros): string
 }
 
 /** Names what doesn't work, in a sentence. Empty if `longText` does that already. */
-export function leadText({ type, object, state, counts, cause }: Entry): string {
+export function leadText({ type, object, state, counts, cause, isPartial }: Entry): string {
   if (state === 'ok') return ''
   if (type === 'dns') return cause?.type === 'noDns' ? '' : "DNS doesn't fully work."
   if (!object) return ''
@@ -28,7 +28,9 @@ export function leadText({ type, object, state, counts, cause }: Entry): string 
   if (!counts || state === 'unknown') {
     const verb = { waiting: 'is waiting', stuck: 'is stuck', unknown: "can't be checked" }[state]
     const isFailing = state === 'stuck' && (type === 'service' || type === 'route')
-    return isFailing ? `Requests to ${kind} ${name} fail.` : `${kind} ${name} ${verb}.`
+    return isFailing
+      ? `${isPartial ? 'Some requests' : 'Requests'} to ${kind} ${name} fail.`
+      : `${kind} ${name} ${verb}.`
   }
   const { wanted, ready, old } = counts
   if (old && state === 'stuck' && cause?.type !== 'podsLost') {

@@ -499,6 +499,12 @@ export class Containerd implements Process, Cri {
     return this.#images.pull(name, (host) => this.#options.contactRegistry?.(this.#env, host))
   }
 
+  /** Whether a pull would succeed now. It doesn't pull. */
+  canPull(name: string): boolean {
+    const contact = (host: string) => this.#options.contactRegistry?.(this.#env, host)
+    return this.#images.resolve(name, contact).resolution.ok
+  }
+
   removeImage(name: string): void {
     this.#images.remove(name)
   }

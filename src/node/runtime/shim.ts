@@ -64,6 +64,7 @@ export interface ShimOptions {
 }
 
 export interface ShimSandbox {
+  readonly podUid: string
   pids?: ContainerOptions['pidsCgroup']
   /** The PID of the pod's shim on the machine. The pause process has the next one. */
   readonly pid: number
@@ -171,13 +172,22 @@ export class Shim implements Process {
     for (const container of this.#containers.values()) container.materializeLog()
   }
 
-  openSandbox({ id, firstHostId, config: { hostNetwork, limits } }: SandboxStatus): void {
+  openSandbox({ id, firstHostId, config }: SandboxStatus): void {
+    const { uid: podUid, hostNetwork, limits } = config
     // Linux loads the module of a file system when it is first mounted.
     linuxKernel(this.#env).loadModule('overlay')
     const sockets = hostNetwork ? this.hostSockets : new Sockets()
     const [pid, startedAt] = [machinePids(this.#env.host).next(2), this.#env.clock.wall()]
     const cgroup = new PodCgroup(this.cpu, this.#env.clock, limits)
-    this.#sandboxes.set(id, { pid, startedAt, firstHostId, containers: [], sockets, cgroup })
+    this.#sandboxes.set(id, {
+      podUid,
+      pid,
+      startedAt,
+      firstHostId,
+      containers: [],
+      sockets,
+      cgroup,
+    })
   }
 
   get sandboxes(): ReadonlyMap<string, ShimSandbox> {

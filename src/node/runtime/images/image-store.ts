@@ -5,8 +5,13 @@ import { isUserKnown } from '../../../userland/images/image'
 import type { ContainerConfig, CriResult, ImageStatus, SandboxConfig } from '../cri'
 import { imageLayers } from '../resources/container-disk'
 import type { RuntimeKind } from '../runtime-kind'
-import { fullImageName, parseImageName } from './image-name'
-import { type ImageManifest, type RegistryContact, resolveThrough } from './registry'
+import { fullImageName, type ImageName, parseImageName } from './image-name'
+import {
+  type ImageManifest,
+  type ImageResolution,
+  type RegistryContact,
+  resolveThrough,
+} from './registry'
 import type { UserImages } from './user-images'
 
 /** Like that of a registry mirror in the same data center: a pull of nginx takes 0.6 s. */
@@ -82,6 +87,20 @@ export class ImageStore {
     return manifest && image ? { ...manifest, image } : manifest
   }
 
+  /** Finds what a pull would get, and what it meets on its way to the registry. */
+  resolve(
+    name: string,
+    contact: (host: string) => RegistryContact | undefined,
+  ): { parsed: ImageName; reached: RegistryContact | undefined; resolution: ImageResolution } {
+    const parsed = parseImageName(name)
+    const found = this.#userImages.resolve(parsed)
+    const isOwn = this.#userImages.find(fullImageName(parsed), undefined) !== undefined
+    const hasRegistry = !isOwn && (found.ok || found.failure.kind !== 'unreachable')
+    const reached = hasRegistry ? contact(parsed.host) : undefined
+    const resolution = reached ? resolveThrough(reached, parsed, found) : found
+    return { parsed, reached, resolution }
+  }
+
   /**
    * Pulls an image. The duration depends on the size of the layers that the node doesn't have yet.
    */
@@ -90,12 +109,7 @@ export class ImageStore {
     contact: (host: string) => RegistryContact | undefined,
   ): Future<CriResult<ImageStatus>> {
     const result = new Future<CriResult<ImageStatus>>()
-    const parsed = parseImageName(name)
-    const found = this.#userImages.resolve(parsed)
-    const isOwn = this.#userImages.find(fullImageName(parsed), undefined) !== undefined
-    const hasRegistry = !isOwn && (found.ok || found.failure.kind !== 'unreachable')
-    const reached = hasRegistry ? contact(parsed.host) : undefined
-    const resolution = reached ? resolveThrough(reached, parsed, found) : found
+    const { parsed, reached, resolution } = this.resolve(name, contact)
     const { clock, random } = this.#env
     const lookup = (reached?.delay ?? 0) + millis(random.between(49, 51))
     if (!resolution.ok) {

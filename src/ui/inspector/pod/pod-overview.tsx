@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import { crashReasonOf } from '../../../explain/captions/crash-reasons'
+import { crashReasonOf } from '../../../explain/diagnosis/crash-reasons'
 import type { PodInspection } from '../../../lab/inspections/inspection'
 import { clockText, countdownText } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'

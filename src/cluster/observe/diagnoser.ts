@@ -1,0 +1,108 @@
+import type { KubeObject } from '../../api/object'
+import type { EtcdMember } from '../../control-plane/etcd/member'
+import { advanceDigest } from '../../control-plane/etcd/mvcc/store'
+import type { KeyValue } from '../../control-plane/etcd/rpc'
+import { diagnose } from '../../explain/diagnosis/diagnose'
+import type { Machinery } from '../../explain/diagnosis/facts'
+import { ObjectStore } from '../../explain/diagnosis/object-store'
+import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
+import { type Micros, seconds } from '../../sim/time'
+import { jsonEqual } from '../../std/json-equal'
+import { etcdHosts } from '../addresses'
+import { newestMember } from '../etcd-members'
+import { isReset } from './machine-state-cache'
+import { type MachinerySources, machineryOf } from './machinery'
+
+export interface DiagnoserSources extends MachinerySources {
+  state(): Machinery['state']
+  /** The member that had the latest write. Its store stays readable after it has exited. */
+  lastWriter(): EtcdMember | undefined
+}
+
+/** A program can close a port without a step in the cause record. A healthy cluster is checked this often. */
+const healthyAgeMax = seconds(30)
+/** Waits also end without a step, as when a slow server begins to listen. */
+const troubledAgeMax = seconds(0.5)
+
+/** Diagnoses a simulated cluster. It only reads, so it never changes the run. */
+export class Diagnoser {
+  readonly #sources: DiagnoserSources
+  #objects = new ObjectStore()
+  /** The objects by their keys in etcd, because a deletion doesn't have the object. */
+  readonly #byKey = new Map<string, KubeObject>()
+  #revision = 0
+  /** The store's digest at `#revision`, which shows whether a member has the same history. */
+  #digest = 0
+  #latest: { diagnosis: Diagnosis; inputs: readonly unknown[]; expiresAt: Micros } | undefined
+
+  constructor(sources: DiagnoserSources) {
+    this.#sources = sources
+  }
+
+  /** The result depends only on the present, and not on earlier calls. */
+  diagnose(): Diagnosis {
+    const { sim, state } = this.#sources
+    this.#refresh()
+    const machinery = machineryOf(this.#sources, state())
+    return diagnose({ now: sim.now, epochMs: sim.epochMs, objects: this.#objects, machinery })
+  }
+
+  /**
+   * Like `diagnose`, for a display. It does no work while nothing has happened, and an unchanged
+   * diagnosis keeps its identity. `health` is any further input that can change.
+   */
+  recent(health: unknown): Diagnosis {
+    const { causes, now } = this.#sources.sim
+    const inputs = [causes.lastId, health]
+    const last = this.#latest
+    if (last && now < last.expiresAt && jsonEqual(last.inputs, inputs)) return last.diagnosis
+    const fresh = this.diagnose()
+    const diagnosis = last && jsonEqual(last.diagnosis, fresh) ? last.diagnosis : fresh
+    const isHealthy = fresh.entries.every(({ state }) => state === 'ok')
+    this.#latest = {
+      diagnosis,
+      inputs,
+      expiresAt: now + (isHealthy ? healthyAgeMax : troubledAgeMax),
+    }
+    return diagnosis
+  }
+
+  /** Returns the member with the newest objects. Undefined if a reset has deleted all of them. */
+  #member(): EtcdMember | undefined {
+    const { sim, spec, lastWriter } = this.#sources
+    const [running, last] = [newestMember(sim, spec), lastWriter()]
+    // A follower that is behind only lags. A leader that is behind has been restored.
+    if (running && (running.isLeader || running.revision >= (last?.revision ?? 0))) return running
+    const hosts = etcdHosts(spec).flatMap(({ name }) => sim.machine(name) ?? [])
+    return hosts.every(isReset) ? undefined : last
+  }
+
+  #refresh(): void {
+    const member = this.#member()
+    const { revision = 0, digest = 0 } = member ?? {}
+    if (revision === this.#revision && digest === this.#digest) return
+    const changes = revision > this.#revision ? member?.changesSince(this.#revision) : undefined
+    const continues = changes && advanceDigest(this.#digest, changes) === digest
+    this.#revision = revision
+    this.#digest = digest
+    if (continues) {
+      for (const { kv } of changes) this.#apply(kv)
+      return
+    }
+    this.#objects = new ObjectStore()
+    this.#byKey.clear()
+    for (const kv of member?.peek('/registry/') ?? []) this.#apply(kv)
+  }
+
+  #apply({ key, value, version }: KeyValue): void {
+    const object = value as KubeObject | undefined
+    if (version !== 0 && object?.metadata?.uid) {
+      this.#byKey.set(key, object)
+      this.#objects.set(object)
+      return
+    }
+    const before = this.#byKey.get(key)
+    if (before) this.#objects.delete(before)
+    this.#byKey.delete(key)
+  }
+}

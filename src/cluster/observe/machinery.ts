@@ -1,0 +1,160 @@
+// Reads what the diagnosis needs from the machines. It sends nothing and wakes no container.
+
+import type { Pod } from '../../api/generated/core-v1'
+import { type Systemd, systemdName } from '../../cli/login/systemd'
+import type { ApiServer } from '../../control-plane/apiserver/server'
+import type { KubeScheduler } from '../../control-plane/scheduler/kube-scheduler'
+import type { Machinery, PolicyBlock, ProcessFacts } from '../../explain/diagnosis/facts'
+import type { ClusterSpec } from '../../lab/spec/spec'
+import { storageDriverOf } from '../../lab/spec/storage-driver'
+import type { Kubelet } from '../../node/kubelet/kubelet'
+import { kernelNetwork } from '../../node/network/kernel'
+import { runtimeProcess } from '../../node/runtime/runtime-kind'
+import { type Shim, shimName } from '../../node/runtime/shim'
+import type { Machine } from '../../sim/machine'
+import type { Simulation } from '../../sim/simulation'
+import { type Micros, minutes } from '../../sim/time'
+import { masterNames } from '../addresses'
+import { serviceRulesOf } from '../traffic/request-observer'
+import { runtimeOf } from './inspection'
+import { programOf } from './programs'
+
+export interface MachinerySources {
+  readonly sim: Simulation
+  readonly spec: ClusterSpec
+}
+
+/** The steps after which components retry: the user's faults and repairs, and etcd's elections. */
+const disturbances =
+  /^(power.*|restart|isolate|reconnect|.*(Link|Links|Network|Worker|Instance)|crashProcess|set(Cloud|Storage).*|elect|markHealthy|initCluster)$/
+/** Every component has retried by then. */
+const disturbanceAgeMax = minutes(6)
+/** The exit codes of SIGKILL and SIGTERM. */
+const signalCodes = [137, 143]
+
+export function machineryOf(sources: MachinerySources, state: Machinery['state']): Machinery {
+  const { sim, spec } = sources
+  const machineOf = ({ spec }: Pod) => sim.machine(spec.nodeName ?? '')
+  const sandboxes = new Map<Machine, ReturnType<typeof sandboxesOn>>()
+  const sandboxOf = (pod: Pod) => {
+    const machine = machineOf(pod)
+    if (machine && !sandboxes.has(machine)) sandboxes.set(machine, sandboxesOn(machine))
+    return machine && sandboxes.get(machine)?.get(pod.metadata.uid ?? '')
+  }
+  let disturbedAt: Micros | undefined
+  return {
+    state,
+    isHosted: spec.hosted,
+    makesCalls: spec.calls === true,
+    storageDriver: spec.storage ? storageDriverOf(spec).name : undefined,
+    disturbedAt: () => (disturbedAt ??= latestDisturbance(sim)),
+    process: (machine, name) => processFacts(sim.machine(machine), name),
+    runs(pod) {
+      const running = sandboxOf(pod)?.containers ?? []
+      return pod.spec.containers.every(({ name }) =>
+        running.some(({ config, exited }) => config.name === name && !exited.done),
+      )
+    },
+    lastRun(pod, container) {
+      const machine = machineOf(pod)
+      const found =
+        machine &&
+        runtimeOf(machine)
+          ?.diagnosePod(pod.metadata.uid ?? '')
+          .get(container)
+      return found && { lastOutput: found.lastOutput, isGuessed: found.source === 'guessed' }
+    },
+    openPorts: (pod) =>
+      (sandboxOf(pod)?.sockets.all ?? []).map(({ port, protocol, service }) => ({
+        port,
+        protocol: protocol.toUpperCase(),
+        isLoopbackOnly: service?.isLoopbackOnly === true,
+      })),
+    componentListens: (pod, port) =>
+      sandboxOf(pod)?.containers.some(({ component }) => component?.listens(port)) === true,
+    getsImage(id, image, mayPull) {
+      const machine = sim.machine(id)
+      const runtime = machine && runtimeOf(machine)
+      return (mayPull ? runtime?.canPull(image) : runtime?.image(image) !== undefined) === true
+    },
+    slicesOn: (machine, service) => serviceRulesOf(sim.machine(machine))?.slices(service) ?? [],
+    policyBlock: (from, to, port, protocol) =>
+      policyBlock(machineOf(to), { from, to, port, protocol }),
+    isRequeued: ({ metadata }) =>
+      masterNames(spec).some((master) =>
+        programOf<Partial<KubeScheduler>>(sim.machine(master), 'kube-scheduler')?.isRequeued?.(
+          metadata.uid ?? '',
+        ),
+      ),
+  }
+}
+
+/** Returns the newest sandbox of each pod on a machine, by the pod's UID. */
+function sandboxesOn(machine: Machine) {
+  const all = programOf<Shim>(machine, shimName)?.sandboxes.values() ?? []
+  return new Map(Array.from(all, (sandbox) => [sandbox.podUid, sandbox]))
+}
+
+function latestDisturbance({ causes, now }: Simulation): Micros {
+  for (let id = causes.lastId; id >= causes.firstId; id--) {
+    const step = causes.step(id)
+    if (!step || step.time < now - disturbanceAgeMax) break
+    const isTakeover = step.object?.kind === 'Lease' && step.object.namespace === 'kube-system'
+    if (isTakeover || disturbances.test(step.verb)) return step.time
+  }
+  return Number.NEGATIVE_INFINITY
+}
+
+function processFacts(machine: Machine | undefined, name: string): ProcessFacts | undefined {
+  const process = machine && (name === 'runtime' ? runtimeProcess(machine) : machine.process(name))
+  if (!machine || !process || process.startedAt < machine.powerSince) return undefined
+  const { status, startedAt, endedAt } = process
+  const server = name === 'kube-apiserver' ? (process.program as Partial<ApiServer>) : undefined
+  const isRunning = status === 'running' && (!server || server.isServing === true)
+  const code = process.exited.value ?? 0
+  const hasFailed = code !== 0 && !signalCodes.includes(code)
+  const willRestart = status !== 'running' && isRestartPending(machine, process.name)
+  return { isRunning, startedAt, endedAt, hasFailed, willRestart }
+}
+
+/** A process belongs to a systemd unit, or else to a pod in kube-system. */
+function isRestartPending(machine: Machine, name: string): boolean {
+  const units = (machine.find(systemdName) as Systemd | undefined)?.units()
+  const unit = units?.find((one) => one.name === name)
+  if (unit) return unit.state === 'activating'
+  const kubelet = programOf<Kubelet>(machine, 'kubelet')
+  if (!kubelet) return units?.some((one) => one.state === 'activating') === true
+  const uids = runtimeOf(machine)?.podUids() ?? []
+  return uids.some((uid) => kubelet.containerSummaries(uid)?.some((one) => one.name === name))
+}
+
+interface Connection {
+  readonly from: Pod
+  readonly to: Pod
+  readonly port: number
+  readonly protocol: string
+}
+
+/** As on the real path, the destination's machine evaluates the policies of both ends. */
+function policyBlock(
+  machine: Machine | undefined,
+  { from, to, port, protocol }: Connection,
+): PolicyBlock | undefined {
+  const table = machine?.alive ? kernelNetwork(machine.host(machine.bootOwner)).policies : undefined
+  if (!table?.isActive || from === to) return undefined
+  const [sender, receiver] = [from, to].map(
+    ({ metadata: { namespace = '', name, labels = {} }, status }) => ({
+      ip: status.podIP ?? '',
+      pod: { namespace, name, labels },
+    }),
+  )
+  if (!sender || !receiver) return undefined
+  const destination = { port, protocol, target: receiver.pod }
+  for (const direction of ['egress', 'ingress'] as const) {
+    const [subject, peer] = direction === 'egress' ? [sender, receiver] : [receiver, sender]
+    const verdict = table.evaluate(direction, subject.pod, peer, destination)
+    if (verdict && verdict.allowedBy === undefined)
+      return { direction, policies: verdict.isolatedBy }
+  }
+  return undefined
+}

@@ -1,0 +1,143 @@
+// The Services that a container is known to call, and whether those calls can work.
+
+import type { Container, Pod, Service } from '../../api/generated/core-v1'
+import { isReady, readyCondition } from '../../api/machinery/conditions'
+import type { KubeObject } from '../../api/object'
+import { callsAnnotation } from '../../lab/calls/annotation'
+import type { Call } from '../../lab/calls/call'
+import { findCalls } from '../../lab/calls/find-calls'
+import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
+import type { Micros } from '../../sim/time'
+import { missingObject } from './broken-references'
+import { commandLineOf, type PodContainer } from './containers'
+import type { DiagnosisContext } from './context'
+import { fieldSource, inherit, stuck, worst } from './verdict'
+
+/**
+ * The calls of each container's spec, with the lists of objects that they were found in. Keyed weakly,
+ * because a search takes about a millisecond, and its inputs rarely change.
+ */
+const callsCache = new WeakMap<Container, { lists: readonly unknown[]; calls: readonly Call[] }>()
+
+/** Matches the commands with which scripts wait for a host, and captures its name. */
+const hostCheck =
+  /\b(?:nslookup|getent hosts|nc(?: -\w+(?: \d+)?)*|pg_isready -h|ping(?: -c ?\d+)?) ([a-z][a-z\d-]*)(\.\S*)?/g
+
+/** Returns the calls without which a container doesn't work. */
+export function requiredCalls(
+  { objects }: DiagnosisContext,
+  container: PodContainer,
+): readonly Call[] {
+  const { pod, spec } = container
+  const { namespace = 'default' } = pod.metadata
+  const services = objects.list<Service>('Service')
+  const lists = [services, objects.list('ConfigMap'), objects.list('Secret')]
+  const cached = callsCache.get(spec)
+  if (cached?.lists.every((list, index) => list === lists[index])) return cached.calls
+  const caller = {
+    namespace,
+    metadata: pod.metadata,
+    spec: pod.spec,
+    container: spec,
+    configMap: (name: string) => objects.get('ConfigMap', `${namespace}/${name}`),
+    secret: (name: string) => objects.get('Secret', `${namespace}/${name}`),
+  }
+  const found = findCalls(caller, services).filter(
+    ({ isOptional, target }) => !isOptional && target.type !== 'not simulated',
+  )
+  const checked = [...commandLineOf(spec).matchAll(hostCheck)].flatMap(
+    ([, name = '', rest]): Call[] => {
+      const exists = objects.get('Service', `${namespace}/${name}`) !== undefined
+      const isLocal = !rest || rest.startsWith('.$') || rest.startsWith(`.${namespace}`)
+      if (!isLocal || name === 'localhost' || found.some(({ host }) => host.split('.')[0] === name))
+        return []
+      const path = [spec.args ? 'args' : 'command']
+      const target = { type: exists ? 'service' : 'missing', namespace, name } as const
+      const source = { type: 'argument', name: '', line: undefined, path } as const
+      return [{ host: name, port: undefined, isOptional: false, target, source }]
+    },
+  )
+  const calls = [...found, ...checked]
+  callsCache.set(spec, { lists, calls })
+  return calls
+}
+
+/** Undefined if the call's Service doesn't exist. */
+export function serviceOf({ objects }: DiagnosisContext, { target }: Call): Service | undefined {
+  return 'name' in target ? objects.get('Service', `${target.namespace}/${target.name}`) : undefined
+}
+
+function callSource(
+  context: DiagnosisContext,
+  { pod, path }: PodContainer,
+  { source }: Call,
+): Source {
+  if (source.type === 'annotation') {
+    return context.podSource(pod, ['metadata', 'annotations', callsAnnotation])
+  }
+  if (source.type === 'demo') return context.podSource(pod, [...path, 'image'])
+  const { from } = source
+  const config = from && context.objects.get(from.kind, `${pod.metadata.namespace}/${from.name}`)
+  if (from && config) return fieldSource(config, ['data', from.key])
+  return context.podSource(pod, [...path, ...source.path, 'value'])
+}
+
+/** Finds a call to a Service or a port that doesn't exist. Undefined if there is none. */
+export function brokenCallVerdict(
+  context: DiagnosisContext,
+  container: PodContainer,
+): Verdict | undefined {
+  if (!context.isListed('Service', container.pod.metadata.namespace)) return undefined
+  const call = requiredCalls(context, container).find(({ target }) => target.type !== 'service')
+  if (!call || !('name' in call.target)) return undefined
+  const service = serviceOf(context, call)
+  const source = callSource(context, container, call)
+  if (!service) return stuck(missingObject(context, 'Service', call.target.name), source)
+  const others = (service.spec.ports ?? []).map(({ port }) => String(port))
+  const owner = `Service ${call.target.name}`
+  return stuck(
+    { type: 'missingPart', owner, noun: 'port', value: String(call.port), others },
+    source,
+  )
+}
+
+export const dnsService = ({ objects }: DiagnosisContext): KubeObject | undefined =>
+  objects.get('Service', 'kube-system/kube-dns')
+
+/** Returns why something that a failing container calls doesn't work. Undefined if all of it does. */
+export function dependencyVerdict(
+  context: DiagnosisContext,
+  container: PodContainer,
+): Verdict | undefined {
+  const services = requiredCalls(context, container).flatMap(
+    (call) => serviceOf(context, call) ?? [],
+  )
+  const dns = services.length > 0 ? dnsService(context) : undefined
+  return worst(
+    [
+      brokenCallVerdict(context, container),
+      ...services.map((service) => context.inheritFrom(service)),
+      dns && inherit(context.verdictOf(dns), 'dns'),
+    ].map((verdict) => !verdict?.isPartial && verdict),
+  )
+}
+
+/** Returns since when all Services that a container calls have had their present pods, or -Infinity. */
+export function dependenciesReadyAt(context: DiagnosisContext, container: PodContainer): Micros {
+  const { objects } = context
+  const called = requiredCalls(context, container).flatMap((call) => serviceOf(context, call) ?? [])
+  const dns = called.length > 0 ? dnsService(context) : undefined
+  const times = [...called, ...(dns ? [dns] : [])].map((service) => {
+    const since = objects
+      .slicesOf(service)
+      .flatMap(({ endpoints }) => endpoints ?? [])
+      .map(({ targetRef }) => objects.get<Pod>('Pod', `${targetRef?.namespace}/${targetRef?.name}`))
+      .filter(isReady)
+      .map((pod) => context.timeOf(readyCondition(pod)?.lastTransitionTime))
+    return Math.max(
+      context.writtenAt(service),
+      since.length > 0 ? Math.min(...since) : Number.NEGATIVE_INFINITY,
+    )
+  })
+  return Math.max(...times)
+}

@@ -1,0 +1,179 @@
+// Whether the control plane can be reached, and has a quorum and leaders.
+
+import type { Cause } from '../../lab/diagnosis/causes'
+import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
+import { isCutBetween, quorumOf, voters } from '../../lab/quorum'
+import type { MachineRole } from '../../lab/state'
+import { seconds } from '../../sim/time'
+import type { DiagnosisContext } from './context'
+import type { Machinery } from './facts'
+import { outlookOf, willHavePower } from './processes'
+import { inherit, machineSource, ok, stuck, waiting, worst } from './verdict'
+
+/** Each part is undefined if it works, and otherwise has the verdict for entries that need it. */
+export interface ControlPlane {
+  readonly verdict: Verdict
+  /** Whether any API server can write to etcd. */
+  readonly store?: Verdict | undefined
+  /** Whether workers can reach such a server. */
+  readonly api?: Verdict | undefined
+  readonly controllers?: Verdict | undefined
+  readonly scheduler?: Verdict | undefined
+  /** The masters whose API servers can write, or soon will. */
+  readonly masters: readonly string[]
+  readonly balancer?: string | undefined
+}
+
+const roles = {
+  'kube-controller-manager': 'the controller manager',
+  'kube-scheduler': 'the scheduler',
+} as const
+
+/** The load balancer's health checks and the client's retries have caught up after this long. */
+const reconnectTime = seconds(45)
+
+const idsOf = ({ state }: Machinery, role: MachineRole) =>
+  state.machines.filter((one) => one.role === role).map(({ id }) => id)
+
+export const controlPlaneOf = (context: DiagnosisContext): ControlPlane => context.once(examine)
+
+function examine(context: DiagnosisContext): ControlPlane {
+  const { machinery } = context
+  if (!machinery) return { verdict: ok, masters: [] }
+  const { state } = machinery
+  const quorum = quorumOf(state)
+  const members = voters(state).map(({ machine }) => machine)
+  const coming = members.filter((id) => outlookOf(context, id, 'etcd') !== 'down')
+  const peersOf = (id: string) => coming.filter((other) => !isCutBetween(state, id, other))
+  // A member gets its data only from a leader that it reaches directly.
+  const leaders = quorum.leader
+    ? [quorum.leader.machine]
+    : coming.filter((id) => peersOf(id).length >= quorum.needed)
+  const useful = [...new Set(leaders.flatMap(peersOf))]
+  const masters = idsOf(machinery, 'master').filter(
+    (id) =>
+      outlookOf(context, id, 'kube-apiserver') !== 'down' &&
+      (members.includes(id) ? useful.includes(id) : peersOf(id).some((m) => useful.includes(m))),
+  )
+  const store =
+    etcdVerdict(context, machinery, leaders.length > 0) ?? serverVerdict(context, masters)
+  const [balancer] = idsOf(machinery, 'load-balancer')
+  const api = worst([store, balancer !== undefined && balancerVerdict(context, balancer, masters)])
+  const leaderOf = (...components: (keyof typeof roles)[]) =>
+    store?.state === 'stuck' ? store : worst([store, leaderVerdict(context, components, masters)])
+  const leadership = leaderOf('kube-controller-manager', 'kube-scheduler')
+  const verdict =
+    (api && leadership?.state !== 'stuck' ? api : worst([api, leadership])) ??
+    clientVerdict(context, machinery, balancer)
+  const { alive: votes, members: count } = quorum
+  const remark: Cause = { type: 'quorumKept', votes, members: count }
+  const part = (one: Verdict | undefined) => inherit(one, 'control-plane')
+  return {
+    verdict: verdict ?? (votes < count ? { state: 'ok', cause: remark } : ok),
+    store: part(store),
+    api: part(api),
+    controllers: part(leaderOf('kube-controller-manager')),
+    scheduler: part(leaderOf('kube-scheduler')),
+    masters,
+    balancer,
+  }
+}
+
+/** Returns the link between two groups that is cut. Undefined if there is none. */
+export function cutLink(
+  { machinery }: DiagnosisContext,
+  from: readonly string[],
+  to: readonly string[],
+): Source | undefined {
+  for (const one of from) {
+    const other = machinery && to.find((each) => isCutBetween(machinery.state, one, each))
+    if (other) return { type: 'link', from: one, to: other }
+  }
+  return undefined
+}
+
+function etcdVerdict(
+  context: DiagnosisContext,
+  machinery: Machinery,
+  willHaveQuorum: boolean,
+): Verdict | undefined {
+  const { state } = machinery
+  const { holds, leader, members, alive } = quorumOf(state)
+  const masters = idsOf(machinery, 'master')
+  if (masters.every((id) => context.machine(id)?.isReset)) return stuck({ type: 'mastersReset' })
+  if (!masters.some((id) => willHavePower(context, id))) {
+    return stuck({ type: 'mastersOff', count: masters.length }, machineSource(masters[0] ?? ''))
+  }
+  if (voters(state).some(({ isOutOfSpace }) => isOutOfSpace)) return stuck({ type: 'etcdFull' })
+  if (holds) return leader ? undefined : waiting({ type: 'electing' }, 'election')
+  const hosts = voters(state).map(({ machine }) => machine)
+  const down = hosts.filter((id) => outlookOf(context, id, 'etcd') !== 'running')
+  const off = down.filter((id) => /^(off|shutting-down)$/.test(context.machine(id)?.power ?? 'off'))
+  const on = down.filter((id) => !off.includes(id))
+  const stopped = on.filter((id) => outlookOf(context, id, 'etcd') === 'down')
+  const starting = on.filter((id) => !stopped.includes(id))
+  const noun = context.machine(hosts[0] ?? '')?.role === 'etcd' ? 'etcd machine' : 'master'
+  const cause: Cause = { type: 'noQuorum', members, votes: alive, noun, off, starting, stopped }
+  if (willHaveQuorum) return waiting(cause, 'quorum')
+  const [machine] = [...off, ...stopped]
+  return stuck(cause, machine ? machineSource(machine) : cutLink(context, hosts, hosts))
+}
+
+function serverVerdict(context: DiagnosisContext, masters: readonly string[]): Verdict | undefined {
+  if (masters.length === 0) return stuck({ type: 'noApiServer', isStarting: false })
+  const serves = masters.some((id) => outlookOf(context, id, 'kube-apiserver') === 'running')
+  return serves ? undefined : waiting({ type: 'noApiServer', isStarting: true }, 'boot')
+}
+
+function balancerVerdict(
+  context: DiagnosisContext,
+  balancer: string,
+  masters: readonly string[],
+): Verdict | undefined {
+  const source = machineSource(balancer)
+  const outlook = outlookOf(context, balancer, 'load-balancer')
+  if (outlook === 'down') return stuck({ type: 'balancerDown', how: 'off' }, source)
+  const reached = masters.filter((id) => !cutLink(context, [balancer], [id]))
+  if (masters.length > 0 && reached.length === 0) {
+    return stuck({ type: 'balancerDown', how: 'cut off' }, cutLink(context, [balancer], masters))
+  }
+  if (outlook === 'running') return masters.length > 0 ? serverVerdict(context, reached) : undefined
+  return { ...waiting({ type: 'balancerDown', how: 'starting' }, 'boot'), source }
+}
+
+function leaderVerdict(
+  context: DiagnosisContext,
+  components: readonly (keyof typeof roles)[],
+  masters: readonly string[],
+): Verdict | undefined {
+  const leases = context.machinery?.state.leases ?? []
+  const missing = components.filter(
+    (name) => !leases.some((lease) => lease.name === name && masters.includes(lease.machine)),
+  )
+  const hostsOf = (name: string) => masters.filter((id) => outlookOf(context, id, name) !== 'down')
+  const absent = missing.filter((name) => hostsOf(name).length === 0)
+  if (absent.length > 0) {
+    const source = masters.length === 1 ? machineSource(masters[0] as string) : undefined
+    return stuck({ type: 'noLeader', roles: absent.map((name) => roles[name]) }, source)
+  }
+  if (missing.length === 0) return undefined
+  const hasStandby = idsOf(context.machinery as Machinery, 'master').length > 1
+  const cause: Cause = { type: 'takeover', roles: missing.map((name) => roles[name]), hasStandby }
+  const ends = missing.map((name) => context.deadline('leaseExpiry', name) ?? Number.NaN)
+  return waiting(cause, 'leaseExpiry', Math.max(...ends) || undefined)
+}
+
+/** Checks the user's own way to the API, which also fails for reasons that no machine shows. */
+function clientVerdict(
+  context: DiagnosisContext,
+  machinery: Machinery,
+  balancer: string | undefined,
+): Verdict | undefined {
+  const { api } = machinery.state
+  const link = cutLink(context, idsOf(machinery, 'client'), balancer ? [balancer] : [])
+  if (link) return stuck({ type: 'clientCutOff' }, link)
+  if (api?.state !== 'silent') return undefined
+  return context.now < Math.max(api.since, machinery.disturbedAt()) + reconnectTime
+    ? waiting({ type: 'apiSilent' }, 'boot')
+    : stuck({ type: 'apiSilent', message: api.message }, undefined, api.message)
+}

@@ -1,0 +1,230 @@
+// Why a container ends, and whether it will again.
+
+import type { ConfigMap, ContainerStateTerminated } from '../../api/generated/core-v1'
+import { parseDuration } from '../../lab/commands/duration'
+import type { Cause } from '../../lab/diagnosis/causes'
+import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
+import { shortImage } from '../../lab/explanations/pod-names'
+import { type Micros, minutes, seconds } from '../../sim/time'
+import { podSpecReferences } from '../references/pod-spec-references'
+import { missingObject, targetOf } from './broken-references'
+import { dependenciesReadyAt, dependencyVerdict } from './calls'
+import { commandFields, commandLineOf, type PodContainer } from './containers'
+import { type DiagnosisContext, timeTolerance } from './context'
+import { type CrashReason, crashReasonOf } from './crash-reasons'
+import { isAbout, probeFailure } from './probes'
+import { startErrorVerdict } from './starting-pods'
+import { fieldSource, stuck, waiting } from './verdict'
+
+/** A container that lasts this long between two ends works most of the time. */
+const runLengthMax = minutes(4)
+/** Without a known cause, this many crashes in a row are a loop. */
+const crashesMin = 3
+/** A kill by a probe or for memory can be a single event. */
+const killsMin = 2
+
+/** What a container's end shows, and how many ends in a row prove that it isn't chance. */
+interface Ending {
+  readonly verdict: Verdict
+  readonly countMin: number
+}
+
+/** Explains a container that has ended, and waits for its restart or gets none. */
+export function crashVerdict(context: DiagnosisContext, container: PodContainer): Verdict {
+  const { spec, status } = container
+  const run = status?.state?.terminated ?? status?.lastState?.terminated ?? { exitCode: 0 }
+  const [, backOff = ''] = /^back-off (\S+) /.exec(status?.state?.waiting?.message ?? '') ?? []
+  const delay = parseDuration(backOff)
+  const until =
+    delay === undefined ? undefined : context.ifAhead(context.timeOf(run.finishedAt) + delay)
+  const retry: Cause = { type: 'retrying', what: `start container ${spec.name}` }
+  const ending = endingOf(context, container, run)
+  if (!ending) return waiting(retry, 'backOff', until)
+  if (ending.verdict.state !== 'stuck' || (status?.restartCount ?? 0) + 1 >= ending.countMin) {
+    return ending.verdict
+  }
+  const { exitCode } = run
+  return waiting(
+    { type: 'crashes', container: spec.name, exitCode, isRepeated: false },
+    'backOff',
+    until,
+  )
+}
+
+/** Explains the end of a container that isn't restarted. Undefined if it shows no lasting cause. */
+export function failureVerdict(
+  context: DiagnosisContext,
+  container: PodContainer,
+): Verdict | undefined {
+  const run = container.status?.state?.terminated
+  const verdict = run?.exitCode ? endingOf(context, container, run)?.verdict : undefined
+  return verdict?.state === 'stuck' && verdict.source ? verdict : undefined
+}
+
+/** Returns the verdict of a container that only runs between two ends. Undefined if it may last. */
+export function recurringVerdict(
+  context: DiagnosisContext,
+  container: PodContainer,
+): Verdict | undefined {
+  const { restartCount = 0, state, lastState } = container.status ?? {}
+  const run = lastState?.terminated
+  if (!run) return undefined
+  const length = Math.max(0, context.timeOf(run.finishedAt) - context.timeOf(run.startedAt))
+  const age = context.now - context.timeOf(state?.running?.startedAt)
+  if (length > runLengthMax || age > 1.25 * length + seconds(10)) return undefined
+  const { verdict, countMin = 0 } = endingOf(context, container, run) ?? {}
+  return verdict?.state === 'stuck' && restartCount >= countMin ? verdict : undefined
+}
+
+/** Undefined if the run was ended from outside, or if what made it fail has changed since. */
+function endingOf(
+  context: DiagnosisContext,
+  container: PodContainer,
+  run: ContainerStateTerminated,
+): Ending | undefined {
+  const { pod, spec, path } = container
+  const { reason = '', exitCode, message = '' } = run
+  if (reason === 'StartError')
+    return { verdict: startErrorVerdict(context, container, message), countMin: 1 }
+  const startedAt = context.timeOf(run.startedAt)
+  const isLong = context.timeOf(run.finishedAt) - startedAt > runLengthMax
+  if (reason.endsWith('Unknown') || (isLong && pod.status?.phase !== 'Failed')) return undefined
+  if (reason === 'OOMKilled') {
+    const limit = spec.resources?.limits?.memory ?? pod.spec.resources?.limits?.memory
+    const fields = [path, ['spec']].map((parent) => [...parent, 'resources', 'limits', 'memory'])
+    const cause: Cause = { type: 'outOfMemory', container: spec.name, limit: limit?.toString() }
+    return { verdict: stuck(cause, context.podSource(pod, ...fields), reason), countMin: killsMin }
+  }
+  const killer = killerOf(context, container, startedAt)
+  if (killer === 'hook') {
+    const source = context.podSource(pod, [...path, 'lifecycle', 'postStart'])
+    return { verdict: stuck({ type: 'hookFails', container: spec.name }, source), countMin: 1 }
+  }
+  // Only the user, or the stop of a machine, sends other signals.
+  if (!killer && (exitCode === 137 || exitCode === 143)) return undefined
+  const probe = killer && probeFailure(context, container, killer)
+  const output = context.machinery?.lastRun(pod, spec.name)?.lastOutput ?? message
+  const known = probe ? undefined : crashReasonOf(output)
+  const isCertain = probe ? probe.isCertain : known && !known.mayPass
+  const dependency =
+    isCertain || (!probe && exitCode === 0) ? undefined : dependencyVerdict(context, container)
+  if (dependency) return { verdict: dependency, countMin: 1 }
+  const changedAt = Math.max(
+    configuredAt(context, container),
+    isCertain ? startedAt - seconds(60) : dependenciesReadyAt(context, container),
+  )
+  if (
+    changedAt + timeTolerance > startedAt &&
+    changedAt > context.timeOf(pod.status?.startTime) + timeTolerance
+  )
+    return undefined
+  if (probe) return { verdict: probe.verdict, countMin: probe.isCertain ? 1 : killsMin }
+  return known
+    ? knownEnding(context, container, known)
+    : plainEnding(context, container, { exitCode, output })
+}
+
+/** Returns what made the kubelet kill a run. Undefined if it didn't. */
+function killerOf(context: DiagnosisContext, container: PodContainer, startedAt: Micros) {
+  const event = context.latestEvent(
+    container.pod,
+    (one) =>
+      one.reason === 'Killing' && isAbout(container, one) && /failed/i.test(one.message ?? ''),
+  )
+  // The kubelet's spam filter drops most Events of a loop.
+  if (!event || (context.occurredAt(event) < startedAt && (event.count ?? 1) < crashesMin))
+    return undefined
+  const [, probe] = /failed (liveness|startup) probe/.exec(event.message ?? '') ?? []
+  return (probe as 'liveness' | 'startup' | undefined) ?? 'hook'
+}
+
+/** Returns when a ConfigMap or a Secret of the pod last changed, or -Infinity. */
+function configuredAt(context: DiagnosisContext, { pod }: PodContainer): Micros {
+  const configs = [...podSpecReferences(pod.spec, [])]
+    .filter(({ type, isWeak }) => !isWeak && (type === 'ConfigMap' || type === 'Secret'))
+    .flatMap((reference) => targetOf(context, pod, reference) ?? [])
+  return Math.max(...configs.map((config) => context.writtenAt(config)))
+}
+
+function knownEnding(
+  context: DiagnosisContext,
+  container: PodContainer,
+  known: CrashReason,
+): Ending | undefined {
+  const { pod, spec, path } = container
+  const { cause: reason, fix, fields, subject, mayPass } = known
+  const source =
+    (fields.includes('config') && configSource(context, container, subject)) ||
+    context.podSource(
+      pod,
+      ...fields.flatMap((field) => [path, ['spec']].map((at) => [...at, ...field.split('.')])),
+    )
+  if (fields.includes('host')) {
+    const [name = '', namespace = pod.metadata.namespace] = subject.split('.')
+    const service = context.objects.get('Service', `${namespace}/${name}`)
+    const startedAt = context.timeOf(
+      (container.status?.state?.terminated ?? container.status?.lastState?.terminated)?.startedAt,
+    )
+    if (!service)
+      return {
+        verdict: stuck(missingObject(context, 'Service', subject), source, `${reason}.`),
+        countMin: 1,
+      }
+    if (context.writtenAt(service) + timeTolerance > startedAt) return undefined
+  }
+  const verdict = stuck({ type: 'crashesBecause', container: spec.name, reason, fix }, source)
+  return { verdict, countMin: mayPass ? crashesMin : 1 }
+}
+
+/** Returns the key of a mounted ConfigMap that has a text or a file's name, or else the only key. */
+function configSource(
+  context: DiagnosisContext,
+  { pod, spec }: PodContainer,
+  subject: string,
+): Source | undefined {
+  const keys = (pod.spec.volumes ?? [])
+    .filter(({ name }) => spec.volumeMounts?.some((mount) => mount.name === name))
+    .flatMap(
+      ({ configMap }) => targetOf(context, pod, { type: 'ConfigMap', name: configMap?.name }) ?? [],
+    )
+    .flatMap((map) =>
+      Object.entries((map as ConfigMap).data ?? {}).map(([key, text]) => ({ map, key, text })),
+    )
+  const found =
+    keys.find(
+      ({ key, text }) => subject !== '' && (subject.endsWith(`/${key}`) || text.includes(subject)),
+    ) ?? (keys.length === 1 ? keys[0] : undefined)
+  return found && fieldSource(found.map, ['data', found.key])
+}
+
+function plainEnding(
+  context: DiagnosisContext,
+  container: PodContainer,
+  { exitCode, output }: { readonly exitCode: number; readonly output: string },
+): Ending {
+  const { pod, spec } = container
+  const line = commandLineOf(spec)
+  const command = context.podSource(pod, ...commandFields(container))
+  const lastLine = output.trim().split('\n').at(-1)?.slice(0, 200) ?? ''
+  const [, program] = /([^\s:]+): (?:command )?not found$/.exec(lastLine) ?? []
+  if (exitCode === 127 && program && line.includes(program)) {
+    const cause: Cause = { type: 'noProgram', image: shortImage(spec.image ?? ''), program }
+    return { verdict: stuck(cause, command, lastLine), countMin: 1 }
+  }
+  const hasBranches = /\b(if|case|while|until)\b|\|\|/.test(line)
+  const isOrdered = !hasBranches && new Set(line.match(/\bexit \d+\b/g)).has(`exit ${exitCode}`)
+  if (exitCode === 0 || isOrdered) {
+    return {
+      verdict: stuck({ type: 'commandEnds', container: spec.name, exitCode }, command),
+      countMin: isOrdered ? 1 : crashesMin,
+    }
+  }
+  const cause: Cause = {
+    type: 'crashes',
+    container: spec.name,
+    exitCode,
+    isRepeated: true,
+    lastLine,
+  }
+  return { verdict: stuck(cause), countMin: crashesMin }
+}

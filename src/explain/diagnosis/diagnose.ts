@@ -1,0 +1,94 @@
+// The diagnosis: what works in a cluster at one instant, what doesn't, and why.
+
+import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
+import type { CronJob, Job } from '../../api/generated/batch-v1'
+import type { PersistentVolumeClaim, Pod, Service } from '../../api/generated/core-v1'
+import type { KubeObject } from '../../api/object'
+import {
+  type Diagnosis,
+  type Entry,
+  type EntryType,
+  machineId,
+  objectId,
+  type Verdict,
+} from '../../lab/diagnosis/diagnosis'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import { autoscalerVerdict } from './autoscalers'
+import { dnsService } from './calls'
+import { claimVerdict } from './claims'
+import { DiagnosisContext } from './context'
+import { controlPlaneOf } from './control-plane'
+import type { Facts } from './facts'
+import { cronJobVerdict, jobVerdict } from './jobs'
+import { machineVerdict } from './machines'
+import { unlessApplying } from './open-apply'
+import { routeVerdict } from './routes'
+import { dnsVerdict, serviceVerdict } from './services'
+import { nameOf } from './verdict'
+import { workloadsOf } from './workload-list'
+import { barePodVerdict, workloadVerdict } from './workloads'
+
+/** The kinds that have entries beside the workloads, in the order of the diagnosis. */
+const entryTypes: { readonly [kind: string]: EntryType } = {
+  Service: 'service',
+  Ingress: 'route',
+  HTTPRoute: 'route',
+  GRPCRoute: 'route',
+  PersistentVolumeClaim: 'claim',
+  HorizontalPodAutoscaler: 'autoscaler',
+}
+
+function judge(context: DiagnosisContext, object: KubeObject): Verdict {
+  switch (object.kind) {
+    case 'Pod':
+      return barePodVerdict(context, object as Pod)
+    case 'Job':
+      return jobVerdict(context, object as Job)
+    case 'CronJob':
+      return cronJobVerdict(context, object as CronJob)
+    case 'Service':
+      return object === dnsService(context)
+        ? dnsVerdict(context, object)
+        : serviceVerdict(context, object as Service)
+    case 'PersistentVolumeClaim':
+      return claimVerdict(context, object as PersistentVolumeClaim)
+    case 'HorizontalPodAutoscaler':
+      return autoscalerVerdict(context, object as HorizontalPodAutoscaler)
+    default:
+      return (entryTypes[object.kind ?? ''] ? routeVerdict : workloadVerdict)(context, object)
+  }
+}
+
+/** A pure function of the facts. Its time grows with the number of pods. */
+export function diagnose(facts: Facts): Diagnosis {
+  const context = new DiagnosisContext(facts, judge)
+  const { objects, machinery } = context
+  const machines = new Set([
+    ...(machinery?.state.machines ?? []).flatMap(({ id, role }) => (role === 'client' ? [] : id)),
+    ...objects.list('Node').map(({ metadata }) => metadata.name),
+  ])
+  const own = [
+    ...context.once(workloadsOf),
+    ...Object.keys(entryTypes).flatMap((kind) => objects.list(kind)),
+  ]
+    .filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
+    .filter(({ metadata }) => metadata.namespace !== 'default' || metadata.name !== 'kubernetes')
+  const dns = dnsService(context)
+  const entries: Entry[] = [
+    { id: 'control-plane', type: 'control-plane', ...controlPlaneOf(context).verdict },
+    { id: 'dns', type: 'dns', ...(dns ? context.verdictOf(dns) : dnsVerdict(context, undefined)) },
+    ...[...machines].map(
+      (id): Entry => ({ id: machineId(id), type: 'machine', ...machineVerdict(context, id) }),
+    ),
+    ...own.map((object) => objectEntry(context, object)),
+  ]
+  return { entries }
+}
+
+function objectEntry(context: DiagnosisContext, object: KubeObject): Entry {
+  const name = nameOf(object)
+  const { counts, ...verdict } = context.verdictOf(object) as Verdict & Pick<Entry, 'counts'>
+  const type = entryTypes[name.kind] ?? 'workload'
+  const own = type === 'workload' && { counts }
+  return { id: objectId(name), type, object: name, ...unlessApplying(context, verdict), ...own }
+}

@@ -1,0 +1,216 @@
+// Whether a Service's endpoints have power, can be reached, and listen. Nothing is sent to find out.
+
+import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
+import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { isReady } from '../../api/machinery/conditions'
+import { keyOf } from '../../api/object'
+import type { Cause } from '../../lab/diagnosis/causes'
+import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import { statedDelay } from './containers'
+import type { DiagnosisContext } from './context'
+import { controlPlaneOf, cutLink } from './control-plane'
+import type { Machinery } from './facts'
+import { apiAccess, isIsolated, nodeTrouble } from './machines'
+import { answerTime, silenceTime } from './probes'
+import { outlookOf } from './processes'
+import { fieldSource, machineSource, stuck, waiting, worst } from './verdict'
+
+/** An endpoint that gets requests. */
+export interface Backend {
+  /** Undefined if the endpoint isn't a pod's, or its pod is gone. */
+  readonly pod: Pod | undefined
+  readonly machine: string
+  /** Undefined if the Service has no ports. */
+  readonly targetPort: number | undefined
+}
+
+interface PortBackends {
+  readonly port: ServicePort | undefined
+  readonly backends: readonly Backend[]
+}
+
+export function backendsOf(
+  { objects }: DiagnosisContext,
+  { spec }: Service,
+  {
+    port,
+    slices,
+  }: { readonly port: ServicePort | undefined; readonly slices: readonly EndpointSlice[] },
+): readonly Backend[] {
+  return slices.flatMap(({ endpoints, ports }) => {
+    const targetPort = ports?.find(({ name }) => (name ?? '') === (port?.name ?? ''))?.port
+    if (port && targetPort === undefined) return []
+    return (endpoints ?? []).flatMap(({ conditions, targetRef, nodeName = '' }) => {
+      const pod = targetRef && objects.get<Pod>('Pod', `${targetRef.namespace}/${targetRef.name}`)
+      const isListed =
+        conditions?.ready !== false && !(spec.publishNotReadyAddresses && !isReady(pod))
+      return isListed ? { pod, machine: nodeName, targetPort } : []
+    })
+  })
+}
+
+/** Returns the workers that receive requests, by whether their kube-proxy gets new rules. */
+export function nodeViews(context: DiagnosisContext): { connected: string[]; outdated: string[] } {
+  const views = { connected: [] as string[], outdated: [] as string[] }
+  for (const machine of context.machinery?.state.machines ?? []) {
+    const { id, role, power, links } = machine
+    const proxy = context.machinery?.process(id, 'kube-proxy')
+    if (role !== 'worker' || power !== 'on' || !proxy) continue
+    if (links.length > 0 && isIsolated(context, machine)) continue
+    const isCurrent =
+      !apiAccess(context, machine) && outlookOf(context, id, 'kube-proxy') !== 'down'
+    views[isCurrent ? 'connected' : 'outdated'].push(id)
+  }
+  return views
+}
+
+const hasCutLinks = ({ machinery }: DiagnosisContext) =>
+  machinery?.state.machines.some(({ links }) => links.some(({ state }) => state === 'cut')) === true
+
+/** Finds requests that a worker sends to a pod which doesn't run, or which it can't reach. */
+export function deliveryVerdict(
+  context: DiagnosisContext,
+  service: Service,
+  { port, backends }: PortBackends,
+): Verdict | undefined {
+  const { machinery } = context
+  if (!machinery) return undefined
+  const { connected, outdated } = context.once(nodeViews)
+  const linkTo = (from: readonly string[], { machine }: Backend) =>
+    context.once(hasCutLinks) ? cutLink(context, from, [machine]) : undefined
+  const isDead = ({ pod }: Backend) => !pod || !machinery.runs(pod)
+  const current = connected.length > 0 ? connected : outdated.slice(0, 1)
+  const verdicts = backends.map((backend) => {
+    const link = linkTo(current, backend)
+    if (!isDead(backend) && link?.type !== 'link') return undefined
+    const trouble = nodeTrouble(context, backend.machine)
+    if (link?.type !== 'link' || isDead(backend) || trouble)
+      return deadVerdict(context, backend, trouble)
+    return stuck({ type: 'endpointCutOff', machine: link.from, other: link.to }, link)
+  })
+  for (const machine of outdated.filter((one) => !current.includes(one))) {
+    const slices = machinery.slicesOn(machine, keyOf(service))
+    const own = backendsOf(context, service, { port, slices })
+    if (!own.some((backend) => isDead(backend) || linkTo([machine], backend))) continue
+    const access = apiAccess(context, context.machine(machine)!)
+    const source = access?.source ?? machineSource(machine)
+    verdicts.push(
+      access?.state === 'waiting' ? access : stuck({ type: 'staleRules', machine }, source),
+    )
+  }
+  return worst(verdicts)
+}
+
+function deadVerdict(
+  context: DiagnosisContext,
+  { machine }: Backend,
+  trouble: Verdict | undefined,
+): Verdict {
+  const { api, controllers } = controlPlaneOf(context)
+  const isRemoved = api?.state !== 'stuck' && controllers?.state !== 'stuck'
+  const cause: Cause = { type: 'deadEndpoint', machine, isRemoved }
+  const source = trouble && (trouble.source ?? machineSource(machine))
+  if (
+    !isRemoved &&
+    (trouble || context.machine(machine)?.power !== 'on' || api?.state === 'stuck')
+  ) {
+    return stuck(cause, source ?? machineSource(machine))
+  }
+  const isSilent = trouble?.state === 'stuck' && isReady(context.node(machine))
+  const until = isSilent ? context.deadline('nodeNotReady', machine) : undefined
+  return {
+    ...waiting(cause, isSilent ? 'nodeNotReady' : 'controller', until),
+    ...(source && { source }),
+  }
+}
+
+/** Finds a running endpoint on whose target port nothing listens. */
+export function listenerVerdict(
+  context: DiagnosisContext,
+  service: Service,
+  { port, backends }: PortBackends & { readonly port: ServicePort },
+): Verdict | undefined {
+  const { machinery } = context
+  if (!machinery || port.protocol === 'SCTP') return undefined
+  const running = backends.filter(({ pod }) => pod && machinery.runs(pod))
+  const listens = (backend: Backend) => isListening(machinery, backend, port)
+  const deaf = running.filter((backend) => !listens(backend))
+  if (deaf.length === 0) return undefined
+  const serving = new Set(running.filter(listens).map(({ pod }) => context.workloadOf(pod as Pod)))
+  return worst(
+    deaf.map((backend) => {
+      const workload = context.workloadOf(backend.pod as Pod)
+      const isStranger = serving.size > 0 && !serving.has(workload)
+      const verdict = deafVerdict(context, service, { port, backend, isStranger })
+      // A rollout may be replacing the pod with one that listens.
+      const update = verdict.state === 'stuck' ? context.inheritFrom(workload) : undefined
+      return update?.state === 'waiting' ? update : verdict
+    }),
+  )
+}
+
+/** A stand-in opens each of its ports for TCP, also one that is declared as UDP. */
+export function isListening(
+  machinery: Machinery,
+  backend: Backend,
+  { protocol = 'TCP' }: ServicePort,
+): boolean {
+  const { pod, targetPort = 0 } = backend
+  if (!pod) return false
+  const open = machinery
+    .openPorts(pod)
+    .filter(({ port, isLoopbackOnly }) => port === targetPort && !isLoopbackOnly)
+  if (open.length === 0) return machinery.componentListens(pod, targetPort)
+  return open.some((one) => one.protocol === protocol) || isGuessed(machinery, pod)
+}
+
+const isGuessed = (machinery: Machinery, pod: Pod) =>
+  pod.spec.containers.some(({ name }) => machinery.lastRun(pod, name)?.isGuessed)
+
+/** `isStranger` if the pods of another workload do listen, so that the selector is too wide. */
+function deafVerdict(
+  context: DiagnosisContext,
+  service: Service,
+  { port, backend, isStranger }: { port: ServicePort; backend: Backend; isStranger: boolean },
+): Verdict {
+  const machinery = context.machinery as Machinery
+  const { pod, targetPort = 0 } = backend as Backend & { readonly pod: Pod }
+  const { name } = pod.metadata
+  const open = machinery.openPorts(pod)
+  const starts = (pod.status.containerStatuses ?? []).map(({ state }) =>
+    context.timeOf(state?.running?.startedAt),
+  )
+  const isDeclared = pod.spec.containers.some(({ ports }) =>
+    ports?.some((one) => one.containerPort === targetPort),
+  )
+  const hasSlowerServer = isDeclared && pod.spec.containers.length > 1
+  const patience = open.length > 0 && !hasSlowerServer ? answerTime : silenceTime
+  if (
+    context.now <
+    Math.max(...starts, context.machine(backend.machine)?.since ?? 0) + statedDelay(pod) + patience
+  ) {
+    return waiting({ type: 'notListeningYet', pod: name, port: targetPort }, 'start')
+  }
+  const same = open.find((one) => one.port === targetPort)
+  const at = ['spec', 'ports', service.spec.ports?.indexOf(port) ?? 0]
+  if (same?.isLoopbackOnly)
+    return stuck(
+      { type: 'onlyLoopback', pod: name, port: targetPort },
+      context.podSource(pod, ['spec', 'containers']),
+    )
+  const field = isStranger ? ['spec', 'selector'] : [...at, same ? 'protocol' : 'targetPort']
+  const others = [
+    ...new Set(open.map((one) => (same ? `${one.port}/${one.protocol}` : String(one.port)))),
+  ]
+  const cause: Cause = {
+    type: 'notListening',
+    pod: name,
+    port: same ? `${targetPort}/${port.protocol}` : String(targetPort),
+    others,
+  }
+  return {
+    ...stuck(cause, fieldSource(service, field)),
+    pod: keyOf(pod),
+    ...(isGuessed(machinery, pod) && { isGuess: true }),
+  }
+}

@@ -1,0 +1,93 @@
+// The input of the diagnosis: a cluster at one instant.
+
+import type { Pod } from '../../api/generated/core-v1'
+import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import type { LabState } from '../../lab/state'
+import type { Micros } from '../../sim/time'
+import type { ObjectStore } from './object-store'
+
+export interface Facts {
+  /** Virtual time, or Unix time on a real cluster. */
+  readonly now: Micros
+  /** The wall-clock time at which `now` was 0. */
+  readonly epochMs: number
+  readonly objects: ObjectStore
+  /** Whether `objects` has all objects of a kind in a namespace. Undefined means that it has. */
+  isListed?(kind: string, namespace: string | undefined): boolean
+  /** Undefined for a real cluster, of which only the API's objects are known. */
+  readonly machinery?: Machinery | undefined
+}
+
+/** A machine's process that runs, or has run since the boot. */
+export interface ProcessFacts {
+  /** For an API server, false until it serves. */
+  readonly isRunning: boolean
+  readonly startedAt: Micros
+  /** Undefined if it hasn't exited. */
+  readonly endedAt: Micros | undefined
+  /** Whether it exited with an error, and not by a signal. */
+  readonly hasFailed: boolean
+  /** Whether systemd or the kubelet is going to start it again. */
+  readonly willRestart: boolean
+}
+
+/** The latest run of a container. */
+export interface RunFacts {
+  /** The last log lines. Undefined unless a simulated program ended with an error. */
+  readonly lastOutput: string | undefined
+  /** Whether the image's program isn't known, so that its ports are guessed. */
+  readonly isGuessed: boolean
+}
+
+export interface OpenPort {
+  readonly port: number
+  readonly protocol: string
+  readonly isLoopbackOnly: boolean
+}
+
+export interface PolicyBlock {
+  readonly direction: 'ingress' | 'egress'
+  /** The keys of the policies that select the pod, none of which allows the connection. */
+  readonly policies: readonly string[]
+}
+
+/** What the simulator knows beyond the API. No method sends anything, or affects the run. */
+export interface Machinery {
+  readonly state: Pick<
+    LabState,
+    | 'machines'
+    | 'etcd'
+    | 'etcdVoterCount'
+    | 'leases'
+    | 'api'
+    | 'deadlines'
+    | 'rescales'
+    | 'detachWaits'
+    | 'provider'
+    | 'storage'
+  >
+  /** Whether a provider runs the masters, and restarts those that fail. */
+  readonly isHosted: boolean
+  /** Whether stand-ins make the calls that their configuration names. */
+  readonly makesCalls: boolean
+  /** Undefined unless the cluster came with a CSI driver. */
+  readonly storageDriver: string | undefined
+  /** The time of the latest fault, repair or change of a leader, after which components retry. */
+  disturbedAt(): Micros
+  /** `runtime` stands for the container runtime. Undefined if the process hasn't run. */
+  process(machine: string, name: string): ProcessFacts | undefined
+  /** Whether all of a pod's regular containers really run. */
+  runs(pod: Pod): boolean
+  lastRun(pod: Pod, container: string): RunFacts | undefined
+  /** Without the ports of add-ons such as CoreDNS, which only `componentListens` finds. */
+  openPorts(pod: Pod): readonly OpenPort[]
+  componentListens(pod: Pod, port: number): boolean
+  /** Whether a machine would get the image if it tried now. `mayPull` is false for the policy Never. */
+  getsImage(machine: string, image: string, mayPull: boolean): boolean
+  /** Returns the slices from which a machine's kube-proxy last wrote a Service's rules. */
+  slicesOn(machine: string, service: string): readonly EndpointSlice[]
+  /** Undefined if the NetworkPolicies allow the connection, or aren't enforced. */
+  policyBlock(from: Pod, to: Pod, port: number, protocol: string): PolicyBlock | undefined
+  /** Whether the scheduler is about to try a pod again. */
+  isRequeued(pod: Pod): boolean
+}

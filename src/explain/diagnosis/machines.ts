@@ -1,0 +1,178 @@
+// Whether a machine does its job, and whether its kubelet can run pods and report them.
+
+import type { Node } from '../../api/generated/core-v1'
+import { isReady, lacksPodNetwork, readyCondition } from '../../api/machinery/conditions'
+import type { Cause } from '../../lab/diagnosis/causes'
+import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import type { MachineState } from '../../lab/state'
+import { seconds } from '../../sim/time'
+import type { DiagnosisContext } from './context'
+import { controlPlaneOf, cutLink } from './control-plane'
+import { outlookOf, willHavePower } from './processes'
+import { machineSource, ok, stuck, waiting, worst } from './verdict'
+
+/** A kubelet that can reach the API has a Ready Node this long after its start or a repair. */
+const joinTime = seconds(90)
+
+const processTitles: { readonly [process: string]: string } = {
+  runtime: 'the container runtime',
+  kubelet: 'the kubelet',
+  etcd: 'etcd',
+  'kube-apiserver': 'the API server',
+  'kube-controller-manager': 'the controller manager',
+  'kube-scheduler': 'the scheduler',
+  'kube-proxy': 'kube-proxy',
+  'load-balancer': 'the load balancer',
+}
+
+export function machineVerdict(context: DiagnosisContext, id: string): Verdict {
+  const machine = context.machine(id)
+  const isNode = !machine || machine.role === 'worker' || hasKubelet(context, machine)
+  const own = isNode ? nodeTrouble(context, id) : powerVerdict(context, machine)
+  if (own && (machine?.power !== 'on' || own.state === 'stuck')) return own
+  const others = machine ? [componentVerdict(context, machine), linkVerdict(context, machine)] : []
+  return worst([...others, own, pressureVerdict(context, context.node(id))]) ?? ok
+}
+
+const hasKubelet = ({ machinery }: DiagnosisContext, { role }: MachineState) =>
+  role === 'master' && !machinery?.isHosted
+
+/** Returns why a node can't run pods, or can't report them. Undefined if it can. */
+export const nodeTrouble = (context: DiagnosisContext, id: string): Verdict | undefined =>
+  context.once(findNodeTrouble, id)
+
+function findNodeTrouble(context: DiagnosisContext, id: string): Verdict | undefined {
+  const { machinery } = context
+  const machine = context.machine(id)
+  const node = context.node(id)
+  const source = machineSource(id)
+  if (!machinery) return node && !isReady(node) ? reportedVerdict(context, id) : undefined
+  if (!machine) {
+    const cause: Cause = { type: 'noMachine', machine: id }
+    // The cloud controller manager deletes the Node of an instance that is gone.
+    const isRemoved = !node || (node.spec?.providerID && machinery.state.provider?.api === 'ok')
+    return isRemoved ? { ...waiting(cause, 'controller'), source } : stuck(cause, source)
+  }
+  if (machine.isReset) return stuck({ type: 'reset', machine: id }, source)
+  const local =
+    powerVerdict(context, machine) ?? processVerdict(context, id, ['runtime', 'kubelet'])
+  if (local?.state === 'stuck') return local
+  const { store } = controlPlaneOf(context)
+  // Without a store nothing changes, so a pod isn't lost by being out of reach.
+  if (store) return local ?? (isReady(node) ? undefined : store)
+  const access = apiAccess(context, machine)
+  return worst([local, access]) ?? (isReady(node) ? undefined : reportedVerdict(context, id))
+}
+
+function powerVerdict(context: DiagnosisContext, { id, power }: MachineState): Verdict | undefined {
+  const source = machineSource(id)
+  if (power === 'on') return undefined
+  if (power === 'booting') return { ...waiting({ type: 'booting', machine: id }, 'boot'), source }
+  if (power === 'shutting-down') {
+    return { ...waiting({ type: 'shuttingDown', machine: id }, 'shutdown'), source }
+  }
+  const cause: Cause = { type: 'off', machine: id, isNodeReady: isReady(context.node(id)) }
+  return willHavePower(context, id) ? { ...waiting(cause, 'boot'), source } : stuck(cause, source)
+}
+
+/** Names the first process that doesn't run. `names` are in the order of their dependencies. */
+function processVerdict(
+  context: DiagnosisContext,
+  machine: string,
+  names: readonly string[],
+): Verdict | undefined {
+  const name = names.find((one) => outlookOf(context, machine, one) !== 'running')
+  if (name === undefined) return undefined
+  const isReturning = outlookOf(context, machine, name) === 'returning'
+  const cause: Cause = { type: 'processDown', machine, process: processTitles[name]!, isReturning }
+  const source = machineSource(machine)
+  return isReturning ? { ...waiting(cause, 'boot'), source } : stuck(cause, source)
+}
+
+/** Returns why a machine's kubelet and kube-proxy can't reach the API. Undefined if they can. */
+export function apiAccess(context: DiagnosisContext, machine: MachineState): Verdict | undefined {
+  const { id, role } = machine
+  const { api, store, masters, balancer } = controlPlaneOf(context)
+  const cause: Cause = { type: 'cutOff', machine: id, isNodeReady: isReady(context.node(id)) }
+  if (role === 'master') {
+    // A master's kubelet uses the local API server.
+    const link = !masters.includes(id) && cutLink(context, [id], masters)
+    if (link) return stuck(cause, isIsolated(context, machine) ? machineSource(id) : link)
+    return store ?? processVerdict(context, id, ['kube-apiserver'])
+  }
+  const link = cutLink(context, [id], balancer ? [balancer] : [])
+  if (!link || (api?.state === 'stuck' && !isIsolated(context, machine))) return api
+  return stuck(cause, isIsolated(context, machine) ? machineSource(id) : link)
+}
+
+/** Whether a machine reaches no other machine of the cluster. */
+export function isIsolated(context: DiagnosisContext, { id }: MachineState): boolean {
+  const others = context.machinery?.state.machines.filter((one) => one.id !== id) ?? []
+  return others.every((other) => other.role === 'client' || cutLink(context, [id], [other.id]))
+}
+
+/** Explains a Node that isn't Ready although nothing is known to be wrong with its machine. */
+function reportedVerdict(context: DiagnosisContext, machine: string): Verdict {
+  const { machinery, now } = context
+  const node = context.node(machine)
+  const source = machineSource(machine)
+  const { status, message = '', lastTransitionTime } = readyCondition(node) ?? {}
+  const since = Math.max(
+    context.timeOf(node?.metadata.creationTimestamp),
+    machinery?.process(machine, 'kubelet')?.startedAt ?? Number.NEGATIVE_INFINITY,
+    machinery?.disturbedAt() ?? Number.NEGATIVE_INFINITY,
+  )
+  const hasNoNetwork = status === 'False' && lacksPodNetwork(node)
+  const isJoining = hasNoNetwork
+    ? now < context.timeOf(lastTransitionTime) + joinTime / 3
+    : now < since + joinTime
+  if (isJoining) return { ...waiting({ type: 'joining', machine }, 'boot'), source }
+  if (!node) return stuck({ type: 'noNode', machine }, source)
+  return stuck(
+    { type: hasNoNetwork ? 'noPodNetwork' : 'notReady', machine, message },
+    source,
+    message,
+  )
+}
+
+function componentVerdict(context: DiagnosisContext, machine: MachineState): Verdict | undefined {
+  const { id, role } = machine
+  const { machinery } = context
+  const hasEtcd = machinery?.state.etcd.some((one) => one.machine === id)
+  // Without a store, the other components fail as a consequence.
+  const isServer = role === 'master' && !controlPlaneOf(context).store
+  return processVerdict(context, id, [
+    ...(hasEtcd ? ['etcd'] : []),
+    ...(isServer ? ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] : []),
+    ...(role === 'load-balancer' ? [role] : []),
+    ...(machinery?.process(id, 'kube-proxy') ? ['kube-proxy'] : []),
+  ])
+}
+
+/** Of a link's two ends, the one with more cut links gets the verdict. */
+function linkVerdict(context: DiagnosisContext, machine: MachineState): Verdict | undefined {
+  const cutOf = (one: MachineState | undefined) => one?.links.filter((l) => l.state === 'cut') ?? []
+  const own = cutOf(machine)
+  const others = own
+    .map(({ to }) => to)
+    .filter((to) => context.machine(to) && cutOf(context.machine(to)).length <= own.length)
+  if (others[0] === undefined) return undefined
+  const source = { type: 'link', from: machine.id, to: others[0] } as const
+  return stuck({ type: 'linkCut', machine: machine.id, others }, source)
+}
+
+function pressureVerdict(context: DiagnosisContext, node: Node | undefined): Verdict | undefined {
+  const found = node?.status?.conditions?.find(
+    ({ type, status }) => type.endsWith('Pressure') && status === 'True',
+  )
+  if (!node || !found) return undefined
+  const machine = node.metadata.name
+  const cause: Cause = { type: 'pressure', machine, condition: found.type }
+  const until = context.deadline('pressureEnd', machine)
+  const source = machineSource(machine)
+  // The kubelet evicts pods until it has enough again, and then waits for its transition period.
+  const isEvicting = context.now < context.timeOf(found.lastTransitionTime) + joinTime
+  return until !== undefined || isEvicting
+    ? { ...waiting(cause, 'pressureEnd', until), source }
+    : stuck(cause, source, found.message)
+}

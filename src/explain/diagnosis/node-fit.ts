@@ -1,0 +1,131 @@
+// Which nodes could take a pod. The scheduler's message only counts nodes, and may be out of date.
+
+import type {
+  Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  PodSpec,
+  Taint,
+} from '../../api/generated/core-v1'
+import { hostPortsConflict, hostPortsOf } from '../../api/machinery/host-ports'
+import { matchesNodeAffinity } from '../../api/machinery/node-selector'
+import { isPodTerminal } from '../../api/machinery/pod-phase'
+import { podAmounts } from '../../api/machinery/pod-resources'
+import { mustQuantity, quantityMilliValue } from '../../api/machinery/quantity'
+import { tolerates } from '../../api/machinery/toleration'
+import { claimKeysOf } from '../../api/storage/claims'
+import { isAccessibleFrom } from '../../api/storage/matching'
+import type { DiagnosisContext } from './context'
+import { nodeTrouble } from './machines'
+
+/** Amounts in thousandths of their unit, with the pod itself as one of `pods`. */
+type Requests = ReadonlyMap<string, number>
+
+/** Keyed weakly by the spec, because every diagnosis of a Pending pod adds up all other pods. */
+const requestsCache = new WeakMap<PodSpec, Requests>()
+
+function requestsOf({ spec }: Pod): Requests {
+  let requests = requestsCache.get(spec)
+  if (!requests) {
+    const amounts = [...podAmounts(spec, 'requests')]
+    requests = new Map([
+      ...amounts.map(([n, q]) => [n, quantityMilliValue(q)] as const),
+      ['pods', 1000],
+    ])
+    requestsCache.set(spec, requests)
+  }
+  return requests
+}
+
+/** The taints that Kubernetes and its add-ons put on a Node for a state that can pass. */
+const isStateTaint = ({ key }: Taint) =>
+  /^node\.(cloudprovider\.)?kubernetes\.io\/|ClusterAutoscaler$/.test(key)
+
+function untolerated(node: Node, { spec }: Pod): readonly Taint[] {
+  return (node.spec?.taints ?? []).filter(
+    (taint) =>
+      taint.effect !== 'PreferNoSchedule' &&
+      !spec.tolerations?.some((one) => tolerates(one, taint)),
+  )
+}
+
+/** Undefined unless a taint that the user or kubeadm has set keeps the pod away. */
+export const lastingTaint = (node: Node, pod: Pod): Taint | undefined =>
+  untolerated(node, pod).find((taint) => !isStateTaint(taint))
+
+export const stateTaint = (node: Node, pod: Pod): Taint | undefined =>
+  untolerated(node, pod).find(isStateTaint)
+
+/** Returns the nodes whose labels and taints suit a pod, and that reach its volumes. */
+export function suitableNodes(context: DiagnosisContext, pod: Pod): readonly Node[] {
+  const { objects } = context
+  const volumes = claimKeysOf(pod).flatMap((key) => {
+    const claim = objects.get<PersistentVolumeClaim>('PersistentVolumeClaim', key)
+    return objects.get<PersistentVolume>('PersistentVolume', claim?.spec.volumeName ?? '') ?? []
+  })
+  return objects
+    .list<Node>('Node')
+    .filter((node) => matchesNodeAffinity(node, pod.spec) && !lastingTaint(node, pod))
+    .filter((node) => volumes.every((volume) => isAccessibleFrom(volume, node)))
+}
+
+/** Whether the cluster autoscaler may still add a node. */
+export function canGrow({ machinery }: DiagnosisContext): boolean {
+  const { api, groups = [] } = machinery?.state.provider ?? {}
+  return api !== 'failing' && groups.some(({ size, max }) => size < max)
+}
+
+/** Returns the workers that are on their way, and have no Node yet. */
+export function newWorkers(context: DiagnosisContext): readonly string[] {
+  return (context.machinery?.state.machines ?? [])
+    .filter(({ id, role }) => role === 'worker' && !context.node(id))
+    .map(({ id }) => id)
+    .filter((id) => nodeTrouble(context, id)?.state === 'waiting')
+}
+
+/** Whether a node that works, or soon will, suits the replacement of a pod. Its room isn't checked. */
+export function hasOtherNode(context: DiagnosisContext, pod: Pod): boolean {
+  const works = ({ metadata, spec }: Node) =>
+    !spec?.unschedulable && nodeTrouble(context, metadata.name)?.state !== 'stuck'
+  if (!context.isListed('Node') || canGrow(context)) return true
+  return context.once(newWorkers).length > 0 || suitableNodes(context, pod).some(works)
+}
+
+export type Shortage =
+  | { readonly port: string }
+  /** In thousandths of the resource's unit. */
+  | { readonly resource: string; readonly requested: number; readonly free: number }
+
+function usageOf(_: DiagnosisContext, pods: readonly Pod[]): Requests {
+  const usage = new Map<string, number>()
+  for (const pod of pods) {
+    for (const [name, amount] of requestsOf(pod)) usage.set(name, (usage.get(name) ?? 0) + amount)
+  }
+  return usage
+}
+
+function occupantsOf({ objects }: DiagnosisContext, node: string) {
+  const all = objects.podsOn(node).filter((pod) => !isPodTerminal(pod))
+  return { all, staying: all.filter(({ metadata }) => !metadata.deletionTimestamp) }
+}
+
+/** Returns what a node lacks for a pod, beside all its pods or those that stay. Undefined if it has room. */
+export function shortageOn(
+  context: DiagnosisContext,
+  node: Node,
+  { pod, beside }: { readonly pod: Pod; readonly beside: 'all' | 'staying' },
+): Shortage | undefined {
+  const others = context.once(occupantsOf, node.metadata.name)[beside]
+  const port = hostPortsOf(pod.spec).find((requested) =>
+    others.some(({ spec }) => hostPortsOf(spec).some((used) => hostPortsConflict(requested, used))),
+  )
+  if (port) return { port }
+  const usage = context.once(usageOf, others)
+  for (const [resource, requested] of requestsOf(pod)) {
+    const total = quantityMilliValue(mustQuantity(node.status?.allocatable?.[resource] ?? 0))
+    const free = Math.max(0, total - (usage.get(resource) ?? 0))
+    if (requested > free) return { resource, requested, free }
+  }
+  return undefined
+}

@@ -1,0 +1,40 @@
+// Whether a machine's component runs, is on its way back, or stays down.
+
+import { seconds } from '../../sim/time'
+import type { DiagnosisContext } from './context'
+
+export type Outlook = 'running' | 'returning' | 'down'
+
+/** All of a machine's components have started this long after its boot. */
+const bootTime = seconds(45)
+/** Components may still fail this long after a fault or a repair, because others aren't back yet. */
+const settleTime = seconds(30)
+/** A process that fails within this time has failed to start. */
+const startupTime = seconds(30)
+/** The kubelet replaces a static pod's container this soon, unless it backs off. */
+const restartTime = seconds(5)
+
+/** Whether a machine has power, or is going to get it without the user. */
+export function willHavePower(context: DiagnosisContext, id: string): boolean {
+  const { power, role } = context.machine(id) ?? {}
+  const isRepaired = context.machinery?.isHosted === true && role === 'master'
+  return power === 'on' || power === 'booting' || isRepaired
+}
+
+export function outlookOf(context: DiagnosisContext, id: string, name: string): Outlook {
+  const { machinery, now } = context
+  const machine = context.machine(id)
+  if (!machine || !machinery) return 'down'
+  if (machine.power !== 'on') return willHavePower(context, id) ? 'returning' : 'down'
+  const process = machinery.process(id, name)
+  if (process?.isRunning) return 'running'
+  if (!process) return now < machine.since + bootTime && !machine.isReset ? 'returning' : 'down'
+  const { startedAt, endedAt, hasFailed, willRestart } = process
+  const settledAt = () => Math.max(machine.since, machinery.disturbedAt()) + settleTime
+  // An API server that is still connecting to etcd.
+  if (endedAt === undefined) {
+    return now < Math.max(startedAt + restartTime, settledAt()) ? 'returning' : 'down'
+  }
+  const failsToStart = hasFailed && endedAt < startedAt + startupTime && startedAt > settledAt()
+  return !failsToStart && (willRestart || now < endedAt + restartTime) ? 'returning' : 'down'
+}

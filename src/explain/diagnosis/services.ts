@@ -1,0 +1,170 @@
+// Whether each port of a Service has endpoints.
+
+import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
+import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { isReady } from '../../api/machinery/conditions'
+import { isPodActive } from '../../api/machinery/pod-phase'
+import { selectorTerms, serviceSelects, usesSelector } from '../../api/machinery/service-selector'
+import { type KubeObject, keyOf } from '../../api/object'
+import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import { partsOf } from '../references/parts'
+import { predictLabels } from '../references/pod-template'
+import type { DiagnosisContext } from './context'
+import { controlPlaneOf } from './control-plane'
+import {
+  type Backend,
+  backendsOf,
+  deliveryVerdict,
+  isListening,
+  listenerVerdict,
+  nodeViews,
+} from './endpoints'
+import { examinePod } from './pods'
+import { policyVerdict } from './policies'
+import { fieldSource, ok, stuck, waiting, worst } from './verdict'
+import { workloadsOf } from './workload-list'
+
+export function serviceVerdict(context: DiagnosisContext, service: Service): Verdict {
+  const { type, ports = [] } = service.spec
+  if (type === 'ExternalName') return ok
+  if (
+    ['EndpointSlice', 'Pod'].some((kind) => !context.isListed(kind, service.metadata.namespace))
+  ) {
+    return { state: 'unknown', cause: { type: 'hidden', kind: 'endpoint' } }
+  }
+  // While no worker reaches the API, requests follow the rules that the workers last got.
+  const { connected, outdated } = context.once(nodeViews)
+  const frozen = connected.length === 0 ? outdated[0] : undefined
+  const slices = frozen
+    ? context.machinery!.slicesOn(frozen, keyOf(service))
+    : context.objects.slicesOf(service)
+  const verdicts = (ports.length > 0 ? ports : [undefined]).map((port) =>
+    portVerdict(context, service, { port, slices }),
+  )
+  const lacksAddress = type === 'LoadBalancer' && !service.status?.loadBalancer?.ingress?.length
+  const verdict = worst(verdicts)
+  if (verdict && verdicts.includes(undefined)) return { ...verdict, isPartial: true }
+  return verdict ?? (lacksAddress ? { state: 'ok', cause: { type: 'noAddress' } } : ok)
+}
+
+function portVerdict(
+  context: DiagnosisContext,
+  service: Service,
+  {
+    port,
+    slices,
+  }: { readonly port: ServicePort | undefined; readonly slices: readonly EndpointSlice[] },
+): Verdict | undefined {
+  const backends = backendsOf(context, service, { port, slices })
+  if (backends.length === 0) return emptyVerdict(context, service, port)
+  if (!usesSelector(service)) return undefined
+  const pods = backends.flatMap(({ pod }) => pod ?? [])
+  const whole =
+    loopingVerdict(context, pods) ??
+    (port && policyVerdict(context, service, { port, backend: backends[0] as Backend }))
+  if (whole) return whole
+  const verdict = worst([
+    deliveryVerdict(context, service, { port, backends }),
+    port && listenerVerdict(context, service, { port, backends }),
+  ])
+  const { machinery } = context
+  const serves = (one: Backend) =>
+    machinery && one.pod && machinery.runs(one.pod) && (!port || isListening(machinery, one, port))
+  return verdict && backends.some(serves) ? { ...verdict, isPartial: true } : verdict
+}
+
+/** Pods that are ready only between two kills don't make their Service work. */
+function loopingVerdict(context: DiagnosisContext, pods: readonly Pod[]): Verdict | undefined {
+  const isLooping = (pod: Pod) => {
+    const { standing, verdict } = examinePod(context, pod)
+    return standing === 'ready' && verdict.state === 'stuck'
+  }
+  return pods[0] && pods.every(isLooping)
+    ? context.inheritFrom(context.workloadOf(pods[0]))
+    : undefined
+}
+
+/** Returns the workloads that have pods with a Service's labels, or are going to. */
+export function selectedWorkloads(
+  context: DiagnosisContext,
+  service: Service,
+): readonly KubeObject[] {
+  const { namespace } = service.metadata
+  return context
+    .once(workloadsOf)
+    .filter(
+      (workload) =>
+        workload.metadata.namespace === namespace &&
+        (predictLabels(workload).some((labels) => serviceSelects(service, { namespace, labels })) ||
+          context.objects
+            .podsOf(workload)
+            .some((pod) => isPodActive(pod) && serviceSelects(service, pod.metadata))),
+    )
+}
+
+/** Explains a port without endpoints. Undefined if its workloads ask for no pods. */
+function emptyVerdict(
+  context: DiagnosisContext,
+  service: Service,
+  port: ServicePort | undefined,
+): Verdict | undefined {
+  const selector = fieldSource(service, ['spec', 'selector'])
+  if (!usesSelector(service)) return stuck({ type: 'noEndpoints' }, selector)
+  const workloads = selectedWorkloads(context, service)
+  if (workloads.length === 0) {
+    return stuck({ type: 'noMatch', selector: selectorTerms(service).join(', ') }, selector)
+  }
+  const name = port?.targetPort
+  const offered = workloads.flatMap((workload) => partsOf(workload, 'port') ?? [])
+  if (port && typeof name === 'string' && !offered.includes(name)) {
+    const owner = `${workloads[0]?.kind} ${workloads[0]?.metadata.name}`
+    const others = [...new Set(offered.filter(Boolean))].map(String)
+    const source = fieldSource(service, [
+      'spec',
+      'ports',
+      service.spec.ports?.indexOf(port) ?? 0,
+      'targetPort',
+    ])
+    return stuck({ type: 'missingPart', owner, noun: 'port', value: name, others }, source)
+  }
+  const pods = workloads
+    .flatMap((workload) => context.objects.podsOf(workload))
+    .filter((pod) => isPodActive(pod) && serviceSelects(service, pod.metadata))
+  const findings = pods.map((pod) => examinePod(context, pod))
+  if (findings.some(({ pod, verdict }) => isReady(pod) && verdict.state === 'ok')) {
+    const { controllers, api } = controlPlaneOf(context)
+    return (
+      controllers ??
+      api ??
+      waiting({ type: 'reconciling', controller: 'EndpointSlice' }, 'controller')
+    )
+  }
+  // One pod is enough for a Service, even if its workload's other pods are stuck.
+  const inherited = workloads.flatMap((workload) => context.inheritFrom(workload) ?? [])
+  const coming = findings.find(({ verdict }) => verdict.state === 'waiting')?.verdict
+  const [first] = inherited
+  return (
+    inherited.find(({ state }) => state === 'waiting') ??
+    (coming && first ? { ...coming, via: first.via } : first)
+  )
+}
+
+/** DNS is the Service kube-dns, except that it isn't `ok` without pods. */
+export function dnsVerdict(context: DiagnosisContext, service: KubeObject | undefined): Verdict {
+  if (!context.isListed('Service', 'kube-system')) {
+    return { state: 'unknown', cause: { type: 'hidden', kind: 'DNS pod' } }
+  }
+  if (!service) return controlPlaneOf(context).store ?? stuck({ type: 'noDns' })
+  const verdict = serviceVerdict(context, service as Service)
+  if (verdict.cause?.type === 'noMatch') return stuck({ type: 'noDns' }, verdict.source)
+  const hasEndpoints = context.objects
+    .slicesOf(service)
+    .some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false))
+  if (verdict.state !== 'ok' || hasEndpoints) return verdict
+  const [workload] = selectedWorkloads(context, service as Service)
+  const isScaledDown =
+    (workload as { spec?: { replicas?: number } } | undefined)?.spec?.replicas === 0
+  return workload && isScaledDown
+    ? stuck({ type: 'noDns' }, fieldSource(workload, ['spec', 'replicas']))
+    : verdict
+}

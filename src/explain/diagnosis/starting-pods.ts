@@ -1,0 +1,141 @@
+// Why a pod that has a node doesn't get its containers started.
+
+import type { Pod } from '../../api/generated/core-v1'
+import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import { shortImage } from '../../lab/explanations/pod-names'
+import { minutes, seconds } from '../../sim/time'
+import { podSpecReferences } from '../references/pod-spec-references'
+import { brokenReference } from './broken-references'
+import { missingProgram, pullCause } from './container-errors'
+import { type PodContainer, podContainers } from './containers'
+import type { DiagnosisContext } from './context'
+import { machineSource, stuck, waiting } from './verdict'
+
+const setUpFailures = /^Failed(Mount|MapVolume|CreatePodSandBox|PrepareDynamicResources)$/
+/** The kubelet retries a mount at least this often. */
+const mountRetryMax = minutes(2) + seconds(10)
+/** A first failure often passes, as when a volume's plugin has yet to register. */
+const setUpTime = seconds(30)
+
+const retrying = (what: string) => waiting({ type: 'retrying', what }, 'backOff')
+
+const hasBegun = ({ status }: PodContainer) =>
+  status?.state?.running !== undefined ||
+  status?.state?.terminated !== undefined ||
+  !!status?.restartCount
+
+/** Finds a missing ConfigMap, Secret, key or claim that a container needs for its next start. */
+export function referenceVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefined {
+  const containers = podContainers(pod)
+  const isDone = ({ status }: PodContainer) =>
+    status?.state?.running || status?.state?.terminated?.exitCode === 0
+  const failure = context.latestEvent(pod, ({ reason }) => reason === 'FailedMount')
+  for (const reference of podSpecReferences(pod.spec, ['spec'])) {
+    if (reference.type === 'ServiceAccount') continue
+    const [, list, index] = reference.path
+    const owner = containers.find(({ path }) => path[1] === list && path[2] === index)
+    if (owner ? isDone(owner) : containers.some(hasBegun)) continue
+    const message = owner ? owner.status?.state?.waiting?.message : failure?.message
+    const broken = brokenReference(context, pod, reference, message)
+    if (broken) return stuck(broken.cause, context.podSource(pod, broken.path), message)
+  }
+  return undefined
+}
+
+/** Explains the failures before the first container: those of volumes, devices and the sandbox. */
+export function setUpVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefined {
+  const containers = podContainers(pod)
+  const isSetUp = ({ status }: PodContainer) =>
+    status && !/^(ContainerCreating|PodInitializing)$/.test(status.state?.waiting?.reason ?? '')
+  const event = context.latestEvent(pod, ({ reason = '' }) => setUpFailures.test(reason))
+  if (!event || pod.status?.podIP || containers.some(isSetUp)) return undefined
+  const { message = '', reason, firstTimestamp } = event
+  const what = reason === 'FailedMount' ? 'mount its volumes' : 'set up the pod'
+  // `referenceVerdict` has found no object or key to be missing now.
+  const isRepaired = /(configmap|secret) "[^"]+" not found|references non-existent/.test(message)
+  const changedAt = context.machinery?.disturbedAt() ?? Number.NEGATIVE_INFINITY
+  const isFresh =
+    context.now < context.timeOf(firstTimestamp) + setUpTime ||
+    (context.now < changedAt + mountRetryMax && context.occurredAt(event) < changedAt + setUpTime)
+  if (isRepaired || isFresh) return { ...retrying(what), message }
+  const [, name] = /for volume "([^"]+)"/.exec(message) ?? []
+  const volume = pod.spec.volumes?.findIndex((one) => one.name === name) ?? -1
+  const field =
+    volume >= 0
+      ? ['volumes', volume, ...(pod.spec.volumes?.[volume]?.hostPath ? ['hostPath'] : [])]
+      : /runtime for|RuntimeClass/.test(message) && ['runtimeClassName']
+  const source = field ? context.podSource(pod, ['spec', ...field]) : undefined
+  return stuck({ type: 'cannotStart', message }, source, message)
+}
+
+/** Explains a container that the kubelet failed to create. Undefined if it didn't fail. */
+export function creationVerdict(
+  context: DiagnosisContext,
+  container: PodContainer,
+): Verdict | undefined {
+  const { pod, spec, path, status } = container
+  const { reason = '', message = '' } = status?.state?.waiting ?? {}
+  const at = (...field: string[]) => context.podSource(pod, [...path, ...field])
+  const pull = status && pullCause({ ...status, image: spec.image ?? '' })
+  if (pull) {
+    const node = pod.spec.nodeName ?? ''
+    const mayPull = spec.imagePullPolicy !== 'Never'
+    const isCurrent = context.machinery?.getsImage(node, pull.image, mayPull)
+    if (isCurrent) return { ...retrying(`pull ${pull.image}`), message }
+    if (pull.type === 'image')
+      return stuck(pull, at(mayPull ? 'image' : 'imagePullPolicy'), message)
+    return stuck(pull, /timeout|refused/.test(message) ? machineSource(node) : at('image'), message)
+  }
+  if (reason === 'PostStartHookError') {
+    return stuck({ type: 'hookFails', container: spec.name }, at('lifecycle', 'postStart'), message)
+  }
+  if (!/^(CreateContainer(Config)?|RunContainer)Error$/.test(reason)) return undefined
+  if (/" not found$|couldn't find key|failed to sync/.test(message)) {
+    return { ...retrying(`create container ${spec.name}`), message }
+  }
+  return startErrorVerdict(context, container, message)
+}
+
+/** Explains an error of the kubelet or the runtime while a container is being created or started. */
+export function startErrorVerdict(
+  context: DiagnosisContext,
+  { pod, spec, path }: PodContainer,
+  message: string,
+): Verdict {
+  const program = missingProgram(message)
+  if (program) {
+    const source = context.podSource(pod, [...path, 'command'], [...path, 'args'])
+    return stuck(
+      { type: 'noProgram', image: shortImage(spec.image ?? ''), program },
+      source,
+      message,
+    )
+  }
+  if (/non-root|runAsNonRoot/.test(message)) {
+    const field = message.includes('runAsUser breaks') ? 'runAsUser' : 'runAsNonRoot'
+    const fields = [path, ['spec']].map((parent) => [...parent, 'securityContext', field])
+    const [, user = ''] = /non-numeric user \((.*?)\)/.exec(message) ?? []
+    const cause = { type: 'runsAsRoot', container: spec.name, user } as const
+    return stuck(cause, context.podSource(pod, ...fields), message)
+  }
+  const field = /subPath|error mounting|mountpoint/i.test(message)
+    ? 'volumeMounts'
+    : /exec: |no command specified/.test(message)
+      ? 'command'
+      : /OOM-killed|memory limit/.test(message) && 'resources'
+  const quoted = message.replace(/ \(pod: .*\)$/, '').replace(/^.*(process|init): /, '')
+  const source = field ? context.podSource(pod, [...path, field]) : undefined
+  return stuck({ type: 'cannotStart', message: quoted }, source, message)
+}
+
+/** Returns the normal wait of a pod that has no problem. */
+export function startWait(context: DiagnosisContext, pod: Pod): Verdict {
+  const machine = pod.spec.nodeName ?? ''
+  const images = podContainers(pod).flatMap((one) => (hasBegun(one) ? [] : (one.spec.image ?? '')))
+  for (const { image, endsAt } of context.machine(machine)?.pulls ?? []) {
+    const own = images.find((one) => [one, `${one}:latest`].some((name) => image.endsWith(name)))
+    if (own)
+      return waiting({ type: 'pulling', machine, image: own }, 'pull', context.ifAhead(endsAt))
+  }
+  return waiting({ type: 'starting', pod: pod.metadata.name }, 'start')
+}

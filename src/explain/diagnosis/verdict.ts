@@ -1,0 +1,62 @@
+// Builds and compares verdicts.
+
+import type { KubeObject } from '../../api/object'
+import type { Cause } from '../../lab/diagnosis/causes'
+import type { FieldPath, Source, Verdict, WaitType } from '../../lab/diagnosis/diagnosis'
+import type { StepObject } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
+
+export const ok: Verdict = { state: 'ok' }
+
+export function waiting(cause: Cause, type: WaitType, until?: Micros): Verdict {
+  return { state: 'waiting', cause, wait: until === undefined ? { type } : { type, until } }
+}
+
+export function stuck(cause: Cause, source?: Source, message?: string): Verdict {
+  return { state: 'stuck', cause, ...(source && { source }), ...(message && { message }) }
+}
+
+/** Returns the verdict of the entry `id` as that of an entry which depends on it. Undefined for `ok`. */
+export function inherit(verdict: Verdict | undefined, id: string): Verdict | undefined {
+  return verdict && verdict.state !== 'ok' ? { ...verdict, via: id } : undefined
+}
+
+const severities = { ok: 0, unknown: 1, waiting: 2, stuck: 3 }
+
+/** A wait that follows from a fault matters more than a normal step. */
+const weightOf = ({ state, source, wait }: Verdict) =>
+  4 * severities[state] + (source ? 2 : 0) + (wait?.until === undefined ? 0 : 1)
+
+/** Returns the most serious verdict, and of like waits the one that ends first. Undefined if all are `ok`. */
+export function worst(verdicts: Iterable<Verdict | undefined | false>): Verdict | undefined {
+  let found: Verdict | undefined
+  for (const verdict of verdicts) {
+    if (!verdict || verdict.state === 'ok') continue
+    const difference = found ? weightOf(verdict) - weightOf(found) : 1
+    const isEarlier = (verdict.wait?.until ?? 0) < (found?.wait?.until ?? 0)
+    if (difference > 0 || (difference === 0 && isEarlier)) found = verdict
+  }
+  return found
+}
+
+export const machineSource = (machine: string): Source => ({ type: 'machine', machine })
+
+export function nameOf({ kind = '', metadata }: KubeObject): StepObject {
+  return { kind, namespace: metadata.namespace ?? '', name: metadata.name }
+}
+
+function existingPart(object: KubeObject, path: FieldPath): FieldPath {
+  let value: unknown = object
+  const missing = path.findIndex((key) => {
+    value = (value as { readonly [key: string]: unknown } | undefined)?.[key]
+    return value === undefined || value === null
+  })
+  return missing < 0 ? path : path.slice(0, missing)
+}
+
+/** Names the first of the fields that the object has, or else the first one's nearest parent. */
+export function fieldSource(object: KubeObject, ...fields: readonly FieldPath[]): Source {
+  const existing = fields.find((field) => existingPart(object, field) === field)
+  const field = existing ?? existingPart(object, fields[0] ?? [])
+  return { type: 'object', object: nameOf(object), field }
+}
