@@ -4,6 +4,8 @@ import { fail, type Value } from '../../api/cel/values'
 import type { CommandLog } from '../../cli/workstation/command-log'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { KeyValue } from '../../control-plane/etcd/rpc'
+import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
+import { sourceText } from '../../lab/diagnosis/text'
 import type { CheckSources } from '../../lab/lesson-checks/functions'
 import { parseGetArguments } from '../../lab/lesson-checks/get-arguments'
 import type { History } from '../../lab/lesson-checks/history'
@@ -40,7 +42,7 @@ export interface StepStart {
 }
 
 interface SourceOptions {
-  readonly cluster: FileHosts & { readonly spec: ClusterSpec }
+  readonly cluster: FileHosts & { readonly spec: ClusterSpec; diagnose(): Diagnosis }
   readonly etcd: EtcdReader
   readonly commands: CommandLog
   /** Undefined outside a step. */
@@ -131,6 +133,8 @@ export class ClusterSources implements CheckSources {
         return servesTraffic(workloads(first), second, this.#now!().state.traffic)
       case 'printenv':
         return readVariable(cluster.sim, workloads(first), second)
+      case 'diagnosis':
+        return describeEntry(cluster.diagnose(), first)
       case 'can':
         return cached((list) => isAllowed(first, list))
       case 'newRights':
@@ -182,4 +186,9 @@ export class ClusterSources implements CheckSources {
     }
     this.#revision = member?.revision ?? 0
   }
+}
+
+function describeEntry(diagnosis: Diagnosis, id: string): Value {
+  const { state, source } = entryOf(diagnosis, id) ?? fail(`the diagnosis has no entry "${id}"`)
+  return fromJson({ state, source: source ? sourceText(source) : '' })
 }

@@ -1,5 +1,6 @@
 import type { CommandLog } from '../../cli/workstation/command-log'
 import { registryPrefix } from '../../control-plane/apiserver/storage/keys'
+import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { compileCheck, statusOf } from '../../lab/lesson-checks/compile-check'
 import { ExamProgress } from '../../lab/lesson-checks/exam-progress'
 import type { ReplayableState } from '../../lab/lesson-checks/lab-value'
@@ -20,6 +21,7 @@ import { recordMachines } from './machine-damage'
 interface CheckedCluster extends FileHosts {
   readonly spec: ClusterSpec
   readonly commandLog: CommandLog
+  diagnose(): Diagnosis
   stateWith(machines: readonly MachineState[], settled: boolean): ReplayableState
 }
 

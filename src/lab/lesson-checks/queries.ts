@@ -43,6 +43,7 @@ const declarations = {
   },
   serves: { ...ofObjects, overloads: ['string, string'], result: 'bool', readsMachines: true },
   printenv: { ...ofObjects, overloads: ['string, string'], result: 'dyn', readsMachines: true },
+  diagnosis: { overloads: ['string'], result: 'dyn', fields: 'state source', readsMachines: true },
   can: { overloads: ['string'], result: 'bool', parsers: [parseAccessArguments] },
   newRights: {
     overloads: [''],
