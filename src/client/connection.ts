@@ -3,13 +3,25 @@ import type { KubeObject } from '../api/object'
 import type { FlowControl } from './receive-buffer'
 import type { ApiResponse } from './request'
 
+/** Why the page hides explanations. Runs store these names. `challenge` includes exams. */
+export type HiddenReason = 'restoring' | 'question' | 'challenge' | 'exercise'
+
 /**
  * A message from the client on an exec, attach or port-forward connection; client-go has
  * `remotecommand` and `portforward` for these. Each character of `bytes` is one byte. Channel 0 is
  * the program's stdin; a port-forward has one channel per forwarded connection.
  */
 export type ConnectionInput =
-  | { readonly type: 'bytes'; readonly channel: number; readonly bytes: string }
+  | {
+      readonly type: 'bytes'
+      readonly channel: number
+      readonly bytes: string
+      /**
+       * For a workstation shell, why explanations were hidden when the user typed this. Undefined if
+       * they weren't, and for a script's input.
+       */
+      readonly hiddenReason?: HiddenReason
+    }
   /** The client has no more input for this channel. */
   | { readonly type: 'end'; readonly channel: number }
   | { readonly type: 'resize'; readonly columns: number; readonly rows: number }

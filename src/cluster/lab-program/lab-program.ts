@@ -1,11 +1,13 @@
 // The `lab` program on the user's computer: the lab commands, for terminals and lessons' scripts.
 
 import type { CommandLog } from '../../cli/workstation/command-log'
+import type { HiddenReason } from '../../client/connection'
 import { describeCommand } from '../../explain/stories/command-clauses'
 import type { LabCommand, TrafficResponse } from '../../lab/commands/commands'
 import { parseDuration } from '../../lab/commands/duration'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { formatDiagnosis } from '../../lab/diagnosis/text'
+import { hiddenReasonTexts } from '../../lab/explanations/hidden-reasons'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { respondingPod } from '../../lab/traffic/hop-text'
 import type { Simulation } from '../../sim/simulation'
@@ -42,14 +44,19 @@ const settleTimeout: Micros = minutes(10)
 const evalSettleTimeout: Micros = seconds(5)
 const usageExitCode = 2
 
-/** Exits with 1 if the command failed, and with 2 if the arguments are wrong or an exam is running. */
-export function labProgram(host: LabHost): Program {
+/**
+ * Exits with 1 if the command failed, and with 2 if it is refused or its arguments are wrong.
+ * `hiddenReason` returns undefined unless the page hides explanations.
+ */
+export function labProgram(host: LabHost, hiddenReason: () => HiddenReason | undefined): Program {
   return function* (process) {
     const [name = 'help', ...args] = process.args.slice(1)
     // Without `powerOn`, a student who typed `poweroff` couldn't continue.
     if (host.isExamRunning && typeNamed(name) !== 'powerOn') {
       return yield* refuse(process, 'not available during an exam, except "lab powerOn MACHINE"')
     }
+    const reason = hiddenReason()
+    if (reason && explains(name, args)) return yield* refuse(process, hiddenReasonTexts[reason])
     if (name === 'eval') return yield* evaluate(host, process, args.join(' '))
     if (name === 'diagnose' && !args.includes('--help') && !args.includes('-h')) {
       if (args[0])
@@ -74,6 +81,11 @@ export function labProgram(host: LabHost): Program {
     yield* process.reportError(error)
     return 1
   }
+}
+
+/** Whether a command would print causes. CEL can call a function only by its literal name. */
+function explains(name: string, args: readonly string[]): boolean {
+  return name === 'diagnose' || (name === 'eval' && /\bdiagnosis\b/.test(args.join(' ')))
 }
 
 function* succeed(process: Process, text: string): Task<number> {

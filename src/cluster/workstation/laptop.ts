@@ -6,7 +6,7 @@ import { examHelp, workstationHelp } from '../../cli/workstation/help-program'
 import { editableSizeMax, isSyncedFile } from '../../cli/workstation/synced-files'
 import { userTools } from '../../cli/workstation/user-tools'
 import { createWorkstation, home, owner } from '../../cli/workstation/workstation'
-import type { Connection } from '../../client/connection'
+import type { Connection, HiddenReason } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
 import type { TypedLineResult } from '../../lab/commands/commands'
 import type { DirectoryFile } from '../../lab/inspections/charts'
@@ -55,6 +55,11 @@ export class Laptop {
   readonly #lab: LabHost
   /** The content that the page last uploaded to each top-level file, by name. */
   readonly #uploaded = new Map<string, string>()
+  /**
+   * The `hiddenReason` of the latest input to any shell. It is shared by all of them, so that it also
+   * applies to background jobs and over ssh.
+   */
+  #hiddenReason: HiddenReason | undefined
 
   constructor(env: ProcessEnv, { kubeconfig, masterLogin }: LaptopOptions, lab: LabHost) {
     this.#lab = lab
@@ -72,6 +77,7 @@ export class Laptop {
   }
 
   type(session: string, line: string): Future<TypedLineResult> {
+    this.#hiddenReason = undefined
     return this.#shells.type(session, line)
   }
 
@@ -156,7 +162,14 @@ export class Laptop {
     onFrame({ type: 'open' })
     const commands = this.#lab.actions.terminalCommands
     const request = { name: query?.shell ?? '', resumes: query?.resume === 'true', commands }
-    return this.#shells.open(request, onFrame)
+    const terminal = this.#shells.open(request, onFrame)
+    return {
+      send: (input) => {
+        if (input.type === 'bytes') this.#hiddenReason = input.hiddenReason
+        terminal.send(input)
+      },
+      isWaiting: () => terminal.isWaiting?.() ?? true,
+    }
   }
 
   /** Undefined if no interactive shell with that name is open. */
@@ -195,7 +208,7 @@ export class Laptop {
     const tools = userTools(env, {
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
-      lab: labProgram(this.#lab),
+      lab: labProgram(this.#lab, () => this.#hiddenReason),
       help,
       adviceForHost: (url, program) => hostAdvice(url, program, ingressHosts.find(url.host)),
       download: (url, exited) => this.downloads.request(url, exited),

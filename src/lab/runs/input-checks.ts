@@ -15,6 +15,7 @@ import {
   validateFields,
 } from '../commands/checks'
 import { parseCommand } from '../commands/parse-command'
+import { hiddenReasonTexts } from '../explanations/hidden-reasons'
 
 const stringMap: Check = (value) =>
   isPlainObject(value) && Object.values(value).every((item) => typeof item === 'string')
@@ -56,7 +57,7 @@ const requestChecks: Checks & { readonly [field in keyof ApiRequest]-?: Check } 
 const channel = count
 
 const connectionInputChecks: { readonly [type in ConnectionInput['type']]: Checks } = {
-  bytes: { channel, bytes },
+  bytes: { channel, bytes, hiddenReason: optional(oneOf(...Object.keys(hiddenReasonTexts))) },
   end: { channel },
   resize: { columns: count, rows: count },
   dial: { channel, port: integerBetween(1, 65_535) },

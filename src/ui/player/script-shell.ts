@@ -39,6 +39,7 @@ export class ScriptShell {
       onEditOver: () => {},
       onEnd: () => this.#prompt.end(),
     })
+    this.#connection.typist = 'script'
   }
 
   /** Publishes each command's output in `useCommandOutputs`. Resolves early if the shell ends. */

@@ -99,7 +99,10 @@ export class ShellView implements ShellKeyboard {
         complete: (line, index) => this.#connection.complete(line.slice(0, index)),
       },
     )
-    terminal.onData((input) => this.#handleInput(input))
+    terminal.onData((input) => {
+      this.#connection.typist = 'user'
+      this.#handleInput(input)
+    })
     terminal.onResize(({ cols, rows }) => this.#connection.resize(cols, rows))
     terminal.buffer.onBufferChange(({ type }) =>
       container.toggleAttribute('data-full-screen', type === 'alternate'),
@@ -139,6 +142,7 @@ export class ShellView implements ShellKeyboard {
   }
 
   typeLine(line: string): void {
+    this.#connection.typist = 'script'
     this.#prompt.noteLineSent()
     // A tab would request a completion, and the line editor would rewrite a pasted line.
     const text = line.replaceAll('\t', '  ')

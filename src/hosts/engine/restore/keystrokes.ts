@@ -16,7 +16,7 @@ export function joinTypedNames(inputs: readonly Input[]): readonly Input[] {
     if (areOneWord(input, inputs[index + 1])) continue
     const bytes = spell(keys)
     if (bytes && 'said' in input && (input.drawn || tokensOf(bytes).some(familyOf))) {
-      joined.push({ ...input, said: { type: 'bytes', channel: 0, bytes } })
+      joined.push({ ...input, said: { ...input.said, type: 'bytes', channel: 0, bytes } })
     } else {
       // The start of a word may look like another value, as `worker-1` does in `worker-12`.
       for (const key of keys) joined.push(key === input ? key : { ...key, drawn: undefined })

@@ -7,6 +7,7 @@ import { recordTerminalInput } from '../../session/downloads/consent-state'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
+import { hiddenReasonName, spoilersOf } from '../../session/teaching/spoilers'
 import type { ShellContainer } from './shell-state'
 
 interface ShellCallbacks {
@@ -67,6 +68,8 @@ let shellCount = 0
  * simulated computer.
  */
 export class ShellConnection {
+  /** The source of the next input. A script may read the diagnosis while explanations are hidden. */
+  typist: 'user' | 'script' = 'user'
   readonly #connection: Connection
   readonly #callbacks: ShellCallbacks
   readonly #encoder = new TextEncoder()
@@ -96,7 +99,14 @@ export class ShellConnection {
   sendInput(text: string): void {
     recordTerminalInput(this.#session)
     const bytes = Array.from(this.#encoder.encode(text), (byte) => String.fromCharCode(byte))
-    this.#connection.send({ type: 'bytes', channel: 0, bytes: bytes.join('') })
+    const isUserAtWorkstation = this.typist === 'user' && 'shell' in this.#shell
+    const hiddenReason = isUserAtWorkstation && hiddenReasonName(spoilersOf(this.#session.page))
+    this.#connection.send({
+      type: 'bytes',
+      channel: 0,
+      bytes: bytes.join(''),
+      ...(hiddenReason && { hiddenReason }),
+    })
   }
 
   /**

@@ -1,6 +1,8 @@
 // What the page hides so that a learner can work it out. `kinds/symptoms.ts` reduces the stage's
 // views to what remains.
 
+import type { HiddenReason } from '../../../client/connection'
+import { hiddenReasonTexts } from '../../../lab/explanations/hidden-reasons'
 import type { Page } from '../owners/page'
 import { computedStore, pageStore } from '../owners/stores'
 import { notify } from '../view/ui-state'
@@ -59,12 +61,18 @@ export function hidesMachineFaults(state: Spoilers): boolean {
   return state.isDiagnosing || state.isExercise
 }
 
+/** Undefined if the page hides no explanations. */
+export function hiddenReasonName(state: Spoilers): HiddenReason | undefined {
+  if (state.isRestoring) return 'restoring'
+  if (state.isQuestionOpen) return 'question'
+  if (state.isDiagnosing) return 'challenge'
+  return state.isExercise ? 'exercise' : undefined
+}
+
 /** Why an action that explains is unavailable. Undefined if the page hides no explanations. */
 export function hiddenReason(state: Spoilers): string | undefined {
-  if (state.isRestoring) return 'Explanations are hidden until the lesson has opened.'
-  if (state.isQuestionOpen) return 'Explanations are hidden until you predict.'
-  if (state.isDiagnosing) return 'Causes and advice are hidden until you take a hint.'
-  return state.isExercise ? 'Explanations are hidden in this exercise.' : undefined
+  const name = hiddenReasonName(state)
+  return name && hiddenReasonTexts[name]
 }
 
 /** Runs an action that explains, or shows a notice with the reason why it is unavailable. */
