@@ -73,7 +73,7 @@ function failureVerdict(
       {
         type: 'noMetrics',
         brief: failure?.brief ?? "can't scale",
-        reason: failure?.cause ?? `it gets “${message}”`,
+        reason: failure?.cause ?? `it gets “${message.split(': ').at(-1)}”`,
       },
       source,
       message,
@@ -109,6 +109,15 @@ function failureVerdict(
     inherited ??
     (context.now < since + measureTime && (failure || /not found/.test(message))
       ? retry
-      : lasting())
+      : lasting(metricSource(autoscaler, message)))
   )
+}
+
+/** Returns the metric that a message names. Undefined if it names none. */
+function metricSource(autoscaler: HorizontalPodAutoscaler, message: string): Source | undefined {
+  const index = (autoscaler.spec.metrics ?? []).findIndex(({ pods, object, external }) => {
+    const name = (pods ?? object ?? external)?.metric.name
+    return name !== undefined && message.includes(name)
+  })
+  return index < 0 ? undefined : fieldSource(autoscaler, ['spec', 'metrics', index])
 }

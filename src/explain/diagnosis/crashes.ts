@@ -22,6 +22,7 @@ const runLengthMax = minutes(4)
 const crashesMin = 3
 /** A kill by a probe or for memory can be a single event. */
 const killsMin = 2
+const quotedLengthMax = 200
 
 /** What a container's end shows, and how many ends in a row prove that it isn't chance. */
 interface Ending {
@@ -205,7 +206,7 @@ function plainEnding(
   const { pod, spec } = container
   const line = commandLineOf(spec)
   const command = context.podSource(pod, ...commandFields(container))
-  const lastLine = output.trim().split('\n').at(-1)?.slice(0, 200) ?? ''
+  const lastLine = output.trim().split('\n').at(-1) ?? ''
   const [, program] = /([^\s:]+): (?:command )?not found$/.exec(lastLine) ?? []
   if (exitCode === 127 && program && line.includes(program)) {
     const cause: Cause = { type: 'noProgram', image: shortImage(spec.image ?? ''), program }
@@ -219,12 +220,17 @@ function plainEnding(
       countMin: isOrdered ? 1 : crashesMin,
     }
   }
+  // A tool begins its errors with its own name.
+  const words = new Set(line.split(/[\s;&|/]+/))
+  const error = output
+    .split('\n')
+    .find((one) => words.has(/^([a-z][\w-]*): /.exec(one)?.[1] ?? ' '))
   const cause: Cause = {
     type: 'crashes',
     container: spec.name,
     exitCode,
     isRepeated: true,
-    lastLine,
+    logLine: (error ?? lastLine).slice(0, quotedLengthMax),
   }
-  return { verdict: stuck(cause), countMin: crashesMin }
+  return { verdict: stuck(cause, error ? command : undefined), countMin: crashesMin }
 }

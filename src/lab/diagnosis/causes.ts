@@ -330,12 +330,12 @@ const containerCauses = {
     `Container ${container} crashes because ${reason}. ${fix}`,
   ],
   crashes: (
-    crash: In & { exitCode: number; isRepeated: boolean; lastLine?: string },
+    crash: In & { exitCode: number; isRepeated: boolean; logLine?: string },
     when: string,
   ) => [
     'crashing',
     crash.isRepeated
-      ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}. ${crash.lastLine ? `Its log ends with ${quote(crash.lastLine)}` : 'Its log may show why'}.`
+      ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}. ${crash.logLine ? `Its log has ${quote(crash.logLine)}` : 'Its log may show why'}.`
       : `Container ${crash.container} ended with exit code ${crash.exitCode}, and gets another try${when}.`,
   ],
   commandEnds: ({ container, exitCode }: In & { exitCode: number }) => [
