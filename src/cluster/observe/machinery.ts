@@ -14,10 +14,12 @@ import { type Shim, shimName } from '../../node/runtime/shim'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { type Micros, minutes } from '../../sim/time'
+import { peekSysctl } from '../../userland/linux/kernel'
+import { forwardingSysctls } from '../../userland/linux/sysctls'
 import { masterNames } from '../addresses'
 import { serviceRulesOf } from '../traffic/request-observer'
 import { runtimeOf } from './inspection'
-import { programOf } from './programs'
+import { leaderInspectors, programOf } from './programs'
 
 export interface MachinerySources {
   readonly sim: Simulation
@@ -49,6 +51,15 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     storageDriver: spec.storage ? storageDriverOf(spec).name : undefined,
     disturbedAt: () => (disturbedAt ??= latestDisturbance(sim)),
     process: (machine, name) => processFacts(sim.machine(machine), name),
+    isControllerOff: (name) =>
+      leaderInspectors(sim, spec).manager?.disabled.includes(name) === true,
+    isForwardingOff(id) {
+      const machine = sim.machine(id)
+      return (
+        !!machine?.alive &&
+        peekSysctl(machine.host(machine.bootOwner), forwardingSysctls.ipv4) === '0'
+      )
+    },
     runs(pod) {
       const running = sandboxOf(pod)?.containers ?? []
       return pod.spec.containers.every(({ name }) =>

@@ -4,13 +4,15 @@ import type { Container, Pod, Service } from '../../api/generated/core-v1'
 import { isReady, readyCondition } from '../../api/machinery/conditions'
 import type { KubeObject } from '../../api/object'
 import { callsAnnotation } from '../../lab/calls/annotation'
-import type { Call } from '../../lab/calls/call'
+import type { Call, CallSource } from '../../lab/calls/call'
 import { findCalls } from '../../lab/calls/find-calls'
+import { isStandIn } from '../../lab/calls/stand-in-images'
 import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
 import type { Micros } from '../../sim/time'
 import { missingObject } from './broken-references'
-import { commandLineOf, type PodContainer } from './containers'
+import { commandLineOf, mountedFiles, type PodContainer } from './containers'
 import type { DiagnosisContext } from './context'
+import type { ObjectStore } from './object-store'
 import { fieldSource, inherit, stuck, worst } from './verdict'
 
 /**
@@ -45,21 +47,56 @@ export function requiredCalls(
   const found = findCalls(caller, services).filter(
     ({ isOptional, target }) => !isOptional && target.type !== 'not simulated',
   )
-  const checked = [...commandLineOf(spec).matchAll(hostCheck)].flatMap(
-    ([, name = '', rest]): Call[] => {
-      const exists = objects.get('Service', `${namespace}/${name}`) !== undefined
-      const isLocal = !rest || rest.startsWith('.$') || rest.startsWith(`.${namespace}`)
-      if (!isLocal || name === 'localhost' || found.some(({ host }) => host.split('.')[0] === name))
-        return []
-      const path = [spec.args ? 'args' : 'command']
-      const target = { type: exists ? 'service' : 'missing', namespace, name } as const
-      const source = { type: 'argument', name: '', line: undefined, path } as const
-      return [{ host: name, port: undefined, isOptional: false, target, source }]
-    },
-  )
-  const calls = [...found, ...checked]
+  const isNew = (call: Call) => !found.some(({ host }) => host.split('.')[0] === call.host)
+  const calls = [
+    ...found,
+    ...[...checkedHosts(objects, container), ...namedServices(objects, container)].filter(isNew),
+  ]
   callsCache.set(spec, { lists, calls })
   return calls
+}
+
+function callTo(
+  objects: ObjectStore,
+  { namespace, name }: { namespace: string; name: string },
+  source: Pick<Extract<CallSource, { path: unknown }>, 'path' | 'from'>,
+): Call {
+  const type = objects.get('Service', `${namespace}/${name}`) ? 'service' : 'missing'
+  const target = { type, namespace, name } as const
+  return {
+    host: name,
+    port: undefined,
+    isOptional: false,
+    target,
+    source: { type: 'file', name: '', line: undefined, ...source },
+  }
+}
+
+/** Returns the Services that a container's script waits for. */
+function checkedHosts(objects: ObjectStore, { pod, spec }: PodContainer): readonly Call[] {
+  const { namespace = 'default' } = pod.metadata
+  return [...commandLineOf(spec).matchAll(hostCheck)].flatMap(([, name = '', rest]) => {
+    const isLocal = !rest || rest.startsWith('.$') || rest.startsWith(`.${namespace}`)
+    const path = [spec.args ? 'args' : 'command']
+    return isLocal && name !== 'localhost' ? callTo(objects, { namespace, name }, { path }) : []
+  })
+}
+
+/** Returns the existing Services whose full names are in the files of a program that isn't guessed. */
+function namedServices(objects: ObjectStore, container: PodContainer): readonly Call[] {
+  return (isStandIn(container.spec) ? [] : mountedFiles(objects, container))
+    .flatMap(({ map, key, text }) =>
+      Array.from(
+        text.matchAll(/\b([a-z][a-z\d-]*)\.([a-z][a-z\d-]*)\.svc\b/g),
+        ([, name = '', namespace = '']) =>
+          callTo(
+            objects,
+            { namespace, name },
+            { path: [], from: { kind: 'ConfigMap', name: map.metadata.name, key } },
+          ),
+      ),
+    )
+    .filter(({ target }) => target.type === 'service')
 }
 
 /** Undefined if the call's Service doesn't exist. */

@@ -1,12 +1,19 @@
 // The containers of a pod, with their fields and what their specs say about their start.
 
-import type { Container, ContainerStatus, Pod, PodSpec } from '../../api/generated/core-v1'
+import type {
+  ConfigMap,
+  Container,
+  ContainerStatus,
+  Pod,
+  PodSpec,
+} from '../../api/generated/core-v1'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { mustQuantity, quantityMilliValue } from '../../api/machinery/quantity'
 import { behaviorAnnotation, parseBehavior } from '../../lab/calls/behavior'
 import type { FieldPath } from '../../lab/diagnosis/diagnosis'
 import { type Micros, seconds } from '../../sim/time'
 import { itemsAt } from '../references/reference'
+import type { ObjectStore } from './object-store'
 
 export interface PodContainer {
   readonly pod: Pod
@@ -79,4 +86,18 @@ export function resourceFields(
   const [, path = []] =
     holders.findLast(([one]) => amountOf(one) === largest && (largest > 0 || one !== spec)) ?? []
   return bounds.map((bound) => [...path, 'resources', bound, resource])
+}
+
+/** Returns the keys of the ConfigMaps that a container mounts, each with its text. */
+export function mountedFiles(
+  objects: ObjectStore,
+  { pod, spec }: PodContainer,
+): readonly { map: ConfigMap; key: string; text: string }[] {
+  return (pod.spec.volumes ?? [])
+    .filter(({ name }) => spec.volumeMounts?.some((mount) => mount.name === name))
+    .flatMap(
+      ({ configMap }) =>
+        objects.get<ConfigMap>('ConfigMap', `${pod.metadata.namespace}/${configMap?.name}`) ?? [],
+    )
+    .flatMap((map) => Object.entries(map.data ?? {}).map(([key, text]) => ({ map, key, text })))
 }

@@ -56,7 +56,9 @@ function examine(context: DiagnosisContext): ControlPlane {
       (members.includes(id) ? useful.includes(id) : peersOf(id).some((m) => useful.includes(m))),
   )
   const store =
-    etcdVerdict(context, machinery, leaders.length > 0) ?? serverVerdict(context, masters)
+    etcdVerdict(context, machinery, leaders.length > 0) ??
+    serverVerdict(context, masters) ??
+    certificateVerdict(machinery)
   const [balancer] = idsOf(machinery, 'load-balancer')
   const api = worst([store, balancer !== undefined && balancerVerdict(context, balancer, masters)])
   const leaderOf = (...components: (keyof typeof roles)[]) =>
@@ -176,4 +178,11 @@ function clientVerdict(
   return context.now < Math.max(api.since, machinery.disturbedAt()) + reconnectTime
     ? waiting({ type: 'apiSilent' }, 'boot')
     : stuck({ type: 'apiSilent', message: api.message }, undefined, api.message)
+}
+
+/** A server's certificate that the user's computer rejects is rejected by every component too. */
+function certificateVerdict({ state: { api } }: Machinery): Verdict | undefined {
+  if (api?.state !== 'silent' || !api.message.includes('x509: ')) return undefined
+  const message = api.message.slice(api.message.indexOf('x509: ')).replace(/: current time.*/, '')
+  return stuck({ type: 'apiSilent', message }, undefined, api.message)
 }

@@ -127,6 +127,12 @@ const rules: readonly Rule[] = [
     'may pass',
   ],
   [
+    /User \\?"system:serviceaccount:[^:]+:([^"\\]+)\\?" cannot (\w+) resource \\?"([^"\\]+)/,
+    'its ServiceAccount $1 may not $2 $3',
+    'Grant that with a Role and a RoleBinding.',
+    ['serviceAccountName'],
+  ],
+  [
     /Could not connect to database using connectionString/,
     "it can't connect to MongoDB",
     "Check the Service's name and the credentials, and that MongoDB is ready.",

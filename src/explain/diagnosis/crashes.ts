@@ -1,6 +1,6 @@
 // Why a container ends, and whether it will again.
 
-import type { ConfigMap, ContainerStateTerminated } from '../../api/generated/core-v1'
+import type { ContainerStateTerminated } from '../../api/generated/core-v1'
 import { parseDuration } from '../../lab/commands/duration'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
@@ -9,7 +9,7 @@ import { type Micros, minutes, seconds } from '../../sim/time'
 import { podSpecReferences } from '../references/pod-spec-references'
 import { missingObject, targetOf } from './broken-references'
 import { dependenciesReadyAt, dependencyVerdict } from './calls'
-import { commandFields, commandLineOf, type PodContainer } from './containers'
+import { commandFields, commandLineOf, mountedFiles, type PodContainer } from './containers'
 import { type DiagnosisContext, timeTolerance } from './context'
 import { type CrashReason, crashReasonOf } from './crash-reasons'
 import { isAbout, probeFailure } from './probes'
@@ -139,12 +139,19 @@ function killerOf(context: DiagnosisContext, container: PodContainer, startedAt:
   return (probe as 'liveness' | 'startup' | undefined) ?? 'hook'
 }
 
-/** Returns when a ConfigMap or a Secret of the pod last changed, or -Infinity. */
+/** Returns when the pod's ConfigMaps, Secrets, permissions or policies last changed, or -Infinity. */
 function configuredAt(context: DiagnosisContext, { pod }: PodContainer): Micros {
   const configs = [...podSpecReferences(pod.spec, [])]
     .filter(({ type, isWeak }) => !isWeak && (type === 'ConfigMap' || type === 'Secret'))
     .flatMap((reference) => targetOf(context, pod, reference) ?? [])
-  return Math.max(...configs.map((config) => context.writtenAt(config)))
+  const rules = ['Role', 'RoleBinding', 'NetworkPolicy'].flatMap((kind) =>
+    context.objects.listIn(kind, pod.metadata.namespace),
+  )
+  return Math.max(
+    ...[...configs, ...rules, ...context.objects.list('ClusterRoleBinding')].map((config) =>
+      context.writtenAt(config),
+    ),
+  )
 }
 
 function knownEnding(
@@ -179,18 +186,11 @@ function knownEnding(
 
 /** Returns the key of a mounted ConfigMap that has a text or a file's name, or else the only key. */
 function configSource(
-  context: DiagnosisContext,
-  { pod, spec }: PodContainer,
+  { objects }: DiagnosisContext,
+  container: PodContainer,
   subject: string,
 ): Source | undefined {
-  const keys = (pod.spec.volumes ?? [])
-    .filter(({ name }) => spec.volumeMounts?.some((mount) => mount.name === name))
-    .flatMap(
-      ({ configMap }) => targetOf(context, pod, { type: 'ConfigMap', name: configMap?.name }) ?? [],
-    )
-    .flatMap((map) =>
-      Object.entries((map as ConfigMap).data ?? {}).map(([key, text]) => ({ map, key, text })),
-    )
+  const keys = mountedFiles(objects, container)
   const found =
     keys.find(
       ({ key, text }) => subject !== '' && (subject.endsWith(`/${key}`) || text.includes(subject)),
@@ -206,7 +206,11 @@ function plainEnding(
   const { pod, spec } = container
   const line = commandLineOf(spec)
   const command = context.podSource(pod, ...commandFields(container))
-  const lastLine = output.trim().split('\n').at(-1) ?? ''
+  const lastLine =
+    output
+      .split('\n')
+      .findLast((one) => /\w/.test(one))
+      ?.trim() ?? ''
   const [, program] = /([^\s:]+): (?:command )?not found$/.exec(lastLine) ?? []
   if (exitCode === 127 && program && line.includes(program)) {
     const cause: Cause = { type: 'noProgram', image: shortImage(spec.image ?? ''), program }
@@ -232,5 +236,11 @@ function plainEnding(
     isRepeated: true,
     logLine: (error ?? lastLine).slice(0, quotedLengthMax),
   }
-  return { verdict: stuck(cause, error ? command : undefined), countMin: crashesMin }
+  const [, file] = /(\/\S+?):\d+\b/.exec(lastLine) ?? []
+  const config = file === undefined ? undefined : configSource(context, container, file)
+  const isNamed = config?.type === 'object' && file?.endsWith(`/${config.field[1]}`)
+  return {
+    verdict: stuck(cause, isNamed ? config : error ? command : undefined),
+    countMin: crashesMin,
+  }
 }

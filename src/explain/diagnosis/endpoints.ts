@@ -10,7 +10,7 @@ import { statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
 import type { Machinery } from './facts'
-import { apiAccess, isIsolated, nodeTrouble } from './machines'
+import { apiAccess, forwardingVerdict, isIsolated, nodeTrouble } from './machines'
 import { answerTime, silenceTime } from './probes'
 import { outlookOf } from './processes'
 import { fieldSource, machineSource, stuck, waiting, worst } from './verdict'
@@ -88,6 +88,8 @@ export function deliveryVerdict(
       return deadVerdict(context, backend, trouble)
     return stuck({ type: 'endpointCutOff', machine: link.from, other: link.to }, link)
   })
+  for (const machine of new Set(backends.map((one) => one.machine)))
+    verdicts.push(forwardingVerdict(context, machine))
   for (const machine of outdated.filter((one) => !current.includes(one))) {
     const slices = machinery.slicesOn(machine, keyOf(service))
     const own = backendsOf(context, service, { port, slices })

@@ -76,6 +76,10 @@ export interface Machinery {
   disturbedAt(): Micros
   /** `runtime` stands for the container runtime. Undefined if the process hasn't run. */
   process(machine: string, name: string): ProcessFacts | undefined
+  /** Whether `--controllers` leaves out a controller, such as `replicaset-controller`. */
+  isControllerOff(name: string): boolean
+  /** Whether IP forwarding is off on a machine that is on. */
+  isForwardingOff(machine: string): boolean
   /** Whether all of a pod's regular containers really run. */
   runs(pod: Pod): boolean
   lastRun(pod: Pod, container: string): RunFacts | undefined

@@ -1,7 +1,10 @@
 // Whether a machine does its job, and whether its kubelet can run pods and report them.
 
 import type { Node } from '../../api/generated/core-v1'
+import type { PodDisruptionBudget } from '../../api/generated/policy-v1'
 import { isReady, lacksPodNetwork, readyCondition } from '../../api/machinery/conditions'
+import { isPodActive } from '../../api/machinery/pod-phase'
+import { selectorMatches } from '../../api/machinery/selectors'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import type { MachineState } from '../../lab/state'
@@ -9,7 +12,7 @@ import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
 import { outlookOf, willHavePower } from './processes'
-import { machineSource, ok, stuck, waiting, worst } from './verdict'
+import { fieldSource, machineSource, ok, stuck, waiting, worst } from './verdict'
 
 /** A kubelet that can reach the API has a Ready Node this long after its start or a repair. */
 const joinTime = seconds(90)
@@ -30,8 +33,16 @@ export function machineVerdict(context: DiagnosisContext, id: string): Verdict {
   const isNode = !machine || machine.role === 'worker' || hasKubelet(context, machine)
   const own = isNode ? nodeTrouble(context, id) : powerVerdict(context, machine)
   if (own && (machine?.power !== 'on' || own.state === 'stuck')) return own
-  const others = machine ? [componentVerdict(context, machine), linkVerdict(context, machine)] : []
-  return worst([...others, own, pressureVerdict(context, context.node(id))]) ?? ok
+  const others = machine
+    ? [
+        componentVerdict(context, machine),
+        linkVerdict(context, machine),
+        isNode && forwardingVerdict(context, id),
+      ]
+    : []
+  return (
+    worst([...others, own, pressureVerdict(context, context.node(id))]) ?? drainRemark(context, id)
+  )
 }
 
 const hasKubelet = ({ machinery }: DiagnosisContext, { role }: MachineState) =>
@@ -175,4 +186,35 @@ function pressureVerdict(context: DiagnosisContext, node: Node | undefined): Ver
   return until !== undefined || isEvicting
     ? { ...waiting(cause, 'pressureEnd', until), source }
     : stuck(cause, source, found.message)
+}
+
+export function forwardingVerdict(context: DiagnosisContext, machine: string): Verdict | undefined {
+  const isOff =
+    context.machinery?.isForwardingOff(machine) &&
+    context.objects.podsOn(machine).some(({ spec, status }) => !spec.hostNetwork && status?.podIP)
+  return isOff ? stuck({ type: 'noForwarding', machine }, machineSource(machine)) : undefined
+}
+
+/** A cordoned node does its job, but a drain of it may never end. */
+function drainRemark(context: DiagnosisContext, machine: string): Verdict {
+  if (!context.node(machine)?.spec?.unschedulable) return ok
+  const pods = context.objects.podsOn(machine).filter(isPodActive)
+  const budget = context.objects
+    .list<PodDisruptionBudget>('PodDisruptionBudget')
+    .find(
+      ({ metadata, spec, status }) =>
+        status?.disruptionsAllowed === 0 &&
+        pods.some(
+          (pod) =>
+            pod.metadata.namespace === metadata.namespace &&
+            selectorMatches(spec?.selector, pod.metadata.labels),
+        ),
+    )
+  if (!budget) return ok
+  const source = fieldSource(budget, ['spec', 'minAvailable'], ['spec', 'maxUnavailable'])
+  return {
+    state: 'ok',
+    cause: { type: 'drainBlocked', machine, budget: budget.metadata.name },
+    source,
+  }
 }

@@ -12,7 +12,8 @@ export const diagnosedKinds: readonly string[] = `Node Namespace Pod ReplicaSet 
 StatefulSet DaemonSet Job CronJob ReplicationController Service EndpointSlice Ingress IngressClass
 Gateway GatewayClass HTTPRoute GRPCRoute NetworkPolicy HorizontalPodAutoscaler ConfigMap Secret
 ServiceAccount ResourceQuota LimitRange PriorityClass RuntimeClass PersistentVolumeClaim
-PersistentVolume StorageClass CSIDriver VolumeAttachment Event`.split(/\s+/)
+PersistentVolume StorageClass CSIDriver VolumeAttachment PodDisruptionBudget Role RoleBinding
+ClusterRoleBinding Event`.split(/\s+/)
 
 const kinds = new Set(diagnosedKinds)
 const normalReasons = new Set(['Killing', 'TriggeredScaleUp', 'NotTriggerScaleUp'])

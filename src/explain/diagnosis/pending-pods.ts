@@ -97,6 +97,14 @@ function rejectionOf(context: DiagnosisContext, pod: Pod, message: string): Verd
     return quoted(relation && context.podSource(pod, ['spec', ...relationFields[relation]!]))
   if (usable.length === 0) return quoted()
   if (usable.some((node) => runsJob(context, node))) return roomWait(pod, 'a Job has finished')
+  const tainted = taintVerdict(
+    context,
+    pod,
+    context.objects
+      .list<Node>('Node')
+      .filter((node) => isKeptOff(node, pod) && hasRoom('all')(node)),
+  )
+  if (tainted) return tainted
   const shortages = usable.flatMap(
     (node) => shortageOn(context, node, { pod, beside: 'all' }) ?? [],
   )
@@ -123,14 +131,8 @@ function unsuitableVerdict(context: DiagnosisContext, pod: Pod): Verdict | undef
   const untainted = nodes.filter((node) => !lastingTaint(node, pod))
   const matching = nodes.filter((node) => matchesNodeAffinity(node, pod.spec))
   if (matching.some((node) => untainted.includes(node))) return undefined
-  const taints = matching.flatMap((node) => lastingTaint(node, pod) ?? [])
-  const taint = taints.find(({ key }) => !key.startsWith('node-role.')) ?? taints[0]
-  if (taint) {
-    const tainted = matching.filter((node) => lastingTaint(node, pod)?.key === taint.key)
-    const text = `${taint.key}${taint.value ? `=${taint.value}` : ''}:${taint.effect}`
-    const cause = { type: 'tainted', machines: tainted.map(nodeName), taint: text } as const
-    return stuck(cause, context.podSource(pod, ['spec', 'tolerations']))
-  }
+  const tainted = taintVerdict(context, pod, matching)
+  if (tainted) return tainted
   const labels = Object.entries(pod.spec.nodeSelector ?? {})
   const [key, value] =
     labels.find(([k, v]) => !nodes.some(({ metadata }) => metadata.labels?.[k] === v)) ?? []
@@ -147,6 +149,28 @@ function unsuitableVerdict(context: DiagnosisContext, pod: Pod): Verdict | undef
   return stuck(
     { type: 'unschedulable', reasons: 'no node has the labels that it asks for' },
     source,
+  )
+}
+
+/** Whether only a taint of the user's keeps a pod off a node. Masters are tainted in every cluster. */
+const isKeptOff = (node: Node, pod: Pod) =>
+  lastingTaint(node, pod)?.key.startsWith('node-role.') === false &&
+  matchesNodeAffinity(node, pod.spec)
+
+/** Names the taint that keeps a pod off these nodes. Undefined if none has one. */
+function taintVerdict(
+  context: DiagnosisContext,
+  pod: Pod,
+  nodes: readonly Node[],
+): Verdict | undefined {
+  const first = nodes.find((node) => isKeptOff(node, pod)) ?? nodes[0]
+  const taint = first && lastingTaint(first, pod)
+  if (!taint) return undefined
+  const machines = nodes.filter((node) => lastingTaint(node, pod)?.key === taint.key).map(nodeName)
+  const text = `${taint.key}${taint.value ? `=${taint.value}` : ''}:${taint.effect}`
+  return stuck(
+    { type: 'tainted', machines, taint: text },
+    context.podSource(pod, ['spec', 'tolerations']),
   )
 }
 

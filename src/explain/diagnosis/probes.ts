@@ -12,7 +12,7 @@ import { stuck, waiting } from './verdict'
 export type ProbeKind = 'readiness' | 'liveness' | 'startup'
 
 /** A server that answers wrongly, or listens on other ports, has finished starting after this long. */
-export const answerTime = seconds(10)
+export const answerTime = seconds(5)
 /** A program that shows no sign of life gets this long to start. */
 export const silenceTime = seconds(90)
 

@@ -11,6 +11,8 @@ const bootTime = seconds(45)
 const settleTime = seconds(30)
 /** A process that fails within this time has failed to start. */
 const startupTime = seconds(30)
+/** Except for a kubelet without a runtime, only a wrong configuration makes a component exit so soon. */
+const refusalTime = seconds(2)
 /** The kubelet replaces a static pod's container this soon, unless it backs off. */
 const restartTime = seconds(5)
 
@@ -35,6 +37,8 @@ export function outlookOf(context: DiagnosisContext, id: string, name: string): 
   if (endedAt === undefined) {
     return now < Math.max(startedAt + restartTime, settledAt()) ? 'returning' : 'down'
   }
-  const failsToStart = hasFailed && endedAt < startedAt + startupTime && startedAt > settledAt()
+  const isRefused = name !== 'kubelet' && endedAt < startedAt + refusalTime
+  const failsToStart =
+    hasFailed && (isRefused || (endedAt < startedAt + startupTime && startedAt > settledAt()))
   return !failsToStart && (willRestart || now < endedAt + restartTime) ? 'returning' : 'down'
 }

@@ -21,8 +21,9 @@ import {
 } from './endpoints'
 import { examinePod } from './pods'
 import { policyVerdict } from './policies'
-import { fieldSource, ok, stuck, waiting, worst } from './verdict'
+import { fieldSource, ok, stuck, worst } from './verdict'
 import { workloadsOf } from './workload-list'
+import { controllerWait } from './workloads'
 
 export function serviceVerdict(context: DiagnosisContext, service: Service): Verdict {
   const { type, ports = [] } = service.spec
@@ -132,12 +133,7 @@ function emptyVerdict(
     .filter((pod) => isPodActive(pod) && serviceSelects(service, pod.metadata))
   const findings = pods.map((pod) => examinePod(context, pod))
   if (findings.some(({ pod, verdict }) => isReady(pod) && verdict.state === 'ok')) {
-    const { controllers, api } = controlPlaneOf(context)
-    return (
-      controllers ??
-      api ??
-      waiting({ type: 'reconciling', controller: 'EndpointSlice' }, 'controller')
-    )
+    return controlPlaneOf(context).api ?? controllerWait(context, { kind: 'EndpointSlice' })
   }
   // One pod is enough for a Service, even if its workload's other pods are stuck.
   const inherited = workloads.flatMap((workload) => context.inheritFrom(workload) ?? [])

@@ -65,8 +65,13 @@ export function failedCallVerdict(
 }
 
 /** Returns the wait for a controller's next action, or why the controller can't act. */
-export function controllerWait(context: DiagnosisContext, { kind = '' }: KubeObject): Verdict {
+export function controllerWait(
+  context: DiagnosisContext,
+  { kind = '' }: Pick<KubeObject, 'kind'>,
+): Verdict {
   const { controllers } = controlPlaneOf(context)
+  const isOff = context.machinery?.isControllerOff(`${kind.toLowerCase()}-controller`)
+  if (isOff) return stuck({ type: 'controllerOff', controller: kind })
   return controllers ?? waiting({ type: 'reconciling', controller: kind }, 'controller')
 }
 
@@ -164,7 +169,9 @@ interface Progress {
 function progressVerdict(context: DiagnosisContext, progress: Progress): Verdict | undefined {
   const { workload, wanted, findings, old, update } = progress
   const { kind, spec } = workload
-  const next = controllerWait(context, workload)
+  const sets = context.objects.controlledBy<ReplicaSet>('ReplicaSet', workload)
+  const setSize = sets.reduce((sum, set) => sum + (set.spec.replicas ?? 1), 0)
+  const next = controllerWait(context, sets[0] && setSize !== findings.length ? sets[0] : workload)
   const latest = old.length > 0 ? findings.filter((one) => !old.includes(one)) : findings
   const isShrinking = latest.length > wanted && kind !== 'DaemonSet' && !spec.paused
   // A StatefulSet waits for each pod, whatever it is going to do with it.

@@ -88,6 +88,10 @@ const controlPlaneCauses = {
     'no leader',
     `No working master runs ${formatList(roles)}.`,
   ],
+  controllerOff: ({ controller }: { controller: string }) => [
+    'controller off',
+    `The controller manager's flag --controllers turns the ${controller} controller off.`,
+  ],
   noDns: () => ['no DNS', "DNS has no pods, so pods can't resolve any name."],
 } as const satisfies Table
 
@@ -110,6 +114,15 @@ const machineCauses = {
   processDown: (down: On & { process: string; isReturning: boolean }) => [
     down.isReturning ? 'restarting' : 'stopped',
     `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? 'is starting' : "isn't running"}.`,
+  ],
+  noForwarding: ({ machine }: On) => [
+    'no IP forwarding',
+    `IP forwarding is off on ${machine}, so its pods get no packets from other machines.`,
+  ],
+  /** A remark. */
+  drainBlocked: ({ machine, budget }: On & { budget: string }) => [
+    'drain blocked',
+    `${machine} is cordoned. PodDisruptionBudget ${budget} allows no eviction of its pods.`,
   ],
   reset: ({ machine }: On) => ['reset', `${machine} is waiting for kubeadm join.`],
   joining: ({ machine }: On) => ['joining', `${machine} is on, and its Node will be Ready soon.`],
@@ -263,7 +276,7 @@ const schedulingCauses = {
   ],
   tainted: ({ machines, taint }: { machines: Names; taint: string }) => [
     'taint not tolerated',
-    `The pod doesn't tolerate the taint ${taint} of ${names(machines, 'node')}.`,
+    `The pod fits only on ${names(machines, 'node')}, but doesn't tolerate the taint ${taint}.`,
   ],
   needsNode: ({ machines, why }: { machines: Names; why: 'cordoned' | 'unavailable' }) => [
     `node ${why}`,

@@ -40,6 +40,7 @@ import {
   type SandboxConfig,
   type SandboxStatus,
 } from './cri'
+import { done, failure, success } from './cri-results'
 import { recordExit } from './exit-step'
 import { validateImageMounts } from './images/image-mounts'
 import { type ImagePull, ImageStore } from './images/image-store'
@@ -596,8 +597,3 @@ export class Containerd implements Process, Cri {
     return result
   }
 }
-
-const success = <T>(value: T): CriResult<T> => ({ ok: true, value })
-const failure = (error: string): { ok: false; error: string } => ({ ok: false, error })
-
-const done = Future.resolved<CriResult<undefined>>(success(undefined))

@@ -84,3 +84,7 @@ export function linuxKernel({ host: { kernelState }, causes, self }: ProcessEnv)
   }
   return kernelState.get(stateKey) as LinuxKernel
 }
+
+/** Reads a setting for an observer. Undefined if nothing has used the machine's kernel. */
+export const peekSysctl = ({ kernelState }: ProcessEnv['host'], name: string): string | undefined =>
+  (kernelState.get(stateKey) as LinuxKernel | undefined)?.sysctl(name)
