@@ -51,6 +51,12 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     storageDriver: spec.storage ? storageDriverOf(spec).name : undefined,
     disturbedAt: () => (disturbedAt ??= latestDisturbance(sim)),
     process: (machine, name) => processFacts(sim.machine(machine), name),
+    hasExpiredCertificate(master) {
+      const server = programOf<Partial<ApiServer>>(sim.machine(master), 'kube-apiserver')
+      const { notAfter = Number.POSITIVE_INFINITY } =
+        server?.authenticator?.loadedCertificates.serving ?? {}
+      return sim.epochMs * 1000 + sim.now > notAfter
+    },
     isControllerOff: (name) =>
       leaderInspectors(sim, spec).manager?.disabled.includes(name) === true,
     isForwardingOff(id) {

@@ -6,7 +6,7 @@ import { isCutBetween, quorumOf, voters } from '../../lab/quorum'
 import type { MachineRole } from '../../lab/state'
 import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
-import type { Machinery } from './facts'
+import type { Machinery, ProcessFacts } from './facts'
 import { outlookOf, willHavePower } from './processes'
 import { inherit, machineSource, ok, stuck, waiting, worst } from './verdict'
 
@@ -56,9 +56,7 @@ function examine(context: DiagnosisContext): ControlPlane {
       (members.includes(id) ? useful.includes(id) : peersOf(id).some((m) => useful.includes(m))),
   )
   const store =
-    etcdVerdict(context, machinery, leaders.length > 0) ??
-    serverVerdict(context, masters) ??
-    certificateVerdict(machinery)
+    etcdVerdict(context, machinery, leaders.length > 0) ?? serverVerdict(context, masters)
   const [balancer] = idsOf(machinery, 'load-balancer')
   const api = worst([store, balancer !== undefined && balancerVerdict(context, balancer, masters)])
   const leaderOf = (...components: (keyof typeof roles)[]) =>
@@ -123,6 +121,9 @@ function etcdVerdict(
 
 function serverVerdict(context: DiagnosisContext, masters: readonly string[]): Verdict | undefined {
   if (masters.length === 0) return stuck({ type: 'noApiServer', isStarting: false })
+  if (masters.every((id) => context.machinery?.hasExpiredCertificate(id))) {
+    return stuck({ type: 'certificateExpired' }, machineSource(masters[0] as string))
+  }
   const serves = masters.some((id) => outlookOf(context, id, 'kube-apiserver') === 'running')
   return serves ? undefined : waiting({ type: 'noApiServer', isStarting: true }, 'boot')
 }
@@ -160,9 +161,17 @@ function leaderVerdict(
   }
   if (missing.length === 0) return undefined
   const hasStandby = idsOf(context.machinery as Machinery, 'master').length > 1
-  const cause: Cause = { type: 'takeover', roles: missing.map((name) => roles[name]), hasStandby }
+  const cause = { type: 'takeover', roles: missing.map((name) => roles[name]), hasStandby } as const
   const ends = missing.map((name) => context.deadline('leaseExpiry', name) ?? Number.NaN)
-  return waiting(cause, 'leaseExpiry', Math.max(...ends) || undefined)
+  const until = Math.max(...ends) || undefined
+  const machinery = context.machinery as Machinery
+  const starts = masters.flatMap((id) => missing.map((name) => machinery.process(id, name)))
+  const isLate = (process: ProcessFacts | undefined) =>
+    process?.isRunning &&
+    context.now > Math.max(process.startedAt, machinery.disturbedAt()) + 2 * reconnectTime
+  if (until === undefined && starts.every(isLate))
+    return stuck({ type: 'noLease', roles: cause.roles })
+  return waiting(cause, 'leaseExpiry', until)
 }
 
 /** Checks the user's own way to the API, which also fails for reasons that no machine shows. */
@@ -178,11 +187,4 @@ function clientVerdict(
   return context.now < Math.max(api.since, machinery.disturbedAt()) + reconnectTime
     ? waiting({ type: 'apiSilent' }, 'boot')
     : stuck({ type: 'apiSilent', message: api.message }, undefined, api.message)
-}
-
-/** A server's certificate that the user's computer rejects is rejected by every component too. */
-function certificateVerdict({ state: { api } }: Machinery): Verdict | undefined {
-  if (api?.state !== 'silent' || !api.message.includes('x509: ')) return undefined
-  const message = api.message.slice(api.message.indexOf('x509: ')).replace(/: current time.*/, '')
-  return stuck({ type: 'apiSilent', message }, undefined, api.message)
 }

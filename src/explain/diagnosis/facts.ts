@@ -76,6 +76,8 @@ export interface Machinery {
   disturbedAt(): Micros
   /** `runtime` stands for the container runtime. Undefined if the process hasn't run. */
   process(machine: string, name: string): ProcessFacts | undefined
+  /** Whether a master's API server runs with a serving certificate that has expired. */
+  hasExpiredCertificate(master: string): boolean
   /** Whether `--controllers` leaves out a controller, such as `replicaset-controller`. */
   isControllerOff(name: string): boolean
   /** Whether IP forwarding is off on a machine that is on. */

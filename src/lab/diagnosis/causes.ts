@@ -78,6 +78,10 @@ const controlPlaneCauses = {
     'API unreachable',
     message ? `The API fails with ${quote(message)}.` : "The API doesn't respond yet.",
   ],
+  certificateExpired: () => [
+    'certificate expired',
+    "The API server's certificate has expired, so kubectl and the components refuse to connect.",
+  ],
   clientCutOff: () => ['API unreachable', 'Your computer is cut off from the load balancer.'],
   /** `roles` are `the controller manager` and `the scheduler`. */
   takeover: ({ roles, hasStandby }: { roles: Names; hasStandby: boolean }, when: string) => [
@@ -87,6 +91,10 @@ const controlPlaneCauses = {
   noLeader: ({ roles }: { roles: Names }) => [
     'no leader',
     `No working master runs ${formatList(roles)}.`,
+  ],
+  noLease: ({ roles }: { roles: Names }) => [
+    'no leader',
+    `${capitalize(formatList(roles))} can't get a leader Lease.`,
   ],
   controllerOff: ({ controller }: { controller: string }) => [
     'controller off',

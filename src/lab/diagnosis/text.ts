@@ -29,7 +29,7 @@ export function leadText({ type, object, state, counts, cause, isPartial }: Entr
     const verb = { waiting: 'is waiting', stuck: 'is stuck', unknown: "can't be checked" }[state]
     const isFailing = state === 'stuck' && (type === 'service' || type === 'route')
     return isFailing
-      ? `${isPartial ? 'Some requests' : 'Requests'} to ${kind} ${name} fail.`
+      ? `${isPartial || cause?.type === 'policyBlocks' ? 'Some requests' : 'Requests'} to ${kind} ${name} fail.`
       : `${kind} ${name} ${verb}.`
   }
   const { wanted, ready, old } = counts

@@ -72,6 +72,11 @@ export class Authenticator {
     return this.#certificates
   }
 
+  /** Like `certificates`, for an observer: it never reads the files again. */
+  get loadedCertificates(): ServerCertificates {
+    return this.#certificates
+  }
+
   /** Returns the request's user, or the reason for a 401, which only the server's log shows. */
   authenticate(wire: WireRequest): Authentication | string {
     const { clientCertificate } = wire.request
