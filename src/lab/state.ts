@@ -181,7 +181,12 @@ export interface TrafficState {
   readonly statuses: { readonly [status: string]: number }
   /** The start of the latest response's body. Empty if the latest request had no response. */
   readonly lastBody: string
-  /** The results of the last `recentSeconds` seconds, which show the present state. */
+  /** The requests that ended in the last `recentSeconds`. The page shows these counts. */
+  readonly ended: VisitCounts
+  /**
+   * The requests that began in the last `recentSeconds`, and have ended. Lessons' checks read it.
+   * Its share of failures is too low while requests wait for their timeout.
+   */
   readonly recent: Pick<TrafficState, 'answered' | 'failed' | 'pods' | 'statuses'> & {
     /** Undefined if no request has succeeded or timed out. */
     readonly latency?: Latency
@@ -191,6 +196,8 @@ export interface TrafficState {
   /** The first failed request of the latest second that had one. */
   readonly lastFailure?: { readonly at: number; readonly response: TrafficResponse }
 }
+
+export type VisitCounts = Pick<TrafficState, 'answered' | 'failed' | 'statuses'>
 
 /** The latency of successful requests, and of those that timed out, which count as their timeout. */
 export interface Latency {

@@ -59,3 +59,25 @@ it('a visit that fails after 15 s is recent, although later ones have succeeded'
   c.advance(seconds(4))
   expect(c.state.traffic?.[0]?.recent.failed).toBeGreaterThan(5)
 })
+
+it.each([
+  ['time out', 'worker-2'],
+  ['are refused', undefined],
+])('counts as many visits that %s in 10 s as the total and the timeline do', (_, machine) => {
+  const c = scenario({ masters: 1, workers: 2 })
+  c.boot()
+  const target = `type: NodePort, ports: [{port: 80, nodePort: 30080, targetPort: ${machine ? 80 : 81}}]`
+  c.apply(app.replace('ports: [{port: 80}]', target))
+  c.advance(seconds(20))
+  c.perform({ type: 'startTraffic', from: 'internet', url: 'http://any-worker:30080' })
+  if (machine) c.machine(machine).powerOff('abrupt')
+  c.advance(seconds(10))
+  const stream = () => c.state.traffic?.[0] ?? c.fail('no traffic')
+  const before = stream().failed
+  c.advance(seconds(10))
+  const { ended, failed, perSecond, seconds: timeline } = stream()
+  const lane = timeline.slice(-15, -5).reduce((sum, second) => sum + second.failed, 0)
+  expect(ended.failed).toBeGreaterThan(perSecond * 3)
+  expect(Math.abs(ended.failed - (failed - before))).toBeLessThanOrEqual(1)
+  expect(Math.abs(ended.failed - lane)).toBeLessThanOrEqual(perSecond)
+})

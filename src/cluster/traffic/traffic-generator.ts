@@ -17,6 +17,7 @@ import { type StreamPeriod, sendInterval } from './request-counts'
 import { type SendOptions, senderMachine, sendTraffic, type TrafficDeps } from './traffic'
 import { summarizeLatencies } from './traffic-latency'
 import { type OutageLookups, TrafficSteps } from './traffic-steps'
+import { VisitWindow } from './visit-window'
 
 type StartCommand = Extract<LabCommand, { type: 'startTraffic' }>
 
@@ -176,6 +177,7 @@ class RequestStream implements Process {
   readonly #timeout: Micros
   readonly #deps: StreamDeps
   readonly #seconds: SecondStats[] = []
+  readonly #ended = new VisitWindow()
   readonly #pods = new Map<string, number>()
   readonly #statuses = new Map<string, number>()
   /** When each unfinished request began, by its number. Empty without `timeoutSeconds`. */
@@ -276,6 +278,7 @@ class RequestStream implements Process {
     const at = startedAt + Math.max(0, Math.min(latencyMicros, this.#timeout) - defaultTimeout)
     const second = this.#secondOf(at)
     this.steps.record(url, response, isSuccess)
+    this.#ended.add({ endedAt: this.#env.clock.monotonic(), status, isSuccess })
     this.#state = undefined
     second.summary = undefined
     this.#lastBody = response.body
@@ -345,6 +348,7 @@ class RequestStream implements Process {
       statuses: Object.fromEntries(this.#statuses),
       lastBody: this.#lastBody.slice(0, bodyLengthMax),
       recent: this.#recent(),
+      ended: this.#ended.counts(this.#lastSentAt),
       seconds: this.#seconds.map(summarize),
       ...(this.#lastFailure ? { lastFailure: this.#lastFailure } : {}),
     }

@@ -17,7 +17,7 @@ export function TrafficView() {
 }
 
 function Stream({ traffic }: { readonly traffic: TrafficState }) {
-  const { name, url, answered, failed, recent } = traffic
+  const { name, url, answered, failed, ended } = traffic
   // Names of pods and machines are in lowercase anyway.
   const from = traffic.worker
     ? `a shell on ${traffic.worker}`
@@ -32,7 +32,7 @@ function Stream({ traffic }: { readonly traffic: TrafficState }) {
         className="text-[13px]"
       >
         <TrafficControls traffic={traffic} />
-        <p className={`mt-2 font-semibold ${recent.failed > 0 ? 'text-red' : 'text-green'}`}>
+        <p className={`mt-2 font-semibold ${ended.failed > 0 ? 'text-red' : 'text-green'}`}>
           {recentText(traffic)}
         </p>
         <p className="text-muted">{rateText(traffic)} since the start</p>

@@ -58,7 +58,7 @@ export const statusOf = perSession((session) => {
     })
     if (machines.tone === 'silent' || machines.tone === 'starting') return machines
     const { traffic = [], bottlenecks = [], servicesDown } = lab.get() ?? {}
-    const visits = traffic.some(({ recent }) => recent.failed > 0)
+    const visits = traffic.some(({ ended }) => ended.failed > 0)
       ? VISITS_FAILED
       : traffic.some(({ recent, waiting }) => waiting || slowTimeOf(recent)) && VISITS_SLOW
     const down = servicesDown && `${downText(servicesDown)}.`

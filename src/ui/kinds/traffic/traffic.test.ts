@@ -20,8 +20,7 @@ it.each([
 })
 
 it('describes the last 10 s, whatever failed before', () => {
-  const text = (failed: number) =>
-    recentText({ recent: { answered: 50, failed, pods: {}, statuses: {} } })
+  const text = (failed: number) => recentText({ ended: { answered: 50, failed, statuses: {} } })
   expect([text(0), text(3)]).toEqual(['None failed in the last 10 s', '3 failed in the last 10 s'])
 })
 

@@ -17,9 +17,9 @@ export function rateText({ answered, failed }: Pick<TrafficState, 'answered' | '
 }
 
 /** Formats the present state of generated traffic: `12 failed in the last 10 s`. */
-export function recentText({ recent }: Pick<TrafficState, 'recent'>): string {
-  if (recent.answered + recent.failed === 0) return 'No response yet'
-  return `${recent.failed || 'None'} failed in the last ${recentSeconds} s`
+export function recentText({ ended }: Pick<TrafficState, 'ended'>): string {
+  if (ended.answered + ended.failed === 0) return 'No response yet'
+  return `${ended.failed || 'None'} failed in the last ${recentSeconds} s`
 }
 
 /**

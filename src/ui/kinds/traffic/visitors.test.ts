@@ -14,5 +14,6 @@ it.each([
   [{ 200: 999 }, 1, '99% succeed'],
   [{ 404: 999 }, 0, '0% succeed'],
 ])('summarizes the responses %j and %i failures as "%s"', (statuses, failed, share) => {
-  expect(visitSummary({ recent: { answered: 999, failed, statuses, pods: {} } }).share).toBe(share)
+  const ended = { answered: 999, failed, statuses }
+  expect(visitSummary({ ended, recent: { ...ended, pods: {} } }).share).toBe(share)
 })

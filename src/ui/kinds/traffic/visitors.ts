@@ -84,10 +84,11 @@ interface VisitSummary {
 
 /** Summarizes a stream's last seconds. A 404 is a response, but not a success for a visitor. */
 export function visitSummary(
-  { recent, waiting }: Pick<TrafficState, 'recent' | 'waiting'>,
+  { ended, recent, waiting }: Pick<TrafficState, 'ended' | 'recent' | 'waiting'>,
   isPartlyDown = false,
 ): VisitSummary {
-  const { answered, failed, statuses, latency } = recent
+  const { answered, failed, statuses } = ended
+  const { latency } = recent
   const slowTime = slowTimeOf(recent)
   if (waiting && failed === 0)
     return {
