@@ -69,7 +69,7 @@ test('the inspector passes axe, and the page recovers from interruptions', async
     // Midnight is almost a day of virtual time away.
     await playground.run("kubectl create cronjob daily --image=busybox:1.36 --schedule='0 0 * * *'")
     await playground.advance('1s')
-    await expect(page.getByTestId('narrator')).toContainText('CronJob daily creates its next Job')
+    await expect(page.getByTestId('narrator')).toContainText('CronJob daily')
     await page.keyboard.press('j')
     const stop = page.getByTestId('stop-run')
     await expect(stop).toHaveAccessibleName(/^Stop: CronJob daily creates its next Job, [1-9]\d*%$/)

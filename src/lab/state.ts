@@ -65,12 +65,10 @@ export interface LabState {
   readonly failedRequests?: number
   /** The requests of the last minute, by route and outcome. Undefined if there were none. */
   readonly requests?: readonly RequestCount[]
-  /** Undefined during the boot, for a real cluster, and until a client has subscribed to the captions. */
+  /** Undefined during the boot, and until a client has subscribed to the captions. */
   readonly diagnosis?: Diagnosis | undefined
   /** The workloads whose requests wait for CPU time, the busiest first. Undefined if there are none. */
   readonly bottlenecks?: readonly Bottleneck[]
-  /** The app's Services that have stopped working. Undefined if there are none, or no streams. */
-  readonly servicesDown?: readonly DownService[]
   /** The resizes that autoscalers will make unless the load changes. Undefined if there are none. */
   readonly rescales?: readonly RescaleState[]
   /** The state of the cloud provider. Undefined unless the cluster runs in a cloud. */
@@ -136,13 +134,6 @@ export interface Bottleneck {
   readonly text: string
   /** The number of waiting requests in each pod that is falling behind, by `namespace/name`. */
   readonly pods: { readonly [pod: string]: number }
-}
-
-export interface DownService {
-  /** The Service, as `namespace/name`. */
-  readonly key: string
-  /** Whether a visit has succeeded without it. */
-  readonly visitsSucceed: boolean
 }
 
 export interface RescaleState {

@@ -1,10 +1,8 @@
-import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { Pod } from '../../api/generated/core-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
 import { isReady } from '../../api/machinery/conditions'
 import { keyOf, splitKey } from '../../api/object'
 import { bottleneckReason } from '../../lab/explanations/caption'
-import { metricFailureOf } from '../../lab/explanations/metric-failures'
 import type { Phase } from '../../lab/inspections/history'
 import type { Bottleneck } from '../../lab/state'
 import type { CauseStep, StepId } from '../../sim/causes'
@@ -57,8 +55,6 @@ export class Bottlenecks implements Narrator {
   readonly #episodes = new Map<string, Episode>()
   /** The pods that had a long queue in the previous sample, or were behind. */
   #suspects = new Set<string>()
-  /** Why a workload's autoscaler has no metrics, by the workload's id. */
-  readonly #metricFailures = new Map<string, string>()
   #isSampling = false
   /** The user's latest input, from which Explain starts. */
   #input: StepId = 0
@@ -73,14 +69,6 @@ export class Bottlenecks implements Narrator {
 
   onWrite(change: Change): void {
     if (change.step.actor === 'user') this.#input = change.step.id
-    if (change.kind !== 'HorizontalPodAutoscaler') return
-    const { object, after } = change as Change<HorizontalPodAutoscaler>
-    const { kind, name } = object.spec.scaleTargetRef
-    const id = `${kind} ${object.metadata.namespace}/${name}`
-    const failure = after && metricFailureOf(after)
-    if (failure)
-      this.#metricFailures.set(id, failure.cause ?? 'it has no recent measurement of a ready pod')
-    else this.#metricFailures.delete(id)
   }
 
   /** Samples the queues from now on, until they are all short. */
@@ -154,9 +142,7 @@ export class Bottlenecks implements Narrator {
     }
     this.#episodes.set(workload, { phase, pod, seenAt: now })
     const counts = pods.map((each) => [keyOf(each.pod), each.count])
-    const failure = this.#metricFailures.get(workload)
-    const stall = failure ? ` Its autoscaler can't act, because ${failure}.` : ''
-    return { workload, name, text: text + stall, pods: Object.fromEntries(counts) }
+    return { workload, name, text, pods: Object.fromEntries(counts) }
   }
 
   #end(id: string, { phase, pod, seenAt }: Episode, now: Micros): void {

@@ -39,7 +39,6 @@ import { ProviderNarrator } from './provider'
 import { narrateRefusal } from './refusals'
 import { RestartNarrator } from './restarts'
 import { narrateScriptStep } from './scripts'
-import { ServiceWatch } from './service-watch'
 import { ServiceNarrator } from './services'
 import { StorageNarrator } from './storage'
 import { StorageWaitNarrator } from './storage-waits'
@@ -76,7 +75,6 @@ function createNarrators(context: Context<ClusterFacts>): readonly Narrator[] {
 /** Writes the captions and the history of one run, from the moment of its construction on. */
 export class Narration {
   readonly bottlenecks: Bottlenecks
-  readonly services: ServiceWatch
   readonly #context: Context<ClusterFacts>
   readonly #hotLoops: HotLoopFilter
   readonly #history: History
@@ -96,13 +94,11 @@ export class Narration {
     this.#history = new History(context)
     this.#incidents = new Incidents(context)
     this.bottlenecks = new Bottlenecks(context)
-    this.services = new ServiceWatch(context)
     this.#narrators = [
       ...createNarrators(context),
       this.#history,
       this.#incidents,
       this.bottlenecks,
-      this.services,
     ]
     this.#loadObjects(facts.objects(), now)
     record.subscribe((step) => {
@@ -127,7 +123,6 @@ export class Narration {
   addVisit(visit: Visit): void {
     this.#history.onVisit(visit)
     this.#incidents.onVisit(visit)
-    this.services.onVisit(visit)
   }
 
   /** Brings the captions up to `now`. Call it after each lab command, and before reading them. */
@@ -188,7 +183,6 @@ export class Narration {
       this.#history,
       this.#incidents,
       this.bottlenecks,
-      this.services,
     ]
   }
 

@@ -29,10 +29,6 @@ export class CaptionFeed {
     return this.#narration?.bottlenecks.current
   }
 
-  get servicesDown(): LabState['servicesDown'] {
-    return this.#narration?.services.down
-  }
-
   subscribe(listener: Listener): () => void {
     this.#listeners.add(listener)
     this.startIfObserved()

@@ -149,7 +149,6 @@ export class Driver {
     const physical = this.cluster.physicalState()
     const { auto, pacer } = this.#clock
     const { bottlenecks } = this.captions
-    const servicesDown = physical.traffic && this.captions.servicesDown
     const isTold =
       this.captions.isWritten && this.#activity !== 'booting' && this.#activity !== 'replaying'
     auto?.setTimers(physical)
@@ -157,7 +156,6 @@ export class Driver {
       ...physical,
       ...(isTold && { diagnosis: this.cluster.recentDiagnosis }),
       ...(bottlenecks && { bottlenecks }),
-      ...(servicesDown && { servicesDown }),
       ...(auto && { auto: auto.state }),
       api: this.#activity === 'replaying' ? undefined : this.apiProbe.health,
       speed,

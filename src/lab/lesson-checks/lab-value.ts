@@ -19,7 +19,6 @@ export type ReplayableState = Omit<
   | 'requests'
   | 'diagnosis'
   | 'bottlenecks'
-  | 'servicesDown'
   | 'isInferred'
   | 'startTime'
 >

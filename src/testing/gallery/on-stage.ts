@@ -69,7 +69,7 @@ function loadRow({ scenario }: Learner) {
 /** Returns the objects that have a chip in the workload row, as `Kind name`. */
 export function objectsInRow(learner: Learner): readonly string[] {
   const { cluster } = loadRow(learner)
-  const chains = workloadChains({ cluster, kinds, troubles: {}, showSystem: false })
+  const chains = workloadChains({ cluster, kinds, showSystem: false })
   return chains.map(({ root }) => `${root.kind} ${root.name}`)
 }
 
@@ -79,7 +79,7 @@ export function objectsInRow(learner: Learner): readonly string[] {
  */
 export function missingFromStage(learner: Learner, yaml: string): readonly string[] {
   const { cluster, objects, rowKinds } = loadRow(learner)
-  const chains = workloadChains({ cluster, kinds, troubles: {}, showSystem: false })
+  const chains = workloadChains({ cluster, kinds, showSystem: false })
   const { chips } = layOutStage({ ...DEFAULT_STAGE, chains: chains.map(outlineOf) })
   // A workload needs its chip in Machines. For any other object, a card in App is enough.
   const inApp = appGraph(objects).nodes.flatMap(({ role, subject }) =>

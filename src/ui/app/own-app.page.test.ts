@@ -142,6 +142,7 @@ it('the card names a Service that is down, offers the call, and then shows waiti
   expect(page.text('visitors')).not.toContain('down')
   setExercise(page.owner, undefined)
   await page.wait()
+  await page.advance('1s')
   await page.click(page.role('button', 'Add a call…'))
   await page.shows(() =>
     expect(page.role('combobox', /Service/)).toHaveProperty('value', 'Service default/api'),

@@ -3,6 +3,7 @@ import { beforeEach, expect, it } from 'vitest'
 import { seconds } from '../../sim/time'
 import { crashingPod, web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
+import { timersOf } from '../kinds/cluster/timers'
 
 const CAPTIONS_MAX = 20
 
@@ -75,7 +76,7 @@ it('announces no restart on a machine that is off', async () => {
 
 it("fast-forwards to the next timer, and highlights a clicked mark's events", async () => {
   await page.act(page.machine('worker-3'), 'Power off')
-  await page.until(() => expect(page.text('narrator')).toContain('worker-3 becomes NotReady'))
+  await page.until(() => expect(timersOf(page.session).get()).toHaveLength(1))
   await page.press('j', document.body)
   expect(page.text('notice')).toContain('worker-3 becomes NotReady')
   await page.until(() => expect(page.machine('worker-3').dataset.ready).toBe('Unknown'), {

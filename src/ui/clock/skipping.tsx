@@ -59,7 +59,7 @@ const WAIT_TEXTS: { readonly [type in WaitType]: readonly [string, string?] } = 
     'in case their node comes back.',
   ],
   pressureEnd: ['The kubelet waits before it reports that the pressure has ended.'],
-  leaseExpiry: ["A standby waits for the leader's Lease to expire."],
+  leaseExpiry: ['The next leader waits for the old Lease to expire.'],
   detach: ['Kubernetes waits for the volume to be unmounted,', 'before it detaches it by force.'],
   rescale: ['The autoscaler waits before it changes the number of pods.'],
   gracePeriod: ['A container gets its grace period to exit,', 'before it is killed.'],

@@ -25,7 +25,7 @@ it('offers a failed Apply until its text changes, and quotes the line at fault',
   const line = misspelled.split('\n').findIndex((text) => text.includes('ngnix')) + 1
   await page.shows(() => expect(page.text('manifest-quote')).toContain(`web.yaml, line ${line}`))
   select(page.owner, { kind: 'deployment', key: 'default/web' })
-  await page.shows(() => expect(page.text('verdict')).toContain('1 failing'))
+  await page.shows(() => expect(page.text('verdict')).toMatch(/Image not found.*ngnix:1.27/))
   expect(page.get('verdict').className).toContain('tone-red')
 })
 

@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../api/object'
 import { comparisonOf, kindOf, statusOf } from '../kinds/built-in-kinds'
+import { diagnosisOf, entryFor, withVerdict } from '../kinds/cluster/diagnosis'
 import { relatedSources, relatedTo } from '../kinds/cluster/related'
 import { viewsOf } from '../kinds/cluster/views'
 import { isAutoscaler } from '../kinds/load/horizontal-pod-autoscaler'
@@ -19,6 +20,7 @@ import { WorkloadCalls } from './calls/workload-calls'
 import { ComparisonTable } from './comparison-table'
 import { ConditionList } from './condition-list'
 import { DeletionHolds } from './deletion-holds'
+import { DiagnosedCause } from './diagnosed-cause'
 import { Folded } from './folded'
 import { KindDetails } from './kind-details'
 import { Annotations, FilterChip, Labels } from './labels'
@@ -43,17 +45,23 @@ export function ObjectOverview({ subject, object, isDeleted }: Props) {
   const session = useSession()
   const { status, pods, rows, mismatch } = useDerived(
     () =>
-      derive([...relatedSources(session), session.lab, viewsOf(session).endpoints], () => {
-        const { related } = relatedTo(session, subject, object)
-        const machines = session.lab.get()?.machines ?? []
-        return {
-          status: statusOf(object, related),
-          pods: related.pods,
-          rows: comparisonOf(object, related),
-          mismatch:
-            subject.kind === 'service' ? serviceMismatch(related.endpoints, machines) : undefined,
-        }
-      }),
+      derive(
+        [...relatedSources(session), session.lab, viewsOf(session).endpoints, diagnosisOf(session)],
+        () => {
+          const { related } = relatedTo(session, subject, object)
+          const machines = session.lab.get()?.machines ?? []
+          return {
+            status: withVerdict(
+              statusOf(object, related),
+              entryFor(diagnosisOf(session).get(), object),
+            ),
+            pods: related.pods,
+            rows: comparisonOf(object, related),
+            mismatch:
+              subject.kind === 'service' ? serviceMismatch(related.endpoints, machines) : undefined,
+          }
+        },
+      ),
     [session, subject, object],
   )
   return (
@@ -68,6 +76,7 @@ export function ObjectOverview({ subject, object, isDeleted }: Props) {
         }
       >
         {status.sentence}
+        {!isDeleted && <DiagnosedCause object={object} after={status.sentence} />}
       </StatusSummary>
       <ApiMismatch mismatch={mismatch} />
       <ManifestQuote object={object} />

@@ -1,4 +1,4 @@
-import { controllerOf, type KubeObject } from '../../api/object'
+import type { KubeObject } from '../../api/object'
 import { customKindFor, groupKindOf } from '../session/objects/object-path'
 import { generationRow, hasUnobservedGeneration } from './cluster/comparison'
 import type { Comparison, Kind, RelatedObjects, Status } from './kind'
@@ -14,7 +14,6 @@ import { genericKind } from './others/generic-kind'
 import { lease } from './others/lease'
 import { namespace } from './others/namespace'
 import { pod } from './pod/pod'
-import { isFailing } from './pod/troubles'
 import { endpointSlice } from './service/endpoint-slice'
 import { gateway, gatewayClass, route } from './service/gateway'
 import { ingress, ingressClass } from './service/ingress'
@@ -86,13 +85,10 @@ export function kindOf(object: Pick<KubeObject, 'apiVersion' | 'kind'>): Kind {
 /** Returns the status summary of an object of any kind. */
 export function statusOf(object: KubeObject, related: RelatedObjects): Status {
   const reportsOwnDeletion = /^\/(Pod|Namespace)$/.test(groupKindOf(object))
-  const kind = kindOf(object)
-  const status =
-    (reportsOwnDeletion ? undefined : commonStatus(object)) ?? kind.status(object, related)
-  // A workload's failing pods come first, as on its card.
-  const hasCard = kind.progress && !controllerOf(object) && !object.metadata.deletionTimestamp
-  const failing = hasCard && status.tone !== 'red' ? related.pods.filter(isFailing).length : 0
-  return failing > 0 ? { ...status, tone: 'red', word: `${failing} failing` } : status
+  return (
+    (reportsOwnDeletion ? undefined : commonStatus(object)) ??
+    kindOf(object).status(object, related)
+  )
 }
 
 /**

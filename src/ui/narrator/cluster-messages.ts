@@ -1,7 +1,13 @@
 // Decides how the cluster's status and its latest caption share the narrator's line.
+
+import { type Diagnosis, type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
 import { bottleneckReason, type Caption } from '../../lab/explanations/caption'
 import type { IncidentResult } from '../../lab/inspections/history'
+import { SECOND } from '../base/time'
+import type { ActivityItem } from '../kinds/activity/item'
 import type { CurrentStatus } from '../kinds/cluster/current-status'
+import { isAlarm } from '../kinds/cluster/diagnosis'
+import type { LabTimer } from '../kinds/kind'
 import type { Message } from '../session/view/offer'
 
 export interface ClusterNews {
@@ -10,7 +16,7 @@ export interface ClusterNews {
   readonly latest?: Pick<Caption, 'tone' | 'mark' | 'reason' | 'text'> & Pick<Message, 'subjects'>
   /** Whether the user has had time to read the caption. */
   readonly isRead: boolean
-  /** What the cluster's next timer will do. Undefined if there is none, or the caption counts down. */
+  /** What the next awaited timer will do. Undefined if there is none, or the caption counts down. */
   readonly forecast?: string | undefined
   /** Undefined unless the latest incident has a result that still holds. */
   readonly result?: IncidentResult | undefined
@@ -20,6 +26,25 @@ const STATUS_TONES = { calm: 'plain', starting: 'busy', degraded: 'warn', silent
 
 /** The reasons of the good news that may come first while a machine is still down. */
 const HEALING = ['Replaced', 'Requests work', 'Quorum']
+
+/** Whether a caption's good news is about a machine or an object that is still, or again, in trouble. */
+export function isContradicted(
+  { tone, reason, subjects: [subject] }: Pick<ActivityItem, 'tone' | 'reason' | 'subjects'>,
+  diagnosis: Diagnosis | undefined,
+): boolean {
+  if (!subject || tone !== 'good' || HEALING.includes(reason)) return false
+  const entry = entryOf(diagnosis, `${subject.kind}/${subject.key.replace(/^default\//, '')}`)
+  return entry !== undefined && isAlarm(entry)
+}
+
+/** Whether a timer is an entry's wait. Timestamps have whole seconds, so their ends can differ. */
+export function waitsFor({ wait, source }: Entry, timer: LabTimer): boolean {
+  const { subject, endMicros, latestMicros } = timer
+  const isElsewhere =
+    subject.kind === 'machine' && source?.type === 'machine' && source.machine !== subject.key
+  const until = wait?.until ?? Number.POSITIVE_INFINITY
+  return !isElsewhere && until >= endMicros - SECOND && until <= latestMicros
+}
 
 /**
  * A present fault is shown as its result, or else as its latest caption. Other news only follows the
@@ -52,7 +77,7 @@ export function clusterMessages(cluster: ClusterNews): Message[] {
     return status.tone === 'calm' ? [lead] : [lead, { ...state, rank: 'news' }]
   }
   if (status.tone === 'calm') return [news ?? { ...state, rank: 'idle', detail: forecast }]
-  if (!latest || !news || status.tone === 'starting') return [{ ...state, detail: forecast }]
+  if (!latest || !news || status.tone === 'starting') return [state]
   if (status.tone === 'silent') return [state, news]
   // Failing requests and the autoscaler's steps follow from a bottleneck, so it stays in front.
   if (status.hasBottleneck) {

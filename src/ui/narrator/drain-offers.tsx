@@ -1,5 +1,11 @@
 import { formatCount, pluralize } from '../base/words'
-import { cancelDrain, type Drain, dismissDrain, drainsStore } from '../commands/machines/drain'
+import {
+  cancelDrain,
+  type Drain,
+  dismissDrain,
+  drainsStore,
+  systemPodsText,
+} from '../commands/machines/drain'
 import { useSession } from '../session/owners/contexts'
 import { useObject } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'
@@ -36,7 +42,7 @@ function DrainOffer({ drain }: { readonly drain: Drain }) {
     <Offer
       id="drain"
       {...PHASES[phase]}
-      text={`${node} ${PHASES[phase].text}: ${evicted} of ${formatCount(total, 'pod')} gone.`}
+      text={`${node} ${PHASES[phase].text}: ${evicted} of ${formatCount(total, 'pod')} gone.${systemPodsText(drain)}`}
       detail={detailOf(drain)}
       action={
         isRunning ? { label: 'Cancel drain', run: () => cancelDrain(session, id) } : undefined

@@ -110,11 +110,11 @@ it('never leads with good news above a broken Service, and keeps its cause from 
   await page.advance('30s')
   await page.apply(web(1, 'nginx:1.27'))
   await page.advance('30s')
-  expect(page.text('status')).toMatch(/^Service lost selects no pods.* web is ready/)
+  expect(page.text('status')).toMatch(/^Requests to Service lost fail. No pod has .* web is ready/)
 
   setExercise(page.owner, 0)
   await page.wait()
-  expect(page.text('narrator')).not.toMatch(/select|healthy/)
+  expect(page.text('narrator')).not.toMatch(/No pod|healthy/)
 })
 
 it("highlights a caption's subjects on a click in presenter mode", async () => {

@@ -1,5 +1,6 @@
 // The messages that every page with a narrator has: the cluster's, the latest notice and an outage.
-import { Suspense, useEffect, useState, useSyncExternalStore } from 'react'
+import { Suspense, useEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { textAt } from '../../lab/explanations/caption'
 import { currentOutage, subscribeToOutage } from '../../site/outage'
 import { lazyComponent } from '../base/lazy-component'
@@ -12,6 +13,7 @@ import { undoHistoryStore } from '../commands/undo-history'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
 import { statusOf } from '../kinds/cluster/current-status'
+import { diagnosisOf } from '../kinds/cluster/diagnosis'
 import { timersOf } from '../kinds/cluster/timers'
 import { firstPictureTime } from '../session/moments/built-moments'
 import { useSession } from '../session/owners/contexts'
@@ -21,7 +23,7 @@ import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
 import { Offer } from '../session/view/offer'
 import type { Notice } from '../session/view/ui-state'
 import { applyFailureStore } from '../session/work/apply-failure'
-import { clusterMessages } from './cluster-messages'
+import { clusterMessages, isContradicted, waitsFor } from './cluster-messages'
 import { useResult } from './use-result'
 
 /** After this long, the latest caption makes way for the guide. */
@@ -35,9 +37,16 @@ export function ClusterOffers() {
   const status = useValue(statusOf(session))
   const spoilers = spoilersStore.use()
   const isPaused = useLab((lab) => lab?.speed === 0, [])
-  const text = useLab((lab) => latest && textAt(latest, lab?.time ?? 0), [latest])
-  const countsDown = useLab((lab) => (latest?.ahead?.endMicros ?? 0) > (lab?.time ?? 0), [latest])
-  const forecast = useForecast()
+  const diagnosis = useValue(diagnosisOf(session))
+  const isOpen = diagnosis?.entries.some(({ state }) => state !== 'ok')
+  // A caption's countdown is outdated once everything works.
+  const ahead = isOpen ? latest?.ahead : undefined
+  const text = useLab(
+    (lab) => latest && textAt({ ...latest, ahead }, lab?.time ?? 0),
+    [latest, ahead],
+  )
+  const countsDown = useLab((lab) => (ahead?.endMicros ?? 0) > (lab?.time ?? 0), [ahead])
+  const forecast = useForecast(diagnosis)
   const result = useResult()
   const isRead = useIsRead(latest?.id)
   const hasActed = undoHistoryStore.use(({ done }) => done !== undefined)
@@ -45,17 +54,18 @@ export function ClusterOffers() {
   // Even a symptom, such as an API server that doesn't respond, can be a question's answer.
   if (spoilers.isQuestionOpen) {
     const isWaiting = isPaused && !spoilers.isRestoring
-    const waits = isWaiting ? 'The clock waits for your prediction.' : hiddenReason(spoilers)!
+    const reason = isWaiting ? 'The clock waits for your prediction.' : hiddenReason(spoilers)!
     return [
       reply,
-      <Offer key="question" id="status" rank="guide" tone="plain" text={waits} isSilent />,
+      <Offer key="question" id="status" rank="guide" tone="plain" text={reason} isSilent />,
     ]
   }
   const isHidden = spoilers.isDiagnosing && status.tone === 'calm'
+  const isShown = latest && notice?.sessionId === undefined && !isContradicted(latest, diagnosis)
   const messages = clusterMessages({
     // Ready nodes must not read as "all is well" above a challenge's broken app.
     status: isHidden ? { tone: 'calm', sentence: hiddenReason(spoilers)! } : status,
-    latest: latest && text && notice?.sessionId === undefined ? { ...latest, text } : undefined,
+    latest: latest && text && isShown ? { ...latest, text } : undefined,
     isRead: isRead || isBoot(session, latest),
     forecast: countsDown ? undefined : forecast,
     result,
@@ -88,16 +98,20 @@ export function useExplainedStep(): number | undefined {
   return isBoot(session, latest) ? undefined : (fault || latest)?.step
 }
 
-/** Says what the cluster's next timer will do. Undefined if none is pending. */
-function useForecast(): string | undefined {
+/** Says what the next timer that an entry waits for will do. Undefined if there is none. */
+function useForecast(diagnosis: Diagnosis | undefined): string | undefined {
   const timers = useValue(timersOf(useSession()))
+  const awaited = useMemo(() => {
+    const waiting = diagnosis?.entries.filter(({ wait }) => wait?.until !== undefined) ?? []
+    return timers.filter((timer) => waiting.some((entry) => waitsFor(entry, timer)))
+  }, [timers, diagnosis])
   return useLab(
     (lab) => {
       const now = lab?.time ?? 0
-      const next = timers.find(({ endMicros }) => endMicros > now)
+      const next = awaited.find(({ endMicros }) => endMicros > now)
       return next && `In ${countdownText(next.endMicros - now)}, ${next.description}.`
     },
-    [timers],
+    [awaited],
   )
 }
 

@@ -2,21 +2,18 @@ import { useSyncExternalStore } from 'react'
 import type { IncidentResult } from '../../lab/inspections/history'
 import { activityOf } from '../kinds/activity/activity-of'
 import { useIncidents } from '../kinds/activity/history'
-import { isGreenOf } from '../kinds/cluster/is-green'
 import { useSession } from '../session/owners/contexts'
-import { useValue } from '../session/sources/hooks'
 import { spoilersStore } from '../session/teaching/spoilers'
 
 /** Returns the latest incident's result, until the user's next action. */
 export function useResult(): IncidentResult | undefined {
   const session = useSession()
   const result = useIncidents()?.result
-  const isGreen = useValue(isGreenOf(session))
   const startEndedAt = spoilersStore.use((state) => state.startEndedAt)
   const log = activityOf(session)
   const actedAt = useSyncExternalStore(
     log.subscribe,
     () => log.captions().findLast(({ source }) => source === 'you')?.time ?? startEndedAt,
   )
-  return result && result.since >= actedAt && (isGreen || !result.isWhole) ? result : undefined
+  return result && result.since >= actedAt ? result : undefined
 }

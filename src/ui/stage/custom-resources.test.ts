@@ -53,7 +53,7 @@ describe('a custom resource', () => {
     cluster.customObjects.put(octopus)
     cluster.statefulSets.put(set)
     for (const table of Object.values(cluster)) table.flush()
-    expect(workloadChains({ cluster, kinds, troubles: {}, showSystem: false })).toMatchObject([
+    expect(workloadChains({ cluster, kinds, showSystem: false })).toMatchObject([
       { root: { kind: 'Octopus', text: 'Arms 8' }, owned: [{ kind: 'StatefulSet' }] },
     ])
   })

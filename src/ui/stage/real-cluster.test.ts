@@ -3,11 +3,11 @@ import { describe, expect, it, vi } from 'vitest'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import { ENDPOINTSLICES, NODES, PODS, STORAGECLASSES } from '../../api/resources'
 import { statusOf } from '../kinds/built-in-kinds'
+import { statusOf as lineOf } from '../kinds/cluster/current-status'
 import { whatNext } from '../kinds/cluster/next'
 import { relatedTo } from '../kinds/cluster/related'
-import { reportedStatus } from '../kinds/cluster/reported-status'
 import { timersOf } from '../kinds/cluster/timers'
-import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
+import { reportedComponentsOn } from '../kinds/cluster/views'
 import { lab } from '../kinds/machine/lab-fixture'
 import { disksOf } from '../kinds/storage/disks'
 import { openAttachedLab } from '../session/attached/lab'
@@ -15,7 +15,7 @@ import { type AccessByKind, accessKeyOf, type KindAccess } from '../session/obje
 import { subjectOf } from '../session/objects/object-path'
 import type { ObjectTable } from '../session/objects/table'
 import { sessionFixture } from '../session/owners/session-fixture'
-import type { MutableSource } from '../session/sources/mutable-source'
+import { MutableSource } from '../session/sources/mutable-source'
 import { workerBody } from './layout/cell-grid'
 import { workerSlots } from './layout/component-slots'
 import { layOutStage } from './layout/stage-layout'
@@ -57,7 +57,8 @@ function mirrorPod(component: string, nodeName: string) {
 type Access = readonly (readonly [ResourceRef, KindAccess])[]
 
 async function attach(objects: readonly KubeObject[], access: Access = []) {
-  const { session, change } = sessionFixture(lab([]), { capabilities: new Set() })
+  const api = new MutableSource({ state: 'answering' })
+  const { session, change } = sessionFixture(lab([]), { capabilities: new Set(), api })
   const { cluster } = session
   const { nodes, pods, leases, services, persistentVolumeClaims } = cluster
   const tables = {
@@ -131,10 +132,9 @@ describe('a Node that stops reporting', () => {
 
   it('is NotReady in the status line, without a cause', async () => {
     const { session } = await attach(objects)
-    const nodeReady = viewsOf(session).nodeReady.get()
-    expect(reportedStatus({ health: { state: 'answering' }, lab: undefined, nodeReady })).toEqual({
+    expect(lineOf(session).get()).toMatchObject({
       tone: 'degraded',
-      sentence: 'Nodes ready: 1 of 3. a and b are NotReady.',
+      sentence: expect.stringMatching(/^Nodes ready: 1 of 3\. a and b are NotReady\./),
     })
   })
 })

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { KubeObject } from '../../api/object'
 import { lazyKinds } from '../kinds/cluster/lazy-kinds'
+import { podSymptoms } from '../kinds/cluster/symptoms'
 import { lab, machine } from '../kinds/machine/lab-fixture'
-import { podTroubles } from '../kinds/pod/pod-troubles'
 import type { ObjectTable } from '../session/objects/table'
 import { sessionFixture } from '../session/owners/session-fixture'
 import { layOutStage } from './layout/stage-layout'
@@ -102,18 +102,18 @@ describe('the workload row', () => {
 it('counts as many Pending pods in the status line as in the waiting area', async () => {
   const { cluster, views } = await open()
   put(cluster.pods, pod('a'), pod('b'))
-  expect(podTroubles(cluster.pods).get().counts.waiting).toBe(0)
+  expect(podSymptoms(cluster.pods.all())).toBe('')
   const rejected = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }
   put(cluster.pods, pod('c', {}, { conditions: [rejected] }))
   expect(views.waiting.get()).toHaveLength(3)
-  expect(podTroubles(cluster.pods).get().counts.waiting).toBe(3)
+  expect(podSymptoms(cluster.pods.all())).toBe('3 pods are Pending.')
 })
 
 it('reports a failed pod, unless it was deleted', async () => {
   const { cluster } = await open()
   const deleted = { deletionTimestamp: '2026-01-01T00:00:30Z' }
   put(cluster.pods, pod('a', {}, { phase: 'Failed' }), pod('b', {}, { phase: 'Failed' }, deleted))
-  expect(podTroubles(cluster.pods).get().counts.failed).toBe(1)
+  expect(podSymptoms(cluster.pods.all())).toBe('1 pod failed.')
 })
 
 it("shows the ingress controller's pods only while an Ingress exists", async () => {

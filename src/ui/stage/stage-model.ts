@@ -4,6 +4,7 @@ import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import { entryPointPath } from '../../lab/entrances/entry-points'
 import type { MachineRole, MachineState } from '../../lab/state'
 import { compareNaturally } from '../../std/natural-order'
+import { diagnosisOf } from '../kinds/cluster/diagnosis'
 import { focusOf, isInFocus } from '../kinds/cluster/focus'
 import { lazyKinds } from '../kinds/cluster/lazy-kinds'
 import { lazyStorage } from '../kinds/cluster/lazy-storage'
@@ -12,7 +13,6 @@ import { gapOf } from '../kinds/cluster/visibility'
 import type { ComponentId } from '../kinds/machine/component-catalog'
 import { byAge } from '../kinds/objects/by-age'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
-import { podTroubles } from '../kinds/pod/pod-troubles'
 import type { Disk } from '../kinds/storage/disks'
 import { visitorsOf } from '../kinds/traffic/visitors'
 import { supports } from '../session/capabilities'
@@ -184,11 +184,11 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     const pods = podIndex.get().locations.get(WAITING)?.pods ?? []
     return pods.map(({ key }) => key).sort((a, b) => (created(a) < created(b) ? -1 : 1))
   })
-  const troubles = podTroubles(cluster.pods)
+  const diagnosis = diagnosisOf(session)
   const tables = Object.values(chainTables(cluster)).flat()
-  const chains = derive<readonly Chain[]>([...tables, troubles, lazyKinds, focus], () => {
+  const chains = derive<readonly Chain[]>([...tables, diagnosis, lazyKinds, focus], () => {
     const kinds = lazyKinds.get()
-    const input = { cluster, troubles: troubles.get().owners, showSystem, focus: focus.get() }
+    const input = { cluster, diagnosis: diagnosis.get(), showSystem, focus: focus.get() }
     return kinds ? workloadChains({ ...input, kinds }) : []
   })
   const outlines = derive([chains], () => chains.get().map(outlineOf))

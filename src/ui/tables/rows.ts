@@ -10,6 +10,7 @@ import { clockText, microsOf } from '../base/time'
 import { activityOf } from '../kinds/activity/activity-of'
 import { itemOfEvent } from '../kinds/activity/event-item'
 import type { ActivityItem } from '../kinds/activity/item'
+import { diagnosisOf, entryFor, stuckText } from '../kinds/cluster/diagnosis'
 import { objectMatcher, podMatcher } from '../kinds/cluster/matcher'
 import { shownMachineView } from '../kinds/cluster/symptoms'
 import { viewsOf } from '../kinds/cluster/views'
@@ -251,6 +252,8 @@ export function endpointsMark(session: Session, service: Service): Mark {
   if (gap) return { sign: 'minus', tone: 'grey', word: gap }
   const endpoints = viewsOf(session).endpoints.get().get(keyOf(service)) ?? []
   const word = endpointsText(endpoints)
+  const stuck = stuckText(entryFor(diagnosisOf(session).get(), service))
+  if (stuck) return { sign: 'cross', tone: 'red', word: `${word}, ${stuck}` }
   return endpoints.some(({ ready }) => ready)
     ? { sign: 'check', tone: 'green', word }
     : { sign: 'alert', tone: 'amber', word }

@@ -1,4 +1,5 @@
 import { activityOf } from '../kinds/activity/activity-of'
+import { diagnosisOf } from '../kinds/cluster/diagnosis'
 import { viewsOf } from '../kinds/cluster/views'
 import { graphOf } from '../kinds/graph/source'
 import { disksOf } from '../kinds/storage/disks'
@@ -149,6 +150,7 @@ function useTableOptions(): TableOptions {
 function tableSources(session: Session, table: TableName): readonly Source[] {
   const { cluster, lab } = session
   const views = viewsOf(session)
+  const diagnosis = diagnosisOf(session)
   const { deployments, statefulSets, daemonSets, replicaSets, jobs, cronJobs } = cluster
   switch (table) {
     case 'machines':
@@ -156,9 +158,9 @@ function tableSources(session: Session, table: TableName): readonly Source[] {
     case 'pods':
       return [cluster.pods, views.nodeReady]
     case 'services':
-      return [cluster.services, views.endpoints]
+      return [cluster.services, views.endpoints, diagnosis]
     case 'workloads':
-      return [deployments, statefulSets, daemonSets, replicaSets, jobs, cronJobs]
+      return [deployments, statefulSets, daemonSets, replicaSets, jobs, cronJobs, diagnosis]
     case 'relations':
       return [graphOf(session).graph]
     case 'requests':

@@ -1,5 +1,7 @@
 import { controllerOf, type KubeObject } from '../../api/object'
+import type { Entry } from '../../lab/diagnosis/diagnosis'
 import { kindOf, statusWithoutRelated } from '../kinds/built-in-kinds'
+import { diagnosisOf, entryFor, withVerdict } from '../kinds/cluster/diagnosis'
 import type { Tone } from '../kinds/kind'
 import { imagesOf } from '../kinds/pod/names'
 import type { Mark } from '../marks/mark'
@@ -14,7 +16,9 @@ export interface Workload {
 }
 
 /** Returns the top-level workloads: all but the ReplicaSets and Jobs that have a controller. */
-export function workloadsOf({ cluster, lab }: Session): readonly Workload[] {
+export function workloadsOf(session: Session): readonly Workload[] {
+  const { cluster, lab } = session
+  const diagnosis = diagnosisOf(session).get()
   const { deployments, replicaSets, statefulSets, daemonSets, jobs, cronJobs } = cluster
   const all: readonly KubeObject[] = [
     ...deployments.all(),
@@ -30,7 +34,7 @@ export function workloadsOf({ cluster, lab }: Session): readonly Workload[] {
     .map((object) => ({
       object,
       kind: object.kind ?? '',
-      mark: markOf(object, epochMs),
+      mark: markOf(object, epochMs, entryFor(diagnosis, object)),
       images: imagesOf(kindOf(object).template?.(object)),
     }))
 }
@@ -43,8 +47,8 @@ const ICONS: { readonly [tone in Tone]: Mark['sign'] } = {
   grey: 'minus',
 }
 
-export function markOf(object: KubeObject, epochMs: number): Mark {
-  const { tone, word, brief } = statusWithoutRelated(object, epochMs)
+export function markOf(object: KubeObject, epochMs: number, entry?: Entry): Mark {
+  const { tone, word, brief } = withVerdict(statusWithoutRelated(object, epochMs), entry)
   return toneMark(tone, brief ?? word)
 }
 

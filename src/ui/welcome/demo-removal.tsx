@@ -3,7 +3,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
 import { demoName, isDemo } from '../../lessons/demo/manifest'
 import { useNews } from '../commands/news'
-import { notifyDone } from '../commands/undo-history'
+import { notifyDone, undoHistoryStore } from '../commands/undo-history'
 import { virtualWait } from '../commands/virtual-wait'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { workloadKeyOf } from '../kinds/workloads/hues'
@@ -27,7 +27,7 @@ const REMOVED = `Kubarium removed its demo app ${demoName}, to make room for you
 /** Removes the demo when the user first creates another workload, and reports that. */
 export function DemoRemoval() {
   const session = useSession()
-  const [isReported, setReported] = useState(false)
+  const [noticeId, setNoticeId] = useState<number>()
   const isRemovable = welcomeStore.use((state) => state.isDemoRemovable)
   useEffect(() => {
     if (!isRemovable) return
@@ -36,19 +36,19 @@ export function DemoRemoval() {
       if (replicas === undefined) return
       const undo = { undoes: 'deploy the demo again', undo: () => startDemo(session, replicas) }
       notifyDone(session, { text: REMOVED, undo })
-      setReported(true)
-      setTimeout(() => setReported(false), READING_TIME_MS)
+      setNoticeId(undoHistoryStore(session).getState().done?.notice)
+      setTimeout(() => setNoticeId(undefined), READING_TIME_MS)
     }
     // If the API fails meanwhile, the demo stays.
     makeWay(session, unmounted.signal).then(report, () => {})
     return () => unmounted.abort()
   }, [session, isRemovable])
-  return isReported ? <Report /> : null
+  return noticeId === undefined ? null : <Report noticeId={noticeId} />
 }
 
 /** Takes over from the notice, once news has replaced that. */
-function Report() {
-  const isNoticeShown = useNews().notice?.text === REMOVED
+function Report({ noticeId }: { readonly noticeId: number }) {
+  const isNoticeShown = useNews().notice?.id === noticeId
   return isNoticeShown ? null : <Offer id="demo" rank="task" tone="plain" text={REMOVED} isSilent />
 }
 

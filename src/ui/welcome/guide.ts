@@ -10,7 +10,11 @@ export interface GuideFacts {
   readonly readyOn: readonly string[]
   readonly replicas: number
   readonly containers: number
-  /** Whether the API responds, and no pod or visit fails. */
+  /** `returning` means that enough masters are starting. */
+  readonly quorum: 'held' | 'returning' | 'lost'
+  /** Whether all of the demo's pods run, and its Service works. */
+  readonly isAppRunning: boolean
+  /** Whether the app runs, no visit fails, and the API responds. */
   readonly isGreen: boolean
 }
 
@@ -33,29 +37,24 @@ const FIRST_REPLICAS = 3
 const idsOf = ({ machines }: GuideFacts, role: string, power: string) =>
   machines.filter((one) => one.role === role && one.power === power).map(({ id }) => id)
 
-function hasQuorum(facts: GuideFacts): boolean {
-  const masters = facts.machines.filter(({ role }) => role === 'master')
-  return idsOf(facts, 'master', 'on').length > masters.length / 2
-}
-
 /** Returns the progress after these facts. A part ends when the app is whole again. */
 export function advance({ done, begun }: Progress, facts: GuideFacts): Progress {
   const hasLostPod = idsOf(facts, 'worker', 'off').some((id) => facts.readyOn.includes(id))
   const now: readonly (Part | false)[] = [
     hasLostPod && 'worker',
-    !hasQuorum(facts) && 'masters',
+    facts.quorum !== 'held' && 'masters',
     facts.replicas !== FIRST_REPLICAS && 'replicas',
   ]
   const open = [...new Set([...begun, ...now])].filter(
     (part): part is Part => !!part && !done.includes(part),
   )
-  const isWhole = facts.isGreen && !hasLostPod && hasQuorum(facts)
+  const isWhole = facts.isGreen && !hasLostPod && facts.quorum === 'held'
   return isWhole ? { done: [...done, ...open], begun: [] } : { done, begun: open }
 }
 
 /** Undefined while the cluster's own story is to be watched. */
 export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideStep | undefined {
-  if (begun.includes('masters') && !hasQuorum(facts)) return quorumStep(facts)
+  if (begun.includes('masters') && facts.quorum !== 'held') return quorumStep(facts)
   if (begun.length > 0 || !facts.isGreen) return undefined
   if (!done.includes('worker') && facts.readyOn.length > 0) {
     const workers = facts.readyOn.toSorted()
@@ -112,13 +111,12 @@ function mastersStep(facts: GuideFacts): GuideStep {
 
 /** Undefined once enough masters are starting. */
 function quorumStep(facts: GuideFacts): GuideStep | undefined {
-  const off = idsOf(facts, 'master', 'off')
-  if (off.length * 2 < facts.machines.filter(({ role }) => role === 'master').length)
-    return undefined
+  if (facts.quorum === 'returning') return undefined
+  const text = `${facts.isAppRunning ? 'The app still runs. ' : ''}Now power on again`
   return {
     id: 'quorum',
     text: "Without a majority of the masters, the cluster can't change.",
     detail: 'Power a master on again.',
-    bubble: { text: 'The app still runs. Now power on again', machine: off.at(-1) },
+    bubble: { text, machine: idsOf(facts, 'master', 'off').at(-1) },
   }
 }

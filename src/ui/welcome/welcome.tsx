@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react'
+import { type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
 import { useIsSlow } from '../base/use-is-slow'
-import { isGreenOf } from '../kinds/cluster/is-green'
+import { statusOf } from '../kinds/cluster/current-status'
+import { diagnosisOf } from '../kinds/cluster/diagnosis'
 import { isAvailable } from '../kinds/pod/phase'
 import { INPUT_QUEUED } from '../session/moments/boot-session'
 import { usePage, useSession } from '../session/owners/contexts'
@@ -21,20 +23,38 @@ const NEWS_FIRST_MS = 8000
 /** Undefined unless the demo runs, and while a press waits for the engine. */
 function factsOf(session: Session): GuideFacts | undefined {
   const { cluster, lab, loadingStatus } = session
-  if (!demoRuns(session) || loadingStatus?.get() === INPUT_QUEUED) return undefined
+  const diagnosis = diagnosisOf(session).get()
+  if (!diagnosis || !demoRuns(session) || loadingStatus?.get() === INPUT_QUEUED) return undefined
   const pods = cluster.pods.all().filter(isDemoPod)
+  const { tone, isAppBroken } = statusOf(session).get()
+  const isAppRunning = diagnosis.entries.every(({ object, state }) => !object || state === 'ok')
+  const plane = entryOf(diagnosis, 'control-plane')
   return {
     machines: lab.get()?.machines.map(({ id, role, power }) => ({ id, role, power })) ?? [],
     readyOn: pods.filter(isAvailable).map(({ spec }) => spec.nodeName ?? ''),
     replicas: cluster.deployments.get(DEMO_KEY)?.spec.replicas ?? 1,
     containers: pods[0]?.spec.containers.length ?? 1,
-    isGreen: isGreenOf(session).get(),
+    quorum: quorumIn(plane),
+    isAppRunning,
+    isGreen: isAppRunning && plane?.state !== 'stuck' && !isAppBroken && tone !== 'silent',
   }
+}
+
+function quorumIn(plane: Entry | undefined): GuideFacts['quorum'] {
+  if (plane?.cause?.type !== 'noQuorum' && plane?.cause?.type !== 'mastersOff') return 'held'
+  return plane.state === 'waiting' ? 'returning' : 'lost'
 }
 
 const factsSourceOf = perSession((session) => {
   const { lab, cluster, loadingStatus = lab } = session
-  const sources = [lab, cluster.pods, cluster.deployments, isGreenOf(session), loadingStatus]
+  const sources = [
+    lab,
+    cluster.pods,
+    cluster.deployments,
+    statusOf(session),
+    diagnosisOf(session),
+    loadingStatus,
+  ]
   return derive(sources, () => factsOf(session))
 })
 

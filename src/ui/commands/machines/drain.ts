@@ -5,6 +5,7 @@ import { selectorMatches } from '../../../api/machinery/selectors'
 import { controllerOf, keyOf } from '../../../api/object'
 import { anySignal } from '../../base/any-signal'
 import { viewsOf } from '../../kinds/cluster/views'
+import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { evictionBlockReason } from '../../kinds/workloads/pod-disruption-budget'
 import { type Session, timeOf } from '../../session/owners/session'
 import { perSession, sessionStore } from '../../session/owners/stores'
@@ -22,6 +23,8 @@ export interface Drain {
   readonly phase: 'running' | 'done' | 'cancelled' | 'failed'
   /** The number of pods to evict. */
   readonly total: number
+  /** How many of them are in system namespaces, which the stage hides at first. */
+  readonly system: number
   /** The number of pods that the drain has evicted and whose deletion has finished. */
   readonly evicted: number
   /** The names of the pods whose eviction was accepted and that are still terminating. */
@@ -95,7 +98,8 @@ export async function drain(session: Session, node: string): Promise<void> {
   const args = ['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', ...force]
   const drainEnd = new AbortController()
   const onStart = () => {
-    addDrain(session, { id, node, total: plan.evict.length, skipped: plan.skipped.length })
+    const system = plan.evict.filter((pod) => isSystemNamespace(pod.metadata.namespace)).length
+    addDrain(session, { id, node, total: plan.evict.length, system, skipped: plan.skipped.length })
     void pollTerminating(session, id, { pods: plan.evict, signal: drainEnd.signal })
   }
   const onLine = (line: string) => {
@@ -175,7 +179,10 @@ interface DrainStart {
   readonly before: number
 }
 
-function addDrain(session: Session, start: Pick<Drain, 'id' | 'node' | 'total' | 'skipped'>): void {
+function addDrain(
+  session: Session,
+  start: Pick<Drain, 'id' | 'node' | 'total' | 'system' | 'skipped'>,
+): void {
   const fresh: Drain = { ...start, phase: 'running', evicted: 0, terminating: [], blocked: [] }
   drainsStore(session).setState(({ drains }) => ({
     drains: [...drains.filter(({ node }) => node !== start.node), fresh],
@@ -212,8 +219,15 @@ function finish(
   const pods = evicted === 1 ? '1 pod was' : `${evicted} pods were`
   const text = cancelled
     ? `Canceled draining ${node} after ${evicted} of ${total} pods. It stays cordoned.`
-    : `node/${node} drained: ${pods} evicted.`
+    : `node/${node} drained: ${pods} evicted.${systemPodsText(ended)}`
   notifyDrain(session, node, { text, ...start })
+}
+
+/** Explains why a drain counts more pods than the stage shows, after a space. Empty if it doesn't. */
+export function systemPodsText({ system, total }: Drain): string {
+  if (system === 0) return ''
+  const which = system === total ? (total === 1 ? 'It' : 'All') : `${system} of them`
+  return ` ${which} ${system === 1 ? 'is a system pod' : 'are system pods'}.`
 }
 
 function notifyDrain(

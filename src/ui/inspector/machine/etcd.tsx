@@ -1,8 +1,9 @@
 import type { EtcdInspection } from '../../../lab/inspections/inspection'
+import { quorumOf } from '../../../lab/quorum'
 import { Button } from '../../base/button'
 import { closeUpActions } from '../../commands/close-up-actions'
 import { componentSubject } from '../../kinds/machine/component-catalog'
-import { quorumSentence, quorumText, quorumView } from '../../kinds/machine/etcd'
+import { quorumSentence, quorumText } from '../../kinds/machine/etcd'
 import { useEtcd } from '../../marks/machine-hooks'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useLab } from '../../session/sources/hooks'
@@ -26,7 +27,7 @@ export function Etcd({
   const [closeUp] = closeUpActions(session, componentSubject(id, 'etcd'))
   const member = useEtcd(id)
   const quorum = useLab((state) => {
-    return state ? quorumView(state) : undefined
+    return state ? quorumOf(state) : undefined
   }, [])
   const members = inspection?.voters.length || quorum?.members || 0
   return (

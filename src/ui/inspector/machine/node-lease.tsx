@@ -1,5 +1,5 @@
+import { quorumOf } from '../../../lab/quorum'
 import { clockText, durationText, microsOf } from '../../base/time'
-import { canWrite } from '../../kinds/machine/etcd'
 import { readyStatusOf } from '../../kinds/machine/state'
 import { Explanation } from '../../marks/explanation'
 import { TimeRing } from '../../marks/time-ring'
@@ -30,7 +30,7 @@ export function NodeLease({ id, deadline }: Props) {
   const now = useNow()
   const left = useCountdown(deadline)
   const isWriting = useLab((state) => {
-    return !state || canWrite(state)
+    return !state || quorumOf(state).holds
   }, [])
   // The grace period is a flag of the controller manager, which no API reports.
   const hasDeadline = useCapability('xray')

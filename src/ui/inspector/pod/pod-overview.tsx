@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import { crashReasonOf } from '../../../explain/diagnosis/crash-reasons'
+import { readVerdict } from '../../../explain/diagnosis/scheduler-verdict'
 import type { PodInspection } from '../../../lab/inspections/inspection'
 import { clockText, countdownText } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'
@@ -7,7 +7,6 @@ import { containerViews } from '../../kinds/pod/container-view'
 import { podMismatch } from '../../kinds/pod/mismatch'
 import { pod as podKind } from '../../kinds/pod/pod'
 import { podView } from '../../kinds/pod/state'
-import { withoutPreemption } from '../../kinds/pod/waiting'
 import { volumeWaitsOf } from '../../kinds/storage/disks'
 import { CountdownText } from '../../marks/countdown'
 import { Explanation } from '../../marks/explanation'
@@ -21,6 +20,7 @@ import { WorkloadBehavior } from '../behavior/workload-behavior'
 import { WorkloadCalls } from '../calls/workload-calls'
 import { ComparisonTable } from '../comparison-table'
 import { DeletionHolds } from '../deletion-holds'
+import { DiagnosedCause } from '../diagnosed-cause'
 import { DiskList } from '../disk-details'
 import { Folded } from '../folded'
 import { ManifestQuote } from '../manifest-quote'
@@ -72,14 +72,14 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
           </>
         }
       >
-        {withoutPreemption(view.sentence)}
+        {readVerdict(view.sentence).summary}
         {view.countdown && !isDeleted && (
           <>
             {' '}
             <CountdownText countdown={{ ...view.countdown, ...restartTime }} />
           </>
         )}
-        {!isDeleted && <CrashReasons inspection={inspection} />}
+        {!isDeleted && <DiagnosedCause object={pod} after={view.sentence} />}
       </StatusSummary>
       <ApiMismatch mismatch={mismatch} />
       <ManifestQuote object={pod} />
@@ -110,19 +110,6 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
       </Folded>
     </>
   )
-}
-
-function CrashReasons({ inspection }: Pick<Props, 'inspection'>) {
-  return inspection?.containers.map(({ name, lastOutput }) => {
-    const reason = crashReasonOf(lastOutput)
-    return (
-      reason && (
-        <span key={name} className="mt-1.5 block font-medium">
-          Container {name} failed because {reason.cause}. {reason.fix}
-        </span>
-      )
-    )
-  })
 }
 
 function PodNext({

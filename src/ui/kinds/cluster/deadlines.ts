@@ -1,11 +1,25 @@
 import type { Deadline } from '../../../api/deadline'
 import type { Node, Pod } from '../../../api/generated/core-v1'
-import { noExecuteTaints, toleratedSeconds } from '../../../api/machinery/toleration'
+import { noExecuteTaints } from '../../../api/machinery/toleration'
 import { keyOf } from '../../../api/object'
-import { microsOf, SECOND } from '../../base/time'
+import { evictionTime } from '../../../explain/diagnosis/eviction'
+import type { Entry } from '../../../lab/diagnosis/diagnosis'
+import { SECOND } from '../../base/time'
 import type { ObjectTable } from '../../session/objects/table'
 import type { LabTimer } from '../kind'
+import { readyStatusOf } from '../machine/state'
 import { podTimer } from '../pod/timers'
+
+/**
+ * Whether what the page shows of a machine fits its deadline. A Node that is Ready, or about to be,
+ * loses no pods for its health: its taint is going to be removed, or the API's view is frozen.
+ */
+export function isSupported({ type }: Deadline, node: Node | undefined, entry?: Entry): boolean {
+  if (!node || (type !== 'podEviction' && type !== 'nodeTaint')) return true
+  const isReturning = entry?.state === 'waiting' && entry.wait?.type === 'boot'
+  if (!isReturning && readyStatusOf(node) !== 'True') return true
+  return noExecuteTaints(node).some(({ key }) => !key.startsWith('node.kubernetes.io/'))
+}
 
 /** Returns the countdown to a deadline. Undefined if it concerns a pod that isn't in `pods`. */
 export function deadlineTimer(deadline: Deadline, pods: ObjectTable<Pod>): LabTimer | undefined {
@@ -43,13 +57,9 @@ export function deadlineTimer(deadline: Deadline, pods: ObjectTable<Pod>): LabTi
  * a real cluster, whose controllers publish no deadlines.
  */
 export function declaredEvictions(node: Node, pods: readonly Pod[], epochMs: number): Deadline[] {
-  const taints = noExecuteTaints(node)
-  // Only the taints that a controller adds have a time.
-  const since = Math.min(...taints.flatMap(({ timeAdded }) => microsOf(timeAdded, epochMs) ?? []))
-  if (!Number.isFinite(since)) return []
   return pods.flatMap((pod) => {
-    const at = since + toleratedSeconds(taints, pod.spec?.tolerations) * SECOND
-    if (pod.metadata.deletionTimestamp || at === since || !Number.isFinite(at)) return []
-    return { type: 'podEviction', machine: node.metadata.name, pod: keyOf(pod), since, at }
+    const time = evictionTime(node, pod, epochMs)
+    if (!time || time.at === time.since) return []
+    return { type: 'podEviction', machine: node.metadata.name, pod: keyOf(pod), ...time }
   })
 }

@@ -16,8 +16,7 @@ import { xrayStore } from '../../session/view/xray-state'
 import { ActivityLog } from '../activity/activity-log'
 import { caption } from '../activity/caption-fixture'
 import { quorumText } from '../machine/etcd'
-import { cut, lab, machine } from '../machine/lab-fixture'
-import { clusterSymptoms } from './status'
+import { cut, machine } from '../machine/lab-fixture'
 import { shownMachineView, shownPodView } from './symptoms'
 
 let page: Page
@@ -99,15 +98,6 @@ describe('a cut link', () => {
     openLesson({ isChallenge: true })
     expect(view().reach.kind).toBe('all')
     expect(view().sentence).toBe('worker-1 is on. Its Node is Ready.')
-  })
-
-  it("isn't in the status line's symptoms", () => {
-    const nodeReady = { 'master-1': 'True', 'worker-1': 'Unknown', 'worker-2': 'True' }
-    const health = { state: 'answering' } as const
-    expect(clusterSymptoms({ health, lab: lab(machines), nodeReady })).toEqual({
-      tone: 'degraded',
-      sentence: 'Nodes ready: 2 of 3.',
-    })
   })
 })
 

@@ -2,12 +2,13 @@
 // print while `session/spoilers.ts` hides explanations.
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import type { MachineState } from '../../../lab/state'
-import { formatCount } from '../../base/words'
+import { formatCount, formatList, pluralize } from '../../base/words'
 import type { Spoilers } from '../../session/teaching/spoilers'
 import { hidesExplanations, hidesMachineFaults } from '../../session/teaching/spoilers'
 import { type MachineView, machineView } from '../machine/state'
+import { isSystemNamespace } from '../objects/system-namespaces'
 import { readyContainers } from '../pod/containers'
-import { type PodView, type PodViewContext, podView } from '../pod/state'
+import { type PodState, type PodView, type PodViewContext, podView } from '../pod/state'
 
 /** `podView`, reduced to the columns STATUS, READY and RESTARTS of `kubectl get pods`. */
 export function shownPodView(spoilers: Spoilers, pod: Pod, context: PodViewContext): PodView {
@@ -17,6 +18,25 @@ export function shownPodView(spoilers: Spoilers, pod: Pod, context: PodViewConte
   const { ready, total } = readyContainers(pod)
   const sentence = `${ready} of ${formatCount(total, 'container')} ready, ${formatCount(restarts, 'restart')}.`
   return { state, word, progress, restarts, sentence }
+}
+
+/** Counts the user's pods whose STATUS shows a problem, in a sentence. Empty if there are none. */
+export function podSymptoms(pods: readonly Pod[]): string {
+  const views = pods
+    .filter(({ metadata }) => !isSystemNamespace(metadata.namespace) && !metadata.deletionTimestamp)
+    .map((pod) => podView(pod, { nodeReady: 'True' }))
+  const count = (state: PodState) => views.filter((view) => view.state === state).length
+  const restarting = views.filter(({ state, restarts }) => state === 'running' && restarts > 0)
+  const [failing, failed] = [count('backing-off') + restarting.length, count('failed')]
+  const pending = views.some(({ word }) => /^(Unschedulable|SchedulingGated)$/.test(word))
+    ? count('unscheduled')
+    : 0
+  const parts = [
+    failing > 0 && `${formatCount(failing, 'pod')} ${failing === 1 ? 'keeps' : 'keep'} failing`,
+    failed > 0 && `${formatCount(failed, 'pod')} failed`,
+    pending > 0 && `${formatCount(pending, 'pod')} ${pluralize(pending, 'is')} Pending`,
+  ].filter((part) => part !== false)
+  return parts.length > 0 ? `${formatList(parts)}.` : ''
 }
 
 /** `machineView`, reduced to the machine's power and the STATUS column of `kubectl get nodes`. */

@@ -39,7 +39,10 @@ describe('pod timers', () => {
   it.each([
     [
       'a grace period, on a responsive node',
-      pod({ metadata: { deletionTimestamp: at(40), deletionGracePeriodSeconds: 30 } }),
+      pod({
+        metadata: { deletionTimestamp: at(40), deletionGracePeriodSeconds: 30 },
+        status: { containerStatuses: [{ state: { running: {} } }] },
+      }),
       [10, 40, 'web is killed unless it has exited'],
     ],
     [

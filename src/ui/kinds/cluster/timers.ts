@@ -1,8 +1,8 @@
 import type { Deadline } from '../../../api/deadline'
 import type { Node } from '../../../api/generated/core-v1'
-import { isPodActive } from '../../../api/machinery/pod-phase'
-import { isReplacedWhileTerminating } from '../../../api/machinery/replacement'
 import type { KubeObject } from '../../../api/object'
+import { entryOf, machineId } from '../../../lab/diagnosis/diagnosis'
+import { quorumOf } from '../../../lab/quorum'
 import type { LabState } from '../../../lab/state'
 import { SECOND } from '../../base/time'
 import { partsOfPath, pathOfSubject } from '../../session/objects/object-path'
@@ -13,15 +13,14 @@ import { type Derived, derive, deriveAsIs } from '../../session/sources/derive'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { viewStore } from '../../session/view/view-settings'
 import type { LabTimer } from '../kind'
-import { canWrite } from '../machine/etcd'
 import { isSystemNamespace } from '../objects/system-namespaces'
 import { offMachinesOf } from '../pod/off'
 import { trackPullBackOffs } from '../pod/pull-back-offs'
 import { podTimers, pullTimers } from '../pod/timers'
-import { deadlineTimer, declaredEvictions } from './deadlines'
+import { deadlineTimer, declaredEvictions, isSupported } from './deadlines'
+import { diagnosisOf } from './diagnosis'
 import { lazyKinds } from './lazy-kinds'
 import { lazyStorage } from './lazy-storage'
-import type { Eviction } from './status'
 import { viewsOf } from './views'
 
 function postpone(timer: LabTimer, to: number): LabTimer {
@@ -40,26 +39,6 @@ function isHidden(page: Page, { subject }: LabTimer): boolean {
 
 /** The session's pending timers, earliest first. Empty while the page hides explanations. */
 export const timersOf = perSession(openTimers)
-
-/** Undefined if no eviction is pending. */
-export function nextEviction(session: Session): Eviction | undefined {
-  const { pods, jobs } = session.cluster
-  const evictions = timersOf(session)
-    .get()
-    .flatMap(({ id, subject, endMicros }) => {
-      const pod = id.startsWith('toleration ') && pods.get(subject.key)
-      return pod ? { pod, at: endMicros } : []
-    })
-  const replaced = evictions.filter(({ pod }) =>
-    isReplacedWhileTerminating(pod, (key) => jobs.get(key)),
-  )
-  if (!replaced[0]) return evictions[0] && { at: evictions[0].at, replaced: 'none' }
-  const podsByNode = viewsOf(session).podsByNode.get()
-  const all = [...new Set(evictions.map(({ pod }) => pod.spec?.nodeName ?? ''))]
-    .flatMap((node) => podsByNode.get(node) ?? [])
-    .filter((pod) => isPodActive(pod) && !isSystemNamespace(pod.metadata.namespace))
-  return { at: replaced[0].at, replaced: all.length > replaced.length ? 'some' : 'all' }
-}
 
 /** Collects the timers that each object's Kind defines. Empty until the kinds have loaded. */
 function timersOfAll(objects: readonly KubeObject[], state: LabState): readonly LabTimer[] {
@@ -83,13 +62,17 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
     const timers = podTimers(pods.all(), { epochMs: epochMs(), nodeReady })
     return [...timers, ...backOffs.get()].filter(hasKubelet)
   })
+  const diagnosis = diagnosisOf(session)
   const publishedDeadlines = deriveAsIs([lab], () => lab.get()?.deadlines)
-  const deadlineTimers = derive([publishedDeadlines, pods, nodes], () => {
+  const deadlineTimers = derive([publishedDeadlines, pods, nodes, diagnosis], () => {
+    const entryOn = ({ machine }: Deadline) => entryOf(diagnosis.get(), machineId(machine))
     const podsOn = ({ metadata }: Node) => views.podsByNode.get().get(metadata.name) ?? []
     const deadlines = lab.get()?.isInferred
       ? nodes.all().flatMap((node) => declaredEvictions(node, podsOn(node), epochMs()))
       : (publishedDeadlines.get() ?? [])
-    return deadlines.flatMap((deadline) => deadlineTimer(deadline, pods) ?? [])
+    return deadlines
+      .filter((deadline) => isSupported(deadline, nodes.get(deadline.machine), entryOn(deadline)))
+      .flatMap((deadline) => deadlineTimer(deadline, pods) ?? [])
   })
   const jobTimerSource = derive([jobs, lazyKinds], () => {
     const state = lab.get()
@@ -146,7 +129,7 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
       ...pullTimers(state, views.podsByNode.get()),
       // Without an etcd quorum, controllers can't write anything. Only the kubelets' timers keep
       // running.
-      ...(!state.isInferred && canWrite(state) ? controllerTimers(state) : []),
+      ...(!state.isInferred && quorumOf(state).holds ? controllerTimers(state) : []),
       ...(state.isInferred ? declaredTimers(state) : []),
     ]
       .filter((timer) => timer.latestMicros > state.time && !isHidden(page, timer))

@@ -2,12 +2,14 @@ import type { Deployment } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
+import type { Entry } from '../../../lab/diagnosis/diagnosis'
+import { shortText } from '../../../lab/diagnosis/text'
 import { formatCount } from '../../base/words'
 import { customKindFor } from '../../session/objects/object-path'
 import { kindOf, statusWithoutRelated, summaryOf } from '../built-in-kinds'
+import { isAlarm, stuckText } from '../cluster/diagnosis'
 import type { RelatedObjects, Tone } from '../kind'
 import { targetsText } from '../load/autoscaler-outlook'
-import type { PodView } from '../pod/state'
 
 export interface CardState {
   readonly text: string
@@ -16,25 +18,23 @@ export interface CardState {
   readonly isCount?: boolean
 }
 
-/** Returns the few words in a workload's header: the worst news, or else how many pods are ready. */
+interface CardFacts extends Pick<RelatedObjects, 'epochMs' | 'nodeReady'> {
+  /** Undefined while the page has no diagnosis. */
+  readonly entry: Entry | undefined
+  readonly podCount: number
+}
+
+/** Returns the few words in a workload's header: its alarm, or else how many pods are ready. */
 export function workloadState(
   object: KubeObject,
-  pods: readonly { readonly state: PodView['state']; readonly node: string }[],
-  { epochMs, nodeReady }: Pick<RelatedObjects, 'epochMs' | 'nodeReady'>,
+  { entry, podCount, epochMs, nodeReady }: CardFacts,
 ): CardState {
+  const stuck = stuckText(entry)
+  if (stuck) return { text: stuck, tone: 'red' }
+  if (entry && isAlarm(entry)) return { text: shortText(entry), tone: 'amber' }
   const { tone, word, brief = word } = statusWithoutRelated(object, epochMs, nodeReady)
   const progress = kindOf(object).progress?.(object)
-  const off = [...new Set(pods.filter(({ state }) => state === 'off').map(({ node }) => node))]
-  const failing = pods.filter(({ state }) => state === 'backing-off').length
-  const isComplete = progress !== undefined && progress.done >= progress.desired
-  if (off.length > 0 && (isComplete || !progress)) {
-    return {
-      text: `${off.length === 1 ? off[0] : formatCount(off.length, 'node')} off`,
-      tone: 'amber',
-    }
-  }
-  if (failing > 0) return { text: `${failing} failing`, tone: 'red' }
-  if (word === 'Stored') return { text: formatCount(pods.length, 'pod'), tone }
+  if (word === 'Stored') return { text: formatCount(podCount, 'pod'), tone }
   if (!progress || object.metadata.deletionTimestamp || word === 'Paused')
     return { text: word, tone }
   if (tone === 'red') return { text: brief.split(/[,:]/)[0]!, tone }

@@ -76,10 +76,18 @@ function steadyOutlook(last: AutoscalerDecision): Outlook {
     return { tone: 'blue', brief: `scaled to ${formatCount(desiredReplicas, 'replica')}`, reason }
   }
   const isAtMinimum = limit === 'TooFewReplicas'
-  const brief = isAtMinimum
-    ? `at its minimum of ${desiredReplicas}`
-    : `keeps ${formatCount(desiredReplicas, 'replica')}`
+  const brief = isAtMinimum ? `at its minimum of ${desiredReplicas}` : `keeps ${keptText(last)}`
   return { tone: 'green', brief, reason }
+}
+
+/** The number of replicas, with the reason if the load isn't what keeps it. */
+function keptText(last: AutoscalerDecision): string {
+  const metric = decidingMetric(last)
+  const count = last.desiredReplicas
+  if (last.limit)
+    return `${count}, ${last.limit.endsWith('Stabilized') ? 'stabilizing' : 'by policy'}`
+  if (!metric?.unmeasuredPods || metric.isWithinTolerance) return formatCount(count, 'replica')
+  return `${count}, ${metric.unmeasuredPods} not measured`
 }
 
 const LIMIT_TEXTS = {

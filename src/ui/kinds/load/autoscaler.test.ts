@@ -25,6 +25,13 @@ it('counts down to a scale-down, and explains the wait', () => {
   })
 })
 
+it('says why it keeps its replicas under a high load', () => {
+  const last = sync(50, 120, 3)
+  const decision = { ...last, metrics: [{ ...last.metrics[0]!, unmeasuredPods: 2 }] }
+  const { brief } = outlookOf(autoscalerWith(), { decisions: [decision], nextSyncAt: 0 }, 0)
+  expect(brief).toBe('keeps 3, 2 not measured')
+})
+
 it.each([
   ['FailedGetResourceMetric', 'missing request for cpu in container web', 'a request is missing'],
   ['FailedGetResourceMetric', 'could not find the requested resource', 'no Metrics API'],

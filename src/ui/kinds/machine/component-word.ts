@@ -1,10 +1,11 @@
+import { quorumOf, reachableVotes } from '../../../lab/quorum'
 import type { LabState } from '../../../lab/state'
 import { formatCount } from '../../base/words'
 import type { Spoilers } from '../../session/teaching/spoilers'
 import { hidesExplanations } from '../../session/teaching/spoilers'
 import { type ComponentRef, componentProcess } from './component-catalog'
 import type { ComponentStatus } from './components'
-import { etcdRoleView, quorumView, reachableVotes } from './etcd'
+import { etcdRoleView } from './etcd'
 import { machinesByName } from './lookup'
 
 const RUNTIME_NAMES: { readonly [process: string]: string } = {
@@ -25,7 +26,7 @@ export function componentWord(
   const member = ref.component === 'etcd' && lab.etcd.find((one) => one.machine === machine.id)
   if (member) {
     const { word, isLeaderless } = etcdRoleView(member, deposed)
-    const [votes, { needed }] = [reachableVotes(lab, machine.id), quorumView(lab)]
+    const [votes, { needed }] = [reachableVotes(lab, machine.id), quorumOf(lab)]
     if (!isLeaderless || member.nonVoter || votes >= needed || hidesExplanations(spoilers))
       return word
     return isBrief ? 'no quorum' : `${formatCount(votes, 'vote')}, needs ${needed}`

@@ -1,9 +1,10 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { controllerOf } from '../../../api/object'
+import { quorumOf, voters } from '../../../lab/quorum'
 import type { EtcdState, LabState, MachineState } from '../../../lab/state'
 import { type ComponentId, componentCatalog, componentProcess } from './component-catalog'
-import { canWrite, etcdRoleView, voters } from './etcd'
+import { etcdRoleView } from './etcd'
 
 const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler'] as const
 
@@ -115,7 +116,7 @@ export function withActualHealth(
   if (target?.isHealthy) {
     return { ...view, state: 'running', sentence: componentSentence(view.name, 'running', false) }
   }
-  if (!target && canWrite(lab)) return view
+  if (!target && quorumOf(lab).holds) return view
   const reason = target ? "fails the load balancer's health check" : 'etcd has no quorum'
   return { ...view, state: 'starting', sentence: `${view.name} is running, but ${reason}.` }
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { etcdFaults, quorumView } from './etcd'
+import { quorumOf } from '../../../lab/quorum'
+import { etcdFaults } from './etcd'
 import { lab, machine } from './lab-fixture'
 
 const off = { power: 'off' } as const
@@ -9,16 +10,14 @@ it('counts only voting members for the quorum', () => {
   const etcd = threeMasters.etcd.map((member, index) =>
     index === 0 ? member : { ...member, nonVoter: 'not a member' as const },
   )
-  expect(quorumView(threeMasters)).toMatchObject({ members: 3, alive: 1, leader: undefined })
-  const recovered = quorumView({ ...threeMasters, etcd, etcdVoterCount: 1 })
+  expect(quorumOf(threeMasters)).toMatchObject({ members: 3, alive: 1, leader: undefined })
+  const recovered = quorumOf({ ...threeMasters, etcd, etcdVoterCount: 1 })
   expect(recovered).toMatchObject({ members: 1, needed: 1, leader: { machine: 'master-1' } })
 })
 
-it('names a full database, and a member that no machine runs', () => {
-  const etcd = threeMasters.etcd.map((member) => ({ ...member, isOutOfSpace: true as const }))
+it('names a member that no machine runs', () => {
   expect(etcdFaults(threeMasters)).toEqual([])
-  expect(etcdFaults({ ...threeMasters, etcd, etcdVoterCount: 4 })).toEqual([
-    'etcd has exceeded its space quota, so it accepts only reads and deletions.',
+  expect(etcdFaults({ ...threeMasters, etcdVoterCount: 4 })).toEqual([
     'etcd counts 1 member that no machine runs (3 of 4 needed).',
   ])
 })

@@ -1,21 +1,9 @@
+import { quorumOf, voters } from '../../../lab/quorum'
 import type { EtcdState, LabState, MachineState } from '../../../lab/state'
 import { capitalize, formatCount } from '../../base/words'
 import type { Spoilers } from '../../session/teaching/spoilers'
 import { hidesExplanations } from '../../session/teaching/spoilers'
 import type { Mismatch } from '../kind'
-import { machinesByName } from './lookup'
-
-export interface QuorumView {
-  readonly members: number
-  /**
-   * The largest number of running etcd members that any one member is connected to, counting
-   * itself. A quorum needs `needed` of them.
-   */
-  readonly alive: number
-  readonly needed: number
-  readonly leader?: EtcdState
-  readonly term: number
-}
 
 /**
  * Returns the machines of etcd's voting members: dedicated etcd machines, or masters if etcd is
@@ -27,67 +15,25 @@ export function etcdMachines({ machines, etcd }: LabState): readonly MachineStat
   return hosts.filter(({ id }) => !etcd.some(({ machine, nonVoter }) => machine === id && nonVoter))
 }
 
-/** Returns the etcd members that count for the quorum. */
-export const voters = ({ etcd }: LabState): readonly EtcdState[] =>
-  etcd.filter(({ nonVoter }) => !nonVoter)
-
 /** Returns the display noun for a machine's role, such as `etcd machine` or `load balancer`. */
 export const roleWord = ({ role }: MachineState): string =>
   role === 'etcd' ? 'etcd machine' : role.replace('-', ' ')
 
-function runningVoters(state: LabState): readonly EtcdState[] {
-  const machines = machinesByName(state.machines)
-  return voters(state).filter((m) => m.role !== 'down' && machines.get(m.machine)?.power === 'on')
-}
-
-/** Counts the running voters that are connected to a machine in both directions, with its own. */
-export function reachableVotes(state: LabState, id: string): number {
-  const machines = machinesByName(state.machines)
-  const isCut = (from: string, to: string) =>
-    machines.get(from)?.links.some((link) => link.to === to && link.state === 'cut')
-  return runningVoters(state).filter(({ machine }) => !isCut(id, machine) && !isCut(machine, id))
-    .length
-}
-
-/**
- * Computes etcd's quorum state from the actual state of its members. A leader that can't reach a
- * quorum isn't reported as the leader.
- */
-export function quorumView(state: LabState): QuorumView {
-  const members = state.etcdVoterCount ?? state.etcd.length
-  const running = runningVoters(state)
-  const connected = ({ machine }: EtcdState) => reachableVotes(state, machine)
-  const needed = Math.floor(members / 2) + 1
-  const leaders = running
-    .filter((m) => m.role === 'leader' && connected(m) >= needed)
-    .sort((a, b) => b.term - a.term)
-  return {
-    members,
-    alive: Math.max(0, ...running.map(connected)),
-    needed,
-    leader: leaders[0],
-    term: running.reduce((max, m) => Math.max(max, m.term), 0),
-  }
-}
-
 /**
  * Formats etcd's connectivity, such as `2 of 3 members are connected` or `1 of 3 members is left`.
  */
-export function connectedText(alive: number, members: number): string {
+function connectedText(alive: number, members: number): string {
   if (members === 1) return alive === 1 ? 'its only member is running' : 'its only member is down'
   const some = `${alive} of ${members} members`
   return alive > 1 ? `${some} are connected` : `${some} ${alive === 1 ? 'is' : 'are'} left`
 }
 
-/** Describes the problems of etcd that no machine's power or links explain. */
+/** Describes etcd's members without a machine, and the machines whose etcd isn't a member. */
 export function etcdFaults(state: LabState): string[] {
-  const { members, needed } = quorumView(state)
+  const { members, needed } = quorumOf(state)
   const withoutMachine = members - voters(state).length
   const strangers = state.etcd.filter((m) => m.nonVoter === 'not a member' && m.role !== 'down')
   return [
-    ...(voters(state).some(({ isOutOfSpace }) => isOutOfSpace)
-      ? ['etcd has exceeded its space quota, so it accepts only reads and deletions.']
-      : []),
     ...(withoutMachine > 0
       ? [
           `etcd counts ${formatCount(withoutMachine, 'member')} that no machine runs (${needed} of ${members} needed).`,
@@ -95,12 +41,6 @@ export function etcdFaults(state: LabState): string[] {
       : []),
     ...strangers.map(({ machine }) => `etcd on ${machine} isn't a member of the others' cluster.`),
   ]
-}
-
-/** Returns whether enough etcd members are connected to commit writes. */
-export function canWrite(state: LabState): boolean {
-  const { alive, needed } = quorumView(state)
-  return alive >= needed
 }
 
 /**
@@ -148,7 +88,7 @@ export function etcdMismatch(
 /** Returns whether all etcd members are connected and follow the same leader. */
 export function isEtcdSteady(state: LabState | undefined): boolean {
   if (!state) return true
-  const { leader, alive, members } = quorumView(state)
+  const { leader, alive, members } = quorumOf(state)
   const follows = (member: EtcdState) => member === leader || member.leader === leader?.machine
   return alive === members && voters(state).every(follows)
 }

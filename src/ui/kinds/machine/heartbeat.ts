@@ -1,7 +1,8 @@
 // Whether a kubelet's heartbeats, the renewals of its Node's Lease, arrive in etcd.
+
+import { quorumOf } from '../../../lab/quorum'
 import type { LabState, MachineState } from '../../../lab/state'
 import { nodeComponentStatus } from './components'
-import { canWrite } from './etcd'
 import type { MachineView } from './state'
 
 /**
@@ -14,7 +15,7 @@ export type Heartbeat = 'arriving' | 'stopped' | 'failing'
 export function storesHeartbeats(lab: LabState): boolean {
   const hasBalancer = lab.machines.some(({ role }) => role === 'load-balancer')
   const hasTarget = !hasBalancer || lab.apiTargets?.some(({ isHealthy }) => isHealthy) === true
-  return hasTarget && canWrite(lab) && !lab.etcd.some(({ isOutOfSpace }) => isOutOfSpace)
+  return hasTarget && quorumOf(lab).holds && !lab.etcd.some(({ isOutOfSpace }) => isOutOfSpace)
 }
 
 export interface HeartbeatFacts {

@@ -1,8 +1,8 @@
 // Describes a network split: which machines are on each side, and whether etcd can write there.
 import type { NetworkGroups } from '../../../lab/commands/commands'
+import { quorumOf, voters } from '../../../lab/quorum'
 import type { EtcdState, LabState, MachineRole, MachineState } from '../../../lab/state'
 import { formatCount, formatList } from '../../base/words'
-import { quorumView, voters } from './etcd'
 import { machinesByName } from './lookup'
 import { cutLinks } from './reach'
 
@@ -42,7 +42,7 @@ export function splitVotes(state: LabState): readonly SideVotes[] | undefined {
     return machine?.power !== 'on' || from.role === 'down' || cutLinks(machine).includes(to.machine)
   }
   const connects = (a: EtcdState, b: EtcdState) => !isCut(a, b) && !isCut(b, a)
-  const { needed, leader } = quorumView(state)
+  const { needed, leader } = quorumOf(state)
   return sides.map((members) => {
     if (members.length === 0) return { text: 'no etcd member', canWrite: false }
     const votes = Math.max(

@@ -17,8 +17,14 @@ interface FitContext {
   readonly allocation: NodeAllocation
 }
 
+/** A change that no user would make in a running cluster, such as a larger machine. */
+interface Impractical {
+  readonly impractical: string
+}
+
+type Change = string | Impractical
+
 const FITS_NOW = 'fits now, and the scheduler will try again'
-const TOO_SMALL = 'is too small'
 
 /**
  * Explains what would have to change on each node that the scheduler rejected. The reasons come
@@ -31,7 +37,7 @@ export function neededChanges(
   podsByNode: ReadonlyMap<string, readonly Pod[]>,
 ): readonly NeededChange[] {
   const byName = new Map(nodes.map((node) => [node.metadata.name, node]))
-  const groups = new Map<string, { nodes: string[]; changes: readonly string[] }>()
+  const groups = new Map<string, { nodes: string[]; changes: readonly string[]; effort: number }>()
   for (const { node: name, plugin, reasons } of decision.rejected) {
     const node = byName.get(name)
     const pods = podsByNode.get(name) ?? []
@@ -40,28 +46,24 @@ export function neededChanges(
           changesFor(reason, plugin, { pod, node, pods, allocation: allocationOf(node, pods) }),
         )
       : ['no longer exists']
-    const changes = found.length > 0 ? found : [FITS_NOW]
+    const texts = found.map((one) => (typeof one === 'string' ? one : one.impractical))
+    const changes = texts.length > 0 ? texts : [FITS_NOW]
     const group = groups.get(changes.join())
     if (group) group.nodes.push(name)
-    else groups.set(changes.join(), { nodes: [name], changes })
+    else groups.set(changes.join(), { nodes: [name], changes, effort: effortOf(found) })
   }
   return [...groups.values()]
-    .map(({ nodes: names, changes }) => ({ nodes: names.sort(), changes }))
-    .sort((a, b) => effort(a.changes) - effort(b.changes) || (a.nodes[0]! < b.nodes[0]! ? -1 : 1))
+    .map((group) => ({ ...group, nodes: group.nodes.sort() }))
+    .sort((a, b) => a.effort - b.effort || (a.nodes[0]! < b.nodes[0]! ? -1 : 1))
+    .map(({ effort: _, ...group }) => group)
 }
 
-/**
- * Ranks a list of changes for sorting: 0 if the pod already fits, up to 3 if the change is
- * impractical in a running cluster.
- */
-function effort(changes: readonly string[]): number {
-  const text = changes.join()
-  if (text.includes(FITS_NOW)) return 0
-  if (text.includes(TOO_SMALL) || text.includes('node-role.kubernetes.io/')) return 3
-  return changes.length > 1 ? 2 : 1
+/** Ranks a node for sorting: 0 if the pod already fits, up to 3 if a change is impractical. */
+function effortOf(changes: readonly Change[]): number {
+  return changes.some((change) => typeof change !== 'string') ? 3 : Math.min(2, changes.length)
 }
 
-function changesFor(reason: string, plugin: string, context: FitContext): readonly string[] {
+function changesFor(reason: string, plugin: string, context: FitContext): readonly Change[] {
   const { allocation } = context
   if (reason.startsWith('Insufficient ')) return shortage(reason.slice(13), context)
   if (reason === 'Too many pods') {
@@ -99,16 +101,15 @@ function changesFor(reason: string, plugin: string, context: FitContext): readon
   }
 }
 
-function shortage(resource: string, { pod, allocation }: FitContext): readonly string[] {
+function shortage(resource: string, { pod, allocation }: FitContext): readonly Change[] {
   const requested = podRequests(pod)[resource] ?? 0
   const total = allocation.allocatable[resource] ?? 0
   const free = total - (allocation.requested[resource] ?? 0)
   if (requested <= free) return []
   const figures = `${amountText(resource, requested)} requested, ${amountWithoutName(resource, Math.max(0, free))} of ${amountWithoutName(resource, total)} free`
   if (requested > total) {
-    return [
-      `${TOO_SMALL}: ${amountText(resource, requested)} requested, ${amountWithoutName(resource, total)} in total`,
-    ]
+    const sizes = `${amountText(resource, requested)} requested, ${amountWithoutName(resource, total)} in total`
+    return [{ impractical: `is too small: ${sizes}` }]
   }
   return [`needs ${amountText(resource, requested - free)} more (${figures})`]
 }
@@ -135,12 +136,13 @@ export function untoleratedTaints(node: Node, pod: Pod): readonly Taint[] {
   )
 }
 
-function taintChanges({ node, pod }: FitContext): readonly string[] {
+function taintChanges({ node, pod }: FitContext): readonly Change[] {
   const texts = untoleratedTaints(node, pod).map(({ key, value, effect }) => {
     const health = HEALTH_TAINTS[key]
     if (health) return health
     const taint = `${key}${value ? `=${value}` : ''}:${effect}`
-    return `has the taint ${taint}, which the pod must tolerate`
+    const text = `has the taint ${taint}, which the pod must tolerate`
+    return key.startsWith('node-role.kubernetes.io/') ? { impractical: text } : text
   })
   return [...new Set(texts)]
 }

@@ -138,7 +138,7 @@ describe('podView', () => {
     {
       name: 'being deleted',
       pod: pod(
-        { phase: 'Running' },
+        { phase: 'Running', containerStatuses: [container({ state: running })] },
         { metadata: { deletionTimestamp: 'x', deletionGracePeriodSeconds: 30 } },
       ),
       nodeReady: 'True',
@@ -247,10 +247,12 @@ describe('countdowns', () => {
     expect(view.countdown).toEqual({ startMs, endMs: startMs + 80_000, label: 'Next try' })
   })
 
-  it('end when the grace period does', () => {
+  it('end when the grace period does, if a container runs', () => {
     const metadata = { deletionTimestamp: '2026-01-01T00:01:00Z', deletionGracePeriodSeconds: 30 }
     const endMs = Date.parse(metadata.deletionTimestamp)
-    const view = podView(pod({ phase: 'Running' }, { metadata }), { nodeReady: 'True' })
+    expect(podView(pod({ phase: 'Pending' }, { metadata }), {}).countdown).toBeUndefined()
+    const status = { phase: 'Running', containerStatuses: [container({ state: { running: {} } })] }
+    const view = podView(pod(status, { metadata }), { nodeReady: 'True' })
     expect(view.countdown).toEqual({ startMs: endMs - 30_000, endMs, label: 'Killed' })
   })
 })

@@ -158,6 +158,9 @@ function terminatingSummary(pod: Pod, context: PodViewContext): StateSummary | u
   const finalizers = pod.metadata.finalizers ?? []
   const grace = pod.metadata.deletionGracePeriodSeconds ?? 30
   let sentence = `Stopping. Its containers are killed if they don't exit within ${grace} s.`
+  const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {}
+  const runs = [...initContainerStatuses, ...containerStatuses].some(({ state }) => state?.running)
+  if (!runs) sentence = 'Deleted. None of its containers runs.'
   const isNodeLost = isNodeNotReady(context.nodeReady)
   if (isNodeLost) {
     sentence = `Deleted, but ${pod.spec?.nodeName} isn't responding, so it may still run.`
@@ -166,7 +169,9 @@ function terminatingSummary(pod: Pod, context: PodViewContext): StateSummary | u
   }
   const endMs = Date.parse(pod.metadata.deletionTimestamp)
   const countdown =
-    grace > 0 && !isNodeLost ? { startMs: endMs - grace * 1000, endMs, label: 'Killed' } : undefined
+    grace > 0 && runs && !isNodeLost
+      ? { startMs: endMs - grace * 1000, endMs, label: 'Killed' }
+      : undefined
   return { state: 'terminating', word: 'Terminating', sentence, countdown }
 }
 

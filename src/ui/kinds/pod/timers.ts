@@ -44,9 +44,9 @@ function isBackingOff(container: {
 }
 
 function countdownTimer(pod: Pod, { epochMs, nodeReady }: PodTimerContext): LabTimer | undefined {
-  const { countdown } = podView(pod, { nodeReady: nodeReady[pod.spec?.nodeName ?? ''] })
+  const { state, countdown } = podView(pod, { nodeReady: nodeReady[pod.spec?.nodeName ?? ''] })
   if (!countdown) return undefined
-  const killed = countdown.label === 'Killed'
+  const killed = state === 'terminating'
   const name = pod.metadata.name
   return podTimer(pod, killed ? 'grace' : 'back-off', {
     description: killed ? `${name} is killed unless it has exited` : `the kubelet restarts ${name}`,

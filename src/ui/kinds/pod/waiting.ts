@@ -1,5 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
+import { readVerdict } from '../../../explain/diagnosis/scheduler-verdict'
 import { podView } from './state'
 
 interface WaitingReasons {
@@ -21,18 +22,9 @@ export function waitingReasons(
   const chosen = pods.find((pod) => keyOf(pod) === selected) ?? pods[0]
   if (!chosen) return { text: '', full: '' }
   const full = sentenceOf(chosen)
-  const reason = withoutPreemption(full)
-  const others = new Set(pods.map((pod) => withoutPreemption(sentenceOf(pod))))
+  const reason = readVerdict(full).summary
+  const others = new Set(pods.map((pod) => readVerdict(sentenceOf(pod)).summary))
   others.delete(reason)
   if (others.size === 0) return { text: reason, full }
   return { text: `${chosen.metadata.name}: ${reason} Other pods have different reasons.`, full }
-}
-
-/**
- * Strips the preemption result from the scheduler's message. The pod's conditions and Events still
- * show it.
- */
-export function withoutPreemption(message: string): string {
-  const end = message.search(/\. (?:no new claims|still not schedulable|preemption:)/)
-  return end < 0 ? message : message.slice(0, end + 1)
 }

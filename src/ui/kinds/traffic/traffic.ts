@@ -1,7 +1,7 @@
 // Formats the traffic generator's statistics for display.
 import { splitKey } from '../../../api/object'
 import { slowVisitSeconds } from '../../../lab/commands/commands'
-import { type DownService, recentSeconds, type TrafficState } from '../../../lab/state'
+import { recentSeconds, type TrafficState } from '../../../lab/state'
 import { formatList } from '../../base/words'
 
 /**
@@ -66,7 +66,7 @@ export function sharesOf({
 const DOWN_NAMES_MAX = 2
 
 /** Formats one or more Services: `db is down`, `api and db are down`, `3 Services are down`. */
-export function downText(down: readonly DownService[]): string {
+export function downText(down: readonly string[]): string {
   if (down.length > DOWN_NAMES_MAX) return `${down.length} Services are down`
-  return `${formatList(down.map(({ key }) => splitKey(key).name))} ${down[1] ? 'are' : 'is'} down`
+  return `${formatList(down.map((key) => splitKey(key).name))} ${down[1] ? 'are' : 'is'} down`
 }

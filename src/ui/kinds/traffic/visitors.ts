@@ -1,7 +1,11 @@
 // The entrances that the stage offers to visitors, and the summary of their requests.
+
+import { serviceSelects } from '../../../api/machinery/service-selector'
+import { keyOf } from '../../../api/object'
 import { anyWorker, slowVisitSeconds } from '../../../lab/commands/commands'
 import type { Entrance } from '../../../lab/entrances/entrances'
 import { findEntrances, isOpen, originOf } from '../../../lab/entrances/entrances'
+import { isSideTool } from '../../../lab/entrances/side-tools'
 import { type MachineState, recentSeconds, type TrafficState } from '../../../lab/state'
 import { supports } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'
@@ -10,6 +14,7 @@ import { perSession } from '../../session/owners/stores'
 import { type Derived, derive } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
 import { isLessonRun } from '../../session/teaching/lesson-run'
+import { diagnosisOf, entryFor, isDown } from '../cluster/diagnosis'
 import { viewsOf } from '../cluster/views'
 import { responseTimeText, slowTimeOf } from './traffic'
 
@@ -51,6 +56,21 @@ export const visitorsOf = perSession((session): Derived<Visitors | undefined> =>
       return entrances.length > 0 || hasStreams ? { entrances } : undefined
     },
   )
+})
+
+/** The `namespace/name` of each of the app's Services that is down. Undefined if there is none. */
+export const servicesDownOf = perSession((session) => {
+  const { services, pods } = session.cluster
+  const diagnosis = diagnosisOf(session)
+  return derive([diagnosis, services], () => {
+    const down = services.all().filter((service) => {
+      if (!isDown(entryFor(diagnosis.get(), service))) return false
+      const pod = pods.all().find(({ metadata }) => serviceSelects(service, metadata))
+      const images = pod?.spec.containers.map(({ image = '' }) => image) ?? []
+      return !isSideTool(service.metadata.name, images)
+    })
+    return down.length > 0 ? down.map(keyOf) : undefined
+  })
 })
 
 /** The machines whose node ports visitors use: the workers, or else the masters. */

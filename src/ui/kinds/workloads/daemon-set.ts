@@ -1,8 +1,7 @@
 import type { DaemonSet } from '../../../api/generated/apps-v1'
 import { formatCount, pluralize } from '../../base/words'
 import { equalityRow } from '../cluster/comparison'
-import type { Kind, RelatedObjects, Status } from '../kind'
-import { troublesText } from '../pod/troubles'
+import type { Kind, Status } from '../kind'
 
 export const daemonSet = {
   status: statusOf,
@@ -61,7 +60,7 @@ function countsOf({ status }: DaemonSet) {
   }
 }
 
-function statusOf(set: DaemonSet, { pods }: RelatedObjects): Status {
+function statusOf(set: DaemonSet): Status {
   const { desired, current, ready, updated, misplaced } = countsOf(set)
   const misplacedText =
     misplaced > 0 ? ` ${formatCount(misplaced, 'pod')} on nodes that need none.` : ''
@@ -77,12 +76,12 @@ function statusOf(set: DaemonSet, { pods }: RelatedObjects): Status {
   }
   const onDelete = isOnDelete(set)
   if (updated < desired && !onDelete) {
-    const sentence = `Rolling out. ${updated} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'has')} the latest template.${troublesText(pods)}`
+    const sentence = `Rolling out. ${updated} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'has')} the latest template.`
     const brief = `rolling out, ${updated} of ${desired} updated`
     return { tone: 'blue', word: 'Updating', sentence, brief }
   }
   if (ready < desired) {
-    const sentence = `${ready} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'is')} ready.${troublesText(pods)}`
+    const sentence = `${ready} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'is')} ready.`
     return { tone: 'blue', word: 'Not ready', sentence, brief: `ready on ${ready} of ${nodes}` }
   }
   const old = desired - updated

@@ -8,7 +8,6 @@ import { formatCount, pluralize } from '../../base/words'
 import { equalityRow } from '../cluster/comparison'
 import type { Details, Kind, LabTimer, RelatedObjects, Status } from '../kind'
 import { conditionOf, trueCondition, withReason } from '../objects/conditions'
-import { troublesText } from '../pod/troubles'
 import { replicaProgress } from './replica-counts'
 import { revisionOf } from './revisions'
 
@@ -76,11 +75,8 @@ function deadlineText({ spec }: Deployment): string {
   return durationText((spec?.progressDeadlineSeconds ?? 600) * SECOND)
 }
 
-/**
- * Summarizes a Deployment like `kubectl rollout status` (`DeploymentStatusViewer`), and adds any
- * problems of its pods.
- */
-function statusOf(deployment: Deployment, { pods }: RelatedObjects): Status {
+/** Summarizes a Deployment like `kubectl rollout status` (`DeploymentStatusViewer`). */
+function statusOf(deployment: Deployment): Status {
   const counts = countsOf(deployment)
   const { desired, available } = counts
   const failure = trueCondition(deployment, 'ReplicaFailure')
@@ -95,7 +91,7 @@ function statusOf(deployment: Deployment, { pods }: RelatedObjects): Status {
     return {
       tone: 'red',
       word: 'ProgressDeadlineExceeded',
-      sentence: `The rollout is ${stuck}. ${availableText(available, desired)}${troublesText(pods)}`,
+      sentence: `The rollout is ${stuck}. ${availableText(available, desired)}`,
       brief: stuck,
     }
   }
@@ -103,7 +99,7 @@ function statusOf(deployment: Deployment, { pods }: RelatedObjects): Status {
     const sentence = `Paused. Template changes roll out when you resume it. ${availableText(available, desired)}`
     return { tone: 'amber', word: 'Paused', sentence, brief: 'paused' }
   }
-  return progressingStatus(counts, troublesText(pods)) ?? settledStatus(desired)
+  return progressingStatus(counts) ?? settledStatus(desired)
 }
 
 function availableText(available: number, desired: number): string {
@@ -113,25 +109,25 @@ function availableText(available: number, desired: number): string {
 /**
  * Returns the status of a rollout or scaling in progress. Undefined if the Deployment has settled.
  */
-function progressingStatus(counts: Counts, troubles: string): Status | undefined {
+function progressingStatus(counts: Counts): Status | undefined {
   const { desired, replicas, updated, available } = counts
   const old = replicas - updated
   if (updated < desired && old > 0) {
     return {
       tone: 'blue',
       word: 'Progressing',
-      sentence: `Rolling out. ${updated} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'has')} the latest template.${troubles}`,
+      sentence: `Rolling out. ${updated} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'has')} the latest template.`,
       brief: `rolling out, ${updated} of ${desired} updated`,
     }
   }
   if (old > 0) {
     const left = `${formatCount(old, 'old pod')} left`
-    const sentence = `Rolling out. All new pods exist, ${left} to delete.${troubles}`
+    const sentence = `Rolling out. All new pods exist, ${left} to delete.`
     return { tone: 'blue', word: 'Progressing', sentence, brief: `rolling out, ${left}` }
   }
   if (updated < desired) {
     const brief = `creating pods, ${updated} of ${desired} so far`
-    const sentence = `Creating pods, ${updated} of ${desired} so far.${troubles}`
+    const sentence = `Creating pods, ${updated} of ${desired} so far.`
     return { tone: 'blue', word: 'Progressing', sentence, brief }
   }
   if (updated > desired) {
@@ -141,7 +137,7 @@ function progressingStatus(counts: Counts, troubles: string): Status | undefined
   }
   if (available >= desired) return undefined
   const tone = available === 0 ? 'amber' : 'blue'
-  const sentence = `Waiting for pods. ${availableText(available, desired)}${troubles}`
+  const sentence = `Waiting for pods. ${availableText(available, desired)}`
   return { tone, word: 'Progressing', sentence, brief: `${available} of ${desired} available` }
 }
 

@@ -7,7 +7,6 @@ import { equalityRow, limitRow } from '../cluster/comparison'
 import type { Comparison, Kind, LabTimer, RelatedObjects, Status } from '../kind'
 import { trueCondition, withReason } from '../objects/conditions'
 import { objectTimer } from '../objects/object-timer'
-import { troublesText } from '../pod/troubles'
 
 export const job = {
   status: statusOf,
@@ -61,7 +60,7 @@ function succeededText(object: Job): string {
     : `${succeeded} of ${successesNeeded(object)} succeeded`
 }
 
-function statusOf(object: Job, { epochMs, pods }: RelatedObjects): Status {
+function statusOf(object: Job, { epochMs }: RelatedObjects): Status {
   const { spec, status } = object
   const { failed = 0, active = 0 } = status ?? {}
   const text = succeededText(object)
@@ -81,8 +80,7 @@ function statusOf(object: Job, { epochMs, pods }: RelatedObjects): Status {
     const sentence = 'Suspended. It runs no pods until you resume it.'
     return { tone: 'amber', word: 'Suspended', sentence, brief: 'suspended' }
   }
-  const troubled = pods.filter((pod) => pod.status?.phase !== 'Failed')
-  const sentence = `${formatCount(active, 'pod')} running, ${text}.${failuresText(object)}${troublesText(troubled)}`
+  const sentence = `${formatCount(active, 'pod')} running, ${text}.${failuresText(object)}`
   const brief = `${text}, ${active} running`
   return { tone: failed > 0 ? 'amber' : 'blue', word: 'Running', sentence, brief }
 }

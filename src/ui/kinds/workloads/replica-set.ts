@@ -3,9 +3,8 @@ import type { ReplicationController } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
 import { formatCount, pluralize } from '../../base/words'
 import { equalityRow } from '../cluster/comparison'
-import type { Kind, RelatedObjects, Status } from '../kind'
+import type { Kind, Status } from '../kind'
 import { trueCondition, withReason } from '../objects/conditions'
-import { troublesText } from '../pod/troubles'
 import { replicaProgress } from './replica-counts'
 
 type Set = ReplicaSet | ReplicationController
@@ -43,7 +42,7 @@ export const replicaSet = {
   template: ({ spec }) => spec?.template,
 } satisfies Kind<Set>
 
-function statusOf(set: Set, { pods }: RelatedObjects): Status {
+function statusOf(set: Set): Status {
   const desired = set.spec?.replicas ?? 1
   const { replicas = 0, readyReplicas: ready = 0 } = set.status ?? {}
   const failure = trueCondition(set, 'ReplicaFailure')
@@ -68,7 +67,7 @@ function statusOf(set: Set, { pods }: RelatedObjects): Status {
     const sentence = desired === 1 ? 'Its pod is ready.' : `All ${desired} pods are ready.`
     return { tone: 'green', word: 'Ready', sentence, brief }
   }
-  const sentence = `${ready} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'is')} ready.${troublesText(pods)}`
+  const sentence = `${ready} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'is')} ready.`
   return { tone: ready === 0 ? 'amber' : 'blue', word: 'Not ready', sentence, brief }
 }
 

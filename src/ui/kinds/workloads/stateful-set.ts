@@ -4,7 +4,6 @@ import { isReady } from '../../../api/machinery/conditions'
 import { formatCount, pluralize } from '../../base/words'
 import { equalityRow } from '../cluster/comparison'
 import type { Details, Kind, RelatedObjects, Status } from '../kind'
-import { troublesText } from '../pod/troubles'
 import { replicaProgress } from './replica-counts'
 
 export const statefulSet = {
@@ -48,7 +47,7 @@ function updateTargetOf(set: StatefulSet): number {
   return Math.max(0, (set.spec?.replicas ?? 1) - partition)
 }
 
-function statusOf(set: StatefulSet, { pods }: RelatedObjects): Status {
+function statusOf(set: StatefulSet): Status {
   const desired = set.spec?.replicas ?? 1
   const { replicas = 0, readyReplicas: ready = 0, updatedReplicas: updated = 0 } = set.status ?? {}
   if (desired === 0 && replicas === 0) {
@@ -59,7 +58,7 @@ function statusOf(set: StatefulSet, { pods }: RelatedObjects): Status {
   if (replicas < desired) {
     const sofar = `creating pods${inOrder ? ' in order' : ''}, ${replicas} of ${desired} so far`
     const orderText = inOrder ? ' Each one waits until the one before it is ready.' : ''
-    const sentence = `${sofar.replace('c', 'C')}.${orderText}${troublesText(pods)}`
+    const sentence = `${sofar.replace('c', 'C')}.${orderText}`
     return { tone: 'blue', word: 'Progressing', sentence, brief: sofar }
   }
   if (replicas > desired) {
@@ -69,7 +68,7 @@ function statusOf(set: StatefulSet, { pods }: RelatedObjects): Status {
   }
   const updateTarget = updateTargetOf(set)
   if (hasPendingRevision(set) && updated < updateTarget) {
-    const sentence = `Rolling out, highest ordinal first. ${updated} of ${formatCount(updateTarget, 'pod')} ${pluralize(updateTarget, 'has')} the latest template.${troublesText(pods)}`
+    const sentence = `Rolling out, highest ordinal first. ${updated} of ${formatCount(updateTarget, 'pod')} ${pluralize(updateTarget, 'has')} the latest template.`
     return {
       tone: 'blue',
       word: 'Updating',
@@ -78,7 +77,7 @@ function statusOf(set: StatefulSet, { pods }: RelatedObjects): Status {
     }
   }
   if (ready < desired) {
-    const sentence = `${ready} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'is')} ready.${troublesText(pods)}`
+    const sentence = `${ready} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'is')} ready.`
     return { tone: 'blue', word: 'Progressing', sentence, brief: `${ready} of ${desired} ready` }
   }
   return settledStatus(set, desired, updated)

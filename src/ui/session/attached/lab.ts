@@ -6,6 +6,7 @@ import { type ClusterSpec, defaultSpec } from '../../../lab/spec/spec'
 import type { LabState } from '../../../lab/state'
 import type { ClusterStore } from '../objects/cluster-store'
 import { derive } from '../sources/derive'
+import { openDiagnosis } from './diagnosis'
 
 /**
  * The `Session.spec` of a real cluster. It enables nothing that only the simulator provides. The page
@@ -26,7 +27,7 @@ export type Narration = Pick<
 >
 
 export interface AttachedLabOptions {
-  readonly cluster: Pick<ClusterStore, 'nodes' | 'pods'>
+  readonly cluster: ClusterStore
   /** Returns the API server's time, in milliseconds since the Unix epoch. */
   readonly nowMs: () => number
   /** Undefined for a lab without stories and captions. */
@@ -60,8 +61,8 @@ const NO_NARRATION: Narration = {
 }
 
 /**
- * Returns a lab channel whose state has the wall clock and the machines that the API describes. It
- * publishes once a second, and when a machine changes. Every command fails.
+ * Returns a lab channel whose state has the wall clock, the machines that the API describes, and the
+ * diagnosis. It publishes once a second, and when a machine changes. Every command fails.
  */
 export function openAttachedLab({ cluster, nowMs, narration }: AttachedLabOptions): LabChannel {
   const { nodes, pods } = cluster
@@ -70,12 +71,14 @@ export function openAttachedLab({ cluster, nowMs, narration }: AttachedLabOption
   const machines = () => (nodes.all().length > 0 ? ofNodes : ofPods).get()
   const now = () => Math.round(nowMs()) * 1000
   const openedMs = performance.now()
+  const diagnose = openDiagnosis(cluster)
   let startTime = 0
   const state = (): LabState => {
     // The API server's time is known only after its first response.
     const start = now() - Math.round(performance.now() - openedMs) * 1000
     if (Math.abs(start - startTime) > START_DRIFT_MAX) startTime = start
-    return { ...CONSTANT_STATE, time: now(), startTime, machines: machines() }
+    const time = now()
+    return { ...CONSTANT_STATE, time, startTime, machines: machines(), diagnosis: diagnose(time) }
   }
   return {
     ...forwardCalls(() => Promise.reject(new Error(NEEDS_SIMULATOR))),

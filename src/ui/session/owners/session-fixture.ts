@@ -76,6 +76,7 @@ export function sessionFixture(initial: LabState, overrides: object = {}) {
     ...emptyTables(),
     access: new MutableSource({}),
     listedKinds: new MutableSource([]),
+    isListed: () => true,
     close() {},
   }
   const parts = { page: emptyPage(), cluster, spec: defaultSpec, engine: {}, lab, ...overrides }

@@ -72,7 +72,7 @@ it('shows a rollout, loose ends and a dead pod, and stays selected after a reloa
   const looseEnds = page.all('app-wire', { broken: 'true' }).map(({ dataset }) => dataset.to)
   expect(looseEnds.sort()).toEqual(['Service/wbe', 'none'])
   expect(textOf('Service/wbe')).toContain('Did you mean web?')
-  expect(textOf('Service/empty')).toContain('No endpoints')
+  expect(textOf('Service/empty')).toContain('matches no pods')
 
   await page.apply(barePod)
   await page.advance('15s')
@@ -80,7 +80,7 @@ it('shows a rollout, loose ends and a dead pod, and stays selected after a reloa
 
   await page.command({ type: 'powerOff', machine: 'worker-1' })
   expect(page.pods({ node: 'worker-1' })[0]!.dataset.look).toBe('off')
-  expect(textOf('Deployment/web')).toContain('worker-1 off')
+  expect(textOf('Deployment/web')).toContain(' lost')
 
   await page.reload()
   expect(page.get('graph').dataset.arrangement).toBe('app')

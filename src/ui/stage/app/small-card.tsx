@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { KubeObject } from '../../../api/object'
 import { CorrectionButton, useCorrection } from '../../commands/correction-button'
 import { statusOf, summaryOf } from '../../kinds/built-in-kinds'
+import { diagnosisOf, entryFor, stuckText } from '../../kinds/cluster/diagnosis'
 import { relatedTo } from '../../kinds/cluster/related'
 import { viewsOf } from '../../kinds/cluster/views'
 import { statusDetail } from '../../kinds/graph/card-state'
@@ -91,8 +92,13 @@ function useWarning({ subject, role }: GraphNode, object: KubeObject | undefined
   const session = useSession()
   const warning = useMemo(() => {
     const { endpoints, entryPoints } = viewsOf(session)
-    return derive([endpoints, entryPoints], () => {
+    const diagnosis = diagnosisOf(session)
+    return derive([endpoints, entryPoints, diagnosis], () => {
       if (object?.metadata.deletionTimestamp) return 'Terminating'
+      const entry = object && entryFor(diagnosis.get(), object)
+      // An inherited cause is on the card where it begins.
+      const stuck = entry?.via ? undefined : stuckText(entry)
+      if (stuck) return stuck
       const entryPoint = entryPoints.get().get(subject.key)
       if (entryPoint && !entryPoint.address) return 'No address yet'
       if (!object || role !== 'service') return undefined

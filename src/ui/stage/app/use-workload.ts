@@ -1,5 +1,6 @@
 import { useMemo, useSyncExternalStore } from 'react'
 import { kindOf } from '../../kinds/built-in-kinds'
+import { diagnosisOf, entryFor, isDown } from '../../kinds/cluster/diagnosis'
 import { viewsOf } from '../../kinds/cluster/views'
 import { type CardState, workloadState } from '../../kinds/graph/card-state'
 import type { WorkloadRow } from '../../kinds/graph/graph'
@@ -14,15 +15,15 @@ import { useValue } from '../../session/sources/hooks'
 import { requestCounts } from '../requests/flow-context'
 import type { ObjectCard } from './app-map'
 import { useLiveObject } from './card-parts'
-import { failuresIn, relationsOf, TROUBLE_WORDS, troubleOf } from './trouble'
+import { requiredCalls, sufferingIn, TROUBLE_WORDS, type Trouble } from './trouble'
 
 const NO_ROWS: readonly WorkloadRow[] = []
 
-const failuresOf = perSession((session) => {
+const sufferingOf = perSession((session) => {
   const { declared, workloadOfPod } = graphOf(session)
   const counts = requestCounts(session)
-  const relations = deriveAsIs([declared], () => relationsOf(declared.get().edges))
-  return derive([counts, relations], () => failuresIn(counts.get(), relations.get(), workloadOfPod))
+  const required = deriveAsIs([declared], () => requiredCalls(declared.get().edges))
+  return derive([counts, required], () => sufferingIn(counts.get(), required.get(), workloadOfPod))
 })
 
 /** Returns what a workload's card shows. `object` is undefined unless it is in the cluster. */
@@ -35,9 +36,10 @@ export function useWorkload({ id, node, title, problem }: ObjectCard) {
     useMemo(() => {
       const { pods } = session.cluster
       const off = offMachinesOf(session)
-      const failures = failuresOf(session)
+      const suffering = sufferingOf(session)
+      const diagnosis = diagnosisOf(session)
       const { nodeReady } = viewsOf(session)
-      return derive([pods, off, nodeReady, failures], () => {
+      return derive([pods, off, nodeReady, suffering, diagnosis], () => {
         if (!object) return undefined
         const views = rows
           .flatMap((row) => row.pods.flatMap((key) => pods.get(key) ?? []))
@@ -48,10 +50,14 @@ export function useWorkload({ id, node, title, problem }: ObjectCard) {
             return { state: (off.get().includes(node) ? offView(view) : view).state, node }
           })
         const epochMs = session.lab.get()?.epochMs ?? 0
-        const states = views.map(({ state }) => state)
+        const entry = entryFor(diagnosis.get(), object)
+        const facts = { entry, podCount: views.length, epochMs, nodeReady: nodeReady.get() }
+        const trouble: Trouble | false = isDown(entry)
+          ? 'down'
+          : suffering.get().includes(id) && 'suffering'
         return {
-          state: workloadState(object, views, { epochMs, nodeReady: nodeReady.get() }),
-          trouble: troubleOf(id, states, failures.get()),
+          state: workloadState(object, facts),
+          trouble: trouble || undefined,
           onlyPod: views.length === 1 ? views[0] : undefined,
         }
       })

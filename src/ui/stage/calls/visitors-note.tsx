@@ -1,5 +1,4 @@
-import { useMemo } from 'react'
-import type { DownService } from '../../../lab/state'
+import { useMemo, useState } from 'react'
 import { formatCount } from '../../base/words'
 import { canEditCalls, openAddCall } from '../../commands/workloads/call-actions'
 import { missingCall, unsimulatedCalls } from '../../kinds/graph/calls'
@@ -11,13 +10,17 @@ import { useValue } from '../../session/sources/hooks'
 
 interface Props {
   readonly stream: string
+  /** How many of the stream's visits have succeeded so far. */
+  readonly answered: number
   readonly allSucceed: boolean
-  /** Undefined if no Service is down, or the page hides it. */
-  readonly down: readonly DownService[] | undefined
+  /** The keys of the Services that are down. Undefined if there is none, or the page hides it. */
+  readonly down: readonly string[] | undefined
 }
 
 /** The Visitors card's note on what visits don't show: Services that are down, or else gray calls. */
-export default function VisitorsNote({ stream, allSucceed, down }: Props) {
+export default function VisitorsNote({ stream, answered, allSucceed, down }: Props) {
+  // The card mounts a new note for each outage. Only later visits show that the front page works.
+  const [answeredBefore] = useState(answered)
   const session = useSession()
   const source = useMemo(() => {
     const { lab } = session
@@ -37,15 +40,15 @@ export default function VisitorsNote({ stream, allSucceed, down }: Props) {
         missingCall(
           observed.get(),
           entered.get(),
-          down.map(({ key }) => `Service ${key}`),
+          down.map((key) => `Service ${key}`),
         ),
     }))
   }, [session, stream, down])
   const { hosts, call } = useValue(source)
   if (down) {
-    const works = allSucceed && down.every(({ visitsSucceed }) => visitsSucceed)
+    const works = allSucceed && answered > answeredBefore
     return (
-      <span className="visitors-note" data-down title={down.map(({ key }) => key).join(', ')}>
+      <span className="visitors-note" data-down title={down.join(', ')}>
         {`${works ? 'Front page works, ' : ''}${downText(down)} `}
         {works && call && canEditCalls(session) && (
           <button type="button" onClick={() => openAddCall(session.page, call.from, call.to)}>

@@ -1,9 +1,9 @@
 // On a phone, or beside a large app, healthy masters share one card until the user opens it.
 import './machine.css'
 import { ChevronDown, ChevronUp, Circle, Crown } from 'lucide-react'
+import { quorumOf } from '../../../lab/quorum'
 import { componentCatalog } from '../../kinds/machine/component-catalog'
 import { componentNames } from '../../kinds/machine/components'
-import { quorumView } from '../../kinds/machine/etcd'
 import { useLab } from '../../session/sources/hooks'
 import { bubbleStore, powerButtonId } from '../../session/view/bubble-state'
 import { curtainStore } from '../../session/view/curtain-state'
@@ -17,7 +17,7 @@ export function FoldedMasters() {
   const { model, layout } = useStageContext()
   const { masters, hiddenMasters = masters, etcd } = model
   const { isOpen, toggle } = curtainStore.use()
-  const leader = useLab((state) => quorumView(state!).leader?.machine, [])
+  const leader = useLab((state) => quorumOf(state!).leader?.machine, [])
   const { bubble } = bubbleStore.use()
   const hidesBubble = !isOpen && hiddenMasters.some((id) => powerButtonId(id) === bubble?.button)
   const Chevron = isOpen ? ChevronUp : ChevronDown

@@ -1,15 +1,12 @@
 import './service.css'
 import { memo, useMemo } from 'react'
-import type { Pod, Service } from '../../../api/generated/core-v1'
-import {
-  selectorTerms,
-  serviceSelects,
-  usesSelector,
-} from '../../../api/machinery/service-selector'
+import type { Service } from '../../../api/generated/core-v1'
+import { selectorTerms } from '../../../api/machinery/service-selector'
 import { splitKey } from '../../../api/object'
-import { ENDPOINTSLICES, PODS } from '../../../api/resources'
+import { ENDPOINTSLICES } from '../../../api/resources'
 import { balancerAddresses } from '../../../lab/entrances/addresses'
 import { widthOf } from '../../base/text-width'
+import { diagnosisOf, entryFor, stuckText } from '../../kinds/cluster/diagnosis'
 import { objectMatcher } from '../../kinds/cluster/matcher'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
@@ -24,7 +21,6 @@ import { KindIcon } from '../../marks/kind-icon'
 import { useSession } from '../../session/owners/contexts'
 import { deriveAsIs } from '../../session/sources/derive'
 import { useObject, useValue } from '../../session/sources/hooks'
-import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { filterStore } from '../../session/view/filter-state'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
@@ -58,7 +54,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const { namespace, name } = splitKey(key)
   const gap = useGap(ENDPOINTSLICES, namespace)
   const hue = useHue('services', key)
-  const unmatched = useUnmatchedSelector(endpoints.length === 0 && !gap ? service : undefined)
+  const problem = useProblem(service)
   if (!service) return null
   const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
@@ -94,8 +90,8 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
             </span>{' '}
             <span className="pill-note font-mono text-muted">{address}</span>
           </span>{' '}
-          {unmatched ? (
-            <span className="pill-note pill-problem">{unmatched}</span>
+          {problem ? (
+            <span className="pill-note pill-problem">{problem}</span>
           ) : (
             <span className="pill-note text-muted">{text}</span>
           )}
@@ -107,21 +103,19 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
 
 const selectorTextOf = (service: Service) => selectorTerms(service).join(', ')
 
-/** Describes a selector that matches no pod. Undefined if one may match, or if causes are hidden. */
-function useUnmatchedSelector(service: Service | undefined): string | undefined {
-  const { pods } = useSession().cluster
-  const namespace = service?.metadata.namespace
-  const gap = useGap(PODS, namespace)
-  const isHidden = spoilersStore.use(hidesExplanations)
-  const source = useMemo(() => {
-    if (!service || !usesSelector(service)) return deriveAsIs([], () => undefined)
-    const isSelected = ({ metadata }: Pod) => serviceSelects(service, metadata)
-    return deriveAsIs([pods], () =>
-      pods.all().some(isSelected) ? undefined : `no pod has ${selectorTextOf(service)}`,
-    )
-  }, [pods, service])
-  const text = useValue<string | undefined>(source)
-  return gap || isHidden ? undefined : text
+/** A few words on why a Service is stuck. Undefined if it isn't, or the cause is on another card. */
+function useProblem(service: Service | undefined): string | undefined {
+  const diagnosis = diagnosisOf(useSession())
+  const source = useMemo(
+    () =>
+      deriveAsIs([diagnosis], () => {
+        const entry = service && entryFor(diagnosis.get(), service)
+        if (entry?.cause?.type === 'noMatch') return `no pod has ${entry.cause.selector}`
+        return entry?.via ? undefined : stuckText(entry)
+      }),
+    [diagnosis, service],
+  )
+  return useValue(source)
 }
 
 function ServiceDetail({ service, text }: { readonly service: Service; readonly text: string }) {

@@ -1,5 +1,5 @@
+import { quorumOf } from '../../../lab/quorum'
 import type { Rect } from '../../base/rect'
-import { quorumView } from '../../kinds/machine/etcd'
 import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
@@ -26,7 +26,7 @@ export const planeLabelsOf = perSession(({ page, lab, api }) =>
       return { control: { name }, traffic: { name: 'Traffic' } }
     const traffic = { name: 'Traffic', note: "doesn't need the masters" }
     const state = lab.get()
-    const quorum = state && !state.isInferred && api.get().state !== 'starting' && quorumView(state)
+    const quorum = state && !state.isInferred && api.get().state !== 'starting' && quorumOf(state)
     if (!quorum || quorum.alive >= quorum.needed)
       return { control: { name, note: 'decides' }, traffic }
     const note = `etcd: ${quorum.alive} of ${quorum.members}, needs ${quorum.needed}`

@@ -15,12 +15,18 @@ import {
   visitorsMenu,
 } from '../../commands/visitors'
 import { sourceLabel } from '../../kinds/traffic/request-source'
-import { addressText, isAtAnyWorker, visitorsOf, visitSummary } from '../../kinds/traffic/visitors'
+import {
+  addressText,
+  isAtAnyWorker,
+  servicesDownOf,
+  visitorsOf,
+  visitSummary,
+} from '../../kinds/traffic/visitors'
 import { useRun, useSession } from '../../session/owners/contexts'
 import { deriveAsIs } from '../../session/sources/derive'
-import { useLab, useValue } from '../../session/sources/hooks'
+import { useValue } from '../../session/sources/hooks'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
-import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
+import { spoilersStore } from '../../session/teaching/spoilers'
 import { openDialog } from '../../session/view/ui-state'
 import { offersWhatIf } from '../../session/work/what-if'
 import { RateSlider } from './rate-slider'
@@ -37,8 +43,7 @@ export function VisitorsCard() {
   const streams = useValue(useMemo(() => deriveAsIs([lab], () => lab.get()?.traffic), [lab]))
   useValue(visitorsOf(session))
   visitorChoiceStore.use()
-  const isHidden = spoilersStore.use(hidesExplanations)
-  const down = useLab((state) => (isHidden ? undefined : state?.servicesDown), [isHidden])
+  const down = useValue(servicesDownOf(session))
   const [preview, setPreview] = useState<number>()
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
@@ -95,7 +100,9 @@ export function VisitorsCard() {
         <Suspense>
           {stream && (session.spec.calls || down) && (
             <VisitorsNote
+              key={down?.join()}
               stream={stream.name}
+              answered={stream.answered}
               down={down}
               allSucceed={summary?.state === 'partial'}
             />

@@ -3,14 +3,15 @@
 import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
+import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
 import { storedRevision } from '../../../lab/inspections/helm-release'
 import { compareText } from '../../../std/go-text'
+import { entryFor, stuckText } from '../../kinds/cluster/diagnosis'
 import { type Focus, isInFocus } from '../../kinds/cluster/focus'
 import type { Progress, Tone } from '../../kinds/kind'
 import { byAge } from '../../kinds/objects/by-age'
 import { createdAt } from '../../kinds/objects/created-at'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
-import type { PodTroubles } from '../../kinds/pod/pod-troubles'
 import { isInUse } from '../../kinds/workloads/replica-set'
 import { revisionOf } from '../../kinds/workloads/revisions'
 import { type Replicas, replicasOf } from '../../kinds/workloads/sockets'
@@ -59,7 +60,7 @@ export interface ChainInput {
     typeof import('../../kinds/built-in-kinds'),
     'isBuiltInObject' | 'kindOf' | 'statusWithoutRelated' | 'summaryOf'
   >
-  readonly troubles: PodTroubles['owners']
+  readonly diagnosis?: Diagnosis | undefined
   readonly showSystem: boolean
   readonly focus?: Focus | undefined
 }
@@ -172,16 +173,17 @@ function ownedChips(owner: KubeObject, owned: readonly KubeObject[], input: Chai
 
 /** The kinds that have no state to show, or whose status depends on all pods. */
 const STATELESS_KINDS = ['ConfigMap', 'Secret', 'LimitRange', 'PriorityClass', 'NetworkPolicy']
-const TROUBLE_TONES = { failing: 'red', failed: 'red', waiting: 'amber' } as const
 
-function chipOf(object: KubeObject, { kinds, troubles }: ChainInput): Chip {
+function chipOf(object: KubeObject, { kinds, diagnosis }: ChainInput): Chip {
   const { kind = '', metadata } = object
   const status = kinds.statusWithoutRelated(object, 0)
   const progress = kinds.kindOf(object).progress?.(object)
-  const trouble = progress && status.tone !== 'green' ? troubles[keyOf(object)] : undefined
-  const tone = trouble ? TROUBLE_TONES[trouble] : status.tone
-  const isStuck = trouble !== undefined && !!progress && progress.done >= progress.desired
-  const note = kind === 'Deployment' && isStuck ? ', update stuck' : noteOf(status.word)
+  const entry = entryFor(diagnosis, object)
+  const stuck = stuckText(entry)
+  const tone = stuck ? 'red' : status.tone
+  // A note widens the chip, and a machine's fault must move no card.
+  const isMistake = stuck && progress && (entry?.source?.type ?? 'object') === 'object'
+  const note = noteOf(status.word) || (isMistake ? `, ${stuck}` : '')
   const summary = progress ? progressSummary(progress) : (kinds.summaryOf(object) ?? status.word)
   const hasState =
     status.word === 'Terminating' || !(status.word === 'Stored' || STATELESS_KINDS.includes(kind))

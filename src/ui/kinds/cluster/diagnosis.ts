@@ -1,0 +1,49 @@
+// The page's access to the diagnosis, from which it learns what doesn't work, and why.
+import type { KubeObject } from '../../../api/object'
+import { type Diagnosis, type Entry, entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
+import { shortText } from '../../../lab/diagnosis/text'
+import { capitalize } from '../../base/words'
+import { perSession } from '../../session/owners/stores'
+import { deriveAsIs } from '../../session/sources/derive'
+import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
+import type { Status } from '../kind'
+
+/** Undefined during the boot, and while the page hides explanations. */
+export const diagnosisOf = perSession(({ page, lab }) =>
+  deriveAsIs([lab, spoilersStore(page)], () =>
+    hidesExplanations(spoilersOf(page)) ? undefined : lab.get()?.diagnosis,
+  ),
+)
+
+/** Undefined if the diagnosis has no entry for the object. */
+export function entryFor(
+  diagnosis: Diagnosis | undefined,
+  { kind = '', metadata: { namespace = '', name } }: KubeObject,
+): Entry | undefined {
+  return entryOf(diagnosis, objectId({ kind, namespace, name }))
+}
+
+/** Whether an entry is stuck, or waits for more than a normal step, such as a pod's start. */
+export function isAlarm({ state, type, source }: Entry): boolean {
+  if (state !== 'waiting') return state === 'stuck'
+  return type === 'control-plane' || type === 'machine' || source !== undefined
+}
+
+/** A card's few words for an entry that is stuck. Undefined for any other. */
+export function stuckText(entry: Entry | undefined): string | undefined {
+  if (entry?.state !== 'stuck') return undefined
+  return entry.counts?.old && entry.cause?.type !== 'podsLost' ? 'update stuck' : shortText(entry)
+}
+
+/** Gives a status the verdict of an entry that is stuck. A red status keeps Kubernetes' reason. */
+export function withVerdict(status: Status, entry: Entry | undefined): Status {
+  const text = status.tone === 'red' ? undefined : stuckText(entry)
+  return text ? { ...status, tone: 'red', word: capitalize(text), brief: text } : status
+}
+
+/** Whether a Service or a long-running workload has no pod that serves, although it should. */
+export function isDown(entry: Entry | undefined): boolean {
+  if (!entry || !isAlarm(entry)) return false
+  if (entry.type === 'service') return !entry.isPartial
+  return entry.counts?.ready === 0 && !entry.object?.kind.endsWith('Job')
+}

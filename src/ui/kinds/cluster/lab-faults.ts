@@ -1,0 +1,23 @@
+// The faults that the user has set in the lab, which have no entry in the diagnosis.
+import { describeRegistry } from '../../../lab/commands/registries'
+import type { LabState } from '../../../lab/state'
+import { durationText } from '../../base/time'
+import { etcdFaults } from '../machine/etcd'
+import { machineNames } from '../machine/names'
+import { slowLinkOf } from '../machine/reach'
+
+/** Returns a sentence for each. */
+export function labFaults(lab: LabState): readonly string[] {
+  const { machines, registries = [], storage } = lab
+  const slow = machines.filter((machine) => slowLinkOf(machine, machines)).map(({ id }) => id)
+  const delay = storage?.attachDelayMicros
+  return [
+    ...etcdFaults(lab),
+    ...(slow.length > 0 ? [`The connection of ${machineNames(slow)} is slow.`] : []),
+    ...registries.map((one) => `${describeRegistry(one).join(' ')}.`),
+    ...(storage?.isFailing
+      ? ["The storage API is failing, so disks can't be created or moved."]
+      : []),
+    ...(delay ? [`Attaching a disk takes ${durationText(delay)} longer.`] : []),
+  ]
+}

@@ -1,0 +1,94 @@
+// The narrator and the cards agree with each other, also while a fault begins or ends.
+import { expect, it } from 'vitest'
+import { web } from '../../testing/page/manifests'
+import { renderPage, type TestPage } from '../../testing/page/page'
+import { textOf } from '../../testing/page/queries'
+import { offersStore } from '../session/view/offer'
+
+async function openApp(masters: number): Promise<TestPage> {
+  const page = await renderPage({ spec: { masters, workers: 3 } })
+  await page.apply(web(3, 'nginx:1.27'))
+  await page.settle()
+  return page
+}
+
+/** The narrator's messages, including those in its list. */
+function narration(page: TestPage): string {
+  const messages = [...offersStore(page.owner).getState().values()]
+  return messages.map(({ text, detail = '' }) => `${text} ${detail}`.trim()).join('\n')
+}
+
+/** Returns the narrator's messages and the pods' labels after each of the next seconds. */
+async function watch(page: TestPage, seconds: number): Promise<readonly string[]> {
+  const seen: string[] = []
+  for (let second = 0; second < seconds; second += 1) {
+    await page.advance('1s')
+    seen.push([narration(page), ...page.pods().map(textOf)].join('\n'))
+  }
+  return seen
+}
+
+const power = (page: TestPage, type: 'powerOn' | 'powerOff', ...machines: string[]) =>
+  page.command(...machines.map((machine) => ({ type, machine })))
+
+it('neither calls a worker NotReady nor evicts its pod once it is back', async () => {
+  const page = await openApp(1)
+  await power(page, 'powerOff', 'worker-2')
+  await page.advance('20s')
+  expect(narration(page)).toMatch(/In \d+ s, worker-2 becomes NotReady/)
+  await page.advance('70s')
+  expect(narration(page)).toMatch(
+    /1 of 3 pods is lost on worker-2, and will be replaced in \d:\d\d/,
+  )
+  await power(page, 'powerOn', 'worker-2')
+  const seen = await watch(page, 30)
+  const afterReturn = seen.filter((text) => /on again and Ready|in time/.test(text))
+  expect(afterReturn).not.toEqual([])
+  expect(afterReturn.join()).not.toMatch(/is NotReady|evicted|eviction in/)
+  expect(seen.join()).not.toMatch(/pod failed|stuck/)
+})
+
+it('counts down to no eviction beside Ready workers while the load balancer is off', async () => {
+  const page = await openApp(3)
+  await page.click('visitors-toggle')
+  await power(page, 'powerOff', 'lb-1')
+  await page.advance('2m')
+  expect(page.text('status')).toContain('The load balancer is off')
+  expect(page.pods().map(textOf).join()).not.toContain('eviction')
+  expect(page.text('visitors')).toContain('All succeed')
+  expect(page.text('visitors')).not.toContain('down')
+})
+
+it('names a worker that dies while all masters are off', async () => {
+  const page = await openApp(3)
+  await power(page, 'powerOff', 'master-1', 'master-2', 'master-3')
+  await page.advance('30s')
+  expect(page.text('narrator')).toContain('Pods keep running')
+  await power(page, 'powerOff', 'worker-1')
+  await page.advance('30s')
+  expect(page.text('status')).toMatch(/All masters are off\. worker-1 is off/)
+  expect(page.text('status')).not.toContain('Pods keep running')
+})
+
+it('says that an update is stuck, and counts down to nothing after its rollback', async () => {
+  const page = await openApp(1)
+  await page.apply(web(3, 'ngnix:1.28'))
+  await page.advance('30s')
+  expect(narration(page)).toContain('The update of web is stuck, and 3 old pods still serve.')
+  const line = 'kubectl rollout undo deploy/web'
+  await page.command({ type: 'typeLine', session: 'test', line })
+  const seen = await watch(page, 8)
+  expect(seen.join()).not.toContain('is killed')
+  expect(seen.at(-1)).not.toContain('stuck')
+})
+
+it("mentions no standby and no client's error while the only master restarts", async () => {
+  const page = await openApp(1)
+  await power(page, 'powerOff', 'master-1')
+  await page.advance('30s')
+  expect(page.text('status')).toContain('The master is off.')
+  await power(page, 'powerOn', 'master-1')
+  const seen = await watch(page, 45)
+  expect(seen.join()).not.toMatch(/standby|Last error|dial tcp|0 of 1/i)
+  expect(page.get('api').dataset.tone).toBe('calm')
+})
