@@ -4,10 +4,10 @@ import { Narration } from '../explain/captions/narration'
 import { storageDriverOf } from '../lab/spec/storage-driver'
 import type { MachineRole } from '../lab/state'
 import type { Cluster } from './cluster'
-import { memberOn, voterMachines } from './etcd-members'
-import { isLinkCut } from './observe/deadlines'
 import { runtimeOf } from './observe/inspection'
-import { electionOf, leaderInspectors } from './observe/programs'
+import { MachineStateCache } from './observe/machine-state-cache'
+import { etcdState } from './observe/physical-state'
+import { leaderInspectors } from './observe/programs'
 
 /** Starts to write the captions of a cluster's run. */
 export function createNarration(cluster: Cluster): Narration {
@@ -25,12 +25,10 @@ export function createNarration(cluster: Cluster): Narration {
 
 function factsOf(cluster: Cluster): ClusterFacts {
   const { sim, spec } = cluster
+  const machineStateCache = new MachineStateCache(sim)
   return {
     epochMs: sim.epochMs,
     masterCount: spec.masters,
-    get etcdMachines() {
-      return voterMachines(sim, spec)
-    },
     storageDriver: spec.storage ? storageDriverOf(spec).name : undefined,
     objects: () => cluster.objects(),
     countMachines() {
@@ -47,7 +45,8 @@ function factsOf(cluster: Cluster): ClusterFacts {
       sim.machines
         .filter(({ spec }) => roles.includes(spec.role as MachineRole))
         .map(({ id }) => id),
-    leads: (machine, component) => electionOf(sim.machine(machine), component)?.leading === true,
+    etcd: () => ({ machines: machineStateCache.states(false), ...etcdState(sim, spec) }),
+    diagnose: () => cluster.diagnose(),
     podUsage() {
       const pods = sim.machines.flatMap((machine) => runtimeOf(machine)?.stats().pods ?? [])
       return new Map(pods.map((pod) => [`${pod.namespace}/${pod.name}`, pod]))
@@ -55,9 +54,8 @@ function factsOf(cluster: Cluster): ClusterFacts {
     observeAt: (time, observe) => sim.observeAt(time, observe),
     isServiceUp: (service) => cluster.isServiceUp(service),
     isRunning: (machine, process) => sim.machine(machine)?.process(process)?.status === 'running',
-    leadsEtcd: (machine) => memberOn(sim.machine(machine))?.isLeader === true,
+    evictions: () => leaderInspectors(sim, spec).evictionDeadlines?.() ?? [],
     rescaleForecast: (key) => leaderInspectors(sim, spec).autoscaler?.(key)?.forecast,
     detachWaits: () => leaderInspectors(sim, spec).detachWaits?.() ?? [],
-    isLinkCut: (a, b) => isLinkCut(sim, a, b),
   }
 }

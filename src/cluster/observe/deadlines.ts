@@ -70,7 +70,7 @@ function leaseExpiry(sim: Simulation, spec: ClusterSpec, component: string): rea
 }
 
 /** Whether the link between two machines is cut in either direction, or one of them is gone. */
-export function isLinkCut(sim: Simulation, a: string, b: string): boolean {
+function isLinkCut(sim: Simulation, a: string, b: string): boolean {
   const [from, to] = [sim.machine(a), sim.machine(b)]
   if (!from || !to) return true
   return sim.links.fault(from, to)?.cut === true || sim.links.fault(to, from)?.cut === true

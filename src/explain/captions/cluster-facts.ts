@@ -1,7 +1,10 @@
+import type { Deadline } from '../../api/deadline'
 import type { Service } from '../../api/generated/core-v1'
 import type { PodStats } from '../../api/kubelet-stats'
 import type { KubeObject } from '../../api/object'
 import type { DetachWait } from '../../api/storage/attachments'
+import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
+import type { QuorumFacts } from '../../lab/quorum'
 import type { MachineRole, Power } from '../../lab/state'
 import type { Micros } from '../../sim/time'
 
@@ -27,8 +30,6 @@ export interface Visit {
 export interface ClusterFacts {
   readonly epochMs: number
   readonly masterCount: number
-  /** The machines of the etcd members. */
-  readonly etcdMachines: readonly string[]
   /** The name of the CSI driver that the cluster came with. Undefined if it has none. */
   readonly storageDriver?: string | undefined
   /** Returns the stored objects. */
@@ -38,18 +39,18 @@ export interface ClusterFacts {
   /** Undefined if there is no such machine. */
   machine(id: string): MachineFacts | undefined
   machinesOf(...roles: readonly MachineRole[]): readonly string[]
-  /** Whether a machine's controller manager or scheduler considers itself the leader. */
-  leads(machine: string, component: string): boolean
+  /** Returns etcd's members and their links, for `quorumOf`. */
+  etcd(): QuorumFacts
+  /** Reads every pod. Call it after a command or from `observeAt`, and not during a write. */
+  diagnose(): Diagnosis
   /** Returns the usage of the running pods, by `namespace/name`. */
   podUsage(): ReadonlyMap<string, PodStats>
   /** Calls `observe` at exactly `time`. A narrator's timers run later, so they can't read facts. */
   observeAt(time: Micros, observe: () => void): void
   isServiceUp(service: Service): boolean
   isRunning(machine: string, process: string): boolean
-  /** Whether the etcd member on a machine considers itself the leader. */
-  leadsEtcd(machine: string): boolean
-  /** Whether the link between two machines is cut in either direction. */
-  isLinkCut(a: string, b: string): boolean
+  /** The evictions that the active taint eviction controller has scheduled. */
+  evictions(): Iterable<Deadline>
   /** The active attach/detach controller's waits that end in a forced detach. */
   detachWaits(): readonly DetachWait[]
   /** The next resize by an autoscaler (`namespace/name`). Undefined if it plans none. */

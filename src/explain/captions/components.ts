@@ -1,13 +1,13 @@
 import type { ContainerDetail } from '../../client/causes'
 import type { LabCommand } from '../../lab/commands/commands'
 import { formatList } from '../../lab/explanations/words'
+import { quorumOf } from '../../lab/quorum'
 import type { CauseStep } from '../../sim/causes'
 import { minutes } from '../../sim/time'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
 import { leaderRoles } from './leaders'
 import { machineSubjects, type Narrator } from './narrator'
-import { hasQuorum } from './quorum'
 
 /** The processes whose unexpected exit gets a caption. */
 const components = [
@@ -65,7 +65,8 @@ export class ComponentNarrator implements Narrator {
     const { exitCode } = step.detail as { readonly exitCode: number }
     const isExpected = exitCode === 0 || cause?.verb === 'crashProcess'
     // Without a quorum, the leaders' exits follow from what another caption has reported.
-    if (isExpected || facts.machine(machine)?.power !== 'on' || !hasQuorum(facts)) return
+    if (isExpected || facts.machine(machine)?.power !== 'on' || !quorumOf(facts.etcd()).holds)
+      return
     const timer = `exit ${machine} ${actor} ${step.decision?.saw}`
     if (context.repeatsWithin(timer, crashLoopWindow)) return
     const base = { tone: 'warn', mark: 'failure', subjects: machineSubjects([machine]) } as const
@@ -97,7 +98,7 @@ export class ComponentNarrator implements Narrator {
     if (!effect || !components.includes(container) || object?.name !== `${container}-${machine}`)
       return
     // The captions about the quorum cover the pods that are merely unready without it.
-    if (reason !== 'LivenessProbeFailed' && !hasQuorum(context.facts)) return
+    if (reason !== 'LivenessProbeFailed' && !quorumOf(context.facts.etcd()).holds) return
     const timer = `probe ${object.name} ${effect}`
     if (context.repeatsWithin(timer, crashLoopWindow)) return
     context.add({
@@ -112,7 +113,7 @@ export class ComponentNarrator implements Narrator {
   /** Returns the sentence that predicts a takeover. Empty unless the process held a leader Lease. */
   #takeoverText(machine: string, process: string): string {
     const { leaders, facts } = this.#context
-    if (leaders.get(process)?.machine !== machine || !hasQuorum(facts)) return ''
+    if (leaders.get(process)?.machine !== machine || !quorumOf(facts.etcd()).holds) return ''
     const successor = facts.masterCount > 1 ? 'A standby' : 'Its restarted process'
     return ` ${successor} takes over when its lease runs out.`
   }

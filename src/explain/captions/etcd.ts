@@ -1,9 +1,9 @@
 import { formatCount, formatList, pluralize } from '../../lab/explanations/words'
+import { type QuorumFacts, quorumOf, reachableVotes, voters } from '../../lab/quorum'
 import type { CauseStep } from '../../sim/causes'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
 import { machineSubjects, type Narrator } from './narrator'
-import { etcdLeader, hasQuorum, votesAt, votesLeft, votesNeeded } from './quorum'
 
 /** A loss of the quorum. */
 interface Outage {
@@ -23,18 +23,16 @@ export class EtcdNarrator implements Narrator {
   #outage: Outage | undefined
 
   constructor(context: Context<ClusterFacts>) {
-    const { facts } = context
     this.#context = context
-    this.#leader = facts.etcdMachines.find((machine) => facts.leadsEtcd(machine))
+    this.#leader = quorumOf(context.facts.etcd()).leader?.machine
   }
 
   onCommand(): void {
-    const { facts } = this.#context
     this.#checkQuorum()
     if (!this.#outage) return
     // After a short outage, the old leader may not have stepped down.
-    const leader = etcdLeader(facts)
-    if (leader) this.#endOutage(leader, 'etcd has a quorum again')
+    const { leader } = quorumOf(this.#context.facts.etcd())
+    if (leader) this.#endOutage(leader.machine, 'etcd has a quorum again')
   }
 
   onAction(step: CauseStep): void {
@@ -47,12 +45,17 @@ export class EtcdNarrator implements Narrator {
   #checkQuorum(): void {
     const context = this.#context
     const { facts, captions, now } = context
-    if (context.isMuted || hasQuorum(facts)) return
-    const isSplit = facts.etcdMachines.every((machine) => facts.isRunning(machine, 'etcd'))
-    const votes = votesLeft(facts)
+    if (context.isMuted) return
+    const etcd = facts.etcd()
+    const { holds, alive: votes, needed } = quorumOf(etcd)
+    if (holds) return
+    const isSplit = stoppedMembers(etcd).length === 0
     const left = isSplit ? `at most ${formatCount(votes, 'vote')}` : `${votes} left`
-    const lost = facts.etcdMachines.filter((machine) => votesAt(facts, machine) <= 1)
-    const text = `${outageCause(facts)}, so etcd has no quorum (${left}, ${votesNeeded(facts)} needed). Nothing can be changed, but apps keep running.`
+    const lost = voters(etcd).flatMap(({ machine, role }) =>
+      role === 'down' || reachableVotes(etcd, machine) <= 1 ? machine : [],
+    )
+    const cause = isSplit ? 'No side of the network has a majority' : outageCause(facts, etcd)
+    const text = `${cause}, so etcd has no quorum (${left}, ${needed} needed). Nothing can be changed, but apps keep running.`
     const words = { text, subjects: machineSubjects(lost) }
     const outage = this.#outage
     const isSameAction = outage !== undefined && now - outage.captionAt < sameAction
@@ -73,12 +76,12 @@ export class EtcdNarrator implements Narrator {
   }
 
   #narrateStepDown(machine: string): void {
-    const { facts } = this.#context
-    const votes = votesAt(facts, machine)
-    const members = facts.etcdMachines.length
-    const running = facts.etcdMachines.filter((member) => facts.isRunning(member, 'etcd'))
+    const etcd = this.#context.facts.etcd()
+    const { members, needed } = quorumOf(etcd)
+    const stopped = stoppedMembers(etcd)
+    const votes = reachableVotes(etcd, machine)
     // If the other members are merely off, the caption of the lost quorum explains everything.
-    if (votes === 0 || votes >= votesNeeded(facts) || votes === running.length) return
+    if (stopped.includes(machine) || votes >= needed || votes === members - stopped.length) return
     const text = `${machine} has only ${votes} of ${members} votes on its side, so it stepped down as etcd's leader.`
     const subjects = machineSubjects([machine])
     this.#context.add({ tone: 'warn', reason: 'Stepped down', mark: 'election', text, subjects })
@@ -109,26 +112,27 @@ function leaderFault(facts: ClusterFacts, leader: string): string {
   if (power === 'booting') return `The leader ${leader} restarted`
   if (power === 'shutting-down') return `The leader ${leader} is shutting down`
   if (!facts.isRunning(leader, 'etcd')) return `etcd stopped on the leader ${leader}`
-  if (votesAt(facts, leader) < votesNeeded(facts)) return `The majority can't reach ${leader}`
+  const etcd = facts.etcd()
+  if (reachableVotes(etcd, leader) < quorumOf(etcd).needed)
+    return `The majority can't reach ${leader}`
   return `The heartbeats of the leader ${leader} didn't arrive in time`
 }
 
-/** Describes why no etcd member can get a majority. */
-function outageCause(facts: ClusterFacts): string {
-  const members = facts.etcdMachines
-  const isOff = (machine: string) => facts.machine(machine)?.power !== 'on'
-  const isRunning = (machine: string) => facts.isRunning(machine, 'etcd')
-  const off = members.filter((machine) => isOff(machine) && !isRunning(machine))
-  const stopped = members.filter((machine) => !isOff(machine) && !isRunning(machine))
-  const running = members.filter(isRunning)
-  if (running.length === members.length) return 'No side of the network has a majority'
-  const noun = facts.machine(members[0] ?? '')?.role === 'etcd' ? 'etcd machine' : 'master'
-  const all = members.length === 1 ? `The ${noun}` : `All ${formatCount(members.length, noun)}`
-  const some = `${off.length} of ${formatCount(members.length, noun)}`
-  const offText = `${off.length === members.length ? all : some} ${pluralize(off.length, 'is')} off`
+const stoppedMembers = (etcd: QuorumFacts): readonly string[] =>
+  voters(etcd).flatMap(({ machine, role }) => (role === 'down' ? machine : []))
+
+/** Describes why no etcd member can get a majority, while some of them don't run. */
+function outageCause(facts: ClusterFacts, etcd: QuorumFacts): string {
+  const { members, needed } = quorumOf(etcd)
+  const down = stoppedMembers(etcd)
+  const stopped = down.filter((machine) => facts.machine(machine)?.power === 'on')
+  const offCount = down.length - stopped.length
+  const noun = facts.machine(down[0] ?? '')?.role === 'etcd' ? 'etcd machine' : 'master'
+  const all = members === 1 ? `The ${noun}` : `All ${formatCount(members, noun)}`
+  const off = offCount === members ? all : `${offCount} of ${formatCount(members, noun)}`
   return formatList([
-    ...(off.length > 0 ? [offText] : []),
+    ...(offCount > 0 ? [`${off} ${pluralize(offCount, 'is')} off`] : []),
     ...(stopped.length > 0 ? [`etcd isn't running on ${formatList(stopped)}`] : []),
-    ...(running.length >= votesNeeded(facts) ? ["the others can't all reach each other"] : []),
+    ...(members - down.length >= needed ? ["the others can't all reach each other"] : []),
   ])
 }

@@ -1,17 +1,19 @@
-// Predicts when the taint eviction controller deletes the pods of NotReady Nodes.
+// Words when the taint eviction controller deletes the pods of NotReady Nodes.
 import type { Job } from '../../api/generated/batch-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { isReplacedWhileTerminating } from '../../api/machinery/replacement'
-import { noExecuteTaints, toleratedSeconds } from '../../api/machinery/toleration'
+import { keyOf } from '../../api/object'
+import { entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import type { Forecast } from '../../lab/explanations/caption'
 import { capitalize, formatCount } from '../../lab/explanations/words'
+import { quorumOf } from '../../lab/quorum'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { type Micros, seconds } from '../../sim/time'
+import { evictionTime } from '../diagnosis/eviction'
 import type { Context } from './context'
 import { itsPods, namesOrCount } from './narrator'
-import { hasQuorum } from './quorum'
 
 function userPodsOn({ index }: Context, node: string): readonly Pod[] {
   return index
@@ -20,7 +22,7 @@ function userPodsOn({ index }: Context, node: string): readonly Pod[] {
 }
 
 /** Whether any worker's Node is Ready. True for a real cluster, whose workers aren't known. */
-export function hasReadyWorker({ facts, index }: Context): boolean {
+function hasReadyWorker({ facts, index }: Context): boolean {
   return facts?.machinesOf('worker').some((worker) => isReady(index.node(worker))) ?? true
 }
 
@@ -40,9 +42,13 @@ export function evictionForecast(
   nodes: readonly string[],
   named: readonly string[],
 ): Forecast | undefined {
-  const evictions = nodes.map((node) => ({ node, times: evictionTimes(context, node) }))
+  const timeOf = evictionTimes(context)
+  const evictions = nodes.map((node) => ({
+    node,
+    times: replaceablePods(context, node).flatMap((pod) => timeOf(pod) ?? []),
+  }))
   const affected = evictions.filter(({ times }) => times.length > 0).map(({ node }) => node)
-  if (affected.length === 0 || (context.facts && !hasQuorum(context.facts))) return undefined
+  if (affected.length === 0) return undefined
   const times = evictions.flatMap((eviction) => eviction.times)
   const all = affected.flatMap((node) => userPodsOn(context, node)).length
   const share = times.length < all ? `${times.length} of ` : ''
@@ -56,15 +62,15 @@ export function evictionForecast(
   return { text: `${pods} will be ${verb}${isStaggered ? ', the first' : ''}`, endMicros }
 }
 
-function evictionTimes(context: Context, node: string): readonly Micros[] {
-  // The kubelet of a machine that is shutting down may end the pods first.
-  if (context.facts?.machine(node)?.power === 'shutting-down') return []
-  const taints = noExecuteTaints(context.index.node(node))
-  const added = context.timeOf(taints.find(({ timeAdded }) => timeAdded)?.timeAdded)
-  if (added === undefined) return []
-  // A controller manager that takes over starts the toleration timers again.
-  const start = Math.max(added, context.leaders.get('kube-controller-manager')?.tookOverAt ?? 0)
-  return replaceablePods(context, node)
-    .map((pod) => start + seconds(1) * toleratedSeconds(taints, pod.spec.tolerations))
-    .filter(Number.isFinite)
+/** Returns the lookup of a pod's eviction time. The time is undefined if no eviction is coming. */
+function evictionTimes({ facts, index }: Context): (pod: Pod) => Micros | undefined {
+  if (!facts) return (pod) => evictionTime(index.node(pod.spec.nodeName ?? ''), pod, 0)?.at
+  const diagnosis = facts.diagnose()
+  const times = new Map<string, Micros>()
+  for (const eviction of quorumOf(facts.etcd()).holds ? facts.evictions() : []) {
+    // A machine that is on its way back keeps its pods, and one that shuts down ends them first.
+    const isStuck = entryOf(diagnosis, machineId(eviction.machine))?.state === 'stuck'
+    if (isStuck && eviction.type === 'podEviction') times.set(eviction.pod, eviction.at)
+  }
+  return (pod) => times.get(keyOf(pod))
 }

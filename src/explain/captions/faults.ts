@@ -10,6 +10,7 @@ import {
   formatList,
   pluralize,
 } from '../../lab/explanations/words'
+import { quorumOf, voters } from '../../lab/quorum'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
@@ -25,7 +26,6 @@ import {
   reportAction,
   subjectOf,
 } from './narrator'
-import { hasQuorum } from './quorum'
 
 type Command<T extends LabCommand['type']> = Extract<LabCommand, { type: T }>
 
@@ -89,9 +89,8 @@ export class FaultNarrator implements Narrator {
   /** Whether a machine is a worker whose failure the control plane can't record at present. */
   #isUnnoticed(machine: string): boolean {
     const { facts, index } = this.#context
-    return (
-      isReady(index.node(machine)) && facts.machine(machine)?.role === 'worker' && !hasQuorum(facts)
-    )
+    const isReadyWorker = isReady(index.node(machine)) && facts.machine(machine)?.role === 'worker'
+    return isReadyWorker && !quorumOf(facts.etcd()).holds
   }
 
   #draftOf(command: LabCommand, step: CauseStep): Draft | undefined {
@@ -154,7 +153,7 @@ export class FaultNarrator implements Narrator {
 
   /** Describes each side by its etcd members, because they decide whether it has a quorum. */
   #reportSplit(groups: NetworkGroups): ActionReport {
-    const { etcdMachines } = this.#context.facts
+    const etcdMachines = voters(this.#context.facts.etcd()).map(({ machine }) => machine)
     const [first, second] = groups.map((group) => {
       const members = group.filter((machine) => etcdMachines.includes(machine))
       const others = group.length - members.length

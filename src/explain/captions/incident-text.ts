@@ -1,4 +1,6 @@
 // The sentences of an incident's result.
+import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
+import { leadText, longText } from '../../lab/diagnosis/text'
 import { durationText, formatCount } from '../../lab/explanations/words'
 import { type Micros, seconds } from '../../sim/time'
 import type { Visit } from './cluster-facts'
@@ -34,7 +36,38 @@ export function failuresText({ count, first, last }: Failures, from: Micros): st
   return `${which} visits failed ${isFromStart ? 'during the first' : 'for'} ${durationText(length)}.`
 }
 
-/** Formats the time until the cluster was whole again. */
-export function healingTimeText(micros: Micros): string {
-  return micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)
+/** `micros` is the time until the cluster was whole again. */
+export function verdictOf(micros: Micros, isHelped: boolean): string {
+  const after = `after ${micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)}`
+  return isHelped ? `Recovered ${after}, with your help.` : `Healed ${after}.`
+}
+
+type Obstacle = { readonly text: string; readonly detail: string }
+
+/** A result stays on the page, so it has no countdown. */
+const causeText = (entry: Entry | undefined) =>
+  entry ? longText(entry, Number.POSITIVE_INFINITY) : ''
+
+/** Describes the first of an incident's problems that keeps it from healing. Undefined if none does. */
+export function obstacleText(
+  problems: readonly Entry[],
+  { entries }: Diagnosis,
+): Obstacle | undefined {
+  const entry = problems.find(({ state, wait }) => state === 'stuck' || wait?.type === 'detach')
+  if (!entry) return undefined
+  if (entry.type === 'service') return { text: leadText(entry), detail: causeText(entry) }
+  if (entry.object)
+    return { text: `${entry.object.name} can't heal yet.`, detail: causeText(entry) }
+  // Without a control plane, the API shows no second failure, so the result names it.
+  const second =
+    entries.find(({ cause }) => cause?.type === 'deadEndpoint') ??
+    entries.find(({ cause }) => cause?.type === 'podsLost' && !cause.isRunning)
+  const until = entry.cause?.type === 'noQuorum' ? 'without a quorum' : 'yet'
+  const detail = `${causeText(entry)} ${causeText(second)}`.trim()
+  return { text: `The cluster can't heal ${until}.`, detail }
+}
+
+export function lostPodText(name: string): Obstacle {
+  const text = `Pod ${name} is lost.`
+  return { text, detail: 'It has no controller, so nothing replaces it.' }
 }

@@ -1,33 +1,29 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
-import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { isPodActive } from '../../api/machinery/pod-phase'
-import { controllerOf, keyOf } from '../../api/object'
+import { controllerOf, splitKey } from '../../api/object'
 import { type LabCommand, slowVisitSeconds } from '../../lab/commands/commands'
-import { capitalize, formatList } from '../../lab/explanations/words'
+import {
+  type Diagnosis,
+  type Entry,
+  entryOf,
+  machineId,
+  objectId,
+} from '../../lab/diagnosis/diagnosis'
+import { capitalize, formatList, pluralize } from '../../lab/explanations/words'
 import type { IncidentResult, IncidentsInspection, Phase } from '../../lab/inspections/history'
+import { quorumOf } from '../../lab/quorum'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { recentSeconds } from '../../lab/state'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { ClusterFacts, Visit } from './cluster-facts'
 import type { Context } from './context'
-import { hasReadyWorker } from './eviction-forecast'
-import {
-  apiEntrances,
-  controlPlaneFinding,
-  type Damage,
-  type Finding,
-  inactiveRoles,
-  phaseTones,
-  wantedPods,
-  workloadFindings,
-} from './incident-findings'
-import { type Failures, failuresText, healingTimeText } from './incident-text'
-import { beginsDeletion, type Change, type Narrator, namesOrCount } from './narrator'
+import { phaseOf } from './incident-phases'
+import { type Failures, failuresText, lostPodText, obstacleText, verdictOf } from './incident-text'
+import { beginsDeletion, type Change, type Narrator, subjectOf } from './narrator'
 import { idOf } from './object-index'
 import { troubleOf } from './pod-trouble'
-import { etcdLeader } from './quorum'
 
 const faults =
   /^(powerOff|restart|isolate|splitNetwork|cutLink|crash\w+|removeWorker|(stop|delete)Instance)$/
@@ -48,10 +44,10 @@ const obstacleDelay = seconds(3)
 
 /** The time from a fault until the cluster is whole again. A fault in between joins it. */
 class Incident {
-  /** The workloads and bare pods that were hit, by id, with the number of pods that they had. */
-  readonly workloads = new Map<string, number>()
-  /** The container ids that each pod had when one was killed, by the pod's key. */
-  readonly killed = new Map<string, string>()
+  /** The ids of the entries that it has hit: workloads, bare pods and Services. */
+  readonly hit = new Set<string>()
+  /** The keys of those that are pods without a controller, by their ids. */
+  readonly barePods = new Map<string, string>()
   readonly crashed: { readonly machine: string; readonly process: string }[] = []
   readonly inactiveRoles = new Set<string>()
   readonly from: Micros
@@ -75,17 +71,14 @@ class Incident {
   }
 }
 
-const containerIds = (pod: Pod) =>
-  containerStatusesOf(pod)
-    .map((one) => one.containerID)
-    .join()
-
 /** Follows each fault of the user's through its phases to a result. */
 export class Incidents implements Narrator {
   readonly #context: Context<ClusterFacts>
   readonly #phases: Phase[] = []
   /** The latest incident. */
   #incident: Incident | undefined
+  /** As of the latest assessment. Undefined before the first. */
+  #diagnosis: Diagnosis | undefined
   /** The time of the latest step. Undefined if there was none since the last assessment. */
   #changedAt: Micros | undefined
   #nextAssessment = Number.POSITIVE_INFINITY
@@ -108,7 +101,8 @@ export class Incidents implements Narrator {
     const isEarly = result?.isWhole
       ? failures && now - failures.last.startedAt < seconds(recentSeconds)
       : isOpen && now - (result?.since ?? now) < obstacleDelay
-    if (!result || isEarly) return { ...base, result: undefined }
+    const isUntrue = result?.isWhole && problemsOf(this.#diagnosis).length > 0
+    if (!result || isEarly || isUntrue) return { ...base, result: undefined }
     if (!result.isWhole || !hasVisits) return { ...base, result }
     const slow = this.#incident?.hasSlowVisits ? ', but some were slow' : ''
     const visits = failures ? failuresText(failures, from) : `No visit failed${slow}.`
@@ -130,9 +124,8 @@ export class Incidents implements Narrator {
       const role = facts.machine(machine)?.role
       incident.hitsControlPlane ||= role === 'master' || role === 'etcd'
       if (command.type === 'crashProcess') incident.crashed.push(command)
-      if (command.type === 'removeWorker') this.#hit(incident, index.podsOn(machine))
       const pod = object?.kind === 'Pod' && index.pods.get(`${object.namespace}/${object.name}`)
-      if (pod) this.#hit(incident, [pod], true)
+      if (pod && this.#counts(pod)) this.#hit(incident, pod)
       this.#assess(time)
     }
     this.#touch(time)
@@ -170,19 +163,21 @@ export class Incidents implements Narrator {
     const incident = this.#incident
     const pod = kind === 'Pod' ? (before as Pod | undefined) : undefined
     // Without the user's help, a pod on a lost node would be replaced later, or never.
-    const isOnLostNode = pod?.spec.nodeName && this.#isLost(pod.spec.nodeName, this.#damage())
+    const machine = entryOf(this.#diagnosis, machineId(pod?.spec.nodeName ?? ''))
+    const isOnLostNode = incident?.isOpen && machine?.state === 'stuck'
     if (pod && beginsDeletion(change) && !isOnLostNode) {
       // The user who deletes a bare pod expects no replacement.
       const isWanted = step.verb === 'evict' || controllerOf(pod) !== undefined
       if (!isWanted || !this.#counts(pod)) return
       const begun = this.#begin(step.time)
       begun.isDrain ||= step.verb === 'evict'
-      this.#hit(begun, [pod])
-      if (!this.#openPhase()) this.#assess(step.time)
+      this.#hit(begun, pod)
+      if (!this.#openPhase()) this.#assessAt(step.time + millis(1))
       return
     }
     const isCordon = kind === 'Node' && (after as Node | undefined)?.spec.unschedulable
-    const isRelated = isOnLostNode || kind === 'Node' || incident?.workloads.has(idOf(object))
+    const isRelated =
+      isOnLostNode || kind === 'Node' || incident?.hit.has(objectId(subjectOf(object)))
     if ((isRelated || incident?.result) && !isCordon) this.#noteHelp()
   }
 
@@ -205,30 +200,22 @@ export class Incidents implements Narrator {
     return isOwn && isPodActive(pod) && (isReady(pod) || !troubleOf(pod, this.#context))
   }
 
-  #hit({ workloads, killed }: Incident, pods: readonly Pod[], isKilled = false): void {
-    const { index } = this.#context
-    for (const pod of pods.filter((one) => this.#counts(one))) {
-      const id = index.workloadOf(pod) ?? idOf(pod)
-      const isOther = (other: Pod) => isPodActive(other) && keyOf(other) !== keyOf(pod)
-      if (!workloads.has(id)) workloads.set(id, 1 + index.podsOf(id).filter(isOther).length)
-      if (isKilled && isReady(pod)) killed.set(keyOf(pod), containerIds(pod))
-    }
+  #hit({ hit, barePods }: Incident, pod: Pod): void {
+    const [kind = '', key = ''] = (this.#context.index.workloadOf(pod) ?? idOf(pod)).split(' ')
+    const id = objectId({ kind, ...splitKey(key) })
+    hit.add(id)
+    if (kind === 'Pod') barePods.set(id, key)
   }
 
-  #damage(): Damage {
-    const { facts } = this.#context
-    const entrances = apiEntrances(facts)
-    return {
-      hasReadyWorker: hasReadyWorker(this.#context),
-      isDown: (machine) =>
-        facts.machine(machine)?.power !== 'on' ||
-        entrances.every((entrance) => facts.isLinkCut(machine, entrance)),
-      isStale: (pod) => this.#incident?.killed.get(keyOf(pod)) === containerIds(pod),
+  /** Records what a problem adds to an incident. A mistake in a manifest isn't part of one. */
+  #note(incident: Incident, { id, object, cause, source, pod: key = '' }: Entry): void {
+    if (object && source && source.type !== 'object') {
+      const pod = object.kind === 'Pod' ? this.#context.index.pods.get(key) : undefined
+      if (pod && isPodActive(pod)) this.#hit(incident, pod)
+      incident.hit.add(id)
     }
-  }
-
-  #isLost(machine: string, { isDown }: Damage): boolean {
-    return isDown(machine) || !isReady(this.#context.index.node(machine))
+    incident.hadElection ||= cause?.type === 'electing'
+    if (cause?.type === 'takeover') for (const role of cause.roles) incident.inactiveRoles.add(role)
   }
 
   #touch(time: Micros): void {
@@ -251,53 +238,47 @@ export class Incidents implements Narrator {
     const incident = this.#incident as Incident
     const time = this.#changedAt ?? now
     this.#changedAt = undefined
-    const findings = this.#find(incident)
-    if (!incident.isOpen) {
-      if (findings.length > 0 && incident.result?.isWhole) incident.result = undefined
-      return
-    }
-    this.#enterPhase(incident, phaseOf(findings), time)
-    const isWaiting = findings.some(({ phase }) => phase)
-    // A lost pod isn't the result while other pods are still healing.
-    const blocked = findings.find(({ phase, obstacle }) => obstacle && (phase || !isWaiting))
-    const [text, detail = ''] = blocked?.obstacle ?? []
-    const since =
-      text !== undefined && text === incident.result?.text ? incident.result.since : time
-    incident.result = text === undefined ? undefined : { isWhole: false, text, detail, since }
-    const { to, isDrain, hasVisits, lastFaultAt } = incident
-    const isSettled = now >= ((isDrain && to) || lastFaultAt) + settleTime
-    if (isWaiting || !(isSettled || (to && !isDrain && !hasVisits))) {
-      const isLong = blocked?.phase || findings.some(({ phase }) => phase === 'waiting for')
-      this.#assessAt(now + (isLong ? waitInterval : assessInterval))
-      return
-    }
-    incident.isOpen = false
-    incident.result ??= this.#successOf(incident)
+    const diagnosis = this.#context.facts.diagnose()
+    this.#diagnosis = diagnosis
+    const problems = problemsOf(diagnosis)
+    if (incident.isOpen) for (const problem of problems) this.#note(incident, problem)
+    // The host's probe of the API differs between replays, so it gets no phase.
+    const own = problems.filter(({ id, type, cause }) =>
+      type === 'control-plane' ? cause?.type !== 'apiSilent' : incident.hit.has(id),
+    )
+    if (incident.isOpen) this.#advance(incident, own, { now, time })
+    else if (own.length > 0 && incident.result?.isWhole) incident.result = undefined
+    if (!incident.isOpen && !(incident.result?.isWhole && problems.length > 0)) return
+    const awaited = incident.isOpen ? own : problems
+    const isLong = awaited.length > 0 && awaited.every(({ wait }) => !wait || wait.until)
+    this.#assessAt(now + (isLong ? waitInterval : assessInterval))
   }
 
-  #find(incident: Incident): readonly Finding[] {
-    const context = this.#context
-    const { index } = context
-    // A copy reads etcd's members only once.
-    const facts = { ...context.facts }
-    const damage = this.#damage()
-    const machines = incident.isOpen ? facts.machinesOf('worker', 'master') : []
-    for (const machine of machines.filter((one) => this.#isLost(one, damage))) {
-      const power = facts.machine(machine)?.power
-      this.#hit(incident, index.podsOn(machine), power === 'off' || power === 'booting')
-    }
-    const finding = controlPlaneFinding(facts)
-    incident.hadElection ||= finding?.phase === 'electing'
-    const roles = finding?.phase === 'taking over' ? inactiveRoles(facts) : []
-    for (const role of roles) incident.inactiveRoles.add(role)
-    const isRestarting = incident.crashed.some(
-      ({ machine, process }) => !damage.isDown(machine) && !facts.isRunning(machine, process),
+  /** Updates an open incident's phase and result. `time` is that of the latest change. */
+  #advance(incident: Incident, own: readonly Entry[], { now, time }: Times): void {
+    const { facts, index } = this.#context
+    // A bare pod that is lost for good leaves nothing to wait for.
+    const lostPods = new Map(
+      [...incident.barePods].filter(([, key]) => isLostForGood(index.pods.get(key))),
     )
-    return [
-      ...(finding ? [finding] : []),
-      ...(isRestarting ? [{ phase: 'starting' } as const] : []),
-      ...[...incident.workloads].flatMap((workload) => workloadFindings(context, workload, damage)),
-    ]
+    const [lostPod] = lostPods.values()
+    const open = own.filter(({ id }) => !lostPods.has(id))
+    const isRestarting = incident.crashed.some(
+      ({ machine, process }) =>
+        facts.machine(machine)?.power === 'on' && !facts.isRunning(machine, process),
+    )
+    const phase = phaseOf(open, index, isRestarting)
+    this.#enterPhase(incident, phase, time)
+    const obstacle = phase
+      ? obstacleText(open, this.#diagnosis as Diagnosis)
+      : lostPod && lostPodText(splitKey(lostPod).name)
+    const since = obstacle && obstacle.text === incident.result?.text ? incident.result.since : time
+    incident.result = obstacle ? { isWhole: false, ...obstacle, since } : undefined
+    const { to, isDrain, hasVisits, lastFaultAt } = incident
+    const isSettled = now >= ((isDrain && to) || lastFaultAt) + settleTime
+    if (phase || !(isSettled || (to && !isDrain && !hasVisits))) return
+    incident.isOpen = false
+    incident.result ??= this.#successOf(incident)
   }
 
   #openPhase(): Phase | undefined {
@@ -319,21 +300,21 @@ export class Incidents implements Narrator {
 
   /** Undefined if the fault hit nothing, or if the user has removed what it hit. */
   #successOf(incident: Incident): IncidentResult | undefined {
-    const context = this.#context
-    const { from, to, workloads, crashed, isHelped } = incident
+    const { from, to, hit, crashed, isHelped } = incident
     if (to === undefined) {
       const text = 'Nothing had to heal.'
       const detail = 'etcd kept its leader, and the controllers and the scheduler stayed active.'
       const since = incident.lastFaultAt
       return incident.hitsControlPlane ? { isWhole: true, text, detail, since } : undefined
     }
-    const isWanted = ([id, before]: [string, number]) => wantedPods(context, id, before) > 0
-    if (workloads.size > 0 && ![...workloads].some(isWanted)) return undefined
-    const roles = [...incident.inactiveRoles].sort().map((role) => `the ${role}`)
-    const be = roles.join() === 'the scheduler' ? 'is' : 'are'
+    const isWanted = (id: string) => entryOf(this.#diagnosis, id)?.counts?.wanted
+    if (hit.size > 0 && ![...hit].some(isWanted)) return undefined
+    const roles = [...incident.inactiveRoles].sort()
+    const { leader } = quorumOf(this.#context.facts.etcd())
     const notes = [
-      incident.hadElection && `${etcdLeader(context.facts)} now leads etcd.`,
-      roles.length > 0 && `${capitalize(formatList(roles))} ${be} active again.`,
+      incident.hadElection && leader && `${leader.machine} now leads etcd.`,
+      roles.length > 0 &&
+        `${capitalize(formatList(roles))} ${pluralize(roles.length, 'is')} active again.`,
     ].filter(Boolean)
     if (notes.length === 0 && crashed.length === 1) notes.push(`${crashed[0]?.process} runs again.`)
     const text = verdictOf(to - from, isHelped)
@@ -341,19 +322,15 @@ export class Incidents implements Narrator {
   }
 }
 
-function verdictOf(micros: Micros, isHelped: boolean): string {
-  const after = `after ${healingTimeText(micros)}`
-  return isHelped ? `Recovered ${after}, with your help.` : `Healed ${after}.`
-}
+const isLostForGood = (pod: Pod | undefined) =>
+  !pod || (!isPodActive(pod) && pod.status.phase !== 'Succeeded')
 
-/** Returns the phase of the most serious findings. Undefined if none has a phase. */
-function phaseOf(findings: readonly Finding[]): Omit<Phase, 'from'> | undefined {
-  for (const [label, tone] of Object.entries(phaseTones)) {
-    const found = findings.filter(({ phase }) => phase === label)
-    if (found.length === 0) continue
-    const subjects = [...new Set(found.flatMap(({ subject }) => subject ?? []))].sort()
-    const isWait = label === 'waiting for'
-    return { label: `${label} ${namesOrCount(subjects, 'node')}`.trim(), tone, isWait }
-  }
-  return undefined
+type Times = { readonly now: Micros; readonly time: Micros }
+
+/** Returns what keeps a cluster from being whole: its control plane, workloads and Services. */
+function problemsOf(diagnosis: Diagnosis | undefined): readonly Entry[] {
+  const types: readonly Entry['type'][] = ['control-plane', 'workload', 'service']
+  return (
+    diagnosis?.entries.filter(({ type, state }) => state !== 'ok' && types.includes(type)) ?? []
+  )
 }

@@ -3,7 +3,7 @@ import { readyCondition } from '../../api/machinery/conditions'
 import type { ContainerDetail, SilenceDetail } from '../../client/causes'
 import { pluralize } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
-import { minutes } from '../../sim/time'
+import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { actorTitle } from '../stories/actors'
 import type { Context, Group } from './context'
 import { evictionForecast, replaceablePods } from './eviction-forecast'
@@ -21,6 +21,11 @@ import { isBeingScaledDown } from './provider'
 /** A node's sandbox failures share one caption, until there has been none for this long. */
 const sandboxRetryWindow = minutes(2)
 
+/** The taint eviction controller has seen a write after this time. */
+const forecastDelay = millis(100)
+/** A controller manager that takes over has scheduled its evictions after this time. */
+const takeoverDelay = seconds(2)
+
 /** Narrates Nodes: joining, missed heartbeats, recovery, cordons and deletion. */
 export class NodeNarrator implements Narrator {
   readonly #context: Context
@@ -28,6 +33,8 @@ export class NodeNarrator implements Narrator {
   readonly #notReady = new Map<string, Group>()
   /** The Nodes that have not been Ready since they registered, or since their machine booted. */
   readonly #starting = new Map<string, 'new' | 'rebooted'>()
+  /** The delays of the pending revisions of the forecasts. */
+  readonly #pendingRevisions = new Set<Micros>()
 
   constructor(context: Context) {
     this.#context = context
@@ -38,7 +45,7 @@ export class NodeNarrator implements Narrator {
   }
 
   onAction(step: CauseStep): void {
-    if (step.actor === 'etcd') this.#reviseForecasts()
+    if (step.actor === 'etcd') this.#reviseForecastsIn(forecastDelay)
     else if (step.verb === 'startFailed') this.#narrateSandboxFailure(step)
   }
 
@@ -62,8 +69,9 @@ export class NodeNarrator implements Narrator {
   onWrite(change: Change): void {
     const { kind, object } = change
     if (kind === 'Node') this.#narrateNode(change as Change<Node>)
-    else if (kind === 'Pod') this.#reviseForecast((object as Pod).spec.nodeName ?? '')
-    else if (kind === 'Lease') this.#reviseForecasts()
+    else if (kind === 'Lease') this.#reviseForecastsIn(takeoverDelay)
+    const node = kind === 'Pod' ? (object as Pod).spec.nodeName : object.metadata.name
+    if (this.#notReady.has(node ?? '')) this.#reviseForecastsIn(forecastDelay)
   }
 
   #narrateNode({ object, before, after, step, isListed }: Change<Node>): void {
@@ -85,8 +93,6 @@ export class NodeNarrator implements Narrator {
     if (before && !before.spec.unschedulable !== !after.spec.unschedulable) {
       this.#narrateCordon(after, step)
     }
-    const group = this.#notReady.get(name)
-    if (group) this.#reviseGroup(group)
   }
 
   #narrateReady(name: string): void {
@@ -195,21 +201,27 @@ export class NodeNarrator implements Narrator {
   #forget(name: string): void {
     const group = this.#notReady.get(name)
     this.#notReady.delete(name)
-    if (group) this.#reviseGroup(group)
+    this.#context.captions.revise(group?.id, { ahead: undefined })
+    if (group) this.#reviseForecastsIn(forecastDelay)
+  }
+
+  #reviseForecastsIn(delay: Micros): void {
+    if (this.#notReady.size === 0 || this.#pendingRevisions.has(delay)) return
+    this.#pendingRevisions.add(delay)
+    const context = this.#context
+    const revise = () => {
+      this.#pendingRevisions.delete(delay)
+      this.#reviseForecasts()
+    }
+    if (context.facts) context.facts.observeAt(context.now + delay, revise)
+    else context.setTimer(`forecast ${delay}`, delay, revise)
   }
 
   #reviseForecasts(): void {
-    for (const group of new Set(this.#notReady.values())) this.#reviseGroup(group)
-  }
-
-  #reviseForecast(name: string): void {
-    const group = this.#notReady.get(name)
-    if (group) this.#context.debounce(`forecast ${group.id}`, () => this.#reviseForecasts())
-  }
-
-  #reviseGroup({ id, names }: Group): void {
-    const open = names.filter((name) => this.#notReady.get(name)?.id === id)
-    this.#context.captions.revise(id, { ahead: evictionForecast(this.#context, open, names) })
+    for (const { id, names } of new Set(this.#notReady.values())) {
+      const open = names.filter((name) => this.#notReady.get(name)?.id === id)
+      this.#context.captions.revise(id, { ahead: evictionForecast(this.#context, open, names) })
+    }
   }
 }
 

@@ -1,14 +1,15 @@
-// Diagnoses why a pod doesn't run, from the status that its kubelet or the scheduler wrote.
+// Words for a caption why a pod doesn't run, from the status that its kubelet or the scheduler wrote.
 
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/generated/core-v1'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { keyOf } from '../../api/object'
 import { parseDuration } from '../../lab/commands/duration'
-import { registryTrouble } from '../../lab/commands/registries'
+import type { PullProblem } from '../../lab/diagnosis/causes'
 import type { Forecast } from '../../lab/explanations/caption'
 import { shortImage } from '../../lab/explanations/pod-names'
-import { formatCount, formatList } from '../../lab/explanations/words'
 import { type Micros, seconds } from '../../sim/time'
+import { missingProgram, pullCause } from '../diagnosis/container-errors'
+import { readVerdict } from '../diagnosis/scheduler-verdict'
 import type { Context } from './context'
 
 /** How long a running container may fail its readiness probe, after its initial delay. */
@@ -29,7 +30,15 @@ export interface Trouble {
   readonly ahead?: Forecast
 }
 
-const pullErrors = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
+/** Each continues a sentence that begins with the image. */
+const pullTexts: { readonly [problem in PullProblem]: string } = {
+  absent: "doesn't exist",
+  denied: "doesn't exist or needs a password",
+  invalid: "isn't a valid image name",
+  never: "isn't on the node, and its imagePullPolicy forbids pulling it",
+  noHost: "can't be pulled",
+  other: "can't be pulled",
+}
 
 /** The `reason` of the caption for each kind of problem. */
 export const troubleReasons = {
@@ -56,29 +65,15 @@ export function troubleOf(pod: Pod, context: Context): Trouble | undefined {
 
 function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined {
   const { reason = '', message = '' } = state?.waiting ?? {}
-  const outage = pullErrors.includes(reason) && registryTrouble(message)
-  if (outage) return { kind: 'pull', cause: `${image} can't be pulled, as ${outage}` }
-  if (pullErrors.includes(reason))
-    return { kind: 'image', cause: pullErrorText(reason, image, message) }
+  const pull = pullCause({ state, image })
+  if (pull?.type === 'image') return { kind: 'image', cause: `${image} ${pullTexts[pull.problem]}` }
+  if (pull) return { kind: 'pull', cause: `${image} can't be pulled, as ${pull.outage}` }
   if (!reason.endsWith('ConfigError') && reason !== 'CreateContainerError') return undefined
   const [, kind, name] = /(configmap|secret) "([^"]+)" not found/.exec(message) ?? []
   const cause = name
     ? `${kind === 'secret' ? 'Secret' : 'ConfigMap'} ${name} doesn't exist`
     : `The container can't be created (${message.replace(/ \(pod: .*\)$/, '')})`
   return { kind: 'config', cause }
-}
-
-function pullErrorText(reason: string, image: string, message: string): string {
-  if (reason === 'InvalidImageName') return `${image} isn't a valid image name`
-  if (reason === 'ErrImageNeverPull')
-    return `${image} isn't on the node, and its imagePullPolicy forbids pulling it`
-  if (/pull access denied|denied|unauthorized/i.test(message)) {
-    return `${image} doesn't exist or needs a password`
-  }
-  const isAbsent = /not found|NotFound|manifest unknown/.test(message)
-  return isAbsent && !/timeout|refused|no such host/.test(message)
-    ? `${image} doesn't exist`
-    : `${image} can't be pulled`
 }
 
 /** Detects a container in CrashLoopBackOff. */
@@ -153,16 +148,6 @@ export function runsBadlyText(subject: string, { kind, cause, fix }: Trouble): s
   return fix ? `${subject} ${cause}. ${fix}` : `${subject} ${cause}, ${consequence}.`
 }
 
-/**
- * Extracts the name of the missing executable from a container's start error. Undefined for any
- * other error.
- */
-function missingProgram(message = ''): string | undefined {
-  const [, name] =
-    /exec: "([^"]+)": (?:executable file not found|stat .*no such file)/.exec(message) ?? []
-  return name
-}
-
 function pendingTrouble(pod: Pod): Trouble | undefined {
   if (pod.spec?.nodeName) return undefined
   const [gate] = pod.spec?.schedulingGates ?? []
@@ -171,69 +156,7 @@ function pendingTrouble(pod: Pod): Trouble | undefined {
   if (condition?.reason !== 'Unschedulable') return undefined
   // The scheduler is evicting other pods to make room for this one.
   if (pod.status?.nominatedNodeName) return undefined
-  return { kind: 'pending', cause: whyUnschedulable(condition.message ?? '') }
-}
-
-/**
- * Patterns for the scheduler's FailedScheduling reasons, each with its singular and plural wording.
- */
-const filterReasons: readonly (readonly [pattern: RegExp, one: string, several: string])[] = [
-  [/^Too many pods/, 'is at its pod limit', 'are at their pod limit'],
-  [/^Insufficient cpu/, 'has too little unrequested CPU', 'have too little unrequested CPU'],
-  [
-    /^Insufficient memory/,
-    'has too little unrequested memory',
-    'have too little unrequested memory',
-  ],
-  [/^Insufficient/, 'lacks a resource that it asks for', 'lack a resource that it asks for'],
-  [/were unschedulable/, 'is cordoned', 'are cordoned'],
-  [
-    /untolerated taint/,
-    "has a taint that it doesn't tolerate",
-    "have taints that it doesn't tolerate",
-  ],
-  [/node affinity\/selector/, 'lacks the labels it asks for', 'lack the labels it asks for'],
-  [/pod affinity rules/, "isn't near the pods it asks for", "aren't near the pods it asks for"],
-  [/anti-affinity rules/, 'runs a pod it must keep away from', 'run pods it must keep away from'],
-  [/topology spread/, 'would make its pods uneven', 'would make its pods uneven'],
-  [/persistent volumes to bind/, 'has no volume for its claim', 'have no volume for its claim'],
-  [
-    /PersistentVolume's node affinity|volume zone/,
-    "can't reach its volume",
-    "can't reach its volume",
-  ],
-  [/max volume count/, 'is at its disk limit', 'are at their disk limit'],
-  [/scheduler-enforced/, 'is excluded by its scheduler', 'are excluded by its scheduler'],
-  [/allocate all claims/, 'has no free device for it', 'have no free device for it'],
-  [/resourceclaim not available/, "can't reach its devices", "can't reach its devices"],
-  [/free ports/, 'has its port in use', 'have its port in use'],
-]
-const filterReasonsMax = 2
-
-/** Summarizes the scheduler's "0/N nodes are available" message in plain words. */
-function whyUnschedulable(message: string): string {
-  const [, claim, state] =
-    /persistentvolumeclaim "([^"]+)" (not found|is being deleted)/.exec(message) ?? []
-  if (claim) return `claim ${claim} ${state === 'not found' ? "doesn't exist" : state}`
-  const [, deviceClass] = /device class (\S+) does not exist/.exec(message) ?? []
-  if (deviceClass) return `DeviceClass ${deviceClass} doesn't exist`
-  if (message.includes('unbound immediate')) return 'its claim has no volume'
-  if (message.includes('ReadWriteOncePod')) return 'another pod uses its ReadWriteOncePod claim'
-  const [, list = ''] = /nodes are available: (.*?)(?:\. |\.$|$)/.exec(message) ?? []
-  const parsed = list.split(/, (?=\d)/).flatMap((part) => {
-    const [, count = '', reason = ''] = /^(\d+) (?:node\(s\) )?(.*)$/.exec(part) ?? []
-    const obstacle = filterReasons.find(([pattern]) => pattern.test(reason))
-    return obstacle ? [{ count: Number(count), obstacle }] : []
-  })
-  // Masters are tainted in every cluster, so mention taints only when they are the only reason.
-  const withoutTaints = parsed.filter(({ obstacle }) => !obstacle[0].test('untolerated taint'))
-  const clauses = (withoutTaints.length > 0 ? withoutTaints : parsed)
-    .slice(0, filterReasonsMax)
-    .map(({ count, obstacle }, index) => {
-      const nodesText = index === 0 ? formatCount(count, 'node') : String(count)
-      return `${nodesText} ${obstacle[count === 1 ? 1 : 2]}`
-    })
-  return clauses.length > 0 ? formatList(clauses) : 'no node fits'
+  return { kind: 'pending', cause: readVerdict(condition.message ?? '').clause }
 }
 
 /**

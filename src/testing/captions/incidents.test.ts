@@ -1,7 +1,7 @@
 // The phases and results of incidents, and the run's history, against the cluster's own figures.
 import { expect, it } from 'vitest'
 import { readyCondition } from '../../api/machinery/conditions'
-import { NODES, PODS } from '../../api/resources'
+import { NODES, PODS, SERVICES } from '../../api/resources'
 import { bucketsMax } from '../../explain/captions/history'
 import { durationText } from '../../lab/explanations/words'
 import type { HistoryInspection, IncidentsInspection } from '../../lab/inspections/history'
@@ -108,7 +108,13 @@ it.each([
     'a StatefulSet',
     workload('StatefulSet', 'db', 'image: nginx'),
     {},
-    "db can't heal yet. Nothing confirms that db-0 stopped.",
+    'It is replaced only once the Node is back, deleted or marked out of service.',
+  ],
+  [
+    'a DaemonSet',
+    workload('DaemonSet', 'agent', 'image: nginx'),
+    {},
+    "A DaemonSet's pod belongs to its node, so nothing replaces it.",
   ],
   [
     'a bare pod',
@@ -125,9 +131,14 @@ it.each([
       'replicas: 3',
     ),
     {},
-    'is Pending because 2 nodes have its port in use.',
+    "web can't heal yet. The pod is Pending because",
   ],
-  ['the last worker', webDeployment('web', 1), { workers: 1 }, 'No worker is Ready.'],
+  [
+    'the last worker',
+    webDeployment('web', 1),
+    { workers: 1 },
+    'it needs worker-1, which is unavailable.',
+  ],
   [
     'a stuck volume',
     `${claimOnly}\n---${workload('Deployment', 'web', 'image: nginx').replace('{ containers', '{ volumes: [{name: data, persistentVolumeClaim: {claimName: data}}], containers').replace('image: nginx', 'image: nginx, volumeMounts: [{name: data, mountPath: /data}]')}`,
@@ -156,6 +167,26 @@ it("doesn't credit Kubernetes with what the user has repaired", () => {
   c.delete(NODES, node)
   c.advance(minutes(2))
   expect(result()).toMatch(/^Recovered after/)
+})
+
+it('names a worker that dies while the masters are off', () => {
+  const { c, result, stayBroken } = start(webDeployment('web', 3))
+  c.machine('master-1').powerOff()
+  stayBroken(seconds(10))
+  expect(result()).not.toContain('worker')
+  c.machine('worker-1').powerOff()
+  stayBroken(seconds(10))
+  expect(result()).toContain('Some requests still go to a pod on worker-1, and fail.')
+})
+
+it('has healed only while the whole app works', () => {
+  const { c, result, stayBroken } = start(webDeployment('web', 1))
+  c.delete(PODS, `default/${firstPod(c).metadata.name}`)
+  c.advance(seconds(10))
+  expect(result()).toMatch(/^Healed/)
+  c.patch(SERVICES, 'default/web', { spec: { selector: { app: 'wbe' } } })
+  c.advance(seconds(1))
+  stayBroken(seconds(10))
 })
 
 it('reports a dead master, a lost quorum, and a deleted pod', () => {
