@@ -174,9 +174,9 @@ export class Cluster {
       sim: this.sim,
       requests: this.#machineDeps.requests,
       ingressHosts: new IngressHostResolver(this.sim, spec, publicAddresses),
-      diagnose: (response, url) => diagnose(response, url, storedObjects(this.sim, spec)),
+      diagnose: (response, url) => diagnose(response, url, storedObjects(this)),
       findBrokenLink: (hops) =>
-        spec.calls ? findBrokenLink(hops, this.sim, storedObjects(this.sim, spec)) : undefined,
+        spec.calls ? findBrokenLink(hops, this.sim, storedObjects(this)) : undefined,
     }
     this.#traffic = new TrafficGenerator(this.#trafficDeps, (visit) => {
       for (const listener of this.visitListeners) listener(visit)

@@ -1,6 +1,7 @@
 // Names the first call of a failed request that broke, says why, and finds the step that caused it.
 import type { Pod, Service } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { isReplacedWhileTerminating } from '../../api/machinery/replacement'
 import { keyOf, splitKey } from '../../api/object'
 import { faultCause, specCause, versionCause } from '../../client/causes'
 import { workloadNameOf } from '../../lab/explanations/pod-names'
@@ -100,8 +101,10 @@ function explainPods(
 ): BrokenLink | undefined {
   const machineOf = (pod: Pod) => pod.spec.nodeName ?? ''
   const isLost = (pod: Pod) => faultCause(sim.causes, machineOf(pod), []).steps.length > 0
+  // An evicted pod on a lost machine stays Terminating. It counts only if nothing replaces it.
+  const isIrreplaceable = (pod: Pod) => !isReplacedWhileTerminating(pod, () => undefined)
   const pods = podsOf(service, objects).filter(
-    (pod) => isLost(pod) || !pod.metadata.deletionTimestamp,
+    (pod) => !pod.metadata.deletionTimestamp || (isLost(pod) && isIrreplaceable(pod)),
   )
   // A machine that boots again still has the fault of its power.
   const down = pods.filter((pod) => isLost(pod) && sim.machine(machineOf(pod))?.power !== 'on')

@@ -58,11 +58,15 @@ it.each([
   ['mapped', 'Service mapped has no port 80. It has 8000.', 'Use port 8000. 80 is its targetPort'],
   ['open:30080', 'Service open has no port 30080', "The node port 30080 works at a node's address"],
   ['udp', 'Service udp has no TCP port 80. It has 80/UDP.', 'Add port 80 with protocol TCP'],
-  ['target', 'Nothing listens on port 8080', "targetPort 8080, but the pod's containerPort is 80"],
-  ['named', 'no ready endpoints', 'has targetPort http, but its pods have no port of that name'],
+  [
+    'target',
+    'Nothing listens on port 8080',
+    'on 80. Check service/target spec.ports[0].targetPort',
+  ],
+  ['named', 'no ready endpoints', 'Pod web has no port http. Check service/named'],
   ['typo', 'no ready endpoints', 'No pod has the labels app=wbe.'],
-  ['slow', 'no ready endpoints', "Service slow selects 1 pod, which isn't Ready."],
-  ['manual', 'no ready endpoints', 'Service manual has no selector.'],
+  ['slow', 'no ready endpoints', 'Container c fails its readiness probe'],
+  ['manual', 'no ready endpoints', 'It has no selector'],
   ['far', "The name far doesn't exist.", 'Use far.kube-public.'],
 ])('explains a request from a pod to %s by the objects', (host, text, mend) => {
   expect(failure(fromPod, host)).toMatchObject({

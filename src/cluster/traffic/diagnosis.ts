@@ -2,12 +2,13 @@
 // only where a packet ended, which is often not where the mistake is.
 import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import { parseAddress, withPort } from '../../api/machinery/address-range'
-import { isReady } from '../../api/machinery/conditions'
 import { resolveServiceHost } from '../../api/machinery/service-host'
-import { selectorTerms, serviceSelects } from '../../api/machinery/service-selector'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { type KubeObject, keyOf } from '../../api/object'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { TrafficResponse } from '../../lab/commands/commands'
+import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
+import { longText, sourceText } from '../../lab/diagnosis/text'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { shortName } from '../../lab/traffic/hop-text'
 import {
@@ -27,12 +28,21 @@ export interface DiagnosisObjects {
   pods(namespace: string): readonly Pod[]
   policy(key: string): KubeObject | undefined
   endpointSlice(service: Service): KubeObject | undefined
+  /** The Service's entry in the cluster's diagnosis. Undefined for a Service of the system. */
+  entry(service: Service): Entry | undefined
   /** The address of a node, for an example URL. Undefined if there is no node. */
   nodeIp(): string | undefined
 }
 
+interface ObservedCluster {
+  readonly sim: Simulation
+  readonly spec: ClusterSpec
+  diagnose(): Diagnosis
+}
+
 /** Reads the objects directly from etcd, which doesn't affect the run. */
-export function storedObjects(sim: Simulation, spec: ClusterSpec): DiagnosisObjects {
+export function storedObjects(cluster: ObservedCluster): DiagnosisObjects {
+  const { sim, spec } = cluster
   const list = <T extends KubeObject>(prefix: string) =>
     (newestMember(sim, spec)?.peek(prefix) ?? []).map(({ value, modRevision }): T => {
       const object = value as T
@@ -51,11 +61,13 @@ export function storedObjects(sim: Simulation, spec: ClusterSpec): DiagnosisObje
       list<KubeObject>(`${storagePrefix('discovery.k8s.io', 'endpointslices')}${namespace}/`).find(
         ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name,
       ),
+    entry: ({ metadata: { namespace = '', name } }) =>
+      entryOf(cluster.diagnose(), objectId({ kind: 'Service', namespace, name })),
     nodeIp: () => (runningAs('worker') ?? (spec.hosted ? undefined : runningAs('master')))?.ip,
   }
 }
 
-interface Diagnosis {
+interface Advice {
   /** A more precise replacement for the hop that failed. Undefined to keep that hop. */
   readonly hop?: Hop
   readonly mend: string
@@ -84,7 +96,7 @@ function diagnoseHop(
   before: readonly Hop[],
   target: Target,
   objects: DiagnosisObjects,
-): Diagnosis | undefined {
+): Advice | undefined {
   if (failed.type === 'name') {
     const caller = before.find((hop) => hop.type === 'call')?.pod
     return diagnoseName(failed, caller?.split('/')[0], objects)
@@ -118,7 +130,7 @@ function diagnoseName(
   hop: NameHop,
   clientNamespace: string | undefined,
   objects: DiagnosisObjects,
-): Diagnosis | undefined {
+): Advice | undefined {
   if (hop.fault !== 'unknown') return undefined
   const direct = resolveServiceHost(hop.name, '').find(({ hostname }) => hostname === undefined)
   const [name, namespace] = [direct?.name, direct?.namespace || undefined]
@@ -161,7 +173,7 @@ function diagnoseAddress(
   failed: Hop,
   { host, address, port }: Target & { readonly address: string },
   objects: DiagnosisObjects,
-): Diagnosis | undefined {
+): Advice | undefined {
   const services = objects.services()
   const internal = services.find(({ spec }) => spec.clusterIPs?.includes(address))
   if (internal && failed.type === 'route' && failed.fault === 'inside only') {
@@ -203,7 +215,7 @@ function fixForPort(service: Service, port: number): string {
 }
 
 /** Explains a request to a node on a Service's own port, instead of its node port. */
-function diagnoseNodePort(port: number, services: readonly Service[]): Diagnosis | undefined {
+function diagnoseNodePort(port: number, services: readonly Service[]): Advice | undefined {
   for (const service of services) {
     const nodePort = tcpPortsOf(service).find((one) => one.port === port)?.nodePort
     if (nodePort) return { mend: `At a node's address, ${nameOf(service)} has port ${nodePort}.` }
@@ -211,32 +223,21 @@ function diagnoseNodePort(port: number, services: readonly Service[]): Diagnosis
   return undefined
 }
 
-const containerPortsOf = ({ spec }: Pod) => spec.containers.flatMap(({ ports }) => ports ?? [])
-
 /** Explains why a Service's endpoint refused the connection. */
 function diagnoseTargetPort(
   hop: ServerHop,
   service: Service,
   objects: DiagnosisObjects,
-): Diagnosis | undefined {
+): Advice | undefined {
   const pod = objects.pods(service.metadata.namespace ?? '').find((one) => keyOf(one) === hop.pod)
   if (hop.fault !== 'refused' || !pod) return undefined
   if (pod.metadata.deletionTimestamp) {
     return { mend: 'The pod is terminating. A preStop hook that sleeps 5 s keeps it serving.' }
   }
-  const declared = containerPortsOf(pod).map(({ containerPort }) => containerPort)
-  const ifStarting = "If it's still starting, add a readiness probe."
-  if (declared.includes(hop.port)) {
-    return { mend: `Check that the program listens on port ${hop.port}. ${ifStarting}` }
-  }
-  const targetPort = `${nameOf(service)} has targetPort ${hop.port}`
-  if (declared.length === 0) {
-    return { mend: `${targetPort}. Check that the program listens there. ${ifStarting}` }
-  }
-  return {
-    hop: { ...hop, service: keyOf(service) },
-    mend: `${targetPort}, but the pod's containerPort is ${declared.join(', ')}. Change the targetPort.`,
-  }
+  const entry = objects.entry(service)
+  if (entry?.state !== 'stuck')
+    return { mend: 'If the program is still starting, add a readiness probe.' }
+  return { ...adviceOf(entry), hop: { ...hop, service: keyOf(service) } }
 }
 
 /** Returns the pods that a Service selects. */
@@ -245,26 +246,15 @@ export function podsOf(service: Service, objects: DiagnosisObjects): readonly Po
   return pods.filter((pod) => serviceSelects(service, pod.metadata))
 }
 
-/** Explains why a Service has no ready endpoints. */
-function diagnoseEndpoints(service: Service, objects: DiagnosisObjects): Diagnosis | undefined {
-  const selector = selectorTerms(service).join()
-  const name = nameOf(service)
-  if (!selector) return { mend: `${name} has no selector. Add one, or an EndpointSlice.` }
-  const pods = podsOf(service, objects)
-  if (pods.length === 0)
-    return { mend: `Check the selector of ${name}. No pod has the labels ${selector}.` }
-  const ready = pods.filter((pod) => isReady(pod) && !pod.metadata.deletionTimestamp)
-  if (ready.length === 0) {
-    const subject = pods.length === 1 ? "1 pod, which isn't" : `${pods.length} pods, but none is`
-    return { mend: `${name} selects ${subject} Ready. Check the status and the readiness probe.` }
-  }
-  const names = new Set(ready.flatMap(containerPortsOf).map((port) => port.name))
-  const unknown = service.spec.ports?.find(
-    ({ targetPort }) => typeof targetPort === 'string' && !names.has(targetPort),
-  )
-  return (
-    unknown && {
-      mend: `${name} has targetPort ${unknown.targetPort}, but its pods have no port of that name.`,
-    }
-  )
+/** Explains why a Service has no ready endpoints. Undefined if it needs none. */
+function diagnoseEndpoints(service: Service, objects: DiagnosisObjects): Advice | undefined {
+  const entry = objects.entry(service)
+  return entry && entry.state !== 'ok' ? adviceOf(entry) : undefined
+}
+
+/** Returns an entry's cause without a countdown, and the field to check. */
+function adviceOf(entry: Entry): Advice {
+  const { source } = entry
+  const check = source?.type === 'object' && source.field[1] ? ` Check ${sourceText(source)}.` : ''
+  return { mend: `${longText(entry, Number.POSITIVE_INFINITY)}${check}` }
 }
