@@ -1,11 +1,19 @@
 // Says why a workload failed, from what was recorded during an experiment.
 import type { Deployment } from '../../api/generated/apps-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { type Diagnosis, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
+import { longText } from '../../lab/diagnosis/text'
 import { durationText } from '../../lab/explanations/words'
-import { type Experiment, type Finding, nameOf, type TestedWorkload } from '../report'
+import {
+  type Experiment,
+  type Finding,
+  nameOf,
+  type TestedWorkload,
+  type WorkloadId,
+} from '../report'
 import { behaviorOf } from './app-objects'
 import type { FailureGroup } from './failures'
-import { type PodHistory, type PodRecord, waitingReason } from './pod-history'
+import type { PodHistory } from './pod-history'
 
 const guessesStart = ({ id, isStandIn }: TestedWorkload, pods: PodHistory) =>
   isStandIn && pods.of(id).every(({ pod }) => behaviorOf(pod).start === undefined)
@@ -16,17 +24,26 @@ export const startText = (workload: TestedWorkload, pods: PodHistory): string =>
 export const stopText = ({ isStandIn }: TestedWorkload): string =>
   `Requests still arrive after SIGTERM, and fail ${isStandIn ? 'if your program, like its stand-in,' : 'because the program'} closes its port at once.`
 
-export const waitText = ({ pod, awaitedDisk }: PodRecord): string =>
-  awaitedDisk && pod.status?.phase === 'Pending'
-    ? 'The new pod waits for its ReadWriteOnce disk, which is attached to another Node.'
-    : `The new pod ${waitingReason(pod)}.`
+/** Says why a workload lacks a pod, without a countdown. Empty if it lacks none. */
+export function diagnosisText(diagnosis: Diagnosis, id: WorkloadId): string {
+  const [namespace = '', kind = '', name = ''] = id.split('/')
+  const entry = entryOf(diagnosis, objectId({ kind, namespace, name }))
+  return entry ? longText(entry, Number.POSITIVE_INFINITY) : ''
+}
+
+interface Records {
+  readonly experiment: Experiment
+  readonly pods: PodHistory
+  /** As of the experiment's end. */
+  readonly diagnosis: Diagnosis
+}
 
 /** Explains why a workload had no pod that served. */
 export function downText(
   workload: TestedWorkload,
-  pods: PodHistory,
-  { kind, losesQuorum }: Experiment,
+  { experiment, pods, diagnosis }: Records,
 ): string {
+  const { kind, losesQuorum } = experiment
   if (losesQuorum) return 'Without a quorum, nothing replaces a pod.'
   if (workload.kind === 'Pod') return 'Nothing replaces it.'
   if (kind === 'rollout' || kind === 'bad-image') {
@@ -38,24 +55,15 @@ export function downText(
   const old = all.filter(({ createdAt }) => createdAt === undefined)
   const added = all.filter(({ createdAt, deletion }) => createdAt !== undefined && !deletion)
   const [first] = added
-  if (!first) return unreplacedText(workload.kind, old)
+  const cause = diagnosisText(diagnosis, workload.id)
+  if (!first) return cause
   const hasRecovered = added.some(({ pod }) => isReady(pod))
   if (!old.some((record) => pods.isDead(record)))
-    return hasRecovered ? 'Nothing serves until a new pod has started.' : waitText(first)
+    return hasRecovered ? 'Nothing serves until a new pod has started.' : cause
   const wait = `Kubernetes replaces a dead worker's pod only after ${durationText(first.createdAt ?? 0)}.`
   if (first.awaitedDisk && !hasRecovered)
     return "Its disk stays attached to the dead worker, so the new pod can't start. The taint out-of-service on that Node frees the disk."
-  return hasRecovered ? wait : `${wait} ${waitText(first)}`
-}
-
-function unreplacedText(kind: string, old: readonly PodRecord[]): string {
-  if (kind === 'DaemonSet') return "A DaemonSet's pod isn't replaced on another Node."
-  if (!old.some(({ deletion }) => deletion))
-    return "Nothing evicts it during the experiment, so it isn't replaced."
-  if (old.some(({ isGone }) => isGone)) return 'Its controller creates no new pod.'
-  return kind === 'StatefulSet'
-    ? "A StatefulSet's pod isn't replaced while its Node is unreachable."
-    : "Its controller waits for the old pod to end, which an unreachable Node can't confirm."
+  return hasRecovered ? wait : `${wait} ${cause}`
 }
 
 /** Describes failures that aren't due to the app. */

@@ -1,6 +1,6 @@
 // Decides which flaw of which workload did the harm that an experiment recorded.
 import type { Deployment } from '../../api/generated/apps-v1'
-import { isReady } from '../../api/machinery/conditions'
+import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { seconds } from '../../sim/time'
 import type { DataLoss, Store } from '../databases'
@@ -15,7 +15,7 @@ import {
   type TestedWorkload,
 } from '../report'
 import { flawsText } from '../text/flaws'
-import { commonText, downText, guessesOf, startText, stopText, waitText } from './cause-text'
+import { commonText, diagnosisText, downText, guessesOf, startText, stopText } from './cause-text'
 import type { FailureGroup } from './failures'
 import type { OutageLog } from './outages'
 import type { PodHistory, PodRecord } from './pod-history'
@@ -25,6 +25,7 @@ interface Facts {
   readonly experiment: Experiment
   readonly workloads: readonly TestedWorkload[]
   readonly pods: PodHistory
+  readonly diagnosis: Diagnosis
   readonly failures: readonly FailureGroup[]
   readonly outages: OutageLog
   /** The workloads of which two servers opened one data directory. */
@@ -107,7 +108,7 @@ function outageFinding(
   groups: readonly FailureGroup[],
   facts: Facts,
 ): OwnFinding | undefined {
-  const { outages, pods, experiment } = facts
+  const { outages, pods } = facts
   const outage = outages.byWorkload.get(workload.id)
   // A gap between two checks can still fail a visit.
   const { times = [] } = groups.find(({ symptom }) => symptom === 'no pod') ?? {}
@@ -128,7 +129,7 @@ function outageFinding(
   return {
     ...harm,
     flaw,
-    cause: isEarly ? startText(workload, pods) : downText(workload, pods, experiment),
+    cause: isEarly ? startText(workload, pods) : downText(workload, facts),
   }
 }
 
@@ -165,12 +166,9 @@ function errorsFinding(
 }
 
 function blockFinding({ id, kind }: TestedWorkload, facts: Facts): OwnFinding | undefined {
-  const { experiment, pods, refused } = facts
+  const { experiment, diagnosis, refused } = facts
   const harm = { harm: 'blocked', seconds: 0 } as const
-  const waiting = pods
-    .of(id)
-    .find(({ createdAt, deletion, pod }) => createdAt !== undefined && !deletion && !isReady(pod))
-  const wait = waiting ? waitText(waiting) : ''
+  const wait = diagnosisText(diagnosis, id)
   const { refusal } = refused.find(({ workload }) => workload === id) ?? {}
   if (refusal) {
     const cause = `${refusal.message.replace(/\.$/, '')}. ${wait}`.trim()

@@ -10,7 +10,7 @@ import { isReservation } from '../../transfer/copy/reservations'
 import { listNames } from '../../transfer/remedies/obstacle'
 import type { TestedWorkload, Untested } from '../report'
 import { type AppObjects, workloadIdOf } from './app-objects'
-import { waitingReason } from './pod-history'
+import { diagnosisText } from './cause-text'
 
 export function findUntested(
   cluster: Cluster,
@@ -28,7 +28,11 @@ export function findUntested(
     else if (isSystemNamespace(metadata.namespace)) reasons.set(id, `is in ${metadata.namespace}`)
     else reasons.set(id, 'runs no pod')
   }
-  for (const pod of objects.appPods()) reasons.set(workloadIdOf(pod), `${waitingReason(pod)} here`)
+  const diagnosis = cluster.diagnose()
+  for (const id of new Set(objects.appPods().map(workloadIdOf))) {
+    const cause = diagnosisText(diagnosis, id).replace(/\.$/, '')
+    reasons.set(id, cause ? `isn't ready here (${cause})` : "isn't ready here")
+  }
   for (const { id } of tested) reasons.delete(id)
   return [...reasons].map(([id, reason]) => ({ id, reason }))
 }
@@ -50,7 +54,10 @@ export function findGaps(
     .filter(({ metadata, spec }) => spec.selector && !isSystemNamespace(metadata.namespace))
     .filter((one) => !tested.some(({ services }) => services.includes(keyOf(one))))
     .map(({ metadata }) => metadata.name)
-  const unready = objects.appPods().filter((pod) => !isReady(pod))
+  const diagnosis = cluster.diagnose()
+  const unready = new Set(
+    objects.appPods().flatMap((pod) => (isReady(pod) ? [] : workloadIdOf(pod))),
+  )
   const shrinking = tested.filter(({ autoscaler, pods }) => {
     const spec = (autoscaler?.object as HorizontalPodAutoscaler | undefined)?.spec
     return spec && (spec.minReplicas ?? 1) === 1 && pods.length > 1
@@ -59,10 +66,11 @@ export function findGaps(
     machinesOffText(cluster),
     down.length > 0 &&
       `Down before any fault, and not checked: the ${pluralize(down.length, 'Service')} ${listNames(down)}.`,
-    ...tested.map(({ id, name }) => {
-      const pod = unready.find((one) => workloadIdOf(one) === id)
-      return pod && `Before any fault, a pod of ${name} ${waitingReason(pod)}.`
-    }),
+    ...tested.map(
+      ({ id, name }) =>
+        unready.has(id) &&
+        `Before any fault, a pod of ${name} isn't ready. ${diagnosisText(diagnosis, id)}`,
+    ),
     shrinking.length > 0 &&
       `An autoscaler may shrink ${listNames(shrinking.map(({ name }) => name))} to one pod, which wasn't tested.`,
   ].flatMap((text) => text || [])

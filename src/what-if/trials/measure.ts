@@ -71,6 +71,7 @@ export async function measure(host: TrialHost, options: MeasureOptions): Promise
     experiment,
     workloads,
     pods,
+    diagnosis: cluster.diagnose(),
     outages,
     shared,
     finished,

@@ -1,6 +1,5 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { findCondition, isReady } from '../../api/machinery/conditions'
-import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { keyOf } from '../../api/object'
 import type { Refusal, Write } from '../../client/causes'
 import type { Cluster } from '../../cluster/cluster'
@@ -97,15 +96,3 @@ export class PodHistory {
 
 export const isUnschedulable = (pod: Pod): boolean =>
   findCondition(pod, 'PodScheduled')?.status === 'False'
-
-/** Says why a pod isn't ready, as a predicate: `is in CrashLoopBackOff`. */
-export function waitingReason(pod: Pod): string {
-  if (isUnschedulable(pod)) {
-    const { message = '' } = findCondition(pod, 'PodScheduled') ?? {}
-    const reasons = message.replace(/\.? (no new claims|preemption:).*|\.$/, '')
-    return `can't be scheduled (${reasons})`
-  }
-  const reason = containerStatusesOf(pod).find(({ state }) => state?.waiting)?.state?.waiting
-    ?.reason
-  return reason ? `is in ${reason}` : "isn't ready"
-}

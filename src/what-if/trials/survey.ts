@@ -19,11 +19,11 @@ import { nameOf, type Visit, visitsPerSecond } from '../report'
 import { userPodIds } from '../shortcut'
 import type { NoReport, Survey, SurveyOptions } from '../trial'
 import { AppObjects, behaviorOf, workloadIdOf } from './app-objects'
+import { diagnosisText } from './cause-text'
 import { writeRecords } from './data/records'
 import { planExperiments } from './experiments'
 import { findGaps, findUntested, machinesOffText } from './gaps'
 import { historyOf, runLine, type TrialHost } from './host'
-import { waitingReason } from './pod-history'
 import { startVisitors, VisitLog } from './visits'
 import { findWorkloads } from './workloads'
 
@@ -170,12 +170,14 @@ async function explainFailure(
   const waiting = new Map(app.waitingPods().map((pod) => [workloadIdOf(pod), pod]))
   const names = new Set(new AppObjects(cluster.objects()).appPods().map(workloadIdOf).map(nameOf))
   const call = hop && hopsOfCall(hops, hops.indexOf(hop)).find((one) => one.type === 'call')
+  const diagnosis = cluster.diagnose()
   const pods: string[] = []
-  for (const pod of [...waiting.values()].slice(0, 3)) {
+  for (const [id, pod] of [...waiting].slice(0, 3)) {
     const { namespace = '', name } = pod.metadata
     const { stdout } = await runLine(host, kubectl('logs', name, '-n', namespace))
     const [error] = /^.*(error|fatal|emerg).*$/im.exec(stdout) ?? []
-    pods.push(`${name} ${waitingReason(pod)}${error ? `, and logs "${error.trim()}"` : ''}.`)
+    const logs = error ? `, and logs "${error.trim()}"` : ''
+    pods.push(`${name} isn't ready${logs}. ${diagnosisText(diagnosis, id)}`.trim())
   }
   return [
     `Simulated visits to ${listNames([url, ...otherUrls])} fail before any fault, so none of these was tested: ${formatList([...names])}.`,
