@@ -30,6 +30,7 @@ export function createAuto(cluster: Cluster): Auto {
   const auto = new Auto({
     topology: topologyOf(spec),
     now: () => sim.now,
+    diagnose: () => cluster.diagnose(),
     step: () => cluster.stepStatuses?.at(-1),
     votersOf: (step) => votersOf(cluster, step),
   })

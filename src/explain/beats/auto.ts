@@ -1,12 +1,12 @@
 // Auto's state between two plans. The host supplies the wall time, and runs the clock.
+import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import type { AutoOptions, AutoRequest, AutoState, Beat } from '../../lab/explanations/auto'
 import type { StepStatus } from '../../lab/lessons/lesson-step'
-import { isSystemNamespace } from '../../lab/spec/system-namespaces'
-import type { LabState } from '../../lab/state'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { BeatQueue, type BeatSources } from './beat-queue'
 import { nextStop, type Pace, planPace, type Wait, waitMin } from './plan'
+import { componentTimers, diagnosedWaits, type Timers } from './timers'
 import { type Action, type PodWait, UserActions } from './user-actions'
 
 /** A goal without a timer is skipped toward slowly at first. The lessons' bot allows ten minutes. */
@@ -15,13 +15,16 @@ const goalLimits = [seconds(30), minutes(10)]
 /** Deferred beats also wait for the controllers to act on the last object. */
 const lastSyncs = millis(100)
 
+/** While nothing is skipped, a diagnosis is reused for this much wall time. It reads every pod. */
+const diagnosisLifetimeMs = 250
+
 export interface AutoSources extends Omit<BeatSources, 'actions'> {
   now(): Micros
+  diagnose(): Diagnosis
   /** The latest step of a lesson that has begun in the run. Undefined if there is none. */
   step(): StepStatus | undefined
 }
 
-type Timers = Pick<LabState, 'deadlines' | 'rescales' | 'detachWaits'>
 type TimedWait = Wait & { readonly action: Action }
 
 /** What the clock does until `untilMs` of wall time, or until a beat or the end of a skip. */
@@ -30,13 +33,16 @@ export interface Tempo {
   readonly untilMs: number
 }
 
-/** Paces a run. It only reads the cause record and the timers, so it can't change the run. */
+/** Paces a run. It only reads the cause record, the diagnosis and the timers, so it can't change the run. */
 export class Auto {
   readonly #sources: AutoSources
   readonly #actions = new UserActions()
   readonly #beats: BeatQueue
   #options: AutoOptions = { holdsBeats: false, skipsWaits: 'never' }
   #timers: Timers = {}
+  #diagnosed:
+    | { readonly diagnosis: Diagnosis; readonly time: Micros; readonly wallMs: number }
+    | undefined
   #isPacing = false
   #deferredUntil: Micros = 0
   #quietSinceMs = 0
@@ -44,7 +50,8 @@ export class Auto {
   #skip: (Extract<Pace, { type: 'skip' }> & { readonly from: Micros }) | undefined
   /** The user's latest action at the time of the previous plan. */
   #plannedAction: Action | undefined
-  #isWaitRequested = false
+  /** The wait that is skipped without a lead: `next` on request, or the one that stopped for a beat. */
+  #requested: Wait | 'next' | undefined
   /** The step whose goals the user has asked to skip to, and when. */
   #goal: { readonly beganAt: Micros; readonly since: Micros } | undefined
   #state: AutoState = {}
@@ -96,7 +103,7 @@ export class Auto {
     }
     if (this.#isPacing) this.#held = undefined
     this.#skip = undefined
-    this.#isWaitRequested = request.type === 'skip'
+    this.#requested = request.type === 'skip' ? 'next' : undefined
     this.#quietSinceMs = wallMs
     if (request.type === 'interrupt') return
     for (const { action } of this.#waits()) action.isWatched = request.type === 'watch'
@@ -112,7 +119,7 @@ export class Auto {
     this.#isPacing = false
     this.#quietSinceMs = wallMs
     this.#skip = undefined
-    this.#isWaitRequested = false
+    this.#requested = undefined
     // A pause keeps the beats, so that a teacher can stop at one.
     if (this.#held?.time !== this.#sources.now()) {
       this.#held = undefined
@@ -126,17 +133,17 @@ export class Auto {
     this.#isPacing = true
     if (this.#options.isAsleep) return { speed: 0, untilMs: Number.POSITIVE_INFINITY }
     if (this.#held && wallMs < this.#held.untilMs) return { speed: 0, untilMs: this.#held.untilMs }
-    const isSkipOver = this.#skip && now >= this.stopTime
+    this.#diagnose(now, wallMs)
+    const isSkipOver = this.#skip && (now >= this.stopTime || !this.#isPending(this.#skip.wait))
     if (this.#held || isSkipOver || this.#actions.latest !== this.#plannedAction) {
       this.#quietSinceMs = wallMs
       // A skip that only stopped for a beat goes on after it.
-      const remaining = isSkipOver ? (this.#skip?.wait.until ?? 0) - now : 0
-      if (remaining >= waitMin && this.#beats.pending.length > 0) this.#isWaitRequested = true
+      if (isSkipOver && this.#beats.pending.length > 0) this.#requested = this.#skip?.wait
       this.#held = this.#skip = undefined
     }
     this.#plannedAction = this.#actions.latest
     const pace = this.#skip ?? this.#planPace(now, wallMs)
-    this.#isWaitRequested &&= this.#beats.pending.length > 0
+    if (this.#beats.pending.length === 0) this.#requested = undefined
     if (pace.type === 'hold') {
       const beat = this.#beats.shift(now)
       this.#held = { beat, time: now, untilMs: wallMs + pace.durationMs }
@@ -148,6 +155,14 @@ export class Auto {
     const state = pace.skipsInMs === undefined ? 'offered' : 'planned'
     this.#publish({ wait: wait && { ...this.#describe(wait), state } })
     return { speed: 1, untilMs: wallMs + skipsInMs }
+  }
+
+  #diagnose(time: Micros, wallMs: number): void {
+    const last = this.#diagnosed
+    const isUrgent = this.#skip !== undefined || this.#requested !== undefined
+    const isRecent = last && !isUrgent && wallMs < last.wallMs + diagnosisLifetimeMs
+    if (isRecent || last?.time === time) return
+    this.#diagnosed = { diagnosis: this.#sources.diagnose(), time, wallMs }
   }
 
   #runSkip(pace: Extract<Pace, { type: 'skip' }>, now: Micros): Tempo {
@@ -172,13 +187,17 @@ export class Auto {
     if (isGoalOver || now >= (this.#goal?.since ?? 0) + Math.max(...goalLimits)) {
       this.#goal = undefined
     }
+    const requested = this.#requested
+    const isRequested =
+      requested === 'next' ||
+      (requested && requested.until - now >= waitMin && this.#isPending(requested))
     return planPace({
       now,
       beats: this.#beats.pending,
       waits: this.#waits(),
       quietMs: wallMs - this.#quietSinceMs,
       skipsWaits: this.#options.skipsWaits,
-      request: this.#isWaitRequested ? 'wait' : this.#goal && 'goal',
+      request: isRequested ? 'wait' : this.#goal && 'goal',
       step: step && { beganAt: step.beganAt, hasOpenGoal },
     })
   }
@@ -194,36 +213,27 @@ export class Auto {
     return !step || (step.doneAt === undefined && step.goals.some(({ holds }) => !holds))
   }
 
-  /** The components' timers have no recorded cause until they expire, so they count for the latest action. */
+  /** False once a wait has ended or is canceled. Its deadline may have moved. */
+  #isPending({ type, isDiagnosed }: Wait): boolean {
+    return this.#waits().some((wait) => wait.type === type && wait.isDiagnosed === isDiagnosed)
+  }
+
+  /** Most timers have no recorded cause until they expire, so they count for the latest action. */
   #waits(): readonly TimedWait[] {
-    const { deadlines = [], rescales = [], detachWaits = [] } = this.#timers
-    const { masters } = this.#sources.topology
     const action = this.#actions.latest
+    const { masters } = this.#sources.topology
+    const diagnosis = this.#diagnosed?.diagnosis
     const since = this.#goal?.since
-    const timers: Omit<PodWait, 'action'>[] = [
-      ...deadlines.flatMap((deadline) => {
-        const isHidden =
-          deadline.type === 'podEviction'
-            ? isSystemNamespace(deadline.pod.split('/')[0])
-            : deadline.type !== 'leaseExpiry' && masters.includes(deadline.machine)
-        return isHidden ? [] : { type: deadline.type, until: deadline.at }
-      }),
-      ...rescales.map(({ at }) => ({ type: 'rescale', until: at }) as const),
-      ...detachWaits.map(({ until }) => ({ type: 'detach', until }) as const),
-      ...(since === undefined ? [] : goalLimits).map(
-        (limit) => ({ type: 'goal', until: (since ?? 0) + limit }) as const,
-      ),
-    ]
-    return [...timers.map((timer) => ({ ...timer, action })), ...this.#actions.podWaits].map(
-      ({ type, until, action }) => ({
-        type,
-        until,
-        action,
-        actionTime: action.time,
-        skipCount: otherSkips(action, type, until).length,
-        isWatched: action.isWatched,
-      }),
+    const goals = (since === undefined ? [] : goalLimits).map(
+      (limit) => ({ type: 'goal', until: (since ?? 0) + limit }) as const,
     )
+    const timers = [...componentTimers(this.#timers, diagnosis, masters), ...goals].map(
+      (timer) => ({ ...timer, action }),
+    )
+    return [
+      ...diagnosedWaits(diagnosis).map((wait) => timedWait({ ...wait, action }, true)),
+      ...[...timers, ...this.#actions.podWaits].map((wait) => timedWait(wait, false)),
+    ]
   }
 
   #publish(state: AutoState): void {
@@ -232,6 +242,12 @@ export class Auto {
       JSON.stringify(state.wait) === JSON.stringify(this.#state.wait)
     if (!isSame) this.#state = state
   }
+}
+
+function timedWait({ type, until, action }: PodWait, isDiagnosed: boolean): TimedWait {
+  const { time: actionTime, isWatched } = action
+  const skipCount = otherSkips(action, type, until).length
+  return { type, until, isDiagnosed, action, actionTime, skipCount, isWatched }
 }
 
 /** A skip that was interrupted doesn't count against its own wait. */

@@ -13,6 +13,7 @@ const beat = (changes: Partial<PendingBeat> = {}): PendingBeat => ({
 const wait = (lengthSeconds: number, changes: Partial<Wait> = {}): Wait => ({
   type: 'podEviction',
   until: now + seconds(lengthSeconds),
+  isDiagnosed: true,
   actionTime: seconds(50),
   skipCount: 0,
   isWatched: false,
@@ -50,6 +51,16 @@ it.each<[string, Partial<PaceFacts>, string]>([
     'the earliest of two',
     { waits: [wait(300), wait(40, { type: 'nodeNotReady' })] },
     'skip nodeNotReady at 10×',
+  ],
+  [
+    'a timer that nothing waits for',
+    { waits: [wait(300, { isDiagnosed: false })] },
+    'offer podEviction',
+  ],
+  [
+    'such a timer in a lesson',
+    { waits: [wait(300, { isDiagnosed: false })], step },
+    'skip podEviction at 75×',
   ],
   ['a busy user', { waits: [wait(300)], skipsWaits: 'onRequest' }, 'offer podEviction'],
   [

@@ -21,6 +21,8 @@ export const skipsMax = 2
 export interface Wait {
   readonly type: WaitType
   readonly until: Micros
+  /** Whether an entry of the diagnosis waits for it. Otherwise, it is only a component's timer. */
+  readonly isDiagnosed: boolean
   /** When the user's action that it follows from happened. Undefined if that was before a reload. */
   readonly actionTime: Micros | undefined
   /** How many other waits of this type and action were skipped. */
@@ -90,7 +92,9 @@ function nextWait(facts: PaceFacts): Wait | undefined {
   return next
 }
 
-function isSkippable({ actionTime, skipCount }: Wait, { step }: PaceFacts): boolean {
+/** A lesson's goal can depend on any timer, also while nothing is `waiting`. */
+function isSkippable({ isDiagnosed, actionTime, skipCount }: Wait, { step }: PaceFacts): boolean {
+  if (!isDiagnosed && !step) return false
   return actionTime !== undefined && actionTime > (step?.beganAt ?? 0) && skipCount < skipsMax
 }
 

@@ -31,7 +31,7 @@ export interface Action {
   isWatched: boolean
 }
 
-/** A timer that one pod waits for. */
+/** A kubelet's timer for one pod. The diagnosis has none for a crash loop, or a surplus pod's stop. */
 export interface PodWait {
   readonly type: WaitType
   readonly until: Micros
@@ -147,13 +147,8 @@ export class UserActions {
     if (step.verb === 'stop' && progress?.stage === 'stopping') {
       wait('gracePeriod', seconds(progress.pod.metadata.deletionGracePeriodSeconds ?? 0))
     }
-    const started = progress?.pod.spec.containers.find(({ name }) => name === container)
-    if (step.verb !== 'start' || !progress || !started) return
-    progress.stage = 'unready'
-    const delays = [started.startupProbe, started.readinessProbe].map(
-      (probe) => probe?.initialDelaySeconds ?? 0,
-    )
-    wait('probeDelay', seconds(Math.max(...delays)))
+    const isMain = progress?.pod.spec.containers.some(({ name }) => name === container)
+    if (step.verb === 'start' && progress && isMain) progress.stage = 'unready'
   }
 }
 

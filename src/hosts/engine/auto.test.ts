@@ -141,6 +141,42 @@ it('skips nothing for a busy user until they ask, and nothing that they want to 
   expect((run.now - before) / seconds(10)).toBeCloseTo(1, 1)
 })
 
+describe('a deadline that is canceled', () => {
+  const skipsOf = ({ shown }: { shown: string[] }) => shown.filter((one) => one.startsWith('skip'))
+
+  it.each([
+    [5, 'nodeNotReady'],
+    [14, 'podEviction'],
+  ])('ends the skip when the worker is on again after %i s', async (wallSeconds, type) => {
+    const run = await new Watched().start(web)
+    const machine = run.nodeOfWeb
+    await run.perform({ type: 'powerOff', machine })
+    await run.watch(wallSeconds)
+    expect(run.engine.driver.state().auto?.wait).toMatchObject({ type, state: 'skipping' })
+    const before = run.now
+    await run.perform({ type: 'powerOn', machine })
+    expect(skipsOf(await run.watch(30))).toEqual([])
+    expect(run.now - before).toBeLessThan(seconds(31))
+  })
+
+  it("isn't skipped to once the load balancer is on again", async () => {
+    const run = await new Watched().start(web)
+    await run.perform({ type: 'powerOff', machine: 'lb-1' })
+    await run.perform({ type: 'advance', by: '70s' })
+    await run.perform({ type: 'powerOn', machine: 'lb-1' })
+    expect(skipsOf(await run.watch(40))).toEqual([])
+  })
+
+  it("isn't even offered for a kubelet that restarts", async () => {
+    const run = await new Watched().start(web)
+    await run.perform({ type: 'crashProcess', machine: run.nodeOfWeb, process: 'kubelet' })
+    for (let second = 0; second < 20; second++) {
+      await run.watch(1)
+      expect(run.engine.driver.state().auto?.wait).toBeUndefined()
+    }
+  })
+})
+
 it("skips toward the goals of a lesson's step, and no further", async () => {
   const run = await new Watched().start(web)
   run.engine.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always', isInLesson: true })
