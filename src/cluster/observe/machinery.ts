@@ -68,9 +68,11 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     },
     runs(pod) {
       const running = sandboxOf(pod)?.containers ?? []
-      return pod.spec.containers.every(({ name }) =>
-        running.some(({ config, exited }) => config.name === name && !exited.done),
-      )
+      for (const { name } of pod.spec.containers) {
+        if (!running.some(({ config, exited }) => config.name === name && !exited.done))
+          return false
+      }
+      return true
     },
     lastRun(pod, container) {
       const machine = machineOf(pod)

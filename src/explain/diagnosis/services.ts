@@ -2,6 +2,7 @@
 
 import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import type { ObjectMeta } from '../../api/generated/meta-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorTerms, serviceSelects, usesSelector } from '../../api/machinery/service-selector'
@@ -91,17 +92,20 @@ export function selectedWorkloads(
   service: Service,
 ): readonly KubeObject[] {
   const { namespace } = service.metadata
-  return context
-    .once(workloadsOf)
-    .filter(
-      (workload) =>
-        workload.metadata.namespace === namespace &&
-        (predictLabels(workload).some((labels) => serviceSelects(service, { namespace, labels })) ||
-          context.objects
-            .podsOf(workload)
-            .some((pod) => isPodActive(pod) && serviceSelects(service, pod.metadata))),
-    )
+  const { objects } = context
+  const selects = ({ labels }: Pick<ObjectMeta, 'labels'>) =>
+    serviceSelects(service, { namespace, labels })
+  const own = context.once(workloadsOf).filter(({ metadata }) => metadata.namespace === namespace)
+  const declared = own.filter((workload) => context.once(labelsOf, workload).some(selects))
+  // Only a label that was set on the pods themselves needs a search through all of them.
+  if (declared.length > 0) return declared
+  return own.filter((one) =>
+    objects.podsOf(one).some((pod) => isPodActive(pod) && selects(pod.metadata)),
+  )
 }
+
+const labelsOf = (_: DiagnosisContext, workload: KubeObject) =>
+  predictLabels(workload).map((labels) => ({ labels }))
 
 /** Explains a port without endpoints. Undefined if its workloads ask for no pods. */
 function emptyVerdict(
