@@ -19,10 +19,10 @@ export interface DiagnoserSources extends MachinerySources {
   lastWriter(): EtcdMember | undefined
 }
 
-/** A program can close a port without a step in the cause record. A healthy cluster is checked this often. */
-const healthyAgeMax = seconds(30)
-/** Waits also end without a step, as when a slow server begins to listen. */
-const troubledAgeMax = seconds(0.5)
+/** A wait can end without a step in the cause record, as when a slow server begins to listen. */
+const waitingAgeMax = seconds(0.5)
+/** Other states rarely change without a step. */
+const steadyAgeMax = seconds(10)
 
 /** Diagnoses a simulated cluster. It only reads, so it never changes the run. */
 export class Diagnoser {
@@ -58,11 +58,11 @@ export class Diagnoser {
     if (last && now < last.expiresAt && jsonEqual(last.inputs, inputs)) return last.diagnosis
     const fresh = this.diagnose()
     const diagnosis = last && jsonEqual(last.diagnosis, fresh) ? last.diagnosis : fresh
-    const isHealthy = fresh.entries.every(({ state }) => state === 'ok')
+    const isWaiting = fresh.entries.some(({ state }) => state === 'waiting')
     this.#latest = {
       diagnosis,
       inputs,
-      expiresAt: now + (isHealthy ? healthyAgeMax : troubledAgeMax),
+      expiresAt: now + (isWaiting ? waitingAgeMax : steadyAgeMax),
     }
     return diagnosis
   }

@@ -11,6 +11,7 @@ import { assert } from '../../std/assert'
 import { AutoPacer } from './auto-pacer'
 import { CaptionFeed } from './caption-feed'
 import { Connections } from './connections'
+import { DiagnosisFeed } from './diagnosis-feed'
 import { DownloadRunner } from './download/download-runner'
 import type { EngineOptions } from './engine-options'
 import { Journal } from './journal'
@@ -35,7 +36,7 @@ export class Driver {
   readonly apiProbe: ApiProbe
   readonly journal: Journal
   readonly connections: Connections
-  readonly states = new StateFeed(() => this.state())
+  readonly states = new StateFeed((mayLag) => this.state(mayLag))
   readonly downloads: DownloadRunner
   readonly messages = new MessageFeed()
   readonly captions = new CaptionFeed(() => this.#extras?.createNarration(this.cluster))
@@ -45,6 +46,7 @@ export class Driver {
   recorder: (Pick<PacedSimulation, 'runUntil'> & { flush(): void }) | undefined
   readonly #options: EngineOptions
   readonly #clock: AutoPacer
+  readonly #diagnoses = new DiagnosisFeed(() => this.cluster.recentDiagnosis)
   readonly #taskLoop = createTaskLoop(() => this.#runSlice())
   /** The inputs that wait for a lazy module, in the order of their arrival. */
   readonly #heldInputs: (() => void)[] = []
@@ -143,7 +145,7 @@ export class Driver {
     this.journal.record({ command: { type: 'speed', speed } })
   }
 
-  state(): LabState {
+  state(mayLag = false): LabState {
     // The pacer has no speed during the boot, but the clock isn't paused: it will run afterwards.
     const { speed } = this.#activity === 'booting' ? this.#options : this.#clock
     const physical = this.cluster.physicalState()
@@ -154,7 +156,9 @@ export class Driver {
     auto?.setTimers(physical)
     return {
       ...physical,
-      ...(isTold && { diagnosis: this.cluster.recentDiagnosis }),
+      ...(isTold && {
+        diagnosis: this.#diagnoses.read(mayLag && (speed !== 0 || this.#activity !== 'steady')),
+      }),
       ...(bottlenecks && { bottlenecks }),
       ...(auto && { auto: auto.state }),
       api: this.#activity === 'replaying' ? undefined : this.apiProbe.health,

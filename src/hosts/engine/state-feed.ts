@@ -14,18 +14,19 @@ type Listener = (state: LabState) => void
 
 /** Publishes the lab's state to subscribers, at a limited rate. */
 export class StateFeed {
-  readonly #state: () => LabState
+  readonly #state: (mayLag: boolean) => LabState
   readonly #listeners = new Set<Listener>()
   #publishedAtMs = 0
   #publishedTime = -1
 
-  constructor(state: () => LabState) {
+  /** `mayLag` is true for a periodic update, whose costly parts may be a moment old. */
+  constructor(state: (mayLag: boolean) => LabState) {
     this.#state = state
   }
 
   subscribe(listener: Listener): () => void {
     this.#listeners.add(listener)
-    listener(this.#state())
+    listener(this.#state(false))
     return () => this.#listeners.delete(listener)
   }
 
@@ -37,7 +38,7 @@ export class StateFeed {
     if (this.#listeners.size === 0) return
     const nowMs = performance.now()
     if (!force && nowMs - this.#publishedAtMs < intervalMs) return
-    const state = this.#state()
+    const state = this.#state(!force)
     if (!force && state.time === this.#publishedTime) return
     this.#publishedAtMs = nowMs
     this.#publishedTime = state.time

@@ -1,6 +1,7 @@
 // Tests built-in lessons with the bot. `npm run lesson -- test FILE` does so with three seeds.
 import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
+import type { Engine } from '../../hosts/engine/engine'
 import { formatProblem } from '../../hosts/server/lesson-files'
 import type { BotEvent } from '../../lessons/bot/plays'
 import { revisionOf } from '../../lessons/format/revision'
@@ -8,6 +9,7 @@ import answers from '../../lessons/predictions/answers.json'
 import { choiceLetter } from '../../lessons/predictions/solution'
 import { THIS_BUILD } from '../../ui/session/runs/this-build'
 import { parseValidLesson } from '../stored/student'
+import { challengeCauses } from './challenge-causes'
 import { type LoadedLesson, loadedLessons } from './lesson-texts'
 import { playLesson } from './play-lesson'
 import playedTexts from './played-texts.json'
@@ -44,7 +46,14 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
     const right = prediction?.choices.indexOf(event.rightChoices[0]!)
     letterByLine.set(line, right === undefined ? '-' : choiceLetter(right))
   }
-  const problems = await playLesson(text, { onEvent, seeds: [seed], playsOnlyFirstSolutions })
+  const [, challenge] = /fix-it\/(\d+)-/.exec(path) ?? []
+  let causes: readonly (string | undefined)[] | undefined
+  const onStepBegin = ({ cluster }: Engine) => {
+    if (challenge) causes ??= cluster.diagnose().entries.map(({ cause }) => cause?.type)
+  }
+  const options = { onEvent, seeds: [seed], playsOnlyFirstSolutions }
+  const problems = await playLesson(text, options, onStepBegin)
+  if (challenge) expect(causes).toContain(challengeCauses[Number(challenge) - 1])
   const lines = problems.map((problem) => formatProblem(path, problem))
   expect(lines, `To reproduce: npx vitest run src/testing/courses -t ${path}`).toEqual([])
   expect(playCount).toBeGreaterThan(0)

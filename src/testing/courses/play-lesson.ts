@@ -10,12 +10,18 @@ import type { Problem } from '../../lessons/format/lesson'
 export async function playLesson(
   text: string,
   options: Partial<BotOptions> = {},
+  onStepBegin?: (engine: Engine) => void,
 ): Promise<readonly Problem[]> {
   const failures: Problem[] = []
   const onFailure = (message: string) =>
     failures.push({ line: 1, message: `The simulation stopped: ${message}` })
   const startCluster = (spec: ClusterSpec) => {
     const session = new Engine({ spec, speed: 0, onFailure })
+    const command = session.command.bind(session)
+    session.command = (commands) => {
+      if (commands[0]?.type === 'beginStep') onStepBegin?.(session)
+      return command(commands)
+    }
     return { lab: session, close: () => session.close() }
   }
   const problems = await testLesson(text, { startCluster, seeds: [1], isQuick: true, ...options })
