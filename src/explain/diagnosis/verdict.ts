@@ -2,7 +2,7 @@
 
 import type { KubeObject } from '../../api/object'
 import type { Cause } from '../../lab/diagnosis/causes'
-import type { FieldPath, Source, Verdict, WaitType } from '../../lab/diagnosis/diagnosis'
+import type { Entry, FieldPath, Source, Verdict, WaitType } from '../../lab/diagnosis/diagnosis'
 import type { StepObject } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 
@@ -18,7 +18,9 @@ export function stuck(cause: Cause, source?: Source, message?: string): Verdict 
 
 /** Returns the verdict of the entry `id` as that of an entry which depends on it. Undefined for `ok`. */
 export function inherit(verdict: Verdict | undefined, id: string): Verdict | undefined {
-  return verdict && verdict.state !== 'ok' ? { ...verdict, via: id } : undefined
+  if (!verdict || verdict.state === 'ok') return undefined
+  const { counts: _, ...inherited }: Verdict & Pick<Entry, 'counts'> = verdict
+  return { ...inherited, via: id }
 }
 
 const severities = { ok: 0, unknown: 1, waiting: 2, stuck: 3 }
