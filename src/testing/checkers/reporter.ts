@@ -93,8 +93,17 @@ export const storageRareEvents = [
   'a disk was taken from an isolated machine',
 ] as const
 
+/** The events that the diagnosis swarm should reach occasionally. */
+export const diagnosisRareEvents = [
+  'the control plane was stuck',
+  'a part of the app was stuck',
+  'a wait lasted until its deadline',
+  'a result counted the failed visits',
+] as const
+
 export type RareEvent = (
   | typeof rareEvents
   | typeof cloudRareEvents
   | typeof storageRareEvents
+  | typeof diagnosisRareEvents
 )[number]

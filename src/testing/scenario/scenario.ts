@@ -358,7 +358,7 @@ export class Scenario {
 
 const refs = Object.values(resources) as readonly ResourceRef[]
 
-function refOf(object: KubeObject): ResourceRef {
+export function refOf(object: KubeObject): ResourceRef {
   const ref = refs.find((r) => r.kind === object.kind && apiVersionOf(r) === object.apiVersion)
   if (!ref) throw new Error(`no resource for ${object.apiVersion} ${object.kind}`)
   return ref

@@ -90,7 +90,7 @@ export function tryCommand(c: Scenario, command: LabCommand): void {
 
 export const randomDuration = (random: Random): Micros => millis(random.between(500, 25_000))
 
-function pick<T>(random: Random, from: readonly T[]): T {
+export function pick<T>(random: Random, from: readonly T[]): T {
   return from[random.below(from.length)] as T
 }
 

@@ -1,5 +1,12 @@
 // `npm run swarm`: runs a range of swarm seeds, and prints failures and the counts of rare events.
-import { cloudRareEvents, rareEvents, storageRareEvents } from '../checkers/reporter'
+import {
+  cloudRareEvents,
+  diagnosisRareEvents,
+  rareEvents,
+  storageRareEvents,
+} from '../checkers/reporter'
+import { runMistakes } from './diagnosis/run-mistakes'
+import { runDiagnosisSeed } from './diagnosis/run-seed'
 import { runSeed, type SeedReport } from './run-seed'
 import { runStorageSeed } from './storage/run-seed'
 
@@ -18,6 +25,8 @@ const profiles: readonly Profile[] = [
     run: (seed) => runSeed(seed, 'cloud'),
   },
   { flag: '--storage', expectedEvents: storageRareEvents, run: runStorageSeed },
+  { flag: '--diagnosis', expectedEvents: diagnosisRareEvents, run: runDiagnosisSeed },
+  { flag: '--mistakes', expectedEvents: [], run: runMistakes },
 ]
 
 interface Options {
@@ -40,7 +49,8 @@ function optionsOf(args: readonly string[]): Options | undefined {
 function main(args: readonly string[]): number {
   const options = optionsOf(args)
   if (!options) {
-    console.error('usage: npm run swarm -- [--cloud | --storage] [--seeds N] [--seed FIRST]')
+    const flags = profiles.map(({ flag }) => flag).join(' | ')
+    console.error(`usage: npm run swarm -- [${flags}] [--seeds N] [--seed FIRST]`)
     return 1
   }
   const counts = new Map<string, number>()

@@ -85,6 +85,16 @@ export interface SeedReport {
   readonly traceHash: string
 }
 
+export function reportOf(c: Scenario, reporter?: InvariantReporter): SeedReport {
+  return {
+    seed: c.spec.seed,
+    counts: reporter?.counts() ?? new Map(),
+    revisions: c.cluster.revision,
+    virtualTime: c.now,
+    traceHash: c.sim.traceHash(),
+  }
+}
+
 /** Where the machines of a swarm run are hosted. */
 export type Site = 'bare metal' | 'cloud'
 

@@ -6,7 +6,7 @@ import { InvariantReporter } from '../../checkers/reporter'
 import { DiskRules, storageFindings } from '../../checkers/storage-rules'
 import { type Scenario, scenario } from '../../scenario/scenario'
 import { healAll } from '../faults'
-import type { SeedReport } from '../run-seed'
+import { reportOf, type SeedReport } from '../run-seed'
 import { healStorage, storageFaults } from './faults'
 import { storageActions, writers, writtenClaims } from './workload'
 
@@ -50,13 +50,7 @@ class StorageRun {
     this.#injectFaults()
     c.inject('swarm.heal', () => healAll(c))
     this.#converge()
-    return {
-      seed: c.spec.seed,
-      counts: this.#reporter.counts(),
-      revisions: c.cluster.revision,
-      virtualTime: c.now,
-      traceHash: c.sim.traceHash(),
-    }
+    return reportOf(c, this.#reporter)
   }
 
   #advance(duration: Micros): void {

@@ -1,0 +1,255 @@
+// Finds out whether the subject of a diagnosis' entry works, from the API's objects, the machines
+// and real requests. It uses only the entry's id and object, and none of the diagnosis' code.
+import type { DaemonSet, Deployment, StatefulSet } from '../../api/generated/apps-v1'
+import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
+import type { Job } from '../../api/generated/batch-v1'
+import type { Node, PersistentVolumeClaim, Pod, Service } from '../../api/generated/core-v1'
+import type { Ingress } from '../../api/generated/networking-v1'
+import { hasCondition, isReady } from '../../api/machinery/conditions'
+import { controllerOf, type KubeObject, keyOf, resourcePath } from '../../api/object'
+import { NAMESPACES } from '../../api/resources'
+import { ownUserAgent } from '../../client/request'
+import type { TrafficResponse } from '../../lab/commands/commands'
+import { type Entry, objectId } from '../../lab/diagnosis/diagnosis'
+import type { Machine } from '../../sim/machine'
+import type { Micros } from '../../sim/time'
+import { groupBy } from '../../std/group-by'
+import type { Scenario } from '../scenario/scenario'
+import { runtimeOf } from './runtime-rules'
+
+/** Filled in as the requests end. Between `failure` and `isWhole`, either state is true. */
+export interface Health {
+  /** Why `ok` would be false. Undefined if it wouldn't. */
+  failure?: string | undefined
+  /** Whether nothing at all is wrong, so that `stuck` would be false. */
+  isWhole: boolean
+  /** When the failed request ended. Undefined unless a request has failed. */
+  failedAt?: Micros
+}
+
+export interface PodCounts {
+  readonly wanted: number
+  readonly total: number
+  readonly reportedReady: number
+  /** The pods that are Ready in the API, and whose containers all run. */
+  readonly running: readonly Pod[]
+  /** The pods on machines that are off, NotReady or cut off from every other. */
+  readonly lost: readonly Pod[]
+  /** The other pods on machines that have a fault. */
+  readonly doubtful: readonly Pod[]
+}
+
+export const idOf = ({ kind = '', metadata: { namespace = '', name = '' } }: KubeObject): string =>
+  objectId({ kind, namespace, name })
+
+const failsIf = (fails: boolean, failure: string, isWhole = !fails): Health =>
+  fails ? { failure, isWhole: false } : { isWhole }
+const hasEnded = ({ status }: Pod) => status?.phase === 'Succeeded' || status?.phase === 'Failed'
+
+export class HealthCheck {
+  readonly #c: Scenario
+  #revision = 0
+  #objects: ReadonlyMap<string, KubeObject> = new Map()
+  /** The pods that have neither ended nor been deleted, by their workload's id. */
+  #pods: ReadonlyMap<string, readonly Pod[]> = new Map()
+
+  constructor(c: Scenario) {
+    this.#c = c
+  }
+
+  /** Reads the objects from etcd. It keeps the last ones while the newest members are down. */
+  refresh(): void {
+    const { cluster } = this.#c
+    if (cluster.revision <= this.#revision) return
+    this.#revision = cluster.revision
+    const objects = cluster.objects().filter(({ kind }) => kind !== 'Event')
+    this.#objects = new Map(objects.map((object) => [idOf(object), object]))
+    const pods = objects.filter(({ kind }) => kind === 'Pod') as Pod[]
+    const active = pods.filter((pod) => !hasEnded(pod) && !pod.metadata.deletionTimestamp)
+    this.#pods = groupBy(active, (pod) => this.#workloadOf(pod))
+  }
+
+  /** Undefined if there is no such object. */
+  get<T extends KubeObject>(id: string): T | undefined {
+    return this.#objects.get(id) as T | undefined
+  }
+
+  counts(id: string): PodCounts {
+    const pods = this.#pods.get(id) ?? []
+    const lost = pods.filter(({ spec }) => spec.nodeName && this.#isLost(spec.nodeName))
+    const hasFault = ({ spec }: Pod) => spec.nodeName && !this.#machine(spec.nodeName).isWhole
+    return {
+      wanted: this.#wanted(this.get(id)),
+      total: pods.length,
+      reportedReady: pods.filter(isReady).length,
+      running: pods.filter((pod) => isReady(pod) && this.#runs(pod)),
+      lost,
+      doubtful: pods.filter((pod) => !lost.includes(pod) && hasFault(pod)),
+    }
+  }
+
+  check({ id, type }: Pick<Entry, 'id' | 'type'>): Health {
+    switch (type) {
+      case 'control-plane':
+        return this.#controlPlane()
+      case 'dns':
+        return this.#dns()
+      case 'machine':
+        return this.#machine(id.replace('machine/', ''))
+      case 'workload':
+        return this.#workload(id)
+      case 'service':
+        return this.#service(this.get<Service>(id) as Service)
+      case 'route':
+        return this.#request(['outside'], `http://${this.get<Ingress>(id)?.spec?.rules?.[0]?.host}`)
+      case 'claim':
+        return failsIf(this.get<PersistentVolumeClaim>(id)?.status?.phase !== 'Bound', 'not bound')
+      case 'autoscaler': {
+        const holds = (type: string) => hasCondition(this.get<HorizontalPodAutoscaler>(id), type)
+        return failsIf(!holds('AbleToScale') || !holds('ScalingActive'), "it can't scale")
+      }
+    }
+  }
+
+  #workloadOf(object: KubeObject): string {
+    const { namespace = '' } = object.metadata
+    const owner = controllerOf(object)
+    const found = owner && this.get(objectId({ ...owner, namespace }))
+    return found ? this.#workloadOf(found) : idOf(object)
+  }
+
+  #wanted(workload: KubeObject | undefined): number {
+    if (workload?.kind === 'DaemonSet')
+      return (workload as DaemonSet).status?.desiredNumberScheduled ?? 0
+    if (workload?.kind === 'Job') {
+      const job = workload as Job
+      return job.status?.succeeded || hasCondition(job, 'FailureTarget') ? 0 : 1
+    }
+    return (workload as Deployment | undefined)?.spec.replicas ?? 1
+  }
+
+  #runs({ metadata, spec }: Pod): boolean {
+    const machine = this.#c.sim.machine(spec.nodeName ?? '')
+    if (!machine?.alive) return false
+    // Containers outlive their runtime's process, but can't be listed without it.
+    const containers = runtimeOf(machine)?.pod(metadata.uid ?? '').containers
+    const running = containers?.filter(({ state }) => state === 'running')
+    return spec.containers.every(
+      ({ name }) => running?.some((one) => one.config.name === name) ?? true,
+    )
+  }
+
+  /** For each other machine of the cluster, whether a link to it or from it is cut. */
+  #cuts(machine: Machine): readonly boolean[] {
+    const { machines, links } = this.#c.sim
+    return machines
+      .filter((one) => one !== machine && (one.spec.role ?? 'client') !== 'client')
+      .map((to) => Boolean(links.fault(machine, to)?.cut || links.fault(to, machine)?.cut))
+  }
+
+  #isIsolated(machine: Machine): boolean {
+    return !this.#cuts(machine).includes(false)
+  }
+
+  #isLost(name: string): boolean {
+    const machine = this.#c.sim.machine(name)
+    const isNodeReady = isReady(this.get<Node>(`node/${name}`))
+    return !machine || machine.power === 'off' || !isNodeReady || this.#isIsolated(machine)
+  }
+
+  #machine(name: string): Health {
+    const machine = this.#c.sim.machine(name)
+    if (machine?.power !== 'on') return failsIf(true, 'it has no power')
+    const isNode = machine.spec.role !== 'load-balancer'
+    const isWhole =
+      !this.#cuts(machine).includes(true) &&
+      (!isNode || machine.process('kubelet')?.status === 'running')
+    return failsIf(isNode && !isReady(this.get<Node>(`node/${name}`)), 'it is NotReady', isWhole)
+  }
+
+  #workload(id: string): Health {
+    const { wanted, running, lost, doubtful } = this.counts(id)
+    const workload = this.get<Deployment | StatefulSet | DaemonSet>(id)
+    // The progress of an update: the status of a Job or a pod has neither field.
+    const status = { updatedReplicas: 0, updatedNumberScheduled: 0, ...workload?.status }
+    const updated = status.updatedReplicas + status.updatedNumberScheduled
+    const isUpdated =
+      workload?.apiVersion !== 'apps/v1' || (updated >= wanted && this.counts(id).total === wanted)
+    const isWhole = isUpdated && lost.length + doubtful.length === 0
+    return failsIf(running.length < wanted, `${running.length} of ${wanted} pods run`, isWhole)
+  }
+
+  #controlPlane(): Health {
+    const c = this.#c
+    const request = {
+      method: 'PATCH',
+      path: resourcePath(NAMESPACES, { name: 'kube-public' }),
+      contentType: 'application/merge-patch+json',
+      body: { metadata: { annotations: { checked: String(c.now) } } },
+      userAgent: ownUserAgent,
+    } as const
+    const health: Health = failsIf(c.state.leases.length < 2, 'a component has no leader', false)
+    c.inject('checker.write', () => c.cluster.outside.send(request)).onDone(({ status }) => {
+      if (status === 200) health.isWhole = health.failure === undefined
+      else Object.assign(health, { failure: `a write gets ${status}`, failedAt: c.now })
+    })
+    return health
+  }
+
+  /** Looks a name up in a pod on each worker. */
+  #dns(): Health {
+    const pods = [...this.#pods.values()].flat().filter((pod) => this.#runs(pod))
+    const senders = this.#workers().flatMap((worker) => {
+      const isOwn = ({ metadata, spec }: Pod) =>
+        spec.nodeName === worker && metadata.namespace === 'default'
+      return pods
+        .filter(isOwn)
+        .slice(0, 1)
+        .map((pod) => `pod/${keyOf(pod)}`)
+    })
+    const resolves = ({ error = '' }: TrafficResponse) => !error.startsWith('Could not resolve')
+    return this.#request(senders, 'http://kubernetes.default.svc.cluster.local.:1', resolves)
+  }
+
+  /** Requests come from the Service's known caller, or else from every worker. */
+  #service({ metadata: { namespace }, spec }: Service): Health {
+    const caller = `pod/${namespace}/caller`
+    const url = `http://${spec.clusterIP}:${spec.ports?.[0]?.port}`
+    const health = this.#request(this.#pods.has(caller) ? [caller] : this.#workers(), url)
+    const workload = this.get(
+      objectId({ kind: 'Deployment', namespace: namespace ?? '', name: spec.selector?.app ?? '' }),
+    )
+    return this.#wanted(workload) === 0 ? { isWhole: true } : health
+  }
+
+  /** The workers that have booted and joined, and that reach any other machine. */
+  #workers(): readonly string[] {
+    const isOn = (one: Machine) => one.spec.role === 'worker' && one.power === 'on'
+    return this.#c.sim.machines
+      .filter(
+        (one) =>
+          isOn(one) && one.process('kube-proxy')?.status === 'running' && !this.#isIsolated(one),
+      )
+      .map(({ id }) => id)
+  }
+
+  #request(
+    senders: readonly string[],
+    url: string,
+    isSuccess = ({ status }: TrafficResponse) => status === 200,
+  ): Health {
+    const c = this.#c
+    const health: Health = { isWhole: false }
+    let successCount = 0
+    for (const from of senders) {
+      const future = c.inject('checker.request', () => c.cluster.request(from, url))
+      if (typeof future === 'string') continue
+      future.onDone((response) => {
+        const failure = `a request from ${from} gets ${response.error ?? response.status}`
+        if (isSuccess(response)) health.isWhole = ++successCount === senders.length
+        else Object.assign(health, { failure, failedAt: c.now })
+      })
+    }
+    return health
+  }
+}

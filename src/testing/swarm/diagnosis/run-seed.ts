@@ -1,0 +1,150 @@
+// One run of the diagnosis swarm: bursts of overlapping actions, each followed by a quiet period in
+// which the diagnosis is sampled, and which shows whether it was true.
+import { createNarration } from '../../../cluster/create-narration'
+import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
+import type { HistoryInspection, IncidentsInspection } from '../../../lab/inspections/history'
+import type { ClusterSpec } from '../../../lab/spec/spec'
+import { type Random, randomStream } from '../../../sim/random'
+import { type Micros, millis, minutes, seconds } from '../../../sim/time'
+import { deadlineTolerance } from '../../checkers/diagnosis-exemptions'
+import { DiagnosisRules, stuckHorizon, waitMax } from '../../checkers/diagnosis-rules'
+import { InvariantReporter, Violation } from '../../checkers/reporter'
+import { VisitRules } from '../../checkers/visit-rules'
+import { formatSeconds } from '../../scenario/failure'
+import { type Scenario, scenario } from '../../scenario/scenario'
+import { pick } from '../faults'
+import { reportOf, type SeedReport } from '../run-seed'
+import { app, cloudFaults, edits, faults, type Input, repairs } from './actions'
+
+const burstCount = 3
+/** A quiet period in which everything is `ok` ends after this long. */
+const quietMin: Micros = seconds(45)
+/** The horizon of all bursts but one, to save time. It grows while something `stuck` is healthy. */
+const shortHorizon: Micros = minutes(2)
+
+const clusters: readonly Partial<ClusterSpec>[] = [
+  { masters: 5 },
+  { masters: 1 },
+  { masters: 3 },
+  { masters: 1, provider: 'cloud' },
+  { masters: 1 },
+  { masters: 3 },
+  { masters: 1, workers: 2 },
+  { masters: 3, provider: 'cloud' },
+]
+
+/** Runs one seed. Throws if the diagnosis says something false. */
+export function runDiagnosisSeed(seed: number): SeedReport {
+  const run = new DiagnosisRun({ seed, ...clusters[seed % clusters.length] })
+  for (let burst = 0; burst < burstCount; burst++) {
+    run.burst(burst)
+    run.observe(burst === seed % burstCount ? stuckHorizon : shortHorizon)
+  }
+  return run.report()
+}
+
+export class DiagnosisRun {
+  readonly #c: Scenario
+  readonly #random: Random
+  readonly #reporter: InvariantReporter
+  readonly #rules: DiagnosisRules
+  readonly #visits: VisitRules
+  readonly #narration: ReturnType<typeof createNarration>
+  readonly #inputs: { readonly time: Micros; readonly text: string }[] = []
+  #openRequestCount = 0
+
+  constructor(spec: Partial<ClusterSpec>) {
+    const c = scenario({ storage: true, calls: true, ...spec }, { freezes: false })
+    this.#c = c
+    this.#random = randomStream(c.spec.seed, 'swarm/diagnosis')
+    this.#reporter = new InvariantReporter(c.sim)
+    this.#rules = new DiagnosisRules(this.#reporter, c)
+    this.#visits = new VisitRules(this.#reporter, c)
+    this.#narration = createNarration(c.cluster)
+    c.boot()
+    c.apply(app)
+    c.advance(minutes(1))
+    c.perform({ type: 'startTraffic', from: 'outside', url: 'http://web.default', perSecond: 1 })
+  }
+
+  /** Sends a few actions, seconds or a minute apart. Later bursts also have repairs. */
+  burst(number: number): void {
+    const random = this.#random
+    const allFaults = this.#c.spec.provider === 'cloud' ? [...faults, ...cloudFaults] : faults
+    const breaking = Array.from({ length: random.between(number > 0 ? 0 : 1, 4) }, () =>
+      pick(random, random.chance(700) ? allFaults : edits),
+    )
+    const actions = [...breaking, ...repairs.filter(() => random.chance(number > 0 ? 600 : 150))]
+    while (actions.length > 0) {
+      this.#c.advance(millis(random.between(100, random.chance(250) ? 70_000 : 5_000)))
+      const [action] = actions.splice(random.below(actions.length), 1)
+      for (const input of [action?.(this.#c, random) ?? []].flat()) this.send(input)
+    }
+  }
+
+  /** Sends an input, and ignores its error: a random one may not apply in the current state. */
+  send(input: Input): void {
+    const c = this.#c
+    const isCommand = 'type' in input
+    const text = isCommand ? JSON.stringify(input) : `${input.method} ${input.path}`
+    this.#inputs.push({ time: c.now, text })
+    if (isCommand) return void c.inject('swarm.command', () => c.tryPerform(input))
+    this.#openRequestCount++
+    c.inject('swarm.request', () => c.cluster.send(input)).onDone(() => this.#openRequestCount--)
+  }
+
+  /** Samples the diagnosis until its statements can be judged, and judges them. */
+  observe(horizon: Micros): void {
+    const c = this.#c
+    // A request that is still under way is further input.
+    c.until('the requests have ended', () => this.#openRequestCount === 0)
+    try {
+      this.#sampleUntilQuiet(horizon)
+      this.#rules.judge()
+    } catch (error) {
+      if (!(error instanceof Violation)) throw error
+      const inputs = this.#inputs.map(({ time, text }) => `\n  ${formatSeconds(time)}  ${text}`)
+      throw new Error(`${error.message}${inputs.join('')}`, { cause: error })
+    }
+  }
+
+  report(): SeedReport {
+    return reportOf(this.#c, this.#reporter)
+  }
+
+  #sampleUntilQuiet(horizon: Micros): void {
+    const c = this.#c
+    const start = c.now
+    let end = start + quietMin
+    let lastStates = ''
+    let changedAt = start
+    while (c.now < end) {
+      const diagnosis = this.#sample()
+      const states = diagnosis.entries.map(({ state, cause }) => `${state} ${cause?.type}`).join()
+      if (states !== lastStates) [lastStates, changedAt] = [states, c.now]
+      if (states.includes('stuck')) end = Math.max(end, start + horizon)
+      const isOpen = states.includes('waiting') || this.#rules.isStuckHealthy()
+      if (isOpen && c.now < start + waitMax + minutes(5)) end = Math.max(end, c.now + quietMin)
+      // Samples are dense after a change, and one follows each deadline.
+      const pause = Math.min(seconds(30), millis(700) + (c.now - changedAt) / 2)
+      const deadlines = diagnosis.entries.map(({ wait }) => (wait?.until ?? 0) + deadlineTolerance)
+      const next = Math.min(c.now + pause, ...deadlines.filter((time) => time > c.now))
+      c.advance(Math.ceil(next - c.now))
+    }
+  }
+
+  #sample(): Diagnosis {
+    const { cluster, sim, now } = this.#c
+    const before = `${sim.traceHash()} ${sim.nextEventTime}`
+    const diagnosis = cluster.diagnose()
+    const after = `${sim.traceHash()} ${sim.nextEventTime}`
+    this.#reporter.assert(before === after, 'DG10', 'the diagnosis has changed the run')
+    this.#rules.sample(diagnosis)
+    const history = this.#narration.inspect({ kind: 'history' }, now) as HistoryInspection
+    this.#visits.checkTotals(history)
+    const { result } = this.#narration.inspect({ kind: 'incidents' }, now) as IncidentsInspection
+    const actionTimes = this.#inputs.map(({ time }) => time)
+    if (result) this.#visits.checkResult(result, actionTimes)
+    return diagnosis
+  }
+}
