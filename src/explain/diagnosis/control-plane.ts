@@ -59,8 +59,11 @@ function examine(context: DiagnosisContext): ControlPlane {
     etcdVerdict(context, machinery, leaders.length > 0) ?? serverVerdict(context, masters)
   const [balancer] = idsOf(machinery, 'load-balancer')
   const api = worst([store, balancer !== undefined && balancerVerdict(context, balancer, masters)])
-  const leaderOf = (...components: (keyof typeof roles)[]) =>
-    store?.state === 'stuck' ? store : worst([store, leaderVerdict(context, components, masters)])
+  const leaderOf = (...components: (keyof typeof roles)[]) => {
+    const leader = leaderVerdict(context, components, masters)
+    // No Lease can be taken without a store, so a takeover has no deadline until it is back.
+    return store?.state === 'waiting' && leader?.state === 'stuck' ? leader : (store ?? leader)
+  }
   const leadership = leaderOf('kube-controller-manager', 'kube-scheduler')
   const verdict =
     (api && leadership?.state !== 'stuck' ? api : worst([api, leadership])) ??
