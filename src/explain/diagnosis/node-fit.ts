@@ -14,8 +14,10 @@ import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { podAmounts } from '../../api/machinery/pod-resources'
 import { mustQuantity, quantityMilliValue } from '../../api/machinery/quantity'
 import { tolerates } from '../../api/machinery/toleration'
+import { controllerOf } from '../../api/object'
 import { claimKeysOf } from '../../api/storage/claims'
 import { isAccessibleFrom } from '../../api/storage/matching'
+import { minutes } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { nodeTrouble } from './machines'
 
@@ -105,16 +107,27 @@ function usageOf(_: DiagnosisContext, pods: readonly Pod[]): Requests {
   return usage
 }
 
-function occupantsOf({ objects }: DiagnosisContext, node: string) {
-  const all = objects.podsOn(node).filter((pod) => !isPodTerminal(pod))
-  return { all, staying: all.filter(({ metadata }) => !metadata.deletionTimestamp) }
+/** A Job's pod that has run for longer isn't expected to make room. */
+const jobTimeMax = minutes(10)
+
+function occupantsOf(context: DiagnosisContext, node: string) {
+  const all = context.objects.podsOn(node).filter((pod) => !isPodTerminal(pod))
+  const staying = all.filter(({ metadata }) => !metadata.deletionTimestamp)
+  const isFinishing = (pod: Pod) =>
+    controllerOf(pod)?.kind === 'Job' &&
+    pod.status?.phase === 'Running' &&
+    context.now < context.timeOf(pod.status.startTime) + jobTimeMax
+  return { all, staying, lasting: staying.filter((pod) => !isFinishing(pod)) }
 }
 
-/** Returns what a node lacks for a pod, beside all its pods or those that stay. Undefined if it has room. */
+/** All of a node's pods, those that aren't being deleted, or those of them that aren't a young Job's. */
+export type Occupants = keyof ReturnType<typeof occupantsOf>
+
+/** Returns what a node lacks for a pod, beside some of its pods. Undefined if it has room. */
 export function shortageOn(
   context: DiagnosisContext,
   node: Node,
-  { pod, beside }: { readonly pod: Pod; readonly beside: 'all' | 'staying' },
+  { pod, beside }: { readonly pod: Pod; readonly beside: Occupants },
 ): Shortage | undefined {
   const others = context.once(occupantsOf, node.metadata.name)[beside]
   const port = hostPortsOf(pod.spec).find((requested) =>

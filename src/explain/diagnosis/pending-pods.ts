@@ -3,7 +3,6 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import { matchesNodeAffinity } from '../../api/machinery/node-selector'
-import { controllerOf } from '../../api/object'
 import type { FieldPath, Source, Verdict } from '../../lab/diagnosis/diagnosis'
 import { minutes, seconds } from '../../sim/time'
 import { itemsAt } from '../references/reference'
@@ -15,6 +14,7 @@ import {
   canGrow,
   lastingTaint,
   newWorkers,
+  type Occupants,
   type Shortage,
   shortageOn,
   stateTaint,
@@ -27,8 +27,6 @@ import { fieldSource, machineSource, stuck, waiting } from './verdict'
 const scheduleTime = seconds(15)
 /** The cluster autoscaler's `--max-node-provision-time`. */
 const provisionTime = minutes(15)
-/** A Job's pod that has run for longer isn't expected to make room. */
-const jobTimeMax = minutes(10)
 
 /** The filters that depend on more than a node's labels, taints and room, with their fields. */
 const relationFields: { readonly [filter in Filter]?: FieldPath } = {
@@ -78,8 +76,7 @@ function rejectionOf(context: DiagnosisContext, pod: Pod, message: string): Verd
   if (suitable.length === 0) return unsuitableVerdict(context, pod) ?? quoted()
   const isUsable = (node: Node) =>
     !stateTaint(node, pod) && nodeTrouble(context, node.metadata.name)?.state !== 'stuck'
-  const hasRoom = (beside: 'all' | 'staying') => (node: Node) =>
-    !shortageOn(context, node, { pod, beside })
+  const hasRoom = (beside: Occupants) => (node: Node) => !shortageOn(context, node, { pod, beside })
   const usable = suitable.filter(isUsable)
   const relation = filters.find((filter) => relationFields[filter])
   const fits = usable.some(hasRoom('all'))
@@ -96,7 +93,7 @@ function rejectionOf(context: DiagnosisContext, pod: Pod, message: string): Verd
   if (fits)
     return quoted(relation && context.podSource(pod, ['spec', ...relationFields[relation]!]))
   if (usable.length === 0) return quoted()
-  if (usable.some((node) => runsJob(context, node))) return roomWait(pod, 'a Job has finished')
+  if (usable.some(hasRoom('lasting'))) return roomWait(pod, 'a Job has finished')
   const tainted = taintVerdict(
     context,
     pod,
@@ -116,13 +113,6 @@ function stoppingOn(context: DiagnosisContext, { metadata }: Node): readonly Pod
   const isLeaving = ({ metadata: { deletionTimestamp } }: Pod) =>
     context.timeOf(deletionTimestamp) + scheduleTime > context.now
   return context.objects.podsOn(metadata.name).filter(isLeaving)
-}
-
-function runsJob(context: DiagnosisContext, { metadata }: Node): boolean {
-  return context.objects
-    .podsOn(metadata.name)
-    .filter((pod) => controllerOf(pod)?.kind === 'Job' && pod.status?.phase === 'Running')
-    .some((pod) => context.now < context.timeOf(pod.status.startTime) + jobTimeMax)
 }
 
 /** Explains a pod that no node's labels and taints suit. Undefined if its volumes are the reason. */
@@ -233,7 +223,9 @@ function shortageVerdict(
     const source = fieldSource(context.workloadOf(pod), ['spec', 'replicas'])
     return stuck({ type: 'unschedulable', reasons: 'every node is at its pod limit' }, source)
   }
-  const source = context.podSource(pod, ...resourceFields(pod.spec, resource))
+  // An extended resource always has a limit, while its request may only be the API server's default.
+  const bounds = resource.includes('/') ? (['limits'] as const) : undefined
+  const source = context.podSource(pod, ...resourceFields(pod.spec, resource, bounds))
   if (amounts.some((one) => one.resource !== resource)) {
     return stuck(
       { type: 'unschedulable', reasons: 'no node has room for all its requests' },
