@@ -3,10 +3,19 @@ import type { Entry } from '../../lab/diagnosis/diagnosis'
 import { type Micros, seconds } from '../../sim/time'
 
 /**
- * DG4: a request may fail this long after its entry became `ok`. The diagnosis reads the endpoints,
- * and kube-proxy writes its rules at most once a second.
+ * DG4: a request may fail this long after the last input, or after its entry became `ok`.
+ * - kube-proxy writes its rules at most once a second.
+ * - The load balancer sends some writes to a lost master until its health checks have failed.
  */
-export const propagationTime: Micros = seconds(2)
+export const propagationTime = ({ type }: Entry): Micros =>
+  seconds(type === 'control-plane' ? 10 : 2)
+
+/**
+ * DG4: a request may fail while endpoints change. A pod stops before every node has its new rules,
+ * and that doesn't make its Service any less `ok`.
+ */
+export const racesWithEndpoints = (sentAt: Micros, changes: readonly Micros[]): boolean =>
+  changes.some((time) => Math.abs(time - sentAt) < seconds(1.5))
 
 /**
  * DG6: a wait may end this long after its deadline. The API's timestamps are whole seconds, and the

@@ -5,7 +5,12 @@ import { type Micros, minutes, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import { formatSeconds } from '../scenario/failure'
 import type { Scenario } from '../scenario/scenario'
-import { deadlineTolerance, isNextBackOff, propagationTime } from './diagnosis-exemptions'
+import {
+  deadlineTolerance,
+  isNextBackOff,
+  propagationTime,
+  racesWithEndpoints,
+} from './diagnosis-exemptions'
 import { type Health, HealthCheck } from './health'
 import type { InvariantReporter } from './reporter'
 
@@ -31,12 +36,17 @@ export class DiagnosisRules {
   readonly #reporter: InvariantReporter
   readonly #c: Scenario
   readonly #health: HealthCheck
+  /** When each write to an EndpointSlice happened. */
+  readonly #endpointChanges: Micros[] = []
   #samples: Sample[] = []
 
   constructor(reporter: InvariantReporter, c: Scenario) {
     this.#reporter = reporter
     this.#c = c
     this.#health = new HealthCheck(c)
+    c.sim.causes.subscribe(({ object, time }) => {
+      if (object?.kind === 'EndpointSlice') this.#endpointChanges.push(time)
+    })
   }
 
   /** Checks the counts, and records each entry with its subject's health. It sends requests. */
@@ -76,10 +86,11 @@ export class DiagnosisRules {
     if (failure === undefined) return
     if (failedAt !== undefined) {
       // A request takes time, so the entry must have been `ok` from before it until after it.
-      const from = all.findLastIndex((one) => one.time <= time - propagationTime)
+      const from = all.findLastIndex((one) => one.time <= time - propagationTime(entry))
       const to = all.findIndex((one) => one.time >= failedAt)
       const around = all.slice(from, to + 1)
       if (from < 0 || to < 0 || around.some((one) => one.entry.state !== 'ok')) return
+      if (racesWithEndpoints(time, this.#endpointChanges)) return
     }
     this.#reporter.assert(false, 'DG4', `${describeEntry(entry, time)}, but ${failure}`)
   }

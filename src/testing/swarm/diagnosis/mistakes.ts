@@ -120,13 +120,13 @@ const onSsd = { matchExpressions: [{ key: 'disk', operator: 'In', values: ['ssd'
 
 const scheduling: Mistakes = {
   'too much CPU': set('$container.resources.requests.cpu', '64'),
-  'too much memory': set('$container.resources.limits.memory', '512Gi'),
+  'too much memory': set('$container.resources', { requests: { memory: '512Gi' } }),
   'a GPU that no node has': set('$container.resources.limits', { 'nvidia.com/gpu': '1' }),
   'a node selector': set('$pod.nodeSelector', { disk: 'ssd' }, placed),
   'a node selector for masters': set(
     '$pod.nodeSelector',
     { 'node-role.kubernetes.io/control-plane': '' },
-    { ...placed, or: ['$pod.tolerations'] },
+    { ...placed, or: ['$pod'] },
   ),
   'a node affinity': set(
     '$pod.affinity',
