@@ -39,10 +39,7 @@ export function phaseOf(
   return undefined
 }
 
-function labelOf(
-  { type, state, cause, source, wait, counts, pod }: Entry,
-  index: ObjectIndex,
-): Label {
+function labelOf({ type, state, cause, wait, counts, pod }: Entry, index: ObjectIndex): Label {
   switch (cause?.type) {
     case 'noQuorum':
     case 'mastersOff':
@@ -63,9 +60,9 @@ function labelOf(
   if (type === 'control-plane') return ['API unreachable']
   if (wait?.type === 'nodeNotReady') return ['unnoticed']
   if (wait?.type === 'gracePeriod') return ['stopping']
-  if (wait?.type === 'backOff') return ['back-off']
+  // A container's first restart has no delay.
+  if (wait?.type === 'backOff' && wait.until !== undefined) return ['back-off']
   if (state !== 'stuck') return ['starting']
-  if (type === 'service' && source?.type === 'machine') return ['waiting for', source.machine]
-  if (type === 'service' && source?.type === 'link') return ['waiting for', 'the network']
+  if (type === 'service' && cause && 'machine' in cause) return ['waiting for', cause.machine]
   return index.pods.get(pod ?? '')?.spec.nodeName ? ['back-off'] : ['Pending']
 }
