@@ -44,6 +44,9 @@ export function autoscalerVerdict(
   const failed = ['AbleToScale', 'ScalingActive']
     .map((type) => findCondition(autoscaler, type))
     .find((one) => one?.status === 'False')
+  const isOutdated =
+    target && / not found$/.test(failed?.message ?? '') && failed?.type === 'AbleToScale'
+  if (isOutdated) return controllerWait(context, autoscaler)
   if (failed) return failureVerdict(context, autoscaler, { target, message: failed.message ?? '' })
   if (!autoscaler.status?.conditions?.length) return controllerWait(context, autoscaler)
   const planned = context.machinery?.state.rescales?.find(
@@ -107,7 +110,7 @@ function failureVerdict(
   )
   return (
     inherited ??
-    (context.now < since + measureTime && (failure || /not found/.test(message))
+    (context.now < since + measureTime && failure
       ? retry
       : lasting(metricSource(autoscaler, message)))
   )

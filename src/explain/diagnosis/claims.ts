@@ -54,7 +54,9 @@ function storageObjectsOf(context: DiagnosisContext): StorageObjects {
       return !pods.some((pod) => isReady(pod) && (!node || pod.spec.nodeName === node))
     },
     provisioningError: (claim) =>
-      context.latestEvent(claim, ({ reason }) => reason === 'ProvisioningFailed')?.message,
+      context
+        .latestEvent(claim, ({ reason }) => reason === 'ProvisioningFailed')
+        ?.message?.replace(/^.*rpc error: code = (\w+) desc =(.*?)\.?$/, '$1:$2'),
     forcedDetachAt: (attachment) =>
       forcedDetachTime(machinery?.state.detachWaits ?? [], attachment),
   }

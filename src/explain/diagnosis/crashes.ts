@@ -19,7 +19,7 @@ import { fieldSource, stuck, waiting } from './verdict'
 /** A container that lasts this long between two ends works most of the time. */
 const runLengthMax = minutes(4)
 /** Without a known cause, this many crashes in a row are a loop. */
-const crashesMin = 3
+export const crashesMin = 3
 /** A kill by a probe or for memory can be a single event. */
 const killsMin = 2
 const quotedLengthMax = 200
@@ -58,7 +58,9 @@ export function failureVerdict(
   container: PodContainer,
 ): Verdict | undefined {
   const run = container.status?.state?.terminated
-  const verdict = run?.exitCode ? endingOf(context, container, run)?.verdict : undefined
+  const verdict = run && endingOf(context, container, run)?.verdict
+  // A server that is killed for a probe can exit with 0.
+  if (!run?.exitCode && verdict?.cause?.type !== 'probeFails') return undefined
   return verdict?.state === 'stuck' && verdict.source ? verdict : undefined
 }
 
@@ -74,7 +76,17 @@ export function recurringVerdict(
   const age = context.now - context.timeOf(state?.running?.startedAt)
   if (length > runLengthMax || age > 1.25 * length + seconds(10)) return undefined
   const { verdict, countMin = 0 } = endingOf(context, container, run) ?? {}
-  return verdict?.state === 'stuck' && restartCount >= countMin ? verdict : undefined
+  const failure = context.latestEvent(
+    container.pod,
+    (one) => one.message?.startsWith('Liveness') === true && isAbout(container, one),
+  )
+  const failsAgain =
+    failure &&
+    context.occurredAt(failure) > context.now - age &&
+    verdict?.cause?.type === 'probeFails'
+  return verdict?.state === 'stuck' && restartCount + Number(!!failsAgain) >= countMin
+    ? verdict
+    : undefined
 }
 
 /** Undefined if the run was ended from outside, or if what made it fail has changed since. */

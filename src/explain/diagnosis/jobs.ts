@@ -4,11 +4,13 @@ import { parseZonedSchedule } from '../../api/cron/zoned-schedule'
 import type { CronJob, Job } from '../../api/generated/batch-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { findCondition, hasCondition } from '../../api/machinery/conditions'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { isPodActive, isPodTerminal } from '../../api/machinery/pod-phase'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { minutes } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf } from './control-plane'
+import { crashesMin } from './crashes'
 import { examinePod } from './pods'
 import { fieldSource, ok, stuck, waiting, worst } from './verdict'
 import {
@@ -67,7 +69,7 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
   const isShort = findings.length < wanted
   const blocking = isShort && job.spec.podReplacementPolicy === 'Failed' ? leaving : []
   const own = podsVerdict(wanted, [...findings, ...blocking.map((pod) => examinePod(context, pod))])
-  const retry = last && waiting({ type: 'retrying', what: 'run its pod' }, 'backOff')
+  const retry = last && retryVerdict(job, last)
   const missing =
     isShort &&
     (creationVerdict(context, job) ??
@@ -75,6 +77,15 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
       retry ??
       controllerWait(context, job))
   return { ...(worst([succeeded === 0 && known, own, missing]) ?? ok), counts }
+}
+
+/** Explains the back-off after a pod whose failure has no known cause. */
+function retryVerdict({ status }: Job, last: Pod): Verdict {
+  const crashed = containerStatusesOf(last).find(({ state }) => state?.terminated?.exitCode)
+  const isLoop = (status?.failed ?? 0) >= crashesMin && !status?.succeeded
+  if (!crashed || !isLoop) return waiting({ type: 'retrying', what: 'run its pod' }, 'backOff')
+  const { exitCode = 0 } = crashed.state?.terminated ?? {}
+  return stuck({ type: 'crashes', container: crashed.name, exitCode, isRepeated: true })
 }
 
 /** Returns a failed pod's cause, if the next pod is going to have it too. */

@@ -65,7 +65,7 @@ function outcomeOf(context: DiagnosisContext, pod: Pod, trouble: Verdict): Outco
   const taints = noExecuteTaints(node)
   const tolerated = toleratedSeconds(taints[0] ? taints : [unreachable], pod.spec.tolerations)
   if (tolerated === Number.POSITIVE_INFINITY) return ['tolerated']
-  if (!hasOtherNode(context, pod)) return [api?.state === 'stuck' ? 'noControlPlane' : 'noWorker']
+  if (!hasOtherNode(context, pod)) return ['noWorker']
   if (isReady(node)) return ['unnoticed', 'nodeNotReady', context.deadline('nodeNotReady', name)]
   return evictionOutcome(context, pod)
 }

@@ -1,6 +1,7 @@
 // An object that an Apply in progress hasn't sent yet isn't missing.
 
 import type { KubeObject } from '../../api/object'
+import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { type Micros, seconds } from '../../sim/time'
@@ -12,6 +13,28 @@ import { waiting } from './verdict'
 const writeGapMax = seconds(3)
 /** An Apply that seems to last longer is a series of them, or a controller's writes. */
 const applyTimeMax = seconds(60)
+
+/** The causes that another object can remove. */
+const mendable: readonly Cause['type'][] = [
+  'missingObject',
+  'missingPart',
+  'noMatch',
+  'noEndpoints',
+  'notListening',
+  'noIngressClass',
+  'routeRejected',
+  'policyBlocks',
+  'storage',
+  'volumeMismatch',
+  'quotaExceeded',
+  'quotaDemands',
+  'limitRange',
+  'podSecurity',
+  'noScheduler',
+  'unschedulable',
+  'crashesBecause',
+  'noMetrics',
+]
 
 const generatedKinds = /^(Event|Node|EndpointSlice|VolumeAttachment)$/
 
@@ -32,8 +55,9 @@ function applyStart(context: DiagnosisContext): Micros | undefined {
 
 /** Turns a mistake in an object that has only just been applied into a wait for the rest. */
 export function unlessApplying(context: DiagnosisContext, verdict: Verdict): Verdict {
-  const { state, source } = verdict
-  if (state !== 'stuck' || source?.type !== 'object') return verdict
+  const { state, source, cause } = verdict
+  if (state !== 'stuck' || source?.type !== 'object' || !cause || !mendable.includes(cause.type))
+    return verdict
   const { kind, namespace, name } = source.object
   const object = context.objects.get(kind, namespace ? `${namespace}/${name}` : name)
   const writtenAt = object ? context.writtenAt(object) : Number.NEGATIVE_INFINITY

@@ -7,7 +7,7 @@ import { keyOf } from '../../api/object'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { seconds } from '../../sim/time'
 import { volumeVerdict } from './claims'
-import { type PodContainer, podContainers } from './containers'
+import { type PodContainer, podContainers, statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf } from './control-plane'
 import { crashVerdict, failureVerdict, recurringVerdict } from './crashes'
@@ -81,6 +81,7 @@ function boundVerdict(context: DiagnosisContext, pod: Pod): Verdict {
       referenceVerdict(context, pod),
       volumeVerdict(context, pod) ?? setUpVerdict(context, pod),
     ]) ??
+    partlyEndedVerdict(context, containers) ??
     gateVerdict(context, pod) ??
     startWait(context, pod)
   )
@@ -92,7 +93,10 @@ function containerVerdict(context: DiagnosisContext, container: PodContainer): V
   const { running, terminated, waiting: reason } = status?.state ?? {}
   if (terminated) {
     const isDone = terminated.exitCode === 0 && (isInit || pod.spec.restartPolicy !== 'Always')
-    return isDone ? undefined : crashVerdict(context, container)
+    if (isInit || pod.spec.restartPolicy === 'Always')
+      return isDone ? undefined : crashVerdict(context, container)
+    const isFinal = isDone || pod.spec.restartPolicy === 'Never'
+    return isFinal ? failureVerdict(context, container) : crashVerdict(context, container)
   }
   if (reason?.reason === 'CrashLoopBackOff') return crashVerdict(context, container)
   if (!running) return creationVerdict(context, container)
@@ -100,6 +104,24 @@ function containerVerdict(context: DiagnosisContext, container: PodContainer): V
   if (recurring) return recurring
   if (isInit) return initVerdict(context, container)
   return status?.ready ? undefined : unreadyVerdict(context, container)
+}
+
+/** Explains a pod of which one container has ended for good, while another runs on. */
+function partlyEndedVerdict(
+  context: DiagnosisContext,
+  containers: readonly PodContainer[],
+): Verdict | undefined {
+  const regular = containers.filter(({ path }) => path[1] === 'containers')
+  const ended = regular.find(({ status }) => status?.state?.terminated)
+  const running = regular.find(({ status }) => status?.state?.running)
+  if (!ended || !running) return undefined
+  const { pod, spec, path } = running
+  const endedAt = context.timeOf(ended.status?.state?.terminated?.finishedAt)
+  const cause = { type: 'jobKeepsRunning', container: spec.name, other: ended.spec.name } as const
+  const isLate = context.now > endedAt + statedDelay(pod, [spec]) + silenceTime
+  // Only a server is known never to end.
+  const isServer = (context.machinery?.openPorts(pod) ?? spec.ports ?? []).length > 0
+  return isLate && isServer ? stuck(cause, context.podSource(pod, path)) : ok
 }
 
 function gateVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefined {

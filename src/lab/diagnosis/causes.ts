@@ -338,6 +338,10 @@ const containerCauses = {
     "can't start",
     `The pod can't start, and its kubelet reports ${quote(message)}.`,
   ],
+  jobKeepsRunning: ({ container, other }: In & { other: string }) => [
+    'never finishes',
+    `Container ${other} has ended, but the pod doesn't end while ${container} runs. A sidecar belongs in initContainers, with restartPolicy Always.`,
+  ],
   hookFails: ({ container }: In) => [
     'postStart fails',
     `The postStart hook of container ${container} fails, so the kubelet kills it.`,
@@ -370,7 +374,7 @@ const containerCauses = {
   ],
   probeFails: ({ container, probe, detail }: ProbeFigures) => [
     `${probe} probe fails`,
-    `Container ${container} ${probe === 'readiness' ? 'fails' : 'is killed for failing'} its ${probe} probe${detail}.`,
+    `Container ${container} fails its ${probe} probe${detail}.${probe === 'readiness' ? '' : ' The kubelet kills it for that.'}`,
   ],
   probeDelay: ({ container, probe }: Omit<ProbeFigures, 'detail'>, when: string) => [
     'starting',

@@ -12,11 +12,13 @@ const guessNotice = "That is a guess, because the image's program isn't known."
 export const shortText = ({ cause }: Verdict): string => (cause ? wordsOf(cause)[0] : '')
 
 /** The cause in complete sentences, with the countdown as of `now`. Empty if there is no cause. */
-export function longText({ cause, wait, isGuess }: Verdict, now: Micros): string {
+export function longText({ cause, wait, isGuess, via }: Verdict, now: Micros): string {
   if (!cause) return ''
   const left = (wait?.until ?? now) - now
   const [, text] = wordsOf(cause, left > 0 ? ` in ${countdownText(left)}` : '')
-  return isGuess ? `${text} ${guessNotice}` : text
+  // The words of the control plane and of DNS name their subject themselves.
+  const need = via?.includes('/') && `It needs ${via}.`
+  return [need, text, isGuess && guessNotice].filter(Boolean).join(' ')
 }
 
 /** Names what doesn't work, in a sentence. Empty if `longText` does that already. */
