@@ -35,7 +35,7 @@ const waitKey = ({ wait, source, pod }: Entry) => JSON.stringify([wait?.type, so
 export class DiagnosisRules {
   readonly #reporter: InvariantReporter
   readonly #c: Scenario
-  readonly #health: HealthCheck
+  readonly health: HealthCheck
   /** When each write to an EndpointSlice happened. */
   readonly #endpointChanges: Micros[] = []
   #samples: Sample[] = []
@@ -43,7 +43,7 @@ export class DiagnosisRules {
   constructor(reporter: InvariantReporter, c: Scenario) {
     this.#reporter = reporter
     this.#c = c
-    this.#health = new HealthCheck(c)
+    this.health = new HealthCheck(c)
     c.sim.causes.subscribe(({ object, time }) => {
       if (object?.kind === 'EndpointSlice') this.#endpointChanges.push(time)
     })
@@ -51,11 +51,11 @@ export class DiagnosisRules {
 
   /** Checks the counts, and records each entry with its subject's health. It sends requests. */
   sample({ entries }: Diagnosis): void {
-    this.#health.refresh()
+    this.health.refresh()
     const time = this.#c.now
     for (const entry of entries) {
       if (entry.counts) this.#checkCounts(entry)
-      this.#samples.push({ time, entry, health: this.#health.check(entry) })
+      this.#samples.push({ time, entry, health: this.health.check(entry) })
       this.#reporter.assert(entry.state !== 'unknown', 'DG4', () => describeEntry(entry, time))
     }
   }
@@ -126,7 +126,7 @@ export class DiagnosisRules {
   #checkCounts(entry: Entry): void {
     if (!entry.counts) return
     const { wanted, ready, starting, lost, reportedReady = ready } = entry.counts
-    const own = this.#health.counts(entry.id)
+    const own = this.health.counts(entry.id)
     const running = own.running.filter((pod) => !own.lost.includes(pod))
     const sound = running.filter((pod) => !own.doubtful.includes(pod))
     const ranges = {

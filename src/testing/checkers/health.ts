@@ -9,6 +9,8 @@ import { hasCondition, isReady } from '../../api/machinery/conditions'
 import { controllerOf, type KubeObject, keyOf, resourcePath } from '../../api/object'
 import { NAMESPACES } from '../../api/resources'
 import { ownUserAgent } from '../../client/request'
+import { newestMember } from '../../cluster/etcd-members'
+import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { TrafficResponse } from '../../lab/commands/commands'
 import { type Entry, objectId } from '../../lab/diagnosis/diagnosis'
 import type { Machine } from '../../sim/machine'
@@ -48,6 +50,7 @@ const hasEnded = ({ status }: Pod) => status?.phase === 'Succeeded' || status?.p
 
 export class HealthCheck {
   readonly #c: Scenario
+  #member: EtcdMember | undefined
   #revision = 0
   #objects: ReadonlyMap<string, KubeObject> = new Map()
   /** The pods that have neither ended nor been deleted, by their workload's id. */
@@ -57,12 +60,17 @@ export class HealthCheck {
     this.#c = c
   }
 
-  /** Reads the objects from etcd. It keeps the last ones while the newest members are down. */
+  /** Reads the objects from the newest etcd member. Call it before a member can be stopped, too. */
   refresh(): void {
-    const { cluster } = this.#c
-    if (cluster.revision <= this.#revision) return
-    this.#revision = cluster.revision
-    const objects = cluster.objects().filter(({ kind }) => kind !== 'Event')
+    const running = newestMember(this.#c.sim, this.#c.spec)
+    // The store of a member that has exited stays readable.
+    if (running && running.revision >= (this.#member?.revision ?? 0)) this.#member = running
+    if (!this.#member || this.#member.revision === this.#revision) return
+    this.#revision = this.#member.revision
+    const objects = this.#member
+      .peek('/registry/')
+      .map(({ value }) => value as KubeObject)
+      .filter(({ kind, metadata }) => metadata?.uid && kind !== 'Event')
     this.#objects = new Map(objects.map((object) => [idOf(object), object]))
     const pods = objects.filter(({ kind }) => kind === 'Pod') as Pod[]
     const active = pods.filter((pod) => !hasEnded(pod) && !pod.metadata.deletionTimestamp)

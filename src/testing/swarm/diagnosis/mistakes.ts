@@ -126,7 +126,7 @@ const scheduling: Mistakes = {
   'a node selector for masters': set(
     '$pod.nodeSelector',
     { 'node-role.kubernetes.io/control-plane': '' },
-    { ...placed, or: ['$pod'] },
+    { ...placed, or: ['$pod', '$pod.tolerations'] },
   ),
   'a node affinity': set(
     '$pod.affinity',

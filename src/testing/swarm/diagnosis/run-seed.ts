@@ -85,6 +85,7 @@ export class DiagnosisRun {
   /** Sends an input, and ignores its error: a random one may not apply in the current state. */
   send(input: Input): void {
     const c = this.#c
+    this.#rules.health.refresh()
     const isCommand = 'type' in input
     const text = isCommand ? JSON.stringify(input) : `${input.method} ${input.path}`
     this.#inputs.push({ time: c.now, text })

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { minutes, seconds } from '../../../sim/time'
 import { scenario } from '../../scenario/scenario'
 import { app, type Input } from './actions'
-import { mistakes } from './mistakes'
 import { runMistakes } from './run-mistakes'
 import { DiagnosisRun, runDiagnosisSeed } from './run-seed'
 
@@ -22,7 +21,7 @@ it.each([1, 3])('DG4–DG9: the diagnosis is true after random actions, seed %i'
 })
 
 it('DG1–DG3: the diagnosis names the field of every planted mistake', () => {
-  expect(runMistakes(1, Object.keys(mistakes).slice(0, 68)).revisions).toBeGreaterThan(200)
+  expect(runMistakes(1).revisions).toBeGreaterThan(200)
 })
 
 it('DG10: a run has the same trace with and without the diagnosis', () => {
