@@ -225,7 +225,7 @@ spec: { podSelector: { matchLabels: { app: api } }, policyTypes: [Egress] }`)
     run(c, `kubectl set selector service ${name} app=typo`)
     c.advance(seconds(30))
     expect(legsOf(visit)).toEqual(legs)
-    expect(visit().mend).toMatch(`Check the selector of Service ${name}.`)
+    expect(visit().mend).toMatch(`Check service/${name} spec.selector.`)
     run(c, `kubectl set selector service ${name} app=${name}`)
   })
 

@@ -164,7 +164,7 @@ describe('the trace of a request', () => {
     const refused = lab.request(client, 'http://typo')
     expect(refused.error).toBe('Connection refused')
     expect(hopTexts(refused).at(-1)).toBe('Service typo has no ready endpoints, so it refused.')
-    expect(refused.mend).toMatch(/^Check the selector/)
+    expect(refused.mend).toMatch('Check service/typo spec.selector.')
     expect(hopTexts(lab.request(client, 'http://nobody'))).toEqual([
       "The name nobody doesn't exist.",
     ])

@@ -120,7 +120,7 @@ describe('the trace of a request through an ingress controller', () => {
     [
       'http://dry.example.com/tea',
       /^Service empty has no ready endpoints, so the controller answered 503/,
-      'Check the selector',
+      'Check service/empty spec.selector.',
     ],
     [
       'http://lost.example.com/tea',
