@@ -15,8 +15,10 @@ const goalLimits = [seconds(30), minutes(10)]
 /** Deferred beats also wait for the controllers to act on the last object. */
 const lastSyncs = millis(100)
 
-/** While nothing is skipped, a diagnosis is reused for this much wall time. It reads every pod. */
+/** While nothing is skipped, a diagnosis is reused for this much wall time. */
 const diagnosisLifetimeMs = 250
+/** A diagnosis reads every pod, so it is always reused for this long per pod. */
+const lifetimePerPodMs = 0.5
 
 export interface AutoSources extends Omit<BeatSources, 'actions'> {
   now(): Micros
@@ -160,8 +162,9 @@ export class Auto {
   #diagnose(time: Micros, wallMs: number): void {
     const last = this.#diagnosed
     const isUrgent = this.#skip !== undefined || this.#requested !== undefined
-    const isRecent = last && !isUrgent && wallMs < last.wallMs + diagnosisLifetimeMs
-    if (isRecent || last?.time === time) return
+    const pods = last?.diagnosis.entries.reduce((sum, { counts }) => sum + (counts?.wanted ?? 0), 0)
+    const lifetimeMs = Math.max(isUrgent ? 0 : diagnosisLifetimeMs, lifetimePerPodMs * (pods ?? 0))
+    if (last && (last.time === time || wallMs < last.wallMs + lifetimeMs)) return
     this.#diagnosed = { diagnosis: this.#sources.diagnose(), time, wallMs }
   }
 

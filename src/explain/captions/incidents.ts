@@ -29,10 +29,13 @@ const faults =
   /^(powerOff|restart|isolate|splitNetwork|cutLink|crash\w+|removeWorker|(stop|delete)Instance)$/
 const repairs = /^(powerOn|reconnect|healLink|healNetwork|addWorker|startInstance)$/
 const phasesMax = 200
-/** A burst of steps is assessed once, this long after its first, or 1 ms for each pod. */
+/** A burst of steps is assessed once, this long after its first. */
 const assessDelay = millis(100)
 /** An open incident is also assessed at this interval, because not every change is a step. */
 const assessInterval = seconds(1)
+/** A diagnosis reads every pod. Each pod beyond the first hundred lengthens the pause between two. */
+const pausePerPod = millis(20)
+const freePodCount = 100
 /** The interval during a long wait, which only a step can end. */
 const waitInterval = seconds(30)
 /** Longer than a visit's connect timeout, and than a drain's wait before it retries an eviction. */
@@ -221,7 +224,11 @@ export class Incidents implements Narrator {
   #touch(time: Micros): void {
     if (!this.#incident?.isOpen && !this.#incident?.result?.isWhole) return
     this.#changedAt = time
-    this.#assessAt(time + Math.max(assessDelay, millis(this.#context.index.pods.size)))
+    this.#assessAt(time + this.#pause(assessDelay))
+  }
+
+  #pause(min: Micros): Micros {
+    return Math.max(min, pausePerPod * (this.#context.index.pods.size - freePodCount))
   }
 
   #assessAt(time: Micros): void {
@@ -251,7 +258,7 @@ export class Incidents implements Narrator {
     if (!incident.isOpen && !(incident.result?.isWhole && problems.length > 0)) return
     const awaited = incident.isOpen ? own : problems
     const isLong = awaited.length > 0 && awaited.every(({ wait }) => !wait || wait.until)
-    this.#assessAt(now + (isLong ? waitInterval : assessInterval))
+    this.#assessAt(now + this.#pause(isLong ? waitInterval : assessInterval))
   }
 
   /** Updates an open incident's phase and result. `time` is that of the latest change. */

@@ -27,7 +27,7 @@ interface Waiter {
   readonly wait: StorageWait
 }
 
-export function storageObjectsOf(context: Context<ClusterFacts>): StorageObjects {
+function storageObjectsOf(context: Context<ClusterFacts>): StorageObjects {
   const { index, facts } = context
   const { namespace, controller, node: plugin } = driverWorkloads
   return {
