@@ -74,6 +74,11 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
       }
       return true
     },
+    hasAddress(pod, ip) {
+      const machine = machineOf(pod)
+      const pods = machine?.alive && kernelNetwork(machine.host(machine.bootOwner)).pods
+      return pod.spec.hostNetwork === true || (!!pods && pods.get(ip)?.name === pod.metadata.name)
+    },
     lastRun(pod, container) {
       const machine = machineOf(pod)
       const found =

@@ -20,6 +20,7 @@ export interface Backend {
   /** Undefined if the endpoint isn't a pod's, or its pod is gone. */
   readonly pod: Pod | undefined
   readonly machine: string
+  readonly ip: string
   /** Undefined if the Service has no ports. */
   readonly targetPort: number | undefined
 }
@@ -40,12 +41,14 @@ export function backendsOf(
   return slices.flatMap(({ endpoints, ports }) => {
     const targetPort = ports?.find(({ name }) => (name ?? '') === (port?.name ?? ''))?.port
     if (port && targetPort === undefined) return []
-    return (endpoints ?? []).flatMap(({ conditions, targetRef, nodeName = '' }) => {
-      const pod = targetRef && objects.get<Pod>('Pod', `${targetRef.namespace}/${targetRef.name}`)
-      const isListed =
-        conditions?.ready !== false && !(spec.publishNotReadyAddresses && !isReady(pod))
-      return isListed ? { pod, machine: nodeName, targetPort } : []
-    })
+    return (endpoints ?? []).flatMap(
+      ({ addresses: [ip = ''], conditions, targetRef, nodeName = '' }) => {
+        const pod = targetRef && objects.get<Pod>('Pod', `${targetRef.namespace}/${targetRef.name}`)
+        const isListed =
+          conditions?.ready !== false && !(spec.publishNotReadyAddresses && !isReady(pod))
+        return isListed ? { pod, machine: nodeName, ip, targetPort } : []
+      },
+    )
   })
 }
 
@@ -54,8 +57,9 @@ export function nodeViews(context: DiagnosisContext): { connected: string[]; out
   const views = { connected: [] as string[], outdated: [] as string[] }
   for (const machine of context.machinery?.state.machines ?? []) {
     const { id, role, power, links } = machine
-    const proxy = context.machinery?.process(id, 'kube-proxy')
-    if (role !== 'worker' || power !== 'on' || !proxy) continue
+    if (role !== 'worker' || power !== 'on') continue
+    // A worker gets no requests before its first rules.
+    if (!context.machinery?.slicesOn(id, 'default/kubernetes').length) continue
     if (links.length > 0 && isIsolated(context, machine)) continue
     const isCurrent =
       !apiAccess(context, machine) && outlookOf(context, id, 'kube-proxy') !== 'down'
@@ -66,6 +70,9 @@ export function nodeViews(context: DiagnosisContext): { connected: string[]; out
 
 const hasCutLinks = ({ machinery }: DiagnosisContext) =>
   machinery?.state.machines.some(({ links }) => links.some(({ state }) => state === 'cut')) === true
+
+export const isAlive = (machinery: Machinery, { pod, ip }: Backend): boolean =>
+  pod !== undefined && machinery.runs(pod) && machinery.hasAddress(pod, ip)
 
 /** Finds requests that a worker sends to a pod which doesn't run, or which it can't reach. */
 export function deliveryVerdict(
@@ -78,7 +85,7 @@ export function deliveryVerdict(
   const { connected, outdated } = context.once(nodeViews)
   const linkTo = (from: readonly string[], { machine }: Backend) =>
     context.once(hasCutLinks) ? cutLink(context, from, [machine]) : undefined
-  const isDead = ({ pod }: Backend) => !pod || !machinery.runs(pod)
+  const isDead = (backend: Backend) => !isAlive(machinery, backend)
   const current = connected.length > 0 ? connected : outdated.slice(0, 1)
   const verdicts = backends.map((backend) => {
     const link = linkTo(current, backend)
@@ -90,17 +97,23 @@ export function deliveryVerdict(
   })
   for (const machine of new Set(backends.map((one) => one.machine)))
     verdicts.push(forwardingVerdict(context, machine))
-  for (const machine of outdated.filter((one) => !current.includes(one))) {
+  const misroutes = (machine: string) => {
     const slices = machinery.slicesOn(machine, keyOf(service))
     const own = backendsOf(context, service, { port, slices })
-    if (!own.some((backend) => isDead(backend) || linkTo([machine], backend))) continue
+    return own.length === 0 || own.some((backend) => isDead(backend) || linkTo([machine], backend))
+  }
+  for (const machine of outdated.filter((one) => !current.includes(one) && misroutes(one))) {
     const access = apiAccess(context, context.machine(machine)!)
     const source = access?.source ?? machineSource(machine)
     verdicts.push(
       access?.state === 'waiting' ? access : stuck({ type: 'staleRules', machine }, source),
     )
   }
-  return worst(verdicts)
+  const verdict = worst(verdicts)
+  if (verdict || machinery.disturbedAt() === Number.NEGATIVE_INFINITY) return verdict
+  // After a fault, kube-proxy's watches can take a minute to resume.
+  const machine = connected.find(misroutes)
+  return machine === undefined ? undefined : waiting({ type: 'lateRules', machine }, 'controller')
 }
 
 function deadVerdict(

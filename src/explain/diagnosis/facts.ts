@@ -84,6 +84,8 @@ export interface Machinery {
   isForwardingOff(machine: string): boolean
   /** Whether all of a pod's regular containers really run. */
   runs(pod: Pod): boolean
+  /** Whether a pod's sandbox has this address. One that was created again has a new one. */
+  hasAddress(pod: Pod, ip: string): boolean
   lastRun(pod: Pod, container: string): RunFacts | undefined
   /** Without the ports of add-ons such as CoreDNS, which only `componentListens` finds. */
   openPorts(pod: Pod): readonly OpenPort[]

@@ -69,8 +69,9 @@ function findNodeTrouble(context: DiagnosisContext, id: string): Verdict | undef
     powerVerdict(context, machine) ?? processVerdict(context, id, ['runtime', 'kubelet'])
   if (local?.state === 'stuck') return local
   const { store } = controlPlaneOf(context)
-  // Without a store nothing changes, so a pod isn't lost by being out of reach.
-  if (store) return local ?? (isReady(node) ? undefined : store)
+  // Without a store nothing changes, so a pod isn't lost only because its kubelet reaches no API.
+  if (store && !(machine.role === 'worker' && isIsolated(context, machine)))
+    return local ?? (isReady(node) ? undefined : store)
   const access = apiAccess(context, machine)
   return worst([local, access]) ?? (isReady(node) ? undefined : reportedVerdict(context, id))
 }

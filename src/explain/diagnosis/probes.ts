@@ -3,6 +3,7 @@
 import type { Event, Probe } from '../../api/generated/core-v1'
 import { readyCondition } from '../../api/machinery/conditions'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { seconds } from '../../sim/time'
 import { dependenciesReadyAt, dependencyVerdict } from './calls'
 import { commandFields, commandLineOf, type PodContainer, statedDelay } from './containers'
@@ -99,6 +100,8 @@ export function unreadyVerdict(
     startedAt + statedDelay(pod),
     context.timeOf(readyCondition(pod)?.lastTransitionTime),
     isCertain ? firstAt : dependenciesReadyAt(context, container),
+    // An add-on such as CoreDNS isn't ready until it has reached the API again.
+    (isSystemNamespace(pod.metadata.namespace) && context.machinery?.disturbedAt()) || firstAt,
   )
   const passTime = seconds(periodSeconds * successThreshold)
   const allowed = seconds(kind === 'startup' ? periodSeconds * (probe.failureThreshold ?? 3) : 0)

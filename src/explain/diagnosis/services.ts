@@ -16,6 +16,7 @@ import {
   type Backend,
   backendsOf,
   deliveryVerdict,
+  isAlive,
   isListening,
   listenerVerdict,
   nodeViews,
@@ -71,7 +72,7 @@ function portVerdict(
   ])
   const { machinery } = context
   const serves = (one: Backend) =>
-    machinery && one.pod && machinery.runs(one.pod) && (!port || isListening(machinery, one, port))
+    machinery && isAlive(machinery, one) && (!port || isListening(machinery, one, port))
   return verdict && backends.some(serves) ? { ...verdict, isPartial: true } : verdict
 }
 

@@ -438,6 +438,10 @@ const referenceCauses = {
     'outdated rules',
     `${machine} gets no new rules, so it sends requests to pods that it can't reach.`,
   ],
+  lateRules: ({ machine }: On) => [
+    'outdated rules',
+    `${machine} has yet to get the latest rules, so some requests through it fail.`,
+  ],
   endpointCutOff: ({ machine, other }: On & { other: string }) => [
     'link cut',
     `Requests from ${machine} to its pod on ${other} fail, because that link is cut.`,

@@ -10,6 +10,7 @@ import { controllerOf, type KubeObject, keyOf, resourcePath } from '../../api/ob
 import { NAMESPACES } from '../../api/resources'
 import { ownUserAgent } from '../../client/request'
 import { newestMember } from '../../cluster/etcd-members'
+import { serviceRulesOf } from '../../cluster/traffic/request-observer'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { TrafficResponse } from '../../lab/commands/commands'
 import { type Entry, objectId } from '../../lab/diagnosis/diagnosis'
@@ -230,14 +231,11 @@ export class HealthCheck {
     return this.#wanted(workload) === 0 ? { isWhole: true } : health
   }
 
-  /** The workers that have booted and joined, and that reach any other machine. */
+  /** The workers that have Service rules, and that reach any other machine. */
   #workers(): readonly string[] {
     const isOn = (one: Machine) => one.spec.role === 'worker' && one.power === 'on'
     return this.#c.sim.machines
-      .filter(
-        (one) =>
-          isOn(one) && one.process('kube-proxy')?.status === 'running' && !this.#isIsolated(one),
-      )
+      .filter((one) => isOn(one) && serviceRulesOf(one) && !this.#isIsolated(one))
       .map(({ id }) => id)
   }
 
