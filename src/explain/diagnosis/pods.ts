@@ -143,7 +143,12 @@ function stoppingVerdict(context: DiagnosisContext, pod: Pod): Verdict {
     return stuck({ type: 'held', name, finalizer }, fieldSource(pod, ['metadata', 'finalizers']))
   }
   const runs = pod.status?.containerStatuses?.some(({ state }) => state?.running)
-  const until = runs ? context.ifAhead(end) : undefined
+  // After a fault, a kubelet's watch can lag, and the grace period begins when it sees the deletion.
+  const isLagging = Number.isFinite(context.machinery?.disturbedAt())
+  const stop = context.latestEvent(pod, ({ message = '' }) => message.startsWith('Stopping'))
+  const seenEnd =
+    stop && context.occurredAt(stop) + seconds(pod.metadata.deletionGracePeriodSeconds ?? 0)
+  const until = runs ? context.ifAhead(isLagging ? seenEnd : end) : undefined
   return (
     controlPlaneOf(context).api ?? waiting({ type: 'stopping', pod: name }, 'gracePeriod', until)
   )

@@ -178,7 +178,10 @@ function progressVerdict(context: DiagnosisContext, progress: Progress): Verdict
   const isInOrder = kind === 'StatefulSet' && spec.podManagementPolicy !== 'Parallel'
   if (isShrinking && kind !== 'StatefulSet') return next
   const isShort = latest.length < wanted
-  const leaving = isShort || isShrinking ? blockingPods(context, progress) : []
+  // A DaemonSet stops wanting a pod on a NotReady Node, which makes that pod no less lost.
+  const leaving = blockingPods(context, progress).filter(
+    ({ standing }) => isShort || isShrinking || (kind === 'DaemonSet' && standing === 'lost'),
+  )
   const blocked = old.filter(
     ({ standing }) => isInOrder || (standing === 'lost' && kind !== 'Deployment'),
   )
