@@ -1,6 +1,6 @@
 // Finds out whether the subject of a diagnosis' entry works, from the API's objects, the machines
 // and real requests. It uses only the entry's id and object, and none of the diagnosis' code.
-import type { DaemonSet, Deployment, StatefulSet } from '../../api/generated/apps-v1'
+import type { DaemonSet, Deployment } from '../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { Job } from '../../api/generated/batch-v1'
 import type { Node, PersistentVolumeClaim, Pod, Service } from '../../api/generated/core-v1'
@@ -14,6 +14,7 @@ import { serviceRulesOf } from '../../cluster/traffic/request-observer'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { TrafficResponse } from '../../lab/commands/commands'
 import { type Entry, objectId } from '../../lab/diagnosis/diagnosis'
+import { kernelNetwork } from '../../node/network/kernel'
 import type { Machine } from '../../sim/machine'
 import type { Micros } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
@@ -36,7 +37,7 @@ export interface PodCounts {
   readonly reportedReady: number
   /** The pods that are Ready in the API, and whose containers all run. */
   readonly running: readonly Pod[]
-  /** The pods on machines that are off, NotReady or cut off from every other. */
+  /** The pods on machines that are off or isolated, and those on NotReady Nodes that don't run. */
   readonly lost: readonly Pod[]
   /** The other pods on machines that have a fault. */
   readonly doubtful: readonly Pod[]
@@ -85,13 +86,14 @@ export class HealthCheck {
 
   counts(id: string): PodCounts {
     const pods = this.#pods.get(id) ?? []
-    const lost = pods.filter(({ spec }) => spec.nodeName && this.#isLost(spec.nodeName))
+    const running = pods.filter((pod) => isReady(pod) && this.#runs(pod))
+    const lost = pods.filter((pod) => this.#isLost(pod, running.includes(pod)))
     const hasFault = ({ spec }: Pod) => spec.nodeName && !this.#machine(spec.nodeName).isWhole
     return {
       wanted: this.#wanted(this.get(id)),
       total: pods.length,
       reportedReady: pods.filter(isReady).length,
-      running: pods.filter((pod) => isReady(pod) && this.#runs(pod)),
+      running,
       lost,
       doubtful: pods.filter((pod) => !lost.includes(pod) && hasFault(pod)),
     }
@@ -140,12 +142,12 @@ export class HealthCheck {
   #runs({ metadata, spec }: Pod): boolean {
     const machine = this.#c.sim.machine(spec.nodeName ?? '')
     if (!machine?.alive) return false
-    // Containers outlive their runtime's process, but can't be listed without it.
     const containers = runtimeOf(machine)?.pod(metadata.uid ?? '').containers
-    const running = containers?.filter(({ state }) => state === 'running')
-    return spec.containers.every(
-      ({ name }) => running?.some((one) => one.config.name === name) ?? true,
-    )
+    // Containers outlive their runtime's process, but can't be listed without it.
+    const { pods } = kernelNetwork(machine.host(machine.bootOwner))
+    if (!containers) return [...pods.values()].some(({ name }) => name === metadata.name)
+    const running = containers.filter(({ state }) => state === 'running')
+    return spec.containers.every(({ name }) => running.some(({ config }) => config.name === name))
   }
 
   /** For each other machine of the cluster, whether a link to it or from it is cut. */
@@ -160,10 +162,11 @@ export class HealthCheck {
     return !this.#cuts(machine).includes(false)
   }
 
-  #isLost(name: string): boolean {
-    const machine = this.#c.sim.machine(name)
-    const isNodeReady = isReady(this.get<Node>(`node/${name}`))
-    return !machine || machine.power === 'off' || !isNodeReady || this.#isIsolated(machine)
+  #isLost({ spec: { nodeName } }: Pod, isRunning: boolean): boolean {
+    const machine = this.#c.sim.machine(nodeName ?? '')
+    if (!machine) return nodeName !== undefined
+    const isNodeReady = isReady(this.get<Node>(`node/${nodeName}`))
+    return machine.power === 'off' || this.#isIsolated(machine) || (!isNodeReady && !isRunning)
   }
 
   #machine(name: string): Health {
@@ -177,15 +180,18 @@ export class HealthCheck {
   }
 
   #workload(id: string): Health {
-    const { wanted, running, lost, doubtful } = this.counts(id)
-    const workload = this.get<Deployment | StatefulSet | DaemonSet>(id)
-    // The progress of an update: the status of a Job or a pod has neither field.
-    const status = { updatedReplicas: 0, updatedNumberScheduled: 0, ...workload?.status }
-    const updated = status.updatedReplicas + status.updatedNumberScheduled
-    const isUpdated =
-      workload?.apiVersion !== 'apps/v1' || (updated >= wanted && this.counts(id).total === wanted)
-    const isWhole = isUpdated && lost.length + doubtful.length === 0
+    const { wanted, total, running, lost, doubtful } = this.counts(id)
+    const { apiVersion, kind, status } = this.get<Deployment & DaemonSet>(id) ?? {}
+    const updated = status?.updatedReplicas ?? status?.updatedNumberScheduled ?? 0
+    const isUpdated = apiVersion !== 'apps/v1' || (updated >= wanted && total === wanted)
+    // A DaemonSet stops wanting a pod on a NotReady Node.
+    const nodes = kind === 'DaemonSet' ? this.#nodes() : []
+    const isWhole = isUpdated && lost.length + doubtful.length === 0 && nodes.every(isReady)
     return failsIf(running.length < wanted, `${running.length} of ${wanted} pods run`, isWhole)
+  }
+
+  #nodes(): readonly Node[] {
+    return [...this.#objects.values()].filter(({ kind }) => kind === 'Node') as Node[]
   }
 
   #controlPlane(): Health {

@@ -6,17 +6,27 @@ import { runMistakes } from './run-mistakes'
 import { DiagnosisRun, runDiagnosisSeed } from './run-seed'
 
 /** Short runs, at which the mutants point. */
-const incidents: readonly (readonly [string, readonly Input[]])[] = [
-  ['a dead worker', [{ type: 'powerOff', machine: 'worker-2' }]],
+const incidents: readonly (readonly [string, Input])[] = [
+  ['a dead worker', { type: 'powerOff', machine: 'worker-2' }],
+  ['a restarted worker', { type: 'restart', machine: 'worker-2' }],
 ]
 
-it.each(incidents)('DG4–DG9: the diagnosis is true after %s', (_, inputs) => {
+it.each(incidents)('DG4–DG9: the diagnosis is true after %s', (_, input) => {
   const run = new DiagnosisRun({ masters: 1 })
-  for (const input of inputs) run.send(input)
+  run.send(input)
   run.observe(minutes(1))
 })
 
-it.each([1, 3])('DG4–DG9: the diagnosis is true after random actions, seed %i', (seed) => {
+it('DG1: the diagnosis names the field of one mistake', () => {
+  expect(runMistakes(1, ['a misspelled image']).revisions).toBeGreaterThan(200)
+})
+
+/**
+ * Regression seeds:
+ * - 30: a worker is isolated while the master is off.
+ * - 33: a worker and the master return together, and the endpoints keep the pods' old addresses.
+ */
+it.each([30, 33])('DG4–DG9: the diagnosis is true after random actions, seed %i', (seed) => {
   expect(runDiagnosisSeed(seed).revisions).toBeGreaterThan(200)
 })
 

@@ -7,6 +7,8 @@ export interface Mutant extends Edit {
   readonly name: string
   /** The test file that must catch the bug, as a path relative to `src`. */
   readonly suite: string
+  /** Selects the suite's tests by their names. Undefined runs all. */
+  readonly test?: RegExp
   /**
    * Matches the expected failure message, so that an unrelated crash does not count as catching the
    * bug.
@@ -19,6 +21,7 @@ const etcd = 'control-plane/etcd/swarm.test.ts'
 const swarm = 'testing/swarm/swarm.test.ts'
 const workload = 'testing/scenario/workload.test.ts'
 const storage = 'testing/swarm/storage/swarm.test.ts'
+const diagnosis = 'testing/swarm/diagnosis/swarm.test.ts'
 const registers = 'testing/checkers/etcd-registers.test.ts'
 
 export const mutants: readonly Mutant[] = [
@@ -214,5 +217,50 @@ export const mutants: readonly Mutant[] = [
     by: 'const readOnly = false; device.disk.fileSystem = undefined',
     suite: storage,
     expectedFailure: /ST2: \S+ lost/,
+  },
+  {
+    name: "the diagnosis takes the API's word that a pod runs",
+    file: 'cluster/observe/machinery.ts',
+    replace: 'const running = sandboxOf(pod)?.containers ?? []',
+    by: 'const running = sandboxOf(pod)?.containers; if (!running) return true',
+    suite: diagnosis,
+    test: /a restarted worker/,
+    expectedFailure: /DG8: .* as ready/,
+  },
+  {
+    name: 'the diagnosis announces a deadline ten seconds early',
+    file: 'explain/diagnosis/context.ts',
+    replace: "'latest' in one ? one.latest : one.at]",
+    by: "('latest' in one ? one.latest : one.at) - seconds(10)]",
+    suite: diagnosis,
+    test: /a dead worker/,
+    expectedFailure: /DG6: .* and still/,
+  },
+  {
+    name: 'the diagnosis overlooks an endpoint without power',
+    file: 'explain/diagnosis/endpoints.ts',
+    replace: '!isAlive(machinery, backend)',
+    by: 'false',
+    suite: diagnosis,
+    test: /a dead worker/,
+    expectedFailure: /DG4: .* but a request/,
+  },
+  {
+    name: 'the diagnosis takes a booting machine for stuck',
+    file: 'explain/diagnosis/machines.ts',
+    replace: "if (power === 'booting') return { ...waiting(",
+    by: "if (power === 'booting') return { ...((cause: Cause) => stuck(cause))(",
+    suite: diagnosis,
+    test: /a restarted worker/,
+    expectedFailure: /DG5: .* but it is healthy/,
+  },
+  {
+    name: "the diagnosis blames a container's command for its image",
+    file: 'explain/diagnosis/starting-pods.ts',
+    replace: "at(mayPull ? 'image' : 'imagePullPolicy')",
+    by: "at('command')",
+    suite: diagnosis,
+    test: /one mistake/,
+    expectedFailure: /DG1: a misspelled image/,
   },
 ]

@@ -4,7 +4,7 @@ import { applyEdit, bundleMutant } from './mutate'
 import { firstFailure } from './suite'
 
 /** Mutants in a swarm of whole clusters take ten seconds each, so they run only on request. */
-const isSlow = ({ suite }: Mutant) => suite.startsWith('testing/swarm/')
+const isSlow = ({ suite, test }: Mutant) => suite.startsWith('testing/swarm/') && !test
 const selected = process.env.KUBARIUM_ALL_MUTANTS
   ? mutants
   : mutants.filter((mutant) => !isSlow(mutant))
@@ -17,8 +17,8 @@ describe('a bug injected into the engine', () => {
   it.each(selected)(
     '$name: is caught',
     { timeout: 300_000 },
-    async ({ suite, expectedFailure, ...edit }) => {
-      const failure = await firstFailure(await bundleMutant(suite, edit))
+    async ({ suite, test, expectedFailure, ...edit }) => {
+      const failure = await firstFailure(await bundleMutant(suite, edit), test)
       expect(failure ?? 'no failure').toMatch(expectedFailure)
     },
   )

@@ -11,11 +11,12 @@ interface Case {
 }
 
 /**
- * Runs the tests of a bundled test file in order, and returns the message of the first failure, or
- * undefined if all pass. Supports `describe`, `it`, `it.each` and `expect`.
+ * Runs the tests of a bundled test file whose names match, and returns the message of the first
+ * failure, or undefined if all pass. Supports `describe`, `it`, `it.each` and `expect`.
  */
-export async function firstFailure(bundle: string): Promise<string | undefined> {
+export async function firstFailure(bundle: string, test = /./): Promise<string | undefined> {
   for (const { name, run } of await casesOf(bundle)) {
+    if (!test.test(name)) continue
     try {
       await run()
     } catch (error) {
