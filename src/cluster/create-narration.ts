@@ -52,7 +52,6 @@ function factsOf(cluster: Cluster): ClusterFacts {
       return new Map(pods.map((pod) => [`${pod.namespace}/${pod.name}`, pod]))
     },
     observeAt: (time, observe) => sim.observeAt(time, observe),
-    isServiceUp: (service) => cluster.isServiceUp(service),
     isRunning: (machine, process) => sim.machine(machine)?.process(process)?.status === 'running',
     evictions: () => leaderInspectors(sim, spec).evictionDeadlines?.() ?? [],
     rescaleForecast: (key) => leaderInspectors(sim, spec).autoscaler?.(key)?.forecast,

@@ -1,5 +1,4 @@
 import type { Deadline } from '../../api/deadline'
-import type { Service } from '../../api/generated/core-v1'
 import type { PodStats } from '../../api/kubelet-stats'
 import type { KubeObject } from '../../api/object'
 import type { DetachWait } from '../../api/storage/attachments'
@@ -47,7 +46,6 @@ export interface ClusterFacts {
   podUsage(): ReadonlyMap<string, PodStats>
   /** Calls `observe` at exactly `time`. A narrator's timers run later, so they can't read facts. */
   observeAt(time: Micros, observe: () => void): void
-  isServiceUp(service: Service): boolean
   isRunning(machine: string, process: string): boolean
   /** The evictions that the active taint eviction controller has scheduled. */
   evictions(): Iterable<Deadline>
