@@ -11,6 +11,7 @@ import { defaultSpec } from '../../../lab/spec/spec'
 import { clearBrowserStorage } from '../../../testing/page/lifecycle'
 import { TestPage } from '../../../testing/page/page'
 import { textOf } from '../../../testing/page/queries'
+import { statusOf } from '../../kinds/cluster/current-status'
 import { openAttachedSession } from '../../session/attached/session'
 import { Run } from '../../session/owners/run'
 import { pageFixture } from '../../session/owners/session-fixture'
@@ -90,6 +91,9 @@ it("requests a Secret's data only when the user opens it, and reports no missing
   const expectNothingFalse = () =>
     expect(textOf(document.body)).not.toMatch(/No key|no key|0 keys|0 values|No values/)
   await page.shows(() => expect(textOf(document.body)).toContain('2 keys'))
+  await page.shows(() =>
+    expect(statusOf(page.session).get().sentence).toContain("Secret absent doesn't exist."),
+  )
   expectNothingFalse()
 
   await page.click(page.select('[data-testid="arrangement"] [data-arrangement="app"]'))

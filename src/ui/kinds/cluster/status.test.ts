@@ -34,7 +34,6 @@ const lost = deployment('web', {
   cause: { type: 'podsLost', ...figures, fate: 'replaced' },
   source: { type: 'machine', machine: 'worker-1' },
   wait: { type: 'podEviction', until: 250_000_000 },
-  via: 'machine/worker-1',
 })
 
 it.each<[string, Entry[], string]>([

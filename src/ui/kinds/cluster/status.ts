@@ -39,13 +39,10 @@ export function alarmsOf(
   const isOutage = MACHINE_OUTAGES.includes(plane?.cause?.type ?? '')
   const isWorker = (entry: Entry) =>
     machinesByName(machines).get(machineOf(entry))?.role === 'worker'
-  const troubled = diagnosis.entries
-    .filter((one) => one.type === 'machine' && isAlarm(one) && !one.via)
-    .filter((one) => (!isOutage || isWorker(one)) && !(split && one.cause?.type === 'linkCut'))
-    .sort(stuckFirst)
-  // An entry that inherits from a machine still has to say what becomes of its pods.
-  const entries = diagnosis.entries.filter(({ type }) => type !== 'machine')
-  const problems = problemsOf({ entries }).filter(isAlarm).sort(stuckFirst)
+  const problems = problemsOf(diagnosis).filter(isAlarm).sort(stuckFirst)
+  const troubled = problems
+    .filter((one) => one.type === 'machine' && (!isOutage || isWorker(one)))
+    .filter((one) => !(split && one.cause?.type === 'linkCut'))
   const objects = problems.filter(
     (one) => one.object && (!plane || originOf(one) !== originOf(plane)),
   )
