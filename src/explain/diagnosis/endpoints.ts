@@ -10,7 +10,14 @@ import { statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
 import type { Machinery } from './facts'
-import { apiAccess, forwardingVerdict, isIsolated, nodeTrouble } from './machines'
+import {
+  apiAccess,
+  cutPeers,
+  forwardingVerdict,
+  isIsolated,
+  nodeTrouble,
+  notReadyWait,
+} from './machines'
 import { answerTime, silenceTime } from './probes'
 import { outlookOf } from './processes'
 import { fieldSource, machineSource, stuck, waiting, worst } from './verdict'
@@ -56,20 +63,17 @@ export function backendsOf(
 export function nodeViews(context: DiagnosisContext): { connected: string[]; outdated: string[] } {
   const views = { connected: [] as string[], outdated: [] as string[] }
   for (const machine of context.machinery?.state.machines ?? []) {
-    const { id, role, power, links } = machine
+    const { id, role, power } = machine
     if (role !== 'worker' || power !== 'on') continue
     // A worker gets no requests before its first rules.
     if (!context.machinery?.slicesOn(id, 'default/kubernetes').length) continue
-    if (links.length > 0 && isIsolated(context, machine)) continue
+    if (isIsolated(context, machine)) continue
     const isCurrent =
       !apiAccess(context, machine) && outlookOf(context, id, 'kube-proxy') !== 'down'
     views[isCurrent ? 'connected' : 'outdated'].push(id)
   }
   return views
 }
-
-const hasCutLinks = ({ machinery }: DiagnosisContext) =>
-  machinery?.state.machines.some(({ links }) => links.some(({ state }) => state === 'cut')) === true
 
 export const isAlive = (machinery: Machinery, { pod, ip }: Backend): boolean =>
   pod !== undefined && machinery.runs(pod) && machinery.hasAddress(pod, ip)
@@ -84,7 +88,7 @@ export function deliveryVerdict(
   if (!machinery) return undefined
   const { connected, outdated } = context.once(nodeViews)
   const linkTo = (from: readonly string[], { machine }: Backend) =>
-    context.once(hasCutLinks) ? cutLink(context, from, [machine]) : undefined
+    context.once(cutPeers).has(machine) ? cutLink(context, from, [machine]) : undefined
   const isDead = (backend: Backend) => !isAlive(machinery, backend)
   const current = connected.length > 0 ? connected : outdated.slice(0, 1)
   const verdicts = backends.map((backend) => {
@@ -122,21 +126,14 @@ function deadVerdict(
   trouble: Verdict | undefined,
 ): Verdict {
   const { api, controllers } = controlPlaneOf(context)
-  const isRemoved = api?.state !== 'stuck' && controllers?.state !== 'stuck'
+  const isSilent = trouble?.state === 'stuck' && isReady(context.node(machine))
+  const wait = isSilent ? notReadyWait(context, machine) : ({ type: 'controller' } as const)
+  const isRemoved = api?.state !== 'stuck' && controllers?.state !== 'stuck' && !!wait
   const cause: Cause = { type: 'deadEndpoint', machine, isRemoved }
   const source = trouble && (trouble.source ?? machineSource(machine))
-  if (
-    !isRemoved &&
-    (trouble || context.machine(machine)?.power !== 'on' || api?.state === 'stuck')
-  ) {
-    return stuck(cause, source ?? machineSource(machine))
-  }
-  const isSilent = trouble?.state === 'stuck' && isReady(context.node(machine))
-  const until = isSilent ? context.deadline('nodeNotReady', machine) : undefined
-  return {
-    ...waiting(cause, isSilent ? 'nodeNotReady' : 'controller', until),
-    ...(source && { source }),
-  }
+  const lasts = trouble || context.machine(machine)?.power !== 'on' || api?.state === 'stuck'
+  if (!wait || (!isRemoved && lasts)) return stuck(cause, source ?? machineSource(machine))
+  return { state: 'waiting', cause, wait, ...(source && { source }) }
 }
 
 /** Finds a running endpoint on whose target port nothing listens. */

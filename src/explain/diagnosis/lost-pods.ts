@@ -12,6 +12,7 @@ import { type Micros, seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf } from './control-plane'
 import { evictionTime } from './eviction'
+import { notReadyWait } from './machines'
 import { hasOtherNode } from './node-fit'
 import { machineSource, stuck, waiting } from './verdict'
 
@@ -66,8 +67,9 @@ function outcomeOf(context: DiagnosisContext, pod: Pod, trouble: Verdict): Outco
   const tolerated = toleratedSeconds(taints[0] ? taints : [unreachable], pod.spec.tolerations)
   if (tolerated === Number.POSITIVE_INFINITY) return ['tolerated']
   if (!hasOtherNode(context, pod)) return ['noWorker']
-  if (isReady(node)) return ['unnoticed', 'nodeNotReady', context.deadline('nodeNotReady', name)]
-  return evictionOutcome(context, pod)
+  if (!isReady(node)) return evictionOutcome(context, pod)
+  const wait = notReadyWait(context, name)
+  return wait ? ['unnoticed', wait.type, wait.until] : ['stillHeard']
 }
 
 function evictionOutcome(context: DiagnosisContext, pod: Pod): Outcome {

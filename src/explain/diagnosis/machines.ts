@@ -6,7 +6,7 @@ import { isReady, lacksPodNetwork, readyCondition } from '../../api/machinery/co
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorMatches } from '../../api/machinery/selectors'
 import type { Cause } from '../../lab/diagnosis/causes'
-import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import type { Verdict, Wait } from '../../lab/diagnosis/diagnosis'
 import type { MachineState } from '../../lab/state'
 import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
@@ -62,7 +62,8 @@ function findNodeTrouble(context: DiagnosisContext, id: string): Verdict | undef
     const cause: Cause = { type: 'noMachine', machine: id }
     // The cloud controller manager deletes the Node of an instance that is gone.
     const isRemoved = !node || (node.spec?.providerID && machinery.state.provider?.api === 'ok')
-    return isRemoved ? { ...waiting(cause, 'controller'), source } : stuck(cause, source)
+    const isStuck = !isRemoved || controlPlaneOf(context).controllers?.state === 'stuck'
+    return isStuck ? stuck(cause, source) : { ...waiting(cause, 'controller'), source }
   }
   if (machine.isReset) return stuck({ type: 'reset', machine: id }, source)
   const local =
@@ -119,8 +120,26 @@ export function apiAccess(context: DiagnosisContext, machine: MachineState): Ver
 
 /** Whether a machine reaches no other machine of the cluster. */
 export function isIsolated(context: DiagnosisContext, { id }: MachineState): boolean {
-  const others = context.machinery?.state.machines.filter((one) => one.id !== id) ?? []
-  return others.every((other) => other.role === 'client' || cutLink(context, [id], [other.id]))
+  const cut = context.once(cutPeers).get(id)
+  const isApart = (other: MachineState) =>
+    other.id === id || other.role === 'client' || cut?.has(other.id)
+  return cut !== undefined && (context.machinery?.state.machines ?? []).every(isApart)
+}
+
+/**
+ * Returns the wait until a lost machine's Node is NotReady. Undefined if it stays Ready, because only
+ * the way back from the load balancer is cut, and its heartbeats still arrive.
+ */
+export function notReadyWait(context: DiagnosisContext, id: string): Wait | undefined {
+  const { balancer = '' } = controlPlaneOf(context)
+  const isCut = (from: string, to: string) =>
+    context.machine(from)?.links.some((link) => link.to === to && link.state === 'cut')
+  const sends = outlookOf(context, id, 'kubelet') === 'running' && !isCut(id, balancer)
+  if (!sends || !isCut(balancer, id)) {
+    return { type: 'nodeNotReady', until: context.deadline('nodeNotReady', id) }
+  }
+  const disturbedAt = context.machinery?.disturbedAt() ?? Number.NEGATIVE_INFINITY
+  return context.now < disturbedAt + joinTime ? { type: 'nodeNotReady' } : undefined
 }
 
 /** Explains a Node that isn't Ready although nothing is known to be wrong with its machine. */
@@ -161,13 +180,27 @@ function componentVerdict(context: DiagnosisContext, machine: MachineState): Ver
   ])
 }
 
+/** Returns, by machine, the others to which or from which a link is cut. */
+export function cutPeers({
+  machinery,
+}: DiagnosisContext): ReadonlyMap<string, ReadonlySet<string>> {
+  const peers = new Map<string, Set<string>>()
+  const add = (one: string, other: string) =>
+    peers.set(one, (peers.get(one) ?? new Set()).add(other))
+  for (const { id, links } of machinery?.state.machines ?? []) {
+    for (const { to } of links.filter(({ state }) => state === 'cut')) {
+      add(id, to)
+      add(to, id)
+    }
+  }
+  return peers
+}
+
 /** Of a link's two ends, the one with more cut links gets the verdict. */
 function linkVerdict(context: DiagnosisContext, machine: MachineState): Verdict | undefined {
-  const cutOf = (one: MachineState | undefined) => one?.links.filter((l) => l.state === 'cut') ?? []
-  const own = cutOf(machine)
-  const others = own
-    .map(({ to }) => to)
-    .filter((to) => context.machine(to) && cutOf(context.machine(to)).length <= own.length)
+  const cutOf = (id: string) => [...(context.once(cutPeers).get(id) ?? [])]
+  const own = cutOf(machine.id)
+  const others = own.filter((to) => context.machine(to) && cutOf(to).length <= own.length)
   if (others[0] === undefined) return undefined
   const source = { type: 'link', from: machine.id, to: others[0] } as const
   return stuck({ type: 'linkCut', machine: machine.id, others }, source)

@@ -161,6 +161,7 @@ export type Fate =
   | 'noControlPlane'
   | 'noWorker'
   | 'notEvicted'
+  | 'stillHeard'
   | 'tolerated'
   | 'unconfirmed'
   | 'tied'
@@ -191,6 +192,7 @@ function lostText({ count, wanted, machines, isRunning, fate }: LostFigures, whe
     noControlPlane: `${lost}. Without the control plane, nothing replaces ${them}.`,
     noWorker: `${lost}. No other worker can take ${them}.`,
     notEvicted: `${lost}. So many Nodes are NotReady that Kubernetes evicts nothing.`,
+    stillHeard: `${lost}. Heartbeats still arrive from there, so nothing replaces ${them}.`,
     tolerated: `${lost}. Its toleration has no time limit, so nothing evicts ${them}.`,
     unconfirmed: `${lost}. ${it} replaced only once the Node is back, deleted or marked out of service.`,
     tied: `${lost}. A DaemonSet's pod belongs to its node, so nothing replaces ${them}.`,
