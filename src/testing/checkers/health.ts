@@ -39,7 +39,7 @@ export interface PodCounts {
   readonly running: readonly Pod[]
   /** The pods on machines that are off or isolated, and those on NotReady Nodes that don't run. */
   readonly lost: readonly Pod[]
-  /** The other pods on machines that have a fault. */
+  /** The other pods whose machine has a fault, or whose load balancer has. They may count as lost. */
   readonly doubtful: readonly Pod[]
 }
 
@@ -88,7 +88,8 @@ export class HealthCheck {
     const pods = this.#pods.get(id) ?? []
     const running = pods.filter((pod) => isReady(pod) && this.#runs(pod))
     const lost = pods.filter((pod) => this.#isLost(pod, running.includes(pod)))
-    const hasFault = ({ spec }: Pod) => spec.nodeName && !this.#machine(spec.nodeName).isWhole
+    const hasFault = ({ spec }: Pod) =>
+      spec.nodeName && [spec.nodeName, 'lb-1'].some((name) => !this.#machine(name).isWhole)
     return {
       wanted: this.#wanted(this.get(id)),
       total: pods.length,
@@ -252,13 +253,15 @@ export class HealthCheck {
   ): Health {
     const c = this.#c
     const health: Health = { isWhole: false }
+    // With few senders, a Service that loses half its requests could seem whole for minutes.
+    const all = senders.length < 3 ? [...senders, ...senders, ...senders] : senders
     let successCount = 0
-    for (const from of senders) {
+    for (const from of all) {
       const future = c.inject('checker.request', () => c.cluster.request(from, url))
       if (typeof future === 'string') continue
       future.onDone((response) => {
         const failure = `a request from ${from} gets ${response.error ?? response.status}`
-        if (isSuccess(response)) health.isWhole = ++successCount === senders.length
+        if (isSuccess(response)) health.isWhole = ++successCount === all.length
         else Object.assign(health, { failure, failedAt: c.now })
       })
     }

@@ -96,10 +96,16 @@ export const faults: readonly Action[] = [
   (c, random) => powerOff(anyWorker(c, random), random),
   (c, random) => powerOff(anyWorker(c, random), random),
   (c, random) => powerOff(anyMaster(c, random), random),
-  (c, random) => powerOff(anyMachine(c, random), random),
+  (c, random) => powerOff(anyMaster(c, random), random),
+  (_, random) => powerOff('lb-1', random),
   (c, random) => ({ type: 'restart', machine: anyMachine(c, random) }),
   (c, random) => ({ type: 'isolate', machine: anyMachine(c, random) }),
   (c, random) => ({ type: 'isolate', machine: anyMaster(c, random), from: 'peers' }),
+  (c, random) => ({
+    type: 'isolate',
+    machine: anyWorker(c, random),
+    direction: pick(random, ['in', 'out'] as const),
+  }),
   (c, random) => ({ type: 'cutLink', from: anyMachine(c, random), to: anyMachine(c, random) }),
   split,
   (c, random) => ({

@@ -71,7 +71,7 @@ export class DiagnosisRun {
   burst(number: number): void {
     const random = this.#random
     const allFaults = this.#c.spec.provider === 'cloud' ? [...faults, ...cloudFaults] : faults
-    const breaking = Array.from({ length: random.between(number > 0 ? 0 : 1, 4) }, () =>
+    const breaking = Array.from({ length: random.between(number > 0 ? 0 : 2, 5) }, () =>
       pick(random, random.chance(700) ? allFaults : edits),
     )
     const actions = [...breaking, ...repairs.filter(() => random.chance(number > 0 ? 600 : 150))]

@@ -5,28 +5,32 @@ import { app, type Input } from './actions'
 import { runMistakes } from './run-mistakes'
 import { DiagnosisRun, runDiagnosisSeed } from './run-seed'
 
-/** Short runs, at which the mutants point. */
-const incidents: readonly (readonly [string, Input])[] = [
-  ['a dead worker', { type: 'powerOff', machine: 'worker-2' }],
-  ['a restarted worker', { type: 'restart', machine: 'worker-2' }],
+const each = (type: 'powerOff' | 'powerOn', ...machines: readonly string[]): readonly Input[] =>
+  machines.map((machine) => ({ type, machine }))
+
+/** Short runs of bursts. The mutants point at the first two, and the last is a regression test. */
+const incidents: readonly (readonly [string, readonly (readonly Input[])[]])[] = [
+  ['a dead worker', [each('powerOff', 'worker-2')]],
+  ['a restarted worker', [[{ type: 'restart', machine: 'worker-2' }]]],
+  [
+    'a worker that returns with the master',
+    [each('powerOff', 'master-1', 'worker-2'), each('powerOn', 'master-1', 'worker-2')],
+  ],
 ]
 
-it.each(incidents)('DG4–DG9: the diagnosis is true after %s', (_, input) => {
+it.each(incidents)('DG4–DG9: the diagnosis is true after %s', (_, bursts) => {
   const run = new DiagnosisRun({ masters: 1 })
-  run.send(input)
-  run.observe(minutes(1))
+  for (const inputs of bursts) {
+    for (const input of inputs) run.send(input)
+    run.observe(minutes(1))
+  }
 })
 
 it('DG1: the diagnosis names the field of one mistake', () => {
   expect(runMistakes(1, ['a misspelled image']).revisions).toBeGreaterThan(200)
 })
 
-/**
- * Regression seeds:
- * - 30: a worker is isolated while the master is off.
- * - 33: a worker and the master return together, and the endpoints keep the pods' old addresses.
- */
-it.each([30, 33])('DG4–DG9: the diagnosis is true after random actions, seed %i', (seed) => {
+it.each([3, 5])('DG4–DG9: the diagnosis is true after random actions, seed %i', (seed) => {
   expect(runDiagnosisSeed(seed).revisions).toBeGreaterThan(200)
 })
 
