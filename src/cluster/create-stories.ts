@@ -1,4 +1,4 @@
-import { Auto } from '../explain/beats/auto'
+import { Auto, type AutoSources } from '../explain/beats/auto'
 import { Stories } from '../explain/stories/stories'
 import type { Topology } from '../explain/stories/topology'
 import type { ClusterSpec } from '../lab/spec/spec'
@@ -25,12 +25,12 @@ export function createStories({ sim, spec }: Cluster): Stories {
 }
 
 /** Creates the reader of a cluster's cause record that paces the clock. It reads from now on. */
-export function createAuto(cluster: Cluster): Auto {
+export function createAuto(cluster: Cluster, diagnose: AutoSources['diagnose']): Auto {
   const { sim, spec } = cluster
   const auto = new Auto({
     topology: topologyOf(spec),
     now: () => sim.now,
-    diagnose: () => cluster.diagnose(),
+    diagnose,
     step: () => cluster.stepStatuses?.at(-1),
     votersOf: (step) => votersOf(cluster, step),
   })

@@ -15,13 +15,9 @@ const goalLimits = [seconds(30), minutes(10)]
 /** Deferred beats also wait for the controllers to act on the last object. */
 const lastSyncs = millis(100)
 
-/** While nothing is skipped, a diagnosis is reused for this much wall time. */
-const diagnosisLifetimeMs = 250
-/** A diagnosis reads every pod, so it is always reused for this long per pod. */
-const lifetimePerPodMs = 0.5
-
 export interface AutoSources extends Omit<BeatSources, 'actions'> {
   now(): Micros
+  /** The diagnosis that the page shows. It is read for every plan, so it must be cached. */
   diagnose(): Diagnosis
   /** The latest step of a lesson that has begun in the run. Undefined if there is none. */
   step(): StepStatus | undefined
@@ -42,9 +38,7 @@ export class Auto {
   readonly #beats: BeatQueue
   #options: AutoOptions = { holdsBeats: false, skipsWaits: 'never' }
   #timers: Timers = {}
-  #diagnosed:
-    | { readonly diagnosis: Diagnosis; readonly time: Micros; readonly wallMs: number }
-    | undefined
+  #diagnosis: Diagnosis | undefined
   #isPacing = false
   #deferredUntil: Micros = 0
   #quietSinceMs = 0
@@ -135,7 +129,7 @@ export class Auto {
     this.#isPacing = true
     if (this.#options.isAsleep) return { speed: 0, untilMs: Number.POSITIVE_INFINITY }
     if (this.#held && wallMs < this.#held.untilMs) return { speed: 0, untilMs: this.#held.untilMs }
-    this.#diagnose(now, wallMs)
+    this.#diagnosis = this.#sources.diagnose()
     const isSkipOver = this.#skip && (now >= this.stopTime || !this.#isPending(this.#skip.wait))
     if (this.#held || isSkipOver || this.#actions.latest !== this.#plannedAction) {
       this.#quietSinceMs = wallMs
@@ -157,15 +151,6 @@ export class Auto {
     const state = pace.skipsInMs === undefined ? 'offered' : 'planned'
     this.#publish({ wait: wait && { ...this.#describe(wait), state } })
     return { speed: 1, untilMs: wallMs + skipsInMs }
-  }
-
-  #diagnose(time: Micros, wallMs: number): void {
-    const last = this.#diagnosed
-    const isUrgent = this.#skip !== undefined || this.#requested !== undefined
-    const pods = last?.diagnosis.entries.reduce((sum, { counts }) => sum + (counts?.wanted ?? 0), 0)
-    const lifetimeMs = Math.max(isUrgent ? 0 : diagnosisLifetimeMs, lifetimePerPodMs * (pods ?? 0))
-    if (last && (last.time === time || wallMs < last.wallMs + lifetimeMs)) return
-    this.#diagnosed = { diagnosis: this.#sources.diagnose(), time, wallMs }
   }
 
   #runSkip(pace: Extract<Pace, { type: 'skip' }>, now: Micros): Tempo {
@@ -225,7 +210,7 @@ export class Auto {
   #waits(): readonly TimedWait[] {
     const action = this.#actions.latest
     const { masters } = this.#sources.topology
-    const diagnosis = this.#diagnosed?.diagnosis
+    const diagnosis = this.#diagnosis
     const since = this.#goal?.since
     const goals = (since === undefined ? [] : goalLimits).map(
       (limit) => ({ type: 'goal', until: (since ?? 0) + limit }) as const,

@@ -2,13 +2,15 @@ import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 
 /** The most of the engine's time that periodic updates spend on the diagnosis. */
 const timeShareMax = 0.02
+/** The unused share of this much time is saved, so that one slow update delays no other. */
+const savedMsMax = 10_000
 
-/** Supplies the diagnosis for the lab's state. A large cluster's is renewed less often. */
+/** Supplies the diagnosis for the lab's state and for Auto. A large cluster's is renewed less often. */
 export class DiagnosisFeed {
   readonly #diagnose: () => Diagnosis
   readonly #wallMs: () => number
   #latest: Diagnosis | undefined
-  #dueAtMs = 0
+  #dueAtMs = Number.NEGATIVE_INFINITY
 
   constructor(diagnose: () => Diagnosis, wallMs = () => performance.now()) {
     this.#wallMs = wallMs
@@ -20,7 +22,8 @@ export class DiagnosisFeed {
     const startMs = this.#wallMs()
     if (mayLag && this.#latest && startMs < this.#dueAtMs) return this.#latest
     this.#latest = this.#diagnose()
-    this.#dueAtMs = startMs + (this.#wallMs() - startMs) / timeShareMax
+    const pauseMs = (this.#wallMs() - startMs) / timeShareMax
+    this.#dueAtMs = Math.min(startMs, Math.max(this.#dueAtMs, startMs - savedMsMax)) + pauseMs
     return this.#latest
   }
 }

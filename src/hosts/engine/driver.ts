@@ -178,7 +178,7 @@ export class Driver {
   #startAuto(): void {
     const canStart = this.#activity !== 'booting' && this.#activity !== 'replaying'
     if (canStart && this.#clock.isAwaited && this.#extras) {
-      this.#clock.start(this.#extras.createAuto(this.cluster))
+      this.#clock.start(this.#extras.createAuto(this.cluster, () => this.#diagnoses.read(true)))
     }
   }
 
