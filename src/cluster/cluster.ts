@@ -363,8 +363,8 @@ export class Cluster {
   }
 
   /** What works at this instant, what doesn't, and why. It only observes, and needs the extras. */
-  diagnose(): Diagnosis {
-    return this.#createDiagnoser().diagnose()
+  diagnose(onlyId?: string): Diagnosis {
+    return this.#createDiagnoser().diagnose(onlyId)
   }
 
   /** Like `diagnose`, but only for a display: it is reused while nothing has happened. */

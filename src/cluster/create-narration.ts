@@ -46,7 +46,7 @@ function factsOf(cluster: Cluster): ClusterFacts {
         .filter(({ spec }) => roles.includes(spec.role as MachineRole))
         .map(({ id }) => id),
     etcd: () => ({ machines: machineStateCache.states(false), ...etcdState(sim, spec) }),
-    diagnose: () => cluster.diagnose(),
+    diagnose: (onlyId) => cluster.diagnose(onlyId),
     podUsage() {
       const pods = sim.machines.flatMap((machine) => runtimeOf(machine)?.stats().pods ?? [])
       return new Map(pods.map((pod) => [`${pod.namespace}/${pod.name}`, pod]))

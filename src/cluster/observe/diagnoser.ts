@@ -6,7 +6,7 @@ import { diagnose } from '../../explain/diagnosis/diagnose'
 import type { Machinery } from '../../explain/diagnosis/facts'
 import { ObjectStore } from '../../explain/diagnosis/object-store'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
-import { type Micros, seconds } from '../../sim/time'
+import { type Micros, millis, seconds } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
 import { etcdHosts } from '../addresses'
 import { newestMember } from '../etcd-members'
@@ -19,6 +19,8 @@ export interface DiagnoserSources extends MachinerySources {
   lastWriter(): EtcdMember | undefined
 }
 
+/** Within this time, a process learns the result of its write, which is no step. */
+const responseTime = millis(10)
 /** A wait can end without a step in the cause record, as when a slow server begins to listen. */
 const waitingAgeMax = seconds(0.5)
 /** Other states rarely change without a step. */
@@ -34,17 +36,22 @@ export class Diagnoser {
   /** The store's digest at `#revision`, which shows whether a member has the same history. */
   #digest = 0
   #latest: { diagnosis: Diagnosis; inputs: readonly unknown[]; expiresAt: Micros } | undefined
+  /** When `recent` first saw its present inputs. */
+  #changedAt: Micros = 0
 
   constructor(sources: DiagnoserSources) {
     this.#sources = sources
   }
 
   /** The result depends only on the present, and not on earlier calls. */
-  diagnose(): Diagnosis {
+  diagnose(onlyId?: string): Diagnosis {
     const { sim, state } = this.#sources
     this.#refresh()
     const machinery = machineryOf(this.#sources, state())
-    return diagnose({ now: sim.now, epochMs: sim.epochMs, objects: this.#objects, machinery })
+    return diagnose(
+      { now: sim.now, epochMs: sim.epochMs, objects: this.#objects, machinery },
+      onlyId,
+    )
   }
 
   /**
@@ -55,15 +62,15 @@ export class Diagnoser {
     const { causes, now } = this.#sources.sim
     const inputs = [causes.lastId, health]
     const last = this.#latest
-    if (last && now < last.expiresAt && jsonEqual(last.inputs, inputs)) return last.diagnosis
+    const isQuiet = last && jsonEqual(last.inputs, inputs)
+    if (isQuiet && now < last.expiresAt) return last.diagnosis
     const fresh = this.diagnose()
     const diagnosis = last && jsonEqual(last.diagnosis, fresh) ? last.diagnosis : fresh
     const isWaiting = fresh.entries.some(({ state }) => state === 'waiting')
-    this.#latest = {
-      diagnosis,
-      inputs,
-      expiresAt: now + (isWaiting ? waitingAgeMax : steadyAgeMax),
-    }
+    const ageMax = isWaiting ? waitingAgeMax : steadyAgeMax
+    if (!isQuiet) this.#changedAt = now
+    const isSettled = now >= this.#changedAt + responseTime
+    this.#latest = { diagnosis, inputs, expiresAt: now + (isSettled ? ageMax : 1) }
     return diagnosis
   }
 

@@ -7,7 +7,7 @@ import { serviceSelects } from '../../api/machinery/service-selector'
 import { type KubeObject, keyOf } from '../../api/object'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { TrafficResponse } from '../../lab/commands/commands'
-import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
+import { type Diagnosis, type Entry, objectId } from '../../lab/diagnosis/diagnosis'
 import { longText, sourceText } from '../../lab/diagnosis/text'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { shortName } from '../../lab/traffic/hop-text'
@@ -37,7 +37,7 @@ export interface DiagnosisObjects {
 interface ObservedCluster {
   readonly sim: Simulation
   readonly spec: ClusterSpec
-  diagnose(): Diagnosis
+  diagnose(onlyId: string): Diagnosis
 }
 
 /** Reads the objects directly from etcd, which doesn't affect the run. */
@@ -62,7 +62,7 @@ export function storedObjects(cluster: ObservedCluster): DiagnosisObjects {
         ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name,
       ),
     entry: ({ metadata: { namespace = '', name } }) =>
-      entryOf(cluster.diagnose(), objectId({ kind: 'Service', namespace, name })),
+      cluster.diagnose(objectId({ kind: 'Service', namespace, name })).entries[0],
     nodeIp: () => (runningAs('worker') ?? (spec.hosted ? undefined : runningAs('master')))?.ip,
   }
 }

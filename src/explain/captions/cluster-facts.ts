@@ -41,7 +41,7 @@ export interface ClusterFacts {
   /** Returns etcd's members and their links, for `quorumOf`. */
   etcd(): QuorumFacts
   /** Reads every pod. Call it after a command or from `observeAt`, and not during a write. */
-  diagnose(): Diagnosis
+  diagnose(onlyId?: string): Diagnosis
   /** Returns the usage of the running pods, by `namespace/name`. */
   podUsage(): ReadonlyMap<string, PodStats>
   /** Calls `observe` at exactly `time`. A narrator's timers run later, so they can't read facts. */

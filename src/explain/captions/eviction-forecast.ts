@@ -5,7 +5,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { isReplacedWhileTerminating } from '../../api/machinery/replacement'
 import { keyOf } from '../../api/object'
-import { entryOf, machineId } from '../../lab/diagnosis/diagnosis'
+import { machineId } from '../../lab/diagnosis/diagnosis'
 import type { Forecast } from '../../lab/explanations/caption'
 import { capitalize, formatCount } from '../../lab/explanations/words'
 import { quorumOf } from '../../lab/quorum'
@@ -42,7 +42,7 @@ export function evictionForecast(
   nodes: readonly string[],
   named: readonly string[],
 ): Forecast | undefined {
-  const timeOf = evictionTimes(context)
+  const timeOf = evictionTimes(context, nodes)
   const evictions = nodes.map((node) => ({
     node,
     times: replaceablePods(context, node).flatMap((pod) => timeOf(pod) ?? []),
@@ -63,14 +63,19 @@ export function evictionForecast(
 }
 
 /** Returns the lookup of a pod's eviction time. The time is undefined if no eviction is coming. */
-function evictionTimes({ facts, index }: Context): (pod: Pod) => Micros | undefined {
+function evictionTimes(
+  { facts, index }: Context,
+  nodes: readonly string[],
+): (pod: Pod) => Micros | undefined {
   if (!facts) return (pod) => evictionTime(index.node(pod.spec.nodeName ?? ''), pod, 0)?.at
-  const diagnosis = facts.diagnose()
+  // A machine that is on its way back keeps its pods, and one that shuts down ends them first.
+  const lost = new Set(
+    nodes.filter((node) => facts.diagnose(machineId(node)).entries[0]?.state === 'stuck'),
+  )
   const times = new Map<string, Micros>()
   for (const eviction of quorumOf(facts.etcd()).holds ? facts.evictions() : []) {
-    // A machine that is on its way back keeps its pods, and one that shuts down ends them first.
-    const isStuck = entryOf(diagnosis, machineId(eviction.machine))?.state === 'stuck'
-    if (isStuck && eviction.type === 'podEviction') times.set(eviction.pod, eviction.at)
+    if (eviction.type === 'podEviction' && lost.has(eviction.machine))
+      times.set(eviction.pod, eviction.at)
   }
   return (pod) => times.get(keyOf(pod))
 }

@@ -59,36 +59,47 @@ function judge(context: DiagnosisContext, object: KubeObject): Verdict {
   }
 }
 
-/** A pure function of the facts. Its time grows with the number of pods. */
-export function diagnose(facts: Facts): Diagnosis {
+/**
+ * A pure function of the facts. Its time grows with the number of pods. With `onlyId`, it has at most
+ * that entry, and judges only what the entry depends on.
+ */
+export function diagnose(facts: Facts, onlyId?: string): Diagnosis {
   const context = new DiagnosisContext(facts, judge)
   const { objects, machinery } = context
   const machines = new Set([
     ...(machinery?.state.machines ?? []).flatMap(({ id, role }) => (role === 'client' ? [] : id)),
     ...objects.list('Node').map(({ metadata }) => metadata.name),
   ])
-  const own = [
-    ...context.once(workloadsOf),
-    ...Object.keys(entryTypes).flatMap((kind) => objects.list(kind)),
-  ]
-    .filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
-    .filter(({ metadata }) => metadata.namespace !== 'default' || metadata.name !== 'kubernetes')
-  const dns = dnsService(context)
-  const entries: Entry[] = [
-    { id: 'control-plane', type: 'control-plane', ...controlPlaneOf(context).verdict },
-    { id: 'dns', type: 'dns', ...(dns ? context.verdictOf(dns) : dnsVerdict(context, undefined)) },
-    ...[...machines].map(
-      (id): Entry => ({ id: machineId(id), type: 'machine', ...machineVerdict(context, id) }),
-    ),
-    ...own.map((object) => objectEntry(context, object)),
-  ]
+  const entries: Entry[] = []
+  const add = (id: string, rest: () => Omit<Entry, 'id'>) => {
+    if (id === (onlyId ?? id)) entries.push({ id, ...rest() })
+  }
+  add('control-plane', () => ({ type: 'control-plane', ...controlPlaneOf(context).verdict }))
+  add('dns', () => {
+    const dns = dnsService(context)
+    return { type: 'dns', ...(dns ? context.verdictOf(dns) : dnsVerdict(context, undefined)) }
+  })
+  for (const id of machines) {
+    add(machineId(id), () => ({ type: 'machine', ...machineVerdict(context, id) }))
+  }
+  if (onlyId && entries.length > 0) return { entries }
+  for (const object of usersObjects(context)) {
+    add(objectId(nameOf(object)), () => describeObject(context, object))
+  }
   return { entries }
 }
 
-function objectEntry(context: DiagnosisContext, object: KubeObject): Entry {
+function usersObjects(context: DiagnosisContext): readonly KubeObject[] {
+  const others = Object.keys(entryTypes).flatMap((kind) => context.objects.list(kind))
+  return [...context.once(workloadsOf), ...others]
+    .filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
+    .filter(({ metadata }) => metadata.namespace !== 'default' || metadata.name !== 'kubernetes')
+}
+
+function describeObject(context: DiagnosisContext, object: KubeObject): Omit<Entry, 'id'> {
   const name = nameOf(object)
   const { counts, ...verdict } = context.verdictOf(object) as Verdict & Pick<Entry, 'counts'>
   const type = entryTypes[name.kind] ?? 'workload'
   const own = type === 'workload' && { counts }
-  return { id: objectId(name), type, object: name, ...unlessApplying(context, verdict), ...own }
+  return { type, object: name, ...unlessApplying(context, verdict), ...own }
 }
