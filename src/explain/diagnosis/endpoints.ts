@@ -101,10 +101,17 @@ export function deliveryVerdict(
   })
   for (const machine of new Set(backends.map((one) => one.machine)))
     verdicts.push(forwardingVerdict(context, machine))
+  // Most workers have the same rules, so each version of them is checked once.
+  const byVersion = new Map<string, { own: readonly Backend[]; isBroken: boolean }>()
   const misroutes = (machine: string) => {
     const slices = machinery.slicesOn(machine, keyOf(service))
-    const own = backendsOf(context, service, { port, slices })
-    return own.length === 0 || own.some((backend) => isDead(backend) || linkTo([machine], backend))
+    const version = slices.map(({ metadata }) => metadata.resourceVersion).join()
+    const own = byVersion.get(version)?.own ?? backendsOf(context, service, { port, slices })
+    const isBroken = byVersion.get(version)?.isBroken ?? (own.length === 0 || own.some(isDead))
+    byVersion.set(version, { own, isBroken })
+    return (
+      isBroken || (context.once(cutPeers).size > 0 && own.some((one) => linkTo([machine], one)))
+    )
   }
   for (const machine of outdated.filter((one) => !current.includes(one) && misroutes(one))) {
     const access = apiAccess(context, context.machine(machine)!)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { DiagnosisFeed } from './diagnosis-feed'
 
-it('spends a fiftieth of the time on periodic updates, and is current for any other', () => {
+it('spends 1.5 % of the time on periodic updates, and is current for any other', () => {
   let nowMs = 0
   let spentMs = 0
   const feed = new DiagnosisFeed(
@@ -13,8 +13,8 @@ it('spends a fiftieth of the time on periodic updates, and is current for any ot
     () => nowMs,
   )
   for (; nowMs < 60_000; nowMs += 100) feed.read(true)
-  expect(spentMs).toBeGreaterThan(1000)
-  expect(spentMs).toBeLessThanOrEqual(1420)
+  expect(spentMs).toBeGreaterThan(800)
+  expect(spentMs).toBeLessThanOrEqual(1000)
   expect(feed.read(false)).not.toBe(feed.read(false))
 })
 
@@ -22,7 +22,7 @@ it("isn't delayed by a single slow update", () => {
   let nowMs = 0
   const feed = new DiagnosisFeed(
     () => {
-      nowMs += nowMs === 0 ? 150 : 1
+      nowMs += nowMs === 0 ? 60 : 1
       return { entries: [] }
     },
     () => nowMs,

@@ -1,9 +1,9 @@
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 
 /** The most of the engine's time that periodic updates spend on the diagnosis. */
-const timeShareMax = 0.02
+const timeShareMax = 0.015
 /** The unused share of this much time is saved, so that one slow update delays no other. */
-const savedMsMax = 10_000
+const savedMsMax = 5_000
 
 /** Supplies the diagnosis for the lab's state and for Auto. A large cluster's is renewed less often. */
 export class DiagnosisFeed {
