@@ -1,4 +1,5 @@
-// Everything that the checks of the diagnosis let pass, although a rule's words forbid it.
+// Everything that the checks of the diagnosis let pass, although a rule's words forbid it. Where
+// either answer is true, `Health` and `PodCounts` say so.
 import type { Entry } from '../../lab/diagnosis/diagnosis'
 import { type Micros, seconds } from '../../sim/time'
 

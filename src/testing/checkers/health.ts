@@ -176,7 +176,8 @@ export class HealthCheck {
     const isNode = machine.spec.role !== 'load-balancer'
     const isWhole =
       !this.#cuts(machine).includes(true) &&
-      (!isNode || machine.process('kubelet')?.status === 'running')
+      (!isNode ||
+        (machine.process('kubelet')?.status === 'running' && runtimeOf(machine) !== undefined))
     return failsIf(isNode && !isReady(this.get<Node>(`node/${name}`)), 'it is NotReady', isWhole)
   }
 
