@@ -97,13 +97,22 @@ export async function drain(session: Session, node: string): Promise<void> {
   const force = plan.unmanaged.length > 0 ? ['--force'] : []
   const args = ['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', ...force]
   const drainEnd = new AbortController()
+  // kubectl lists the pods later than the page has, so it can find more.
+  const keys = new Set(plan.evict.map(keyOf))
+  const count = () => ({
+    total: keys.size,
+    system: [...keys].filter((key) => isSystemNamespace(key.split('/')[0])).length,
+  })
   const onStart = () => {
-    const system = plan.evict.filter((pod) => isSystemNamespace(pod.metadata.namespace)).length
-    addDrain(session, { id, node, total: plan.evict.length, system, skipped: plan.skipped.length })
+    addDrain(session, { id, node, ...count(), skipped: plan.skipped.length })
     void pollTerminating(session, id, { pods: plan.evict, signal: drainEnd.signal })
   }
   const onLine = (line: string) => {
-    if (/^node\/\S+ (already )?cordoned$/.test(line)) {
+    const [, key] = /^evicting pod (\S+)$/.exec(line) ?? []
+    if (key) {
+      keys.add(key)
+      updateDrain(session, id, count)
+    } else if (/^node\/\S+ (already )?cordoned$/.test(line)) {
       notifyDrain(session, node, { text: `Draining ${node}. It's cordoned.`, ...start })
     } else handleOutputLine(session, id, line)
   }
