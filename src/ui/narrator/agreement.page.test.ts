@@ -68,6 +68,7 @@ it('names a worker that dies while all masters are off', async () => {
   await page.advance('30s')
   expect(page.text('status')).toMatch(/All masters are off\. worker-1 is off/)
   expect(page.text('status')).not.toContain('Pods keep running')
+  expect(page.text('graph')).not.toContain("doesn't need the masters")
 })
 
 it('says that an update is stuck, and counts down to nothing after its rollback', async () => {

@@ -132,7 +132,8 @@ function bottleneckText(
       first.workload === `${target.kind} ${metadata.namespace}/${target.name}`,
   )
   const entry = autoscaler && entryFor(diagnosis, autoscaler)
-  const stalled = entry?.cause?.type === 'noMetrics' && entry
+  // One that only waits for a measurement scales before it updates its conditions.
+  const stalled = entry?.state === 'stuck' && entry
   return [
     first.text,
     others[0] && `Requests to ${names} also wait.`,

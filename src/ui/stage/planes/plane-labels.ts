@@ -24,8 +24,14 @@ export const planeLabelsOf = perSession(({ page, lab, api }) =>
     const name = 'Control plane'
     if (hidesExplanations(spoilersOf(page)))
       return { control: { name }, traffic: { name: 'Traffic' } }
-    const traffic = { name: 'Traffic', note: "doesn't need the masters" }
     const state = lab.get()
+    const isOutdated = state?.diagnosis?.entries.some(
+      ({ type, cause }) => type === 'service' && cause?.type === 'deadEndpoint' && !cause.isRemoved,
+    )
+    const traffic = {
+      name: 'Traffic',
+      note: isOutdated ? 'follows outdated rules' : "doesn't need the masters",
+    }
     const quorum = state && !state.isInferred && api.get().state !== 'starting' && quorumOf(state)
     if (!quorum || quorum.alive >= quorum.needed)
       return { control: { name, note: 'decides' }, traffic }
