@@ -3,6 +3,7 @@
 import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { keyOf } from '../../api/object'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
@@ -28,6 +29,8 @@ export interface Backend {
   readonly pod: Pod | undefined
   readonly machine: string
   readonly ip: string
+  /** The name of a pod outside the Service that has the address now. */
+  readonly stranger?: string
   /** Undefined if the Service has no ports. */
   readonly targetPort: number | undefined
 }
@@ -38,13 +41,15 @@ interface PortBackends {
 }
 
 export function backendsOf(
-  { objects }: DiagnosisContext,
-  { spec }: Service,
+  context: DiagnosisContext,
+  service: Service,
   {
     port,
     slices,
   }: { readonly port: ServicePort | undefined; readonly slices: readonly EndpointSlice[] },
 ): readonly Backend[] {
+  const { objects } = context
+  const { spec } = service
   return slices.flatMap(({ endpoints, ports }) => {
     const targetPort = ports?.find(({ name }) => (name ?? '') === (port?.name ?? ''))?.port
     if (port && targetPort === undefined) return []
@@ -53,10 +58,28 @@ export function backendsOf(
         const pod = targetRef && objects.get<Pod>('Pod', `${targetRef.namespace}/${targetRef.name}`)
         const isListed =
           conditions?.ready !== false && !(spec.publishNotReadyAddresses && !isReady(pod))
-        return isListed ? { pod, machine: nodeName, ip, targetPort } : []
+        return isListed
+          ? withReceiver(context, service, { pod, machine: nodeName, ip, targetPort })
+          : []
       },
     )
   })
+}
+
+/** After a reboot, another pod can have an outdated endpoint's address. */
+function withReceiver(
+  { objects, machinery }: DiagnosisContext,
+  service: Service,
+  backend: Backend,
+): Backend {
+  if (!machinery || !Number.isFinite(machinery.disturbedAt())) return backend
+  const receives = (pod: Pod) => machinery.hasAddress(pod, backend.ip)
+  if (backend.pod && receives(backend.pod)) return backend
+  const pod = objects.podsOn(backend.machine).find((one) => !one.spec.hostNetwork && receives(one))
+  if (!pod) return backend
+  return serviceSelects(service, pod.metadata)
+    ? { ...backend, pod }
+    : { ...backend, stranger: pod.metadata.name }
 }
 
 /** Returns the workers that receive requests, by whether their kube-proxy gets new rules. */
@@ -129,14 +152,14 @@ export function deliveryVerdict(
 
 function deadVerdict(
   context: DiagnosisContext,
-  { machine }: Backend,
+  { machine, stranger }: Backend,
   trouble: Verdict | undefined,
 ): Verdict {
   const { api, controllers } = controlPlaneOf(context)
   const isSilent = trouble?.state === 'stuck' && isReady(context.node(machine))
   const wait = isSilent ? notReadyWait(context, machine) : ({ type: 'controller' } as const)
   const isRemoved = api?.state !== 'stuck' && controllers?.state !== 'stuck' && !!wait
-  const cause: Cause = { type: 'deadEndpoint', machine, isRemoved }
+  const cause: Cause = { type: 'deadEndpoint', machine, isRemoved, ...(stranger && { stranger }) }
   const source = trouble && (trouble.source ?? machineSource(machine))
   const lasts = trouble || context.machine(machine)?.power !== 'on' || api?.state === 'stuck'
   if (!wait || (!isRemoved && lasts)) return stuck(cause, source ?? machineSource(machine))

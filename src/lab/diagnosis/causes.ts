@@ -432,9 +432,9 @@ const referenceCauses = {
     'only on localhost',
     `${pod} listens on port ${port} only for localhost.`,
   ],
-  deadEndpoint: (dead: On & { isRemoved: boolean }, when: string) => [
+  deadEndpoint: (dead: On & { isRemoved: boolean; stranger?: string }, when: string) => [
     'dead endpoint',
-    `Some requests still go to a pod on ${dead.machine}, and fail. ${dead.isRemoved ? `That ends${when || ' when its endpoint is removed'}` : 'Nothing can remove its endpoint'}.`,
+    `${dead.stranger ? `Some requests reach ${dead.stranger}, which has a pod's old address on ${dead.machine}` : `Some requests still go to a pod on ${dead.machine}, and fail`}. ${dead.isRemoved ? `That ends${when || ' when its endpoint is removed'}` : 'Nothing can remove its endpoint'}.`,
   ],
   staleRules: ({ machine }: On) => [
     'outdated rules',

@@ -6,7 +6,8 @@ import type { Job } from '../../api/generated/batch-v1'
 import type { Node, PersistentVolumeClaim, Pod, Service } from '../../api/generated/core-v1'
 import type { Ingress } from '../../api/generated/networking-v1'
 import { hasCondition, isReady } from '../../api/machinery/conditions'
-import { controllerOf, type KubeObject, keyOf, resourcePath } from '../../api/object'
+import { serviceSelects } from '../../api/machinery/service-selector'
+import { controllerOf, type KubeObject, keyOf, resourcePath, splitKey } from '../../api/object'
 import { NAMESPACES } from '../../api/resources'
 import { ownUserAgent } from '../../client/request'
 import { newestMember } from '../../cluster/etcd-members'
@@ -49,6 +50,12 @@ export const idOf = ({ kind = '', metadata: { namespace = '', name = '' } }: Kub
 const failsIf = (fails: boolean, failure: string, isWhole = !fails): Health =>
   fails ? { failure, isWhole: false } : { isWhole }
 const hasEnded = ({ status }: Pod) => status?.phase === 'Succeeded' || status?.phase === 'Failed'
+
+interface ResponseChecks {
+  isSuccess?(response: TrafficResponse): boolean
+  /** False for a response from another app's pod, which has taken over an endpoint's address. */
+  isOwn?(response: TrafficResponse): boolean
+}
 
 export class HealthCheck {
   readonly #c: Scenario
@@ -225,14 +232,26 @@ export class HealthCheck {
         .map((pod) => `pod/${keyOf(pod)}`)
     })
     const resolves = ({ error = '' }: TrafficResponse) => !error.startsWith('Could not resolve')
-    return this.#request(senders, 'http://kubernetes.default.svc.cluster.local.:1', resolves)
+    return this.#request(senders, 'http://kubernetes.default.svc.cluster.local.:1', {
+      isSuccess: resolves,
+    })
   }
 
   /** Requests come from the Service's known caller, or else from every worker. */
-  #service({ metadata: { namespace }, spec }: Service): Health {
+  #service(service: Service): Health {
+    const {
+      spec,
+      metadata: { namespace },
+    } = service
     const caller = `pod/${namespace}/caller`
     const url = `http://${spec.clusterIP}:${spec.ports?.[0]?.port}`
-    const health = this.#request(this.#pods.has(caller) ? [caller] : this.#workers(), url)
+    const isOwn = ({ pod = '' }: TrafficResponse) => {
+      const found = this.get<Pod>(objectId({ kind: 'Pod', ...splitKey(pod) }))
+      return !found || serviceSelects(service, found.metadata)
+    }
+    const health = this.#request(this.#pods.has(caller) ? [caller] : this.#workers(), url, {
+      isOwn,
+    })
     const workload = this.get(
       objectId({ kind: 'Deployment', namespace: namespace ?? '', name: spec.selector?.app ?? '' }),
     )
@@ -250,7 +269,7 @@ export class HealthCheck {
   #request(
     senders: readonly string[],
     url: string,
-    isSuccess = ({ status }: TrafficResponse) => status === 200,
+    { isSuccess = ({ status }) => status === 200, isOwn = () => true }: ResponseChecks = {},
   ): Health {
     const c = this.#c
     const health: Health = { isWhole: false }
@@ -262,8 +281,8 @@ export class HealthCheck {
       if (typeof future === 'string') continue
       future.onDone((response) => {
         const failure = `a request from ${from} gets ${response.error ?? response.status}`
-        if (isSuccess(response)) health.isWhole = ++successCount === all.length
-        else Object.assign(health, { failure, failedAt: c.now })
+        if (!isSuccess(response)) Object.assign(health, { failure, failedAt: c.now })
+        else if (isOwn(response)) health.isWhole = ++successCount === all.length
       })
     }
     return health
