@@ -17,7 +17,7 @@ import type { TrafficResponse } from '../../lab/commands/commands'
 import { type Entry, objectId } from '../../lab/diagnosis/diagnosis'
 import { kernelNetwork } from '../../node/network/kernel'
 import type { Machine } from '../../sim/machine'
-import type { Micros } from '../../sim/time'
+import { type Micros, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import type { Scenario } from '../scenario/scenario'
 import { runtimeOf } from './runtime-rules'
@@ -53,8 +53,8 @@ const hasEnded = ({ status }: Pod) => status?.phase === 'Succeeded' || status?.p
 
 interface ResponseChecks {
   isSuccess?(response: TrafficResponse): boolean
-  /** False for a response from another app's pod, which has taken over an endpoint's address. */
-  isOwn?(response: TrafficResponse): boolean
+  /** False for a success that doesn't show that the subject is whole. */
+  isClean?(response: TrafficResponse): boolean
 }
 
 export class HealthCheck {
@@ -231,9 +231,12 @@ export class HealthCheck {
         .slice(0, 1)
         .map((pod) => `pod/${keyOf(pod)}`)
     })
+    const coversWorkers = senders.length === this.#workers().length
     const resolves = ({ error = '' }: TrafficResponse) => !error.startsWith('Could not resolve')
     return this.#request(senders, 'http://kubernetes.default.svc.cluster.local.:1', {
       isSuccess: resolves,
+      // The connection times out after 5 s, and a lookup that has to be repeated adds as much.
+      isClean: ({ latencyMicros }) => coversWorkers && latencyMicros < seconds(7),
     })
   }
 
@@ -245,12 +248,13 @@ export class HealthCheck {
     } = service
     const caller = `pod/${namespace}/caller`
     const url = `http://${spec.clusterIP}:${spec.ports?.[0]?.port}`
-    const isOwn = ({ pod = '' }: TrafficResponse) => {
+    // Another app's pod can have taken over an endpoint's address.
+    const isClean = ({ pod = '' }: TrafficResponse) => {
       const found = this.get<Pod>(objectId({ kind: 'Pod', ...splitKey(pod) }))
       return !found || serviceSelects(service, found.metadata)
     }
     const health = this.#request(this.#pods.has(caller) ? [caller] : this.#workers(), url, {
-      isOwn,
+      isClean,
     })
     const workload = this.get(
       objectId({ kind: 'Deployment', namespace: namespace ?? '', name: spec.selector?.app ?? '' }),
@@ -269,7 +273,7 @@ export class HealthCheck {
   #request(
     senders: readonly string[],
     url: string,
-    { isSuccess = ({ status }) => status === 200, isOwn = () => true }: ResponseChecks = {},
+    { isSuccess = ({ status }) => status === 200, isClean = () => true }: ResponseChecks = {},
   ): Health {
     const c = this.#c
     const health: Health = { isWhole: false }
@@ -282,7 +286,7 @@ export class HealthCheck {
       future.onDone((response) => {
         const failure = `a request from ${from} gets ${response.error ?? response.status}`
         if (!isSuccess(response)) Object.assign(health, { failure, failedAt: c.now })
-        else if (isOwn(response)) health.isWhole = ++successCount === all.length
+        else if (isClean(response)) health.isWhole = ++successCount === all.length
       })
     }
     return health
