@@ -31,9 +31,17 @@ export function captureMoment(driver: Driver, anchor?: StoryAnchor): () => Momen
   const { cluster, apiProbe, journal } = driver
   const time = cluster.sim.now
   const { auto: _, ...physical } = driver.state()
-  const state = { ...physical, api: apiProbe.health, speed: 0, activity: 'paused' } as const
   const objects = apiProbe.captureLastKnown()
   const captions = driver.captions.all(time)
+  // A replay's states have no diagnosis, but its moments are shown.
+  const isDiagnosed = driver.captions.isWritten && physical.activity !== 'booting'
+  const state = {
+    ...physical,
+    ...(isDiagnosed && { diagnosis: cluster.diagnose() }),
+    api: apiProbe.health,
+    speed: 0,
+    activity: 'paused',
+  } as const
   const story = anchor && driver.stories?.story({ question: 'follow', anchor })
   const own = cluster.objects().filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
   const get = (path: string) => driver.read(() => cluster.outside.send({ method: 'GET', path }))
