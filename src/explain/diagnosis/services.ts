@@ -7,7 +7,8 @@ import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorTerms, serviceSelects, usesSelector } from '../../api/machinery/service-selector'
 import { type KubeObject, keyOf } from '../../api/object'
-import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
+import { seconds } from '../../sim/time'
 import { partsOf } from '../references/parts'
 import { predictLabels } from '../references/pod-template'
 import type { DiagnosisContext } from './context'
@@ -23,7 +24,11 @@ import {
 } from './endpoints'
 import { examinePod } from './pods'
 import { policyVerdict } from './policies'
-import { fieldSource, ok, stuck, worst } from './verdict'
+import { fieldSource, ok, stuck, waiting, worst } from './verdict'
+
+/** kubeadm has installed CoreDNS this long after the cluster's first objects. */
+const installTime = seconds(20)
+
 import { workloadsOf } from './workload-list'
 import { controllerWait } from './workloads'
 
@@ -155,9 +160,9 @@ export function dnsVerdict(context: DiagnosisContext, service: KubeObject | unde
   if (!context.isListed('Service', 'kube-system')) {
     return { state: 'unknown', cause: { type: 'hidden', kind: 'DNS pod' } }
   }
-  if (!service) return controlPlaneOf(context).store ?? stuck({ type: 'noDns' })
+  if (!service) return controlPlaneOf(context).store ?? missingDnsVerdict(context)
   const verdict = serviceVerdict(context, service as Service)
-  if (verdict.cause?.type === 'noMatch') return stuck({ type: 'noDns' }, verdict.source)
+  if (verdict.cause?.type === 'noMatch') return missingDnsVerdict(context, verdict.source)
   const hasEndpoints = context.objects
     .slicesOf(service)
     .some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false))
@@ -168,4 +173,10 @@ export function dnsVerdict(context: DiagnosisContext, service: KubeObject | unde
   return workload && isScaledDown
     ? stuck({ type: 'noDns' }, fieldSource(workload, ['spec', 'replicas']))
     : verdict
+}
+
+function missingDnsVerdict(context: DiagnosisContext, source?: Source): Verdict {
+  const { creationTimestamp } = context.objects.get('Namespace', 'kube-system')?.metadata ?? {}
+  const isNew = context.now < context.timeOf(creationTimestamp) + installTime
+  return isNew ? waiting({ type: 'noDns' }, 'boot') : stuck({ type: 'noDns' }, source)
 }
