@@ -44,6 +44,7 @@ export function withVerdict(status: Status, entry: Entry | undefined): Status {
 /** Whether a Service or a long-running workload has no pod that serves, although it should. */
 export function isDown(entry: Entry | undefined): boolean {
   if (!entry || !isAlarm(entry)) return false
-  if (entry.type === 'service') return !entry.isPartial
+  // A policy blocks one caller, and the pods may serve others.
+  if (entry.type === 'service') return !entry.isPartial && entry.cause?.type !== 'policyBlocks'
   return entry.counts?.ready === 0 && !entry.object?.kind.endsWith('Job')
 }
