@@ -40,7 +40,7 @@ export interface ClusterFacts {
   machinesOf(...roles: readonly MachineRole[]): readonly string[]
   /** Returns etcd's members and their links, for `quorumOf`. */
   etcd(): QuorumFacts
-  /** Reads every pod. Call it after a command or from `observeAt`, and not during a write. */
+  /** Without `onlyId`, it reads every pod. Call it after a command or from `observeAt`, and not during a write. */
   diagnose(onlyId?: string): Diagnosis
   /** Returns the usage of the running pods, by `namespace/name`. */
   podUsage(): ReadonlyMap<string, PodStats>

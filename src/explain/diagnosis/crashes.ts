@@ -24,7 +24,7 @@ export const crashesMin = 3
 const killsMin = 2
 const quotedLengthMax = 200
 
-/** What a container's end shows, and how many ends in a row prove that it isn't chance. */
+/** The verdict for a container's exit, and the number of consecutive exits that confirm it. */
 interface Ending {
   readonly verdict: Verdict
   readonly countMin: number

@@ -226,10 +226,10 @@ function deafVerdict(
     ports?.some((one) => one.containerPort === targetPort),
   )
   const hasSlowerServer = isDeclared && pod.spec.containers.length > 1
-  const patience = open.length > 0 && !hasSlowerServer ? answerTime : silenceTime
+  const timeLimit = open.length > 0 && !hasSlowerServer ? answerTime : silenceTime
   if (
     context.now <
-    Math.max(...starts, context.machine(backend.machine)?.since ?? 0) + statedDelay(pod) + patience
+    Math.max(...starts, context.machine(backend.machine)?.since ?? 0) + statedDelay(pod) + timeLimit
   ) {
     return waiting({ type: 'notListeningYet', pod: name, port: targetPort }, 'start')
   }

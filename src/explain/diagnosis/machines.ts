@@ -196,7 +196,7 @@ export function cutPeers({
   return peers
 }
 
-/** Of a link's two ends, the one with more cut links gets the verdict. */
+/** A cut link is reported on whichever of its two machines has more cut links. */
 function linkVerdict(context: DiagnosisContext, machine: MachineState): Verdict | undefined {
   const cutOf = (id: string) => [...(context.once(cutPeers).get(id) ?? [])]
   const own = cutOf(machine.id)

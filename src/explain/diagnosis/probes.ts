@@ -105,10 +105,10 @@ export function unreadyVerdict(
   )
   const passTime = seconds(periodSeconds * successThreshold)
   const allowed = seconds(kind === 'startup' ? periodSeconds * (probe.failureThreshold ?? 3) : 0)
-  const patience = isCertain
+  const timeLimit = isCertain
     ? answerTime
     : Math.max(silenceTime, 2 * passTime, allowed + answerTime)
-  if (context.now > since + patience) return verdict
+  if (context.now > since + timeLimit) return verdict
   return waiting({ type: 'probing', ...figures }, 'start')
 }
 

@@ -151,12 +151,12 @@ export class Driver {
     const physical = this.cluster.physicalState()
     const { auto, pacer } = this.#clock
     const { bottlenecks } = this.captions
-    const isTold =
+    const isDiagnosed =
       this.captions.isWritten && this.#activity !== 'booting' && this.#activity !== 'replaying'
     auto?.setTimers(physical)
     return {
       ...physical,
-      ...(isTold && {
+      ...(isDiagnosed && {
         diagnosis: this.#diagnoses.read(mayLag && (speed !== 0 || this.#activity !== 'steady')),
       }),
       ...(bottlenecks && { bottlenecks }),

@@ -5,16 +5,16 @@ import type { WorkloadKind } from './app'
  * An object and its field, such as `service/web spec.selector`. `$workload` stands for the workload,
  * `$pod` for its pod spec, and `$container` for any of its containers, including the init container.
  */
-export type Place = string
+export type FieldAddress = string
 
 export interface Mistake {
-  readonly at: Place
+  readonly at: FieldAddress
   /** Undefined removes the field. */
   readonly value: unknown
   /** Other places that may be named as the source: the other end of the same reference. */
-  readonly or?: readonly Place[]
+  readonly or?: readonly FieldAddress[]
   /** The values that the healthy app has in addition. */
-  readonly given?: { readonly [place: Place]: unknown }
+  readonly given?: { readonly [place: FieldAddress]: unknown }
   /** The ids of the `optionalObjects` that the app has. */
   readonly needs?: readonly string[]
   /** The id of the entry that is stuck. Defaults to the workload's. */
@@ -30,7 +30,11 @@ export interface Mistake {
 type Mistakes = { readonly [name: string]: Mistake }
 type Options = Omit<Mistake, 'at' | 'value'>
 
-const set = (at: Place, value: unknown, options?: Options): Mistake => ({ at, value, ...options })
+const set = (at: FieldAddress, value: unknown, options?: Options): Mistake => ({
+  at,
+  value,
+  ...options,
+})
 
 const web = '$pod.containers[0]'
 const servers = { kinds: ['Deployment', 'StatefulSet', 'DaemonSet', 'Pod'] } as const

@@ -4,11 +4,11 @@ import type { FieldPath, Source } from '../../../lab/diagnosis/diagnosis'
 import { sourceText } from '../../../lab/diagnosis/text'
 import { idOf } from '../../checkers/health'
 import { baseObjects, optionalObjects, type WorkloadKind, workload } from './app'
-import type { Mistake, Place } from './mistakes'
+import type { FieldAddress, Mistake } from './mistakes'
 
 export const containerPaths = ['containers[0]', 'containers[1]', 'initContainers[0]'] as const
 
-/** What the variables of a `Place` stand for. */
+/** What the variables of a `FieldAddress` stand for. */
 export interface Site {
   readonly kind: WorkloadKind
   readonly name: string
@@ -27,7 +27,7 @@ export interface Planted {
 }
 
 /** Replaces the variables, and adds the namespace. */
-function resolve(place: Place, { kind, name, container, namespace }: Site): string {
+function resolve(place: FieldAddress, { kind, name, container, namespace }: Site): string {
   const template = kind === 'Pod' ? '' : 'spec.template.'
   return place
     .replace('$container', `$pod.${container}`)

@@ -27,13 +27,13 @@ const ADJECTIVES = ['off', 'booting', 'shuttingDown', 'cutOff', 'joining', 'notR
 const machineOf = ({ id }: Entry) => id.slice(id.indexOf('/') + 1)
 const stuckFirst = (a: Entry, b: Entry) => Number(b.state === 'stuck') - Number(a.state === 'stuck')
 
-type Surroundings = Pick<LabState, 'time' | 'machines' | 'split'>
+type StatusFacts = Pick<LabState, 'time' | 'machines' | 'split'>
 
 const originOf = ({ source, id }: Entry) => (source ? sourceText(source) : id)
 
 export function alarmsOf(
   diagnosis: Diagnosis,
-  { time: now, machines, split }: Surroundings,
+  { time: now, machines, split }: StatusFacts,
 ): Alarms {
   const plane = entryOf(diagnosis, 'control-plane')
   const isOutage = MACHINE_OUTAGES.includes(plane?.cause?.type ?? '')
