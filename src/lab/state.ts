@@ -4,6 +4,7 @@ import type { NetworkGroups, TrafficResponse } from './commands/commands'
 import type { RegistrySetting } from './commands/registries'
 import type { Diagnosis } from './diagnosis/diagnosis'
 import type { AutoState } from './explanations/auto'
+import type { ActionReport } from './explanations/result'
 import type { StepStatus } from './lessons/lesson-step'
 import type { RequestCount } from './traffic/requests'
 
@@ -67,6 +68,8 @@ export interface LabState {
   readonly requests?: readonly RequestCount[]
   /** Undefined during the boot, and until a client has subscribed to the captions. */
   readonly diagnosis?: Diagnosis | undefined
+  /** Of the user's latest action, as of `diagnosis`. Undefined before the first, and for a real cluster. */
+  readonly report?: ActionReport | undefined
   /** The workloads whose requests wait for CPU time, the busiest first. Undefined if there are none. */
   readonly bottlenecks?: readonly Bottleneck[]
   /** The resizes that autoscalers will make unless the load changes. Undefined if there are none. */

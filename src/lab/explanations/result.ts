@@ -1,0 +1,33 @@
+// The progress and the result of the user's latest action. `explain/results` computes them.
+import type { StepId } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
+import type { Source, Wait } from '../diagnosis/diagnosis'
+
+/** What the narrator shows: a headline, and at most two more sentences. */
+export interface Line {
+  readonly text: string
+  readonly detail: string
+  /** The statements for which the line has no room. */
+  readonly more: readonly string[]
+}
+
+/** Actions that overlap share one report. It is worded from one diagnosis. */
+export interface ActionReport extends Line {
+  /** The step of the user's latest input that belongs to it. */
+  readonly step: StepId
+  /** The time of that step. */
+  readonly actedAt: Micros
+  /** True while the line is the action's progress, and false once it is its result. */
+  readonly isOpen: boolean
+  readonly tone: 'busy' | 'good' | 'plain' | 'warn' | 'bad'
+  /** What holds up the action. The line's countdown, if it has one, is for one of these. */
+  readonly waits: readonly Wait[]
+  /** The field at which the line's cause begins. Undefined if it has none. */
+  readonly source?: Extract<Source, { type: 'object' }> | undefined
+}
+
+/** Returns a line's words without its counts and times. While they stay, the line is the same news. */
+export const wordingOf = ({ text, detail }: Pick<Line, 'text' | 'detail'>): string =>
+  `${text} ${detail}`
+    .replace(/(?<![\w:.-])\d[\d:%]*( (s|min|h)\b)?|\b(is|are|has|have)\b|s\b/g, '')
+    .replace(/\s+/g, ' ')
