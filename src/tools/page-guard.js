@@ -6,6 +6,7 @@
   const showOnly = (text) => {
     const body = document.createElement('body')
     body.setAttribute('role', 'alert')
+    body.dataset.testid = 'outage'
     body.style.cssText = 'margin:24px;font:16px/1.5 system-ui,sans-serif'
     body.textContent = text
     document.body = body

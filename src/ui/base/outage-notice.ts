@@ -47,7 +47,9 @@ export function showOutages(host: Host): void {
     onclick: () => location.reload(),
   })
   const show = (outage: Outage | undefined) => {
-    if (!outage || hasNarrator()) return notice.remove()
+    // `page-guard.js` may have replaced the page with the same message.
+    const isReplaced = document.body.matches('[role="alert"]')
+    if (!outage || isReplaced || hasNarrator()) return notice.remove()
     notice.replaceChildren(outageText(outage, host), outage === 'gone' ? reload : '')
     document.body.classList.add('flex', 'flex-col')
     document.body.prepend(notice)
