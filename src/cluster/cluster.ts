@@ -5,6 +5,7 @@ import type { CommandLog } from '../cli/workstation/command-log'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest, ApiResponse } from '../client/request'
 import { RequestLog } from '../control-plane/apiserver/request-log'
+import type { Results } from '../explain/results/results'
 import type {
   LabCommand,
   TrafficResponse,
@@ -124,6 +125,7 @@ export class Cluster {
   #commandLog: CommandLog | undefined
   #lessonSteps: LessonSteps | undefined
   #diagnoser: Diagnoser | undefined
+  #results: Results | undefined
 
   constructor(
     spec: ClusterSpec,
@@ -372,6 +374,22 @@ export class Cluster {
     return this.#createDiagnoser().recent(this.apiHealth?.())
   }
 
+  /** The results of the user's actions since its first use, which needs the extras. It only observes. */
+  get results(): Results {
+    if (this.#results) return this.#results
+    const { sim } = this
+    const results = new (this.#machineDeps.extras().Results)({
+      now: () => sim.now,
+      facts: () => this.#createDiagnoser().facts({ api: undefined }),
+      observeAt: (time, observe) => sim.observeAt(time, observe),
+      oldestVisit: () => this.#traffic.oldestVisit,
+    })
+    sim.causes.subscribe((step) => results.read(step))
+    this.visitListeners.add((visit) => results.onVisit({ ...visit, endedAt: sim.now }))
+    this.#results = results
+    return results
+  }
+
   #createDiagnoser(): Diagnoser {
     const { sim, spec } = this
     const { extras, writes } = this.#machineDeps
@@ -463,6 +481,7 @@ export class Cluster {
       this.#machineHistory.record(command)
       this.actions.setup.record(command)
     }
+    this.#results?.onPerformed()
     this.onPerformed?.()
     return error
   }

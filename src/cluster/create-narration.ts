@@ -14,9 +14,7 @@ export function createNarration(cluster: Cluster): Narration {
   const { sim } = cluster
   const narration = new Narration(sim.causes, factsOf(cluster), sim.now)
   cluster.onPerformed = () => narration.update(sim.now)
-  cluster.visitListeners.add(({ number, startedAt, failure }) =>
-    narration.addVisit({ number, startedAt, endedAt: sim.now, isSuccess: !failure }),
-  )
+  cluster.visitListeners.add((visit) => narration.addVisit({ ...visit, endedAt: sim.now }))
   cluster.requestObserver.onLegEnd = (elapsed) => {
     if (elapsed >= longWait) narration.bottlenecks.watch(sim.now)
   }
@@ -24,7 +22,7 @@ export function createNarration(cluster: Cluster): Narration {
 }
 
 function factsOf(cluster: Cluster): ClusterFacts {
-  const { sim, spec } = cluster
+  const { sim, spec, results } = cluster
   const machineStateCache = new MachineStateCache(sim)
   return {
     epochMs: sim.epochMs,
@@ -47,6 +45,7 @@ function factsOf(cluster: Cluster): ClusterFacts {
         .map(({ id }) => id),
     etcd: () => ({ machines: machineStateCache.states(false), ...etcdState(sim, spec) }),
     diagnose: (onlyId) => cluster.diagnose(onlyId),
+    phases: () => results.phases.all,
     podUsage() {
       const pods = sim.machines.flatMap((machine) => runtimeOf(machine)?.stats().pods ?? [])
       return new Map(pods.map((pod) => [`${pod.namespace}/${pod.name}`, pod]))

@@ -18,6 +18,7 @@ import { CommandLog } from '../cli/workstation/command-log'
 import { adviceOnMachine } from '../cli/workstation/missing-programs'
 import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
+import { Results } from '../explain/results/results'
 import { describeWrites, isObjectWrite } from '../explain/stories/object-write'
 import { callsInCopy, isStandIn } from '../lab/calls/stand-in-images'
 import { VolumeManager } from '../node/kubelet/volume-manager/volume-manager'
@@ -73,6 +74,7 @@ export const extras = {
   systemProcesses,
   // The diagnosis, the sentences of the captions, Follow and Why, and Auto's beats.
   Diagnoser,
+  Results,
   createAuto,
   createNarration,
   createStories,

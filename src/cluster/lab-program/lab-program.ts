@@ -2,12 +2,14 @@
 
 import type { CommandLog } from '../../cli/workstation/command-log'
 import type { HiddenReason } from '../../client/connection'
+import type { Results } from '../../explain/results/results'
 import { describeCommand } from '../../explain/stories/command-clauses'
 import type { LabCommand, TrafficResponse } from '../../lab/commands/commands'
 import { parseDuration } from '../../lab/commands/duration'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { formatDiagnosis } from '../../lab/diagnosis/text'
 import { hiddenReasonTexts } from '../../lab/explanations/hidden-reasons'
+import { formatReport } from '../../lab/explanations/result'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { respondingPod } from '../../lab/traffic/hop-text'
 import type { Simulation } from '../../sim/simulation'
@@ -31,6 +33,7 @@ export interface LabHost {
   readonly ingressHosts: IngressHostResolver
   readonly lessonSteps: LessonSteps
   readonly commandLog: CommandLog
+  readonly results: Results
   readonly isExamRunning: boolean
   perform(command: LabCommand): string | undefined
   request(from: string, url: string): Future<TrafficResponse> | string
@@ -58,14 +61,19 @@ export function labProgram(host: LabHost, hiddenReason: () => HiddenReason | und
     const reason = hiddenReason()
     if (reason && explains(name, args)) return yield* refuse(process, hiddenReasonTexts[reason])
     if (name === 'eval') return yield* evaluate(host, process, args.join(' '))
-    if (name === 'diagnose' && !args.includes('--help') && !args.includes('-h')) {
+    if (isExplanation(name) && !args.includes('--help') && !args.includes('-h')) {
       if (args[0])
-        return yield* refuse(process, `unexpected argument "${args[0]}"\nUsage: lab diagnose`)
-      return yield* succeed(process, formatDiagnosis(host.diagnose(), host.sim.now))
+        return yield* refuse(process, `unexpected argument "${args[0]}"\nUsage: lab ${name}`)
+      const diagnosis = host.diagnose()
+      const text =
+        name === 'result'
+          ? formatReport(host.results.report(diagnosis))
+          : formatDiagnosis(diagnosis, host.sim.now)
+      return yield* succeed(process, text)
     }
     const isHelp = ['help', '--help', '-h'].includes(name)
     const subject = isHelp ? args[0] : name
-    if (subject === undefined || subject === 'eval' || subject === 'diagnose')
+    if (subject === undefined || subject === 'eval' || isExplanation(subject))
       return yield* succeed(process, overview())
     const type = typeNamed(subject)
     if (!type) return yield* refuse(process, `unknown command "${subject}"; "lab help" lists them`)
@@ -83,9 +91,11 @@ export function labProgram(host: LabHost, hiddenReason: () => HiddenReason | und
   }
 }
 
+const isExplanation = (name: string) => name === 'diagnose' || name === 'result'
+
 /** Whether a command would print causes. CEL can call a function only by its literal name. */
 function explains(name: string, args: readonly string[]): boolean {
-  return name === 'diagnose' || (name === 'eval' && /\bdiagnosis\b/.test(args.join(' ')))
+  return isExplanation(name) || (name === 'eval' && /\bdiagnosis\b/.test(args.join(' ')))
 }
 
 function* succeed(process: Process, text: string): Task<number> {

@@ -3,7 +3,7 @@ import type { EtcdMember } from '../../control-plane/etcd/member'
 import { advanceDigest } from '../../control-plane/etcd/mvcc/store'
 import type { KeyValue } from '../../control-plane/etcd/rpc'
 import { diagnose } from '../../explain/diagnosis/diagnose'
-import type { Machinery } from '../../explain/diagnosis/facts'
+import type { Facts, Machinery } from '../../explain/diagnosis/facts'
 import { ObjectStore } from '../../explain/diagnosis/object-store'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { type Micros, millis, seconds } from '../../sim/time'
@@ -45,13 +45,15 @@ export class Diagnoser {
 
   /** The result depends only on the present, and not on earlier calls. */
   diagnose(onlyId?: string): Diagnosis {
+    return diagnose(this.facts(), onlyId)
+  }
+
+  /** Returns the input of a diagnosis, with `overrides` in place of those parts of the lab's state. */
+  facts(overrides?: Partial<Machinery['state']>): Facts {
     const { sim, state } = this.#sources
     this.#refresh()
-    const machinery = machineryOf(this.#sources, state())
-    return diagnose(
-      { now: sim.now, epochMs: sim.epochMs, objects: this.#objects, machinery },
-      onlyId,
-    )
+    const machinery = machineryOf(this.#sources, { ...state(), ...overrides })
+    return { now: sim.now, epochMs: sim.epochMs, objects: this.#objects, machinery }
   }
 
   /**

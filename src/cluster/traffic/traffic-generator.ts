@@ -58,6 +58,12 @@ export class TrafficGenerator {
     this.#onVisit = onVisit
   }
 
+  /** When the oldest unfinished visit began. Infinite if there is none. */
+  get oldestVisit(): Micros {
+    const running = [...this.#streams.values()].filter(({ status }) => status === 'running')
+    return Math.min(...running.map(({ program }) => (program as RequestStream).oldestVisit))
+  }
+
   /**
    * Starts a named stream of HTTP test requests, or changes its rate, or replaces it. Returns an
    * error message on failure.
@@ -180,7 +186,7 @@ class RequestStream implements Process {
   readonly #ended = new VisitWindow()
   readonly #pods = new Map<string, number>()
   readonly #statuses = new Map<string, number>()
-  /** When each unfinished request began, by its number. Empty without `timeoutSeconds`. */
+  /** When each unfinished request began, by its number. */
   readonly #pending = new Map<number, Micros>()
   #lastSentAt: Micros = 0
   /** Undefined until the first request. */
@@ -224,6 +230,10 @@ class RequestStream implements Process {
     return true
   }
 
+  get oldestVisit(): Micros {
+    return this.#pending.values().next().value ?? Number.POSITIVE_INFINITY
+  }
+
   endPeriod(): void {
     if (this.#period) this.#period.until = this.#env.clock.monotonic()
   }
@@ -247,7 +257,7 @@ class RequestStream implements Process {
     const urls = [this.#settings.url, ...(this.#settings.otherUrls ?? [])]
     const responses: TrafficResponse[] = []
     const number = this.#deps.numberVisit()
-    if (this.#settings.timeoutSeconds) this.#pending.set(number, startedAt)
+    this.#pending.set(number, startedAt)
     let pendingCount = urls.length
     for (const [index, url] of urls.entries()) {
       const receive = (response: TrafficResponse) => {
@@ -339,7 +349,7 @@ class RequestStream implements Process {
     const waiting = [...this.#pending.values()].filter((at) => at < slowUntil).length
     this.#state = {
       ...this.#settings,
-      ...(waiting > 0 && { waiting }),
+      ...(waiting > 0 && this.#settings.timeoutSeconds && { waiting }),
       ...(this.#worker ? { worker: this.#worker } : {}),
       sent: this.#sent,
       answered: this.#answered,

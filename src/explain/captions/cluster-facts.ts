@@ -2,7 +2,9 @@ import type { Deadline } from '../../api/deadline'
 import type { PodStats } from '../../api/kubelet-stats'
 import type { KubeObject } from '../../api/object'
 import type { DetachWait } from '../../api/storage/attachments'
+import type { TrafficResponse } from '../../lab/commands/commands'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
+import type { Phase } from '../../lab/inspections/history'
 import type { QuorumFacts } from '../../lab/quorum'
 import type { MachineRole, Power } from '../../lab/state'
 import type { Micros } from '../../sim/time'
@@ -22,7 +24,8 @@ export interface Visit {
   readonly number: number
   readonly startedAt: Micros
   readonly endedAt: Micros
-  readonly isSuccess: boolean
+  /** The first of its responses that failed. Undefined if it succeeded. */
+  readonly failure: TrafficResponse | undefined
 }
 
 /** The physical state of a cluster at the instant of a step. Reading it never affects the run. */
@@ -42,6 +45,8 @@ export interface ClusterFacts {
   etcd(): QuorumFacts
   /** Without `onlyId`, it reads every pod. Call it after a command or from `observeAt`, and not during a write. */
   diagnose(onlyId?: string): Diagnosis
+  /** Returns the phases of the user's actions. */
+  phases(): readonly Phase[]
   /** Returns the usage of the running pods, by `namespace/name`. */
   podUsage(): ReadonlyMap<string, PodStats>
   /** Calls `observe` at exactly `time`. A narrator's timers run later, so they can't read facts. */

@@ -88,7 +88,13 @@ export class ComponentNarrator implements Narrator {
     if (this.#context.repeatsWithin(timer, crashLoopWindow)) return
     const text = `${actor} on ${machine} ignores a setting. ${detail}.`
     const subjects = machineSubjects([machine])
-    this.#context.add({ tone: 'warn', reason: 'Not simulated', text, subjects })
+    this.#context.add({
+      tone: 'warn',
+      reason: 'Not simulated',
+      text,
+      subjects,
+      isUndiagnosed: true,
+    })
   }
 
   #narrateProbe({ machine, object, detail, text = '' }: CauseStep): void {

@@ -41,9 +41,9 @@ export class History implements Narrator {
     return { kind: 'history', bucketMicros: this.#bucketMicros, visits, samples }
   }
 
-  onVisit({ startedAt, endedAt, isSuccess }: Visit): void {
+  onVisit({ startedAt, endedAt, failure }: Visit): void {
     this.#makeRoom(endedAt)
-    const [succeeded, failed] = isSuccess ? [1, 0] : [0, 1]
+    const [succeeded, failed] = failure ? [0, 1] : [1, 0]
     this.#addVisits({ at: startedAt, succeeded, failed, totalMicros: endedAt - startedAt })
   }
 

@@ -49,6 +49,7 @@ export class HotLoopFilter {
     context.add({
       tone: 'warn',
       reason: 'Many writes',
+      isUndiagnosed: true,
       text: `${step.actor} made ${burst.writes} writes in a row, so the captions skip the rest. If this lasts, look for a hot loop.`,
       subjects: [{ ...pod, apiVersion: 'v1' }],
       namespace: pod.namespace,

@@ -25,7 +25,6 @@ import { EtcdNarrator } from './etcd'
 import { FaultNarrator } from './faults'
 import { History } from './history'
 import { HotLoopFilter } from './hot-loops'
-import { Incidents } from './incidents'
 import { JobNarrator } from './jobs'
 import { KubeadmNarrator } from './kubeadm'
 import { KubeletNarrator } from './kubelets'
@@ -78,7 +77,6 @@ export class Narration {
   readonly #context: Context<ClusterFacts>
   readonly #hotLoops: HotLoopFilter
   readonly #history: History
-  readonly #incidents: Incidents
   #narrators: readonly Narrator[]
   /** A lab command that the cluster is still performing, followed by the steps that it has caused. */
   readonly #deferred: CauseStep[] = []
@@ -92,14 +90,8 @@ export class Narration {
     this.#context = context
     this.#hotLoops = new HotLoopFilter(context)
     this.#history = new History(context)
-    this.#incidents = new Incidents(context)
     this.bottlenecks = new Bottlenecks(context)
-    this.#narrators = [
-      ...createNarrators(context),
-      this.#history,
-      this.#incidents,
-      this.bottlenecks,
-    ]
+    this.#narrators = [...createNarrators(context), this.#history, this.bottlenecks]
     this.#loadObjects(facts.objects(), now)
     record.subscribe((step) => {
       if (this.#deferred.length > 0 || isPerformed(step)) this.#deferred.push(step)
@@ -114,15 +106,13 @@ export class Narration {
   inspect(request: HistoryRequest, now: Micros): HistoryInspection | IncidentsInspection {
     if (request.kind === 'history')
       return this.#history.inspect(request.workload, now, this.bottlenecks.waitMicros)
-    const incidents = this.#incidents.inspect(now)
     const overloads = this.bottlenecks.phases.map((phase) => ({ ...phase }))
-    const phases = [...incidents.phases, ...overloads].sort((a, b) => a.from - b.from)
-    return { ...incidents, phases }
+    const phases = [...this.#context.facts.phases(), ...overloads].sort((a, b) => a.from - b.from)
+    return { kind: 'incidents', phases }
   }
 
   addVisit(visit: Visit): void {
     this.#history.onVisit(visit)
-    this.#incidents.onVisit(visit)
   }
 
   /** Brings the captions up to `now`. Call it after each lab command, and before reading them. */
@@ -178,12 +168,7 @@ export class Narration {
     context.index.replace(context.facts.objects())
     context.leaders.clear()
     this.#raftIndex = 0
-    this.#narrators = [
-      ...createNarrators(context),
-      this.#history,
-      this.#incidents,
-      this.bottlenecks,
-    ]
+    this.#narrators = [...createNarrators(context), this.#history, this.bottlenecks]
   }
 
   /** A restore changes objects without writes. It starts a new Raft log, so the index goes back. */
@@ -195,7 +180,7 @@ export class Narration {
     context.index.replace(context.facts.objects())
     const text =
       "etcd has other data now, such as a restored snapshot. Changes that aren't in it are lost."
-    context.add({ tone: 'warn', reason: 'Restored', mark: 'recovery', text })
+    context.add({ tone: 'warn', reason: 'Restored', mark: 'recovery', text, isUndiagnosed: true })
   }
 
   #narrateWrite({ before, after }: Pick<Write, 'before' | 'after'>, step: CauseStep): void {

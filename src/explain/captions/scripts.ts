@@ -50,6 +50,7 @@ function narrateFailure(context: Context, step: CauseStep): void {
     tone: 'bad',
     reason: refusal?.status.reason ?? 'Failed',
     mark: 'failure',
+    isUndiagnosed: true,
     text: `${actor} ${action}.`,
     subjects: [{ ...pod, apiVersion: 'v1' }],
     namespace: pod.namespace,

@@ -69,7 +69,7 @@ export function rolloutText({ ready, starting, old }: RolloutCounts): string {
  * Describes which pods have the latest template, since a partition or OnDelete leaves some on the
  * old one. `predicate` returns the verb phrase for a number of pods.
  */
-function updatedText(
+export function updatedText(
   { desired, updated, partition, isOnDelete }: WorkloadProgress,
   predicate: (count: number) => string,
 ): string {

@@ -59,7 +59,7 @@ interface History {
   readonly newNodes: Set<string>
 }
 
-const pastTemplatesMax = 10
+export const pastTemplatesMax = 10
 /** The progress of a larger workload is counted once per burst of steps, instead of after each step. */
 const exactProgressPodsMax = 50
 /** How long a crashing container must stay ready to count as recovered. It is ready after each restart. */
@@ -312,7 +312,7 @@ function actorText({ actor }: CauseStep): string | undefined {
 }
 
 /** Classifies a write. Undefined if it changed neither the template nor the desired number of pods. */
-function causeOf(
+export function causeOf(
   was: WorkloadProgress,
   is: WorkloadProgress,
   pastTemplates: readonly unknown[],

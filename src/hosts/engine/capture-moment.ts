@@ -35,9 +35,10 @@ export function captureMoment(driver: Driver, anchor?: StoryAnchor): () => Momen
   const captions = driver.captions.all(time)
   // A replay's states have no diagnosis, but its moments are shown.
   const isDiagnosed = driver.captions.isWritten && physical.activity !== 'booting'
+  const diagnosis = isDiagnosed && cluster.diagnose()
   const state = {
     ...physical,
-    ...(isDiagnosed && { diagnosis: cluster.diagnose() }),
+    ...(diagnosis && { diagnosis, report: cluster.results.report(diagnosis) }),
     api: apiProbe.health,
     speed: 0,
     activity: 'paused',

@@ -154,11 +154,11 @@ export class Driver {
     const isDiagnosed =
       this.captions.isWritten && this.#activity !== 'booting' && this.#activity !== 'replaying'
     auto?.setTimers(physical)
+    const isRunning = speed !== 0 || this.#activity !== 'steady'
+    const diagnosis = isDiagnosed && this.#diagnoses.read(mayLag && isRunning)
     return {
       ...physical,
-      ...(isDiagnosed && {
-        diagnosis: this.#diagnoses.read(mayLag && (speed !== 0 || this.#activity !== 'steady')),
-      }),
+      ...(diagnosis && { diagnosis, report: this.cluster.results.report(diagnosis) }),
       ...(bottlenecks && { bottlenecks }),
       ...(auto && { auto: auto.state }),
       api: this.#activity === 'replaying' ? undefined : this.apiProbe.health,
@@ -205,6 +205,8 @@ export class Driver {
     this.#isLoadingExtras = true
     try {
       this.#extras = (await this.#importExtras()).extras
+      // `lab result` must print the same in every replay, whether or not a page shows the run.
+      void this.cluster.results
       this.captions.startIfObserved()
     } catch (error) {
       this.#failToLoad(error)

@@ -86,7 +86,7 @@ const controlPlaneCauses = {
   /** `roles` are `the controller manager` and `the scheduler`. */
   takeover: ({ roles, hasStandby }: { roles: Names; hasStandby: boolean }, when: string) => [
     'taking over',
-    `${capitalize(formatList(roles))} ${pluralize(roles.length, 'has')} no leader. ${hasStandby ? 'A standby' : 'The restarted process'} takes over${when || ' when the old Lease has expired'}.`,
+    `${capitalize(formatList(roles))} ${pluralize(roles.length, 'has')} no leader. ${hasStandby ? 'A standby' : 'The restarted process'} takes over${when.replace(' in', ' within') || ' when the old Lease has expired'}.`,
   ],
   noLeader: ({ roles }: { roles: Names }) => [
     'no leader',
@@ -181,13 +181,15 @@ function lostText({ count, wanted, machines, isRunning, fate }: LostFigures, whe
   const which =
     wanted === 1 && count === 1 ? 'The pod' : `${count} of ${Math.max(count, wanted)} pods`
   const lost = `${which} ${pluralize(count, 'is')} ${isRunning ? 'out of reach' : 'lost'} on ${where}`
-  const [it, them] = count === 1 ? ['It is', 'it'] : ['They are', 'them']
+  const [it, them] = count === 1 ? ['Its pod is', 'it'] : ['Its pods are', 'them']
   const texts: { readonly [key in Fate]: string } = {
     unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
     untainted: `${lost}. The Node gets the taint that evicts ${them}${when}.`,
     replaced: `${lost}, and will be replaced${when}.`,
     evicted: `${lost}, and will be evicted${when}.`,
-    returning: `${which} ${count === 1 ? 'comes' : 'come'} back with ${where}.`,
+    returning: isRunning
+      ? `${which} still ${count === 1 ? 'runs' : 'run'} on ${where}.`
+      : `${which} ${count === 1 ? 'comes' : 'come'} back with ${where}.`,
     stopping: `${which} ${count === 1 ? 'stops' : 'stop'} with ${where}.`,
     noControlPlane: `${lost}. Without the control plane, nothing replaces ${them}.`,
     noWorker: `${lost}. No other worker can take ${them}.`,
@@ -438,7 +440,7 @@ const referenceCauses = {
   ],
   staleRules: ({ machine }: On) => [
     'outdated rules',
-    `${machine} gets no new rules, so it sends requests to pods that it can't reach.`,
+    `Some requests fail, because ${machine} still sends them to pods that it can't reach.`,
   ],
   lateRules: ({ machine }: On) => [
     'outdated rules',

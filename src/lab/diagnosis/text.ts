@@ -36,7 +36,7 @@ export function leadText({ type, object, state, counts, cause, isPartial }: Entr
   }
   const { wanted, ready, old } = counts
   if (old && state === 'stuck' && cause?.type !== 'podsLost') {
-    return `The update of ${name} is stuck, and ${formatCount(old, 'old pod')} still ${old === 1 ? 'serves' : 'serve'}.`
+    return `${name} is stuck in its update, and ${formatCount(old, 'old pod')} still ${old === 1 ? 'serves' : 'serve'}.`
   }
   if (ready >= wanted || /Job$/.test(kind)) return `${name} is ${state}.`
   return wanted === 1 ? `${name} isn't ready.` : `${name} has ${ready} of ${wanted} pods ready.`

@@ -60,6 +60,8 @@ export interface Caption {
   readonly action?: UserAction | undefined
   /** Whether the caption appears only in the transcript, and never as the latest news. */
   readonly isMinor?: boolean
+  /** Whether it reports a problem that has no entry in the diagnosis, so that no result names it. */
+  readonly isUndiagnosed?: boolean
 }
 
 /** Whether a caption is news: it appears in the bottom bar, and stepping stops at it. */

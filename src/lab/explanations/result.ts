@@ -31,3 +31,37 @@ export const wordingOf = ({ text, detail }: Pick<Line, 'text' | 'detail'>): stri
   `${text} ${detail}`
     .replace(/(?<![\w:.-])\d[\d:%]*( (s|min|h)\b)?|\b(is|are|has|have)\b|s\b/g, '')
     .replace(/\s+/g, ' ')
+
+const sentencesMax = 3
+const wordsMax = 35
+
+/** A period inside a quotation doesn't end a sentence. */
+export const sentencesOf = (text: string): readonly string[] =>
+  text.split(/(?<=\.) (?![^“]*”)/).filter(Boolean)
+
+/** Among statements, it marks that the rest is only listed. */
+export const endOfLine = '\n'
+
+/** Fills a line with whole sentences, in their order. A statement that doesn't fit whole is listed. */
+export function fitLine(statements: readonly (string | false | undefined)[]): Line {
+  const shown: string[] = []
+  const more: string[] = []
+  const fits = (sentence: string) =>
+    shown.length < sentencesMax && [...shown, sentence].join(' ').split(' ').length <= wordsMax
+  const add = (sentence: string) => (shown.length === 0 || fits(sentence)) && shown.push(sentence)
+  let isFull = false
+  for (const statement of new Set(statements)) {
+    if (!statement) continue
+    isFull ||= statement === endOfLine || !sentencesOf(statement).every(add)
+    if (isFull && statement !== endOfLine) more.push(statement)
+  }
+  return { text: shown[0] ?? '', detail: shown.slice(1).join(' '), more }
+}
+
+/** The output of `lab result`: the line, and then each further statement. */
+export function formatReport(report: ActionReport | undefined): string {
+  if (!report) return 'There is no result yet. Apply a manifest, or power off a machine.\n'
+  const line = `${report.isOpen && report.tone !== 'bad' ? 'In progress: ' : ''}${report.text} ${report.detail}`
+  // A user's text can have control characters.
+  return [line, ...report.more].map((one) => `${one.replace(/\p{Cc}+/gu, ' ').trim()}\n`).join('')
+}

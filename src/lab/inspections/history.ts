@@ -5,10 +5,7 @@ export type HistoryRequest =
   /** `workload` is such as `Deployment default/web`. */
   | { readonly kind: 'history'; readonly workload?: string | undefined }
 
-/**
- * A part of an incident, which lasts from a fault of the user's until the cluster is whole again, or
- * a time in which a workload was overloaded.
- */
+/** A part of an action of the user, up to its result, or a time in which a workload was overloaded. */
 export interface Phase {
   /** A few words: `unnoticed`, `waiting for worker-2`. */
   readonly label: string
@@ -18,25 +15,14 @@ export interface Phase {
   readonly from: number
   /** Undefined while the phase lasts. */
   readonly to?: number | undefined
-  /** The id of the overloaded workload. Undefined in an incident's phase. */
+  /** The id of the overloaded workload. Undefined in an action's phase. */
   readonly workload?: string
-}
-
-export interface IncidentResult {
-  /** False if something is missing, without which the cluster can't heal. */
-  readonly isWhole: boolean
-  readonly text: string
-  readonly detail: string
-  /** Since when the result has held. */
-  readonly since: number
 }
 
 export interface IncidentsInspection {
   readonly kind: 'incidents'
   /** The latest phases, oldest first. Those of overloads can overlap others. */
   readonly phases: readonly Phase[]
-  /** The latest incident's. Undefined while it is healing, and once the result has stopped being true. */
-  readonly result: IncidentResult | undefined
 }
 
 /** The visits of all traffic streams that began in one bucket of time, and have ended. */

@@ -18,6 +18,7 @@ export type ReplayableState = Omit<
   | 'deadlines'
   | 'requests'
   | 'diagnosis'
+  | 'report'
   | 'bottlenecks'
   | 'isInferred'
   | 'startTime'

@@ -21,8 +21,10 @@ function start(manifest: string, spec: Partial<ClusterSpec> = {}) {
   c.apply(manifest)
   c.advance(seconds(30))
   const incidents = () => narration.inspect({ kind: 'incidents' }, c.now) as IncidentsInspection
-  const result = () =>
-    `${incidents().result?.text ?? ''} ${incidents().result?.detail ?? ''}`.trim()
+  const result = () => {
+    const { text = '', detail = '' } = c.cluster.results.report(c.cluster.diagnose()) ?? {}
+    return `${text} ${detail}`.trim()
+  }
   return {
     c,
     runner,
@@ -108,7 +110,7 @@ it.each([
     'a StatefulSet',
     workload('StatefulSet', 'db', 'image: nginx'),
     {},
-    'It is replaced only once the Node is back, deleted or marked out of service.',
+    'Its pod is replaced only once the Node is back, deleted or marked out of service.',
   ],
   [
     'a DaemonSet',

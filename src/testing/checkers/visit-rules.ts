@@ -1,4 +1,5 @@
-import type { HistoryInspection, IncidentResult } from '../../lab/inspections/history'
+import type { ActionReport } from '../../lab/explanations/result'
+import type { HistoryInspection } from '../../lab/inspections/history'
 import type { Micros } from '../../sim/time'
 import type { Scenario } from '../scenario/scenario'
 import type { InvariantReporter } from './reporter'
@@ -29,7 +30,7 @@ export class VisitRules {
   }
 
   /** An incident begins with one of the actions, whose times are `actionTimes`. */
-  checkResult({ text, detail }: IncidentResult, actionTimes: readonly Micros[]): void {
+  checkResult({ text, detail }: ActionReport, actionTimes: readonly Micros[]): void {
     const [claim, number] = /(No|\d+) visits? failed[.,]|visits failed/.exec(detail) ?? []
     if (claim === undefined) return
     this.#reporter.sometimes('a result counted the failed visits')

@@ -18,6 +18,7 @@ const download = nodeDownloader(parseDownloadPolicy(values))
 readDescriptions()
 const lab = scenario({ workers: Number(values.workers) })
 lab.boot()
+void lab.cluster.results
 for (const line of lines) {
   process.stdout.write(`$ ${line}\n`)
   if (line.startsWith('@')) {

@@ -3,7 +3,7 @@
 import type { ProgramBody } from '../../lab/lab'
 import { formatCommandLine } from '../../std/command-line'
 import { anySignal } from '../base/any-signal'
-import { statusOf } from '../kinds/cluster/current-status'
+import { statusOf, statusText } from '../kinds/cluster/current-status'
 import type { Session } from '../session/owners/session'
 import { notify } from '../session/view/ui-state'
 import { impersonationFlags } from '../session/work/acting-user'
@@ -29,8 +29,12 @@ export async function kubectl(session: Session, args: readonly string[]): Promis
 
 /** Shows an action's error. If the API is down, the reason comes first, because no error names it. */
 export function notifyFailure(session: Session, error: string): void {
-  const { tone, sentence } = statusOf(session).get()
-  notify(session.page, tone === 'silent' ? `That failed. ${sentence} (${error})` : error, 'bad')
+  const status = statusOf(session).get()
+  notify(
+    session.page,
+    status.tone === 'silent' ? `That failed. ${statusText(status)} (${error})` : error,
+    'bad',
+  )
 }
 
 /** The `-n` arguments for a namespace. */

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
+import { reportOf } from '../kinds/cluster/diagnosis'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
@@ -36,9 +37,14 @@ function announceActivity(session: Session): () => void {
   }
   const unsubscribe = activityOf(session).subscribeNewItems((items) => {
     const { showSystem } = viewStore(session.page).getState()
+    // The narrator announces an action's stages and its result. The player has no narrator.
+    const isReported = !session.page.isPlayer && reportOf(session).get()?.isOpen
     pending.push(
       ...items.filter(
-        ({ namespace, isMinor }) => !isMinor && (showSystem || !isSystemNamespace(namespace)),
+        ({ namespace, isMinor, isUndiagnosed }) =>
+          !isMinor &&
+          (isUndiagnosed || !isReported) &&
+          (showSystem || !isSystemNamespace(namespace)),
       ),
     )
     timer ??= setTimeout(flush, 0)

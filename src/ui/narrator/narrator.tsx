@@ -18,7 +18,7 @@ export function Narrator() {
   const hasButtons = first?.action ?? first?.onClose
   const lenders = rest.filter(({ lendsAction }) => lendsAction)
   const lender = hasButtons ? undefined : lenders.find(({ action }) => action)
-  const others = rest.filter((message) => hasButtons || !message.lendsAction)
+  const others = rest.filter((message) => hasButtons || !message.lendsAction || message.rows)
   const count = others.length + (first?.rows?.count ?? 0)
   const { text, isCut } = useIsCut(first)
   const hasList = count > 0 || isCut
@@ -33,7 +33,7 @@ export function Narrator() {
         {first && first.id !== 'notice' && <Sentence message={first} />}
       </div>
       <div className="narrator-buttons">
-        {first && <MessageButtons message={lender ?? first} />}
+        {first && <MessageButtons message={{ ...first, action: (lender ?? first).action }} />}
         {hasList && (
           <Button
             variant="quiet"

@@ -7,7 +7,7 @@ import { setSpeed, togglePause } from '../clock/speed'
 import { bindKeys, shortcutHandler } from '../commands/keys'
 import { UndoButton } from '../commands/notice-line'
 import { undoLatest } from '../commands/undo-history'
-import { statusOf } from '../kinds/cluster/current-status'
+import { statusOf, statusText } from '../kinds/cluster/current-status'
 import { MessageList } from '../narrator/message-row'
 import { EngineFailure, type StoppedEngine } from '../runs/engine-failure'
 import { ExerciseBar } from '../runs/exercise-bar'
@@ -159,7 +159,8 @@ function RunPlayer({ first, hash }: { readonly first: RunStart; readonly hash: s
 function StatusLine() {
   const session = useSession()
   const { state } = useValue(session.api)
-  const { tone, sentence } = useValue(statusOf(session))
+  const status = useValue(statusOf(session))
+  const [tone, sentence] = [status.tone, statusText(status)]
   return (
     <p className="text-xs text-muted" data-testid="api" data-state={state} data-tone={tone}>
       {sentence}

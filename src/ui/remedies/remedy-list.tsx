@@ -5,8 +5,10 @@ import { Button } from '../base/button'
 import { Unbroken } from '../base/unbroken'
 import { formatCount } from '../base/words'
 import { shellStore } from '../commands/shell/shell-state'
+import { reportOf } from '../kinds/cluster/diagnosis'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
+import { useValue } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'
 import { fix, fixStore } from './fix'
 import { useObstacles } from './use-obstacles'
@@ -17,6 +19,7 @@ export default function RemedyList() {
   const { stop, fixed, shell } = fixStore.use()
   const [closed, setClosed] = useState<readonly string[]>([])
   const obstacles = useObstacles()
+  const report = useValue(reportOf(session))
   const isNew = ({ id }: Obstacle) => !closed.includes(id)
   const isShown = obstacles.some(isNew) || fixed.length > 0 || stop !== undefined
   const isDone = obstacles.length === 0 && !stop
@@ -34,6 +37,8 @@ export default function RemedyList() {
   const isMinor = obstacles.every(({ isMinor }) => isMinor)
   // Such a remedy comes before the failed Apply, whose own button only shows the error.
   const fixesApply = obstacles.some(({ remedy }) => remedy?.appliesAgain)
+  // A remedy for an app that starts or works follows its result.
+  const isUrgent = stop || (!isMinor && (fixesApply || !report || report.tone === 'bad'))
   const content = (
     <ul className="divide-y divide-line">
       {obstacles.map((obstacle) => (
@@ -53,7 +58,8 @@ export default function RemedyList() {
   return (
     <Offer
       id="remedies"
-      rank={stop || !isMinor ? 'task' : 'guide'}
+      rank={isUrgent ? 'task' : isMinor ? 'guide' : 'news'}
+      lendsAction={!isMinor && report?.isOpen === false}
       tone={stop ? 'busy' : isDone ? 'good' : fixesApply ? 'bad' : 'warn'}
       text={heading}
       isSilent={stop !== undefined}

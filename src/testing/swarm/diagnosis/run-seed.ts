@@ -2,7 +2,7 @@
 // which the diagnosis is sampled, and which shows whether it was true.
 import { createNarration } from '../../../cluster/create-narration'
 import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
-import type { HistoryInspection, IncidentsInspection } from '../../../lab/inspections/history'
+import type { HistoryInspection } from '../../../lab/inspections/history'
 import type { ClusterSpec } from '../../../lab/spec/spec'
 import { type Random, randomStream } from '../../../sim/random'
 import { type Micros, millis, minutes, seconds } from '../../../sim/time'
@@ -143,7 +143,7 @@ export class DiagnosisRun {
     this.#rules.sample(diagnosis)
     const history = this.#narration.inspect({ kind: 'history' }, now) as HistoryInspection
     this.#visits.checkTotals(history)
-    const { result } = this.#narration.inspect({ kind: 'incidents' }, now) as IncidentsInspection
+    const result = cluster.results.report(diagnosis)
     const actionTimes = this.#inputs.map(({ time }) => time)
     if (result) this.#visits.checkResult(result, actionTimes)
     return diagnosis

@@ -92,7 +92,9 @@ it("requests a Secret's data only when the user opens it, and reports no missing
     expect(textOf(document.body)).not.toMatch(/No key|no key|0 keys|0 values|No values/)
   await page.shows(() => expect(textOf(document.body)).toContain('2 keys'))
   await page.shows(() =>
-    expect(statusOf(page.session).get().sentence).toContain("Secret absent doesn't exist."),
+    expect(statusOf(page.session).get().statements.join(' ')).toContain(
+      "Secret absent doesn't exist.",
+    ),
   )
   expectNothingFalse()
 

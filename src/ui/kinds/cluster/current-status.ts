@@ -2,8 +2,10 @@
 
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import { NODES, PODS } from '../../../api/resources'
+import { alarmTexts, appAlarms } from '../../../lab/diagnosis/alarms'
 import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
 import { longText } from '../../../lab/diagnosis/text'
+import { fitLine } from '../../../lab/explanations/result'
 import { quorumOf } from '../../../lab/quorum'
 import { type LabState, recentSeconds } from '../../../lab/state'
 import { clockText } from '../../base/time'
@@ -17,7 +19,6 @@ import { NODE_HIDDEN } from '../pod/state'
 import { slowTimeOf } from '../traffic/traffic'
 import { diagnosisOf, entryFor } from './diagnosis'
 import { labFaults } from './lab-faults'
-import { alarmsOf, statusSentence } from './status'
 import { podSymptoms } from './symptoms'
 import { viewsOf } from './views'
 import { gapOf } from './visibility'
@@ -25,10 +26,13 @@ import { gapOf } from './visibility'
 export interface CurrentStatus {
   /** `silent` means that the API server doesn't respond. */
   readonly tone: 'calm' | 'starting' | 'degraded' | 'silent'
-  readonly sentence: string
+  /** The most serious first. */
+  readonly statements: readonly string[]
+  /** Those of them that name a fault which the user has set, or since when the API is silent. */
+  readonly settings?: readonly string[]
   /** Whether a part of the app is stuck, or visits fail or are slow, whatever the machines do. */
   readonly isAppBroken?: boolean
-  /** Whether the sentence names a bottleneck. */
+  /** Whether a statement names a bottleneck. */
   readonly hasBottleneck?: boolean
 }
 
@@ -45,40 +49,46 @@ export const statusOf = perSession((session) => {
     const isSimulated = supports(session, 'xray')
     const loading = session.loadingStatus?.get()
     if (loading || !state || health.state === 'starting') {
-      return { tone: 'starting', sentence: loading || (isSimulated ? STARTING : 'Connecting…') }
+      return { tone: 'starting', statements: [loading || (isSimulated ? STARTING : 'Connecting…')] }
     }
     if (health.state === 'forbidden') {
       const why = found
         ? ', because the ClusterRoleBinding kubeadm:cluster-admins no longer applies'
         : ''
-      return { tone: 'silent', sentence: `The administrator is forbidden${why}.` }
+      return { tone: 'silent', statements: [`The administrator is forbidden${why}.`] }
     }
     if (health.state === 'silent') {
       const what = isSimulated ? "The API server hasn't responded" : 'The page has had no updates'
       const silence = `${what} since ${clockText(health.since, 0)}.`
       const status = found && isSimulated && diagnosedStatus(session, found, silence)
-      return { tone: 'silent', sentence: status ? status.sentence : silence }
+      return { statements: [silence], ...(status || undefined), tone: 'silent' }
     }
     const status = found ? diagnosedStatus(session, found) : symptomsOf(session)
     const isCounted = !found || !isSimulated
     const count = isCounted ? nodesText(session) : status.tone === 'calm' && healthyText(state)
-    const parts = [count, status.sentence, gapOf(session, NODES), gapOf(session, PODS)]
-    return { ...status, sentence: parts.filter(Boolean).join(' ') }
+    const parts = [count, ...status.statements, gapOf(session, NODES), gapOf(session, PODS)]
+    return { ...status, statements: parts.flatMap((part) => part || []) }
   })
 })
 
-/** The sentence is empty if nothing is wrong. `silence` says since when the API doesn't respond. */
+/** Returns as much of a status as one line holds. */
+export function statusText({ statements }: CurrentStatus): string {
+  const { text, detail } = fitLine(statements)
+  return `${text} ${detail}`.trim()
+}
+
+/** It has no statements if nothing is wrong. `silence` says since when the API doesn't respond. */
 function diagnosedStatus(session: Session, diagnosis: Diagnosis, silence = ''): CurrentStatus {
   const lab = session.lab.get()!
-  const alarms = alarmsOf(diagnosis, lab)
-  const cluster = [...alarms.cluster, ...labFaults(lab), silence].filter(Boolean)
+  const settings = [...labFaults(lab), silence].filter(Boolean)
   const bottleneck = bottleneckText(lab, diagnosis, session.cluster.horizontalPodAutoscalers.all())
   const visits = visitsText(lab)
-  const app = bottleneck || alarms.app || visits
-  const sentence = statusSentence(cluster, app)
-  const isAppBroken = alarms.isAppStuck || bottleneck !== '' || visits !== ''
-  const tone = sentence === '' ? 'calm' : 'degraded'
-  return { tone, sentence, isAppBroken, hasBottleneck: bottleneck !== '' }
+  const alarms = alarmTexts(diagnosis.entries, lab.time)
+  const statements = [bottleneck, ...alarms, ...settings, bottleneck ? '' : visits].filter(Boolean)
+  const isStuck = appAlarms(diagnosis.entries)[0]?.state === 'stuck'
+  const isAppBroken = isStuck || bottleneck !== '' || visits !== ''
+  const tone = statements[0] ? 'degraded' : 'calm'
+  return { tone, statements, settings, isAppBroken, hasBottleneck: bottleneck !== '' }
 }
 
 function readinessOf(session: Session): readonly string[] {
@@ -89,7 +99,11 @@ function readinessOf(session: Session): readonly string[] {
 function symptomsOf(session: Session): CurrentStatus {
   const sentence = podSymptoms(session.cluster.pods.all())
   const isCalm = sentence === '' && readinessOf(session).every((status) => status === 'True')
-  return { tone: isCalm ? 'calm' : 'degraded', sentence, isAppBroken: sentence !== '' }
+  return {
+    tone: isCalm ? 'calm' : 'degraded',
+    statements: [sentence],
+    isAppBroken: sentence !== '',
+  }
 }
 
 /** Empty if no Node is visible. */

@@ -1,10 +1,12 @@
 // The page's access to the diagnosis, from which it learns what doesn't work, and why.
+
 import type { KubeObject } from '../../../api/object'
+import { isAlarm } from '../../../lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
 import { shortText } from '../../../lab/diagnosis/text'
 import { capitalize } from '../../base/words'
 import { perSession } from '../../session/owners/stores'
-import { deriveAsIs } from '../../session/sources/derive'
+import { derive, deriveAsIs } from '../../session/sources/derive'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import type { Status } from '../kind'
 
@@ -15,18 +17,21 @@ export const diagnosisOf = perSession(({ page, lab }) =>
   ),
 )
 
+/** The latest action's progress or result. Undefined while it is hidden, and for a lesson's setup. */
+export const reportOf = perSession(({ page, lab }) =>
+  derive([lab, spoilersStore(page)], () => {
+    const [report, spoilers] = [lab.get()?.report, spoilersOf(page)]
+    const isShown = report && !hidesExplanations(spoilers) && report.actedAt > spoilers.startEndedAt
+    return isShown ? report : undefined
+  }),
+)
+
 /** Undefined if the diagnosis has no entry for the object. */
 export function entryFor(
   diagnosis: Diagnosis | undefined,
   { kind = '', metadata: { namespace = '', name } }: KubeObject,
 ): Entry | undefined {
   return entryOf(diagnosis, objectId({ kind, namespace, name }))
-}
-
-/** Whether an entry is stuck, or waits for more than a normal step, such as a pod's start. */
-export function isAlarm({ state, type, source }: Entry): boolean {
-  if (state !== 'waiting') return state === 'stuck'
-  return type === 'control-plane' || type === 'machine' || source !== undefined
 }
 
 /** A card's few words for an entry that is stuck. Undefined for any other. */

@@ -1,17 +1,20 @@
 // The faults that the user has set in the lab, which have no entry in the diagnosis.
+
 import { describeRegistry } from '../../../lab/commands/registries'
+import { machineNames } from '../../../lab/diagnosis/alarms'
 import type { LabState } from '../../../lab/state'
 import { durationText } from '../../base/time'
 import { etcdFaults } from '../machine/etcd'
-import { machineNames } from '../machine/names'
 import { slowLinkOf } from '../machine/reach'
+import { splitText } from '../machine/split'
 
 /** Returns a sentence for each. */
 export function labFaults(lab: LabState): readonly string[] {
-  const { machines, registries = [], storage } = lab
+  const { machines, registries = [], storage, split } = lab
   const slow = machines.filter((machine) => slowLinkOf(machine, machines)).map(({ id }) => id)
   const delay = storage?.attachDelayMicros
   return [
+    ...(split ? [`The network is split, so ${splitText(split)}.`] : []),
     ...etcdFaults(lab),
     ...(slow.length > 0 ? [`The connection of ${machineNames(slow)} is slow.`] : []),
     ...registries.map((one) => `${describeRegistry(one).join(' ')}.`),

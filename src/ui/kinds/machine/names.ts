@@ -1,6 +1,5 @@
 // Shortens the long names that cloud providers give their machines.
 import type { MachineState } from '../../../lab/state'
-import { formatCount, formatList } from '../../base/words'
 
 /** A name of up to this many characters fits on a card. */
 const SHORT_MAX = 18
@@ -46,12 +45,3 @@ export function machineLabel(id: string, machines: readonly MachineState[]): str
 
 /** Whether a label is longer than any of the simulator's numbered names. */
 export const isLongName = (label: string): boolean => label.length > 'worker-5000'.length
-
-/** A longer list of names, in characters, becomes a count. */
-const LIST_LENGTH_MAX = 40
-
-/** Lists up to three machines for a sentence, and counts more. */
-export function machineNames(ids: readonly string[]): string {
-  const isLong = ids.length > 3 || (ids.length > 1 && ids.join().length > LIST_LENGTH_MAX)
-  return isLong ? formatCount(ids.length, 'machine') : formatList(ids)
-}

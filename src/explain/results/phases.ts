@@ -1,8 +1,13 @@
-// Names the phase of an incident, from the entries of the diagnosis that it has hit.
+// Names the phases of the user's actions, from the entries of the diagnosis that they have touched.
+
+import type { Pod } from '../../api/generated/core-v1'
 import type { Entry } from '../../lab/diagnosis/diagnosis'
 import type { Phase } from '../../lab/inspections/history'
-import { namesOrCount } from './narrator'
-import type { ObjectIndex } from './object-index'
+import type { Micros } from '../../sim/time'
+import { namesOrCount } from '../captions/narrator'
+import type { ObjectStore } from '../diagnosis/object-store'
+
+const phasesMax = 200
 
 /** The tone of each kind of phase. If several hold at once, the first one counts. */
 const phaseTones = {
@@ -13,22 +18,41 @@ const phaseTones = {
   unnoticed: 'bad',
   'waiting for': 'warn',
   Pending: 'warn',
+  stuck: 'bad',
   'back-off': 'warn',
+  updating: 'busy',
   stopping: 'busy',
   starting: 'busy',
+  scheduled: 'busy',
+  autoscaling: 'busy',
 } as const satisfies { readonly [label: string]: Phase['tone'] }
 
 /** A kind of phase, and what it waits for. */
 type Label = readonly [kind: keyof typeof phaseTones, ...subjects: string[]]
 
-/** Returns the most serious phase. Undefined if there is no problem, and no process is restarting. */
-export function phaseOf(
+export class Phases {
+  /** The latest phases, oldest first. */
+  readonly all: Phase[] = []
+
+  /** Ends the open phase at `time`, and begins the next, unless the problems are of the same kind. */
+  update(problems: readonly Entry[], objects: ObjectStore, time: Micros): void {
+    const { all } = this
+    const next = phaseOf(problems, objects)
+    const open = all.at(-1)?.to === undefined ? all.at(-1) : undefined
+    if (open?.label === next?.label) return
+    if (open) all.pop()
+    if (open && open.from < time) all.push({ ...open, to: time })
+    if (next) all.push({ ...next, from: time })
+    if (all.length > phasesMax) all.shift()
+  }
+}
+
+/** Returns the most serious phase. Undefined if there is no problem. */
+function phaseOf(
   problems: readonly Entry[],
-  index: ObjectIndex,
-  isRestarting: boolean,
+  objects: ObjectStore,
 ): Omit<Phase, 'from'> | undefined {
-  const labels = problems.map((entry) => labelOf(entry, index))
-  if (isRestarting) labels.push(['starting'])
+  const labels = problems.map((entry) => labelOf(entry, objects))
   for (const [kind, tone] of Object.entries(phaseTones)) {
     const found = labels.filter(([one]) => one === kind)
     if (found.length === 0) continue
@@ -39,7 +63,7 @@ export function phaseOf(
   return undefined
 }
 
-function labelOf({ type, state, cause, wait, counts, pod }: Entry, index: ObjectIndex): Label {
+function labelOf({ type, state, cause, wait, counts, pod }: Entry, objects: ObjectStore): Label {
   switch (cause?.type) {
     case 'noQuorum':
     case 'mastersOff':
@@ -59,10 +83,13 @@ function labelOf({ type, state, cause, wait, counts, pod }: Entry, index: Object
   }
   if (type === 'control-plane') return ['API unreachable']
   if (wait?.type === 'nodeNotReady') return ['unnoticed']
-  if (wait?.type === 'gracePeriod') return ['stopping']
+  if (wait?.type === 'gracePeriod' || wait?.type === 'shutdown') return ['stopping']
+  if (wait?.type === 'schedule') return ['scheduled']
+  if (wait && type === 'autoscaler') return ['autoscaling']
   // A container's first restart has no delay.
   if (wait?.type === 'backOff' && wait.until !== undefined) return ['back-off']
-  if (state !== 'stuck') return ['starting']
+  if (state !== 'stuck') return [counts?.old === undefined ? 'starting' : 'updating']
   if (type === 'service' && cause && 'machine' in cause) return ['waiting for', cause.machine]
-  return index.pods.get(pod ?? '')?.spec.nodeName ? ['back-off'] : ['Pending']
+  const found = objects.get<Pod>('Pod', pod ?? '')
+  return found && !found.spec.nodeName ? ['Pending'] : ['stuck']
 }

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Entry } from '../../../lab/diagnosis/diagnosis'
-import { machine } from '../machine/lab-fixture'
-import { alarmsOf, statusSentence } from './status'
+import { alarmTexts } from './alarms'
+import type { Entry } from './diagnosis'
 
 const off = (id: string): Entry => ({
   id: `machine/${id}`,
@@ -24,7 +23,6 @@ const plane = (verdict: Partial<Entry>): Entry => ({
   ...verdict,
 })
 const mastersOff = plane({ state: 'stuck', cause: { type: 'mastersOff', count: 3 } })
-const quorumKept = plane({ cause: { type: 'quorumKept', votes: 2, members: 3 } })
 const starting = deployment('web', { state: 'waiting', cause: { type: 'starting', pod: 'web-1' } })
 const badImage = (name: string) =>
   deployment(name, { cause: { type: 'image', image: 'ngnix', problem: 'absent' } })
@@ -38,11 +36,6 @@ const lost = deployment('web', {
 
 it.each<[string, Entry[], string]>([
   ['nothing for pods that start', [plane({}), starting], ''],
-  [
-    'a machine before a remark',
-    [quorumKept, off('master-3')],
-    'master-3 is off. etcd still has a quorum (2 of 3 members are connected).',
-  ],
   ['machines together', [off('worker-1'), off('worker-2')], 'worker-1 and worker-2 are off.'],
   [
     'what becomes of lost pods',
@@ -50,19 +43,15 @@ it.each<[string, Entry[], string]>([
     'worker-1 is off. In web, 1 of 3 pods is lost on worker-1, and will be replaced in 4:10.',
   ],
   [
-    'a dead worker, but no single master, during an outage',
-    [mastersOff, off('master-1'), off('worker-1')],
-    'All masters are off. Pods keep running, but nothing replaces them. worker-1 is off.',
+    'the control plane before the machines',
+    [mastersOff, off('worker-1')],
+    'All masters are off. Pods keep running, but nothing replaces them. \n worker-1 is off.',
   ],
   [
     'what is stuck before what waits',
-    [lost, badImage('api'), badImage('db')],
-    'api has 2 of 3 pods ready. No registry has the image ngnix. 1 more object is stuck.',
+    [lost, badImage('api')],
+    'api has 2 of 3 pods ready. No registry has the image ngnix. In web, 1 of 3 pods is lost on worker-1, and will be replaced in 4:10.',
   ],
 ])('says %s', (_, entries, sentence) => {
-  const { cluster, app } = alarmsOf(
-    { entries },
-    { time: 0, machines: [machine('master-1'), machine('worker-1')] },
-  )
-  expect(statusSentence(cluster, app)).toBe(sentence)
+  expect(alarmTexts(entries, 0).join(' ')).toBe(sentence)
 })

@@ -1,0 +1,86 @@
+// Classifies a write by what it asks of the cluster.
+
+import type { ReplicaSet } from '../../api/generated/apps-v1'
+import type { Node } from '../../api/generated/core-v1'
+import type { KubeObject } from '../../api/object'
+import type { Write } from '../../client/causes'
+import type { CauseStep } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
+import { isWorkloadKind, type Workload, workloadProgress } from '../captions/workload-progress'
+import { isRollout } from '../captions/workload-text'
+import { causeOf, pastTemplatesMax } from '../captions/workloads'
+import { typeOf } from '../references/object-type'
+
+export type Verb =
+  | 'created'
+  | 'updated'
+  | 'restarted'
+  | 'rolled-back'
+  | 'scaled'
+  | 'deleted'
+  | 'evicted'
+  | 'cordoned'
+  | 'uncordoned'
+  | 'changed'
+
+/** What an action did to one object. */
+export interface Change {
+  verb: Verb
+  /** The latest version that was stored. */
+  object: KubeObject
+  /** The time of the latest write, by any actor. */
+  writtenAt: Micros
+  isGone: boolean
+  /** The version before the action. Undefined if the action created the object. */
+  readonly before: KubeObject | undefined
+  readonly step: CauseStep
+}
+
+export const isRolloutVerb = (verb: Verb | undefined): boolean =>
+  verb === 'updated' || verb === 'restarted' || verb === 'rolled-back'
+
+export const replicasOf = (object: KubeObject | undefined): number | undefined =>
+  (object as ReplicaSet | undefined)?.spec?.replicas
+
+/** Returns the net effect of two writes to one object. */
+export function mergeChanges(first: Change | undefined, second: Change): Change {
+  if (!first || first.isGone) return second
+  const isLesser =
+    second.verb === 'changed' ||
+    (second.verb === 'scaled' && first.verb !== 'changed') ||
+    (first.verb === 'created' && second.verb !== 'deleted')
+  return { ...second, before: first.before, verb: isLesser ? first.verb : second.verb }
+}
+
+/** Keeps the workloads' earlier pod templates, because a return to one of them is a rollback. */
+export class ChangeReader {
+  readonly #templatesByUid = new Map<string | undefined, readonly unknown[]>()
+
+  read(step: CauseStep, write: Write): Change {
+    const { before, after } = write
+    const object = (after ?? before) as KubeObject
+    if (!after) this.#templatesByUid.delete(object.metadata.uid)
+    const verb = this.#verbOf(step, write)
+    return { verb, object, writtenAt: step.time, isGone: !after, before, step }
+  }
+
+  #verbOf({ verb }: CauseStep, { before, after }: Write): Verb {
+    if (verb === 'evict') return 'evicted'
+    if (verb === 'delete' || !after) return 'deleted'
+    if (!before) return 'created'
+    const [was, is] = [before, after].map((one) => (one as Node).spec?.unschedulable === true)
+    if (typeOf(after) === 'Node' && was !== is) return is ? 'cordoned' : 'uncordoned'
+    const rollout = isWorkloadKind(typeOf(after)) && this.#rolloutOf(before, after)
+    return rollout || (replicasOf(before) === replicasOf(after) ? 'changed' : 'scaled')
+  }
+
+  /** Undefined if the pod template is the same. */
+  #rolloutOf(before: KubeObject, after: KubeObject): Verb | undefined {
+    const past = this.#templatesByUid.get(after.metadata.uid) ?? []
+    const was = workloadProgress(before as Workload)
+    const cause = causeOf(was, workloadProgress(after as Workload), past)
+    if (!cause || !isRollout(cause)) return undefined
+    this.#templatesByUid.set(after.metadata.uid, [...past, was.template].slice(-pastTemplatesMax))
+    return cause.kind as Verb
+  }
+}

@@ -1,0 +1,172 @@
+// Words an action's line from one diagnosis: its problems, its progress, or its outcome.
+
+import type { Job } from '../../api/generated/batch-v1'
+import { alarmTexts, appAlarms, isAlarm, machineOf } from '../../lab/diagnosis/alarms'
+import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
+import { leadText, longText, problemsOf } from '../../lab/diagnosis/text'
+import { type ActionReport, endOfLine, fitLine } from '../../lab/explanations/result'
+import { formatCount, pluralize } from '../../lab/explanations/words'
+import { type Micros, seconds } from '../../sim/time'
+import { namesOrCount } from '../captions/narrator'
+import { type Action, isObstacle, type Outcome } from './action'
+import { changesText, jobText } from './change-outcomes'
+import { isRolloutVerb } from './changes'
+
+/** The causes that pass too quickly, or change too often, for the line to name them. */
+const briefCauses = /^(reconciling|starting|scheduling|applying|binding)$/
+/** A pull that ends sooner isn't named either. */
+const pullTimeMin = seconds(2)
+
+type Statements = Parameters<typeof fitLine>[0]
+
+export function reportOf(action: Action, diagnosis: Diagnosis, now: Micros): ActionReport {
+  const problems = action.problemsIn(diagnosis)
+  const obstacles = problems.filter(isObstacle)
+  const waits = problems.flatMap(({ wait }) => wait ?? [])
+  const report = (tone: ActionReport['tone'], statements: Statements, isOpen: boolean) => {
+    const line = fitLine(statements)
+    const [first] = appAlarms(obstacles[0] ? problems : diagnosis.entries)
+    const source = first?.state === 'stuck' && first.source?.type === 'object' && first.source
+    const { id: step, time: actedAt } = action.step
+    return { ...line, step, actedAt, isOpen, tone, waits, ...(source && { source }) }
+  }
+  const { outcome } = action
+  // A container that has only just started may still crash.
+  const isEarly =
+    action.isOpen && !outcome?.isPending && (action.incident || workloadsOf(action, diagnosis)[0])
+  if (outcome && !obstacles[0] && !isEarly) {
+    const [tone, statements] = describeOutcome(action, outcome, { diagnosis, now })
+    return report(action.isOpen && tone !== 'warn' ? 'busy' : tone, statements, action.isOpen)
+  }
+  // A machine that is off since an earlier action leads only beside another fault.
+  const hasFault = action.incident || problems.some(({ type }) => type === 'machine')
+  const own = new Set(problems)
+  const isTold = (one: Entry) => own.has(one) || (hasFault && one.type === 'machine')
+  const told = diagnosis.entries.filter(isTold).map((one) => asBooting(action, one))
+  const alarms = alarmTexts(told, now, told.some(isAlarm) ? action.notes : [])
+  const others = alarmTexts(
+    diagnosis.entries.filter((one) => !isTold(one) && !one.via),
+    now,
+  )
+  const isStuck = obstacles.some(({ state }) => state === 'stuck')
+  const progress = obstacles.some((one) => one.type !== 'machine' && isAlarm(one))
+    ? []
+    : progressOf(action, diagnosis, now)
+  const statements = [...alarms, ...progress]
+  const isFault = told.some((one) => isAlarm(one) && (one.state === 'stuck' || action.incident))
+  const tone = isStuck ? 'bad' : isFault ? 'warn' : 'busy'
+  const isOpen = !isStuck || waits.length > 0
+  const done = action.incident && outcome ? 'The cluster works again.' : changesText(action)
+  const rest = [isStuck && healedText(action, diagnosis), endOfLine, ...others]
+  return report(tone, [...(statements[0] ? statements : [done]), ...rest], isOpen)
+}
+
+/** Names the workloads that have healed, beside one that can't. Undefined if there are none. */
+function healedText({ incident }: Action, { entries }: Diagnosis): string | undefined {
+  const names = entries
+    .filter(({ id, counts, state }) => counts?.wanted && state === 'ok' && incident?.hit.has(id))
+    .map(nameOf)
+  const has = names[1] ? 'have all their' : 'has all its'
+  return names[0] && `${namesOrCount(names, 'workload')} ${has} pods again.`
+}
+
+/** A machine starts one process after the other, which would change the line several times a second. */
+function asBooting({ booted }: Action, entry: Entry): Entry {
+  const machine = machineOf(entry)
+  const isBooting = entry.type === 'machine' && entry.wait?.type === 'boot' && booted.has(machine)
+  return isBooting ? { ...entry, cause: { type: 'booting', machine } } : entry
+}
+
+/** Returns the workloads whose pods the action has changed. */
+function workloadsOf(action: Action, diagnosis: Diagnosis): readonly Entry[] {
+  const problems = new Set(action.problemsIn(diagnosis))
+  const isAsked = (id: string) => /^(created|scaled)$/.test(action.changes.get(id)?.verb ?? '')
+  return diagnosis.entries.filter(
+    (one) => one.counts && (action.touched.has(one.id) || problems.has(one) || isAsked(one.id)),
+  )
+}
+
+/** Counts what is ready, and names the wait that holds up the rest. */
+function progressOf(action: Action, diagnosis: Diagnosis, now: Micros): readonly string[] {
+  const problems = problemsOf({ entries: action.problemsIn(diagnosis) })
+  const workloads = workloadsOf(action, diagnosis)
+  const isSlow = ({ type, cause, wait }: Entry) => {
+    if (wait?.type === 'pull') return (wait.until ?? now) > now + pullTimeMin
+    // Rules lag for a moment after every change, and for much longer after an outage of the API.
+    if (type === 'service' || type === 'dns')
+      return cause?.type === 'lateRules' && action.incident?.hit.has('control-plane')
+    return !briefCauses.test(cause?.type ?? '')
+  }
+  // The wait that ends last holds up the action, and keeps the line the same for longest.
+  const [last] = problems
+    .filter((one) => !isAlarm(one) && isSlow(one))
+    .sort((a, b) => (b.wait?.until ?? 0) - (a.wait?.until ?? 0))
+  const count = workloads[0] ? [countText(action, workloads)] : []
+  if (!last) return count
+  const isNamed = last.type === 'service' || (workloads.length === 1 && workloads[0] === last)
+  return [...count, `${isNamed ? '' : leadText(last)} ${longText(last, now)}`.trim()]
+}
+
+const nameOf = ({ object }: Entry) => object?.name ?? ''
+
+function countText({ changes }: Action, workloads: readonly Entry[]): string {
+  const isRollout = ({ id }: Entry) => isRolloutVerb(changes.get(id)?.verb)
+  const [entry] = workloads as [Entry]
+  if (workloads.length > 1) {
+    const count = workloads.filter(({ state }) => state === 'ok').length
+    const state = workloads.some(isRollout) ? 'up to date' : 'ready'
+    return `${count} of ${workloads.length} workloads ${pluralize(count, 'is')} ${state}.`
+  }
+  const { wanted = 0, ready = 0, old } = entry.counts ?? {}
+  const name = nameOf(entry)
+  if (entry.wait?.type === 'schedule') return `CronJob ${name} waits for its schedule.`
+  const job = changes.get(entry.id)?.object
+  if (job?.kind === 'Job') return jobText(job as Job)
+  if (entry.object?.kind.endsWith('Job')) return `${entry.object.kind} ${name} is starting a pod.`
+  if (isRollout(entry) && entry.state !== 'ok') {
+    // Until its controller has seen the new template, the diagnosis counts no pod as old.
+    const fresh = ready - (old ?? (entry.cause?.type === 'reconciling' ? ready : 0))
+    return `${name} is replacing its pods. ${fresh} of ${formatCount(wanted, 'new pod')} ${pluralize(fresh, 'is')} ready.`
+  }
+  if (ready > wanted || wanted === 0)
+    return `${name} is going down to ${formatCount(wanted, 'pod')}.`
+  return `${name} has ${ready} of ${formatCount(wanted, 'pod')} ready.`
+}
+
+/** An outcome never stands alone above something that is broken. */
+function describeOutcome(
+  action: Action,
+  { headline, details, tone, gapRemedy }: Outcome,
+  { diagnosis, now }: { readonly diagnosis: Diagnosis; readonly now: Micros },
+): readonly [ActionReport['tone'], Statements] {
+  const { incident, laterVisits, notes } = action
+  const isOver = incident && !incident.harm[0]
+  const tally = isOver ? incident.visits : action.visits
+  const isMachineFault = isOver && !action.changesBy('deleted')[0]
+  const isShare = isMachineFault || incident?.isHelped
+  const visits = isShare ? tally.shareText(incident.from) : tally.causeText(gapRemedy)
+  const alarms = appAlarms(diagnosis.entries)
+  const broken = alarmTexts(alarms, now)
+  const machines = alarmTexts(
+    diagnosis.entries.filter(({ type }) => type === 'machine'),
+    now,
+  )
+  if (laterVisits.hasRecentFailure(now) && !broken[0]) {
+    return ['warn', [!isOver && headline, laterVisits.recentText(), ...notes, ...machines]]
+  }
+  // Failures before or after the action would make its count look wrong beside the timeline.
+  const wasDown = action.earlier?.entries.some(
+    (one) => one.type === 'service' && one.state === 'stuck',
+  )
+  const counted = !action.isOpen && !laterVisits.last && (isOver || !wasDown) && visits
+  const [first, last] = tally.last || isOver ? [counted] : [undefined, tone === 'good' && counted]
+  const [second, ...rest] = [first, ...notes, ...details, last].filter(Boolean)
+  if (!broken[0]) return [tone, [headline, second, ...rest, ...machines]]
+  const names = namesOrCount(
+    alarms.map(({ object }) => (object ? `${object.kind} ${object.name}` : 'DNS')),
+    'object',
+  )
+  const still = `${names} ${pluralize(alarms.length, 'is')} still stuck.`
+  const isShort = second && fitLine([headline, second, still]).more.length === 0
+  return ['warn', [headline, isShort && second, still, second, ...broken, ...rest, ...machines]]
+}

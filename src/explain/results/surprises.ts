@@ -1,0 +1,91 @@
+// What Kubernetes doesn't do, although a newcomer expects it after an action.
+import type { ConfigMap, Node, Pod } from '../../api/generated/core-v1'
+import { isPodActive } from '../../api/machinery/pod-phase'
+import { controllerOf, keyOf } from '../../api/object'
+import { machineNames, machineOf } from '../../lab/diagnosis/alarms'
+import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
+import { formatCount } from '../../lab/explanations/words'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import { jsonEqual } from '../../std/json-equal'
+import type { Facts } from '../diagnosis/facts'
+import { podSpecReferences } from '../references/pod-spec-references'
+import type { Action } from './action'
+
+export function surprisesOf(action: Action, diagnosis: Diagnosis, facts: Facts): readonly string[] {
+  const isDone = action.outcome !== undefined
+  return [
+    withoutApi(diagnosis),
+    stillRunning(diagnosis, facts),
+    isDone && emptyWorkers(action, diagnosis, facts),
+    isDone && oldConfiguration(action, facts),
+  ].filter((text) => typeof text === 'string')
+}
+
+/** Whether a pod is the user's, and could run on any worker. */
+const isMovable = (pod: Pod) =>
+  !isSystemNamespace(pod.metadata.namespace) &&
+  !/^(DaemonSet|Node)$/.test(controllerOf(pod)?.kind ?? '')
+
+function withoutApi(diagnosis: Diagnosis): string | undefined {
+  const { state, cause } = entryOf(diagnosis, 'control-plane') ?? {}
+  const workloads = diagnosis.entries.filter(({ counts }) => counts?.wanted)
+  if (state !== 'stuck' || !workloads[0]) return undefined
+  if (cause?.type === 'noQuorum' && workloads.every((one) => one.state === 'ok'))
+    return 'Your pods keep running.'
+  const isRunning = workloads.every((one) => one.cause?.type === 'podsLost' && one.cause.isRunning)
+  return cause?.type === 'balancerDown' && isRunning
+    ? 'Your pods keep running, but without heartbeats Kubernetes treats them as lost.'
+    : undefined
+}
+
+/** A kubelet that is cut off or stopped doesn't learn that its pods were evicted. */
+function stillRunning({ entries }: Diagnosis, { objects, machinery }: Facts): string | undefined {
+  const pods = entries
+    .filter(
+      ({ type, state, cause }) =>
+        type === 'machine' && state === 'stuck' && cause?.type !== 'linkCut',
+    )
+    .flatMap((entry) => objects.podsOn(machineOf(entry)))
+    .filter((pod) => pod.metadata.deletionTimestamp && isMovable(pod) && machinery?.runs(pod))
+  const nodes = [...new Set(pods.map(({ spec }) => spec.nodeName ?? ''))]
+  if (!nodes[0]) return undefined
+  return `${machineNames(nodes)} still ${nodes[1] ? 'run' : 'runs'} ${formatCount(pods.length, 'pod')} that Kubernetes has evicted.`
+}
+
+function emptyWorkers(action: Action, diagnosis: Diagnosis, facts: Facts): string | undefined {
+  const { objects, machinery } = facts
+  if (action.command?.verb === 'crashProcess') return undefined
+  const isServing = (pod: Pod) => isMovable(pod) && isPodActive(pod) && pod.spec.nodeName
+  const returned = new Set([
+    ...action
+      .restoredIn(diagnosis)
+      .flatMap((one) => (one.type === 'machine' ? machineOf(one) : [])),
+    ...action.changesBy('uncordoned').map(({ object }) => object.metadata.name),
+  ])
+  const empty = (machinery?.state.machines ?? [])
+    .filter(({ id, role }) => role === 'worker' && returned.has(id))
+    .map(({ id }) => id)
+    .filter((id) => !objects.podsOn(id).some(isServing))
+    .filter((id) => !objects.get<Node>('Node', id)?.spec?.unschedulable)
+  if (!empty[0] || !objects.list<Pod>('Pod').some(isServing)) return undefined
+  return `Running pods never move, so none of them ${action.command?.verb === 'addWorker' ? 'goes' : 'goes back'} to ${machineNames(empty)}. The scheduler places only new pods.`
+}
+
+function oldConfiguration(action: Action, { objects }: Facts): string | undefined {
+  for (const { object, before } of action.changesBy('changed')) {
+    const { kind, metadata, data } = object as ConfigMap
+    if (jsonEqual(data, (before as ConfigMap).data)) continue
+    const uses = objects
+      .listIn<Pod>('Pod', metadata.namespace)
+      .filter((pod) => isPodActive(pod) && !action.pods.has(keyOf(pod)))
+      .flatMap((pod) => [...podSpecReferences(pod.spec, [])])
+      .filter(({ type, name }) => type === kind && name === metadata.name)
+      .map(({ path }) => path[0])
+    const effect = uses.includes('containers')
+      ? 'Variables keep their old values until the containers start again.'
+      : uses.includes('volumes') &&
+        'Mounted files follow after a while, unless they have a subPath.'
+    if (effect) return `A changed ${kind} restarts no pod. ${effect}`
+  }
+  return undefined
+}

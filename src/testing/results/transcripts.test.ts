@@ -1,0 +1,125 @@
+// The narrator's lines after ordinary actions on the demo's app. `-u` rewrites transcripts.txt.
+import { expect, it } from 'vitest'
+import { wordingOf } from '../../lab/explanations/result'
+import type { ClusterSpec } from '../../lab/spec/spec'
+import { demoManifest } from '../../lessons/demo/manifest'
+import { millis, minutes, seconds } from '../../sim/time'
+import { workload } from '../captions/demo'
+import { type Scenario, scenario } from '../scenario/scenario'
+
+const apply = (yaml: string) => `echo '${yaml}' | kubectl apply -f -`
+const patch = (container: string) =>
+  `kubectl patch deploy welcome -p 'spec: {template: {spec: {containers: [{name: nginx, ${container}}]}}}'`
+const undo = 'kubectl rollout undo deploy/welcome'
+
+/** Each line is typed once the one before has its result. */
+const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[] = [
+  [
+    'Rollouts',
+    {},
+    patch('image: "nginx:1.28"'),
+    patch('image: ngnix'),
+    undo,
+    patch('readinessProbe: {httpGet: {path: /healthz, port: 80}}'),
+    undo,
+    patch('command: [sh, -c, "exit 1"]'),
+    undo,
+    patch('resources: {requests: {cpu: 100}}'),
+    undo,
+    patch('lifecycle: {preStop: {sleep: {seconds: 5}}}, readinessProbe: {tcpSocket: {port: 80}}'),
+    'kubectl rollout restart deploy/welcome',
+    `kubectl rollout pause deploy/welcome; ${patch('image: "nginx:1.26"')}`,
+    'kubectl rollout resume deploy/welcome',
+    `kubectl patch deploy welcome -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'`,
+    patch('image: "nginx:1.25"'),
+  ],
+  [
+    'Other changes',
+    {},
+    'kubectl scale deploy welcome --replicas=4',
+    'kubectl delete $(kubectl get pods -o name | head -1)',
+    'kubectl drain worker-1 --ignore-daemonsets',
+    'kubectl uncordon worker-1',
+    'lab addWorker',
+    'kubectl create pdb all --selector=app=welcome --min-available=4',
+    'kubectl drain worker-2 --ignore-daemonsets --timeout=20s',
+    `kubectl patch svc welcome -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'`,
+    `kubectl patch svc welcome -p 'spec: {ports: [{port: 80, targetPort: 80}]}'`,
+    'kubectl -n kube-system scale deploy coredns --replicas=0',
+    'kubectl -n kube-system scale deploy coredns --replicas=2',
+    'kubectl scale deploy welcome --replicas=0',
+    'lab stopTraffic; kubectl delete deploy,svc welcome',
+    apply(workload('Deployment', 'api', 'image: nginx, envFrom: [{configMapRef: {name: env}}]')),
+    'kubectl create job once --image=busybox -- sleep 20; sleep 30',
+    'kubectl create cm env --from-literal=A=1',
+    `kubectl patch cm env -p 'data: {A: "2"}'`,
+    `kubectl create cronjob tick --image=busybox --schedule='*/2 * * * *' -- true`,
+    'helm create shop; helm install shop ./shop',
+    'helm upgrade shop ./shop --set replicaCount=2',
+    'helm rollback shop',
+    'helm uninstall shop',
+  ],
+  [
+    'Workers',
+    {},
+    'lab powerOff worker-2; sleep 28; lab powerOn worker-2',
+    'lab powerOff worker-1',
+    'lab powerOn worker-1',
+    'lab crashProcess worker-2 kubelet',
+    'lab crashProcess worker-2 kube-proxy',
+    'ssh worker-2 sudo systemctl stop kubelet',
+    'ssh worker-2 sudo systemctl start kubelet',
+    'lab powerOff worker-1; lab powerOff worker-2; lab powerOff worker-3',
+    'lab powerOn worker-1; lab powerOn worker-2; lab powerOn worker-3',
+    apply(workload('DaemonSet', 'agent', 'image: nginx')),
+    'lab powerOff worker-1',
+    'lab powerOn worker-1',
+    'lab powerOff master-1',
+    'lab powerOn master-1',
+  ],
+  [
+    'Masters and links',
+    { masters: 3 },
+    ...[1, 2, 3].flatMap((n) => [`lab powerOff master-${n}`, `lab powerOn master-${n}`]),
+    'lab powerOff master-1; lab powerOff master-2',
+    'lab powerOff worker-1',
+    'lab powerOn master-1; lab powerOn master-2; lab powerOn worker-1',
+    'lab powerOff lb-1; sleep 70',
+    'lab powerOn lb-1',
+    'lab splitNetwork master-3,worker-1 master-1,master-2,worker-2,worker-3,lb-1',
+    'lab healNetwork',
+  ],
+]
+
+/** Types a line, and returns each new wording up to the result. */
+function follow(c: Scenario, line: string): readonly string[] {
+  const typed = c.inject('test', () => c.cluster.type({ type: 'typeLine', session: 'a', line }))
+  const start = c.now
+  const lines: string[] = []
+  let [wording, openAt, isTyping] = ['', start, true]
+  if (typeof typed !== 'string') typed.onDone(() => (isTyping = false))
+  while (c.now < openAt + seconds(12)) {
+    c.advance(c.now < start + minutes(1) ? millis(250) : seconds(1))
+    const report = c.cluster.results.report(c.cluster.recentDiagnosis)
+    if (isTyping || report?.isOpen) openAt = c.now
+    c.expect('the action has a result', c.now < start + minutes(10))
+    if (!report || report.actedAt < start || wordingOf(report) + report.isOpen === wording) continue
+    wording = wordingOf(report) + report.isOpen
+    lines.push(`  ${report.isOpen ? '…' : '='} ${report.tone}: ${report.text} ${report.detail}`)
+  }
+  return lines.map((one) => one.trimEnd().replace(/-\w{8,10}-\w{5}\b/g, '-*'))
+}
+
+it('tells the progress and the result of each action', async () => {
+  const transcript = scripts.flatMap(([title, spec, ...lines]) => {
+    const c = scenario({ masters: 1, ...spec }, { freezes: false })
+    c.boot()
+    c.apply(demoManifest.replace('- port: 80', '- {port: 80, nodePort: 30080}'))
+    c.advance(seconds(20))
+    void c.cluster.results
+    c.perform({ type: 'startTraffic', from: 'internet', url: 'http://any-worker:30080' })
+    const told = lines.flatMap((line) => [`$ ${line.replace(/\s+/g, ' ')}`, ...follow(c, line)])
+    return [`# ${title}`, ...told, '']
+  })
+  await expect(transcript.join('\n')).toMatchFileSnapshot('transcripts.txt')
+})

@@ -1,0 +1,182 @@
+// What the narrator says about the cluster: the latest action's report, or else its status or a caption.
+import { Suspense, useEffect, useRef, useState } from 'react'
+import { textAt } from '../../lab/explanations/caption'
+import { type ActionReport, fitLine, wordingOf } from '../../lab/explanations/result'
+import { lazyComponent } from '../base/lazy-component'
+import { SECOND } from '../base/time'
+import { useNews } from '../commands/news'
+import { steppedStore } from '../commands/next-caption'
+import { undoHistoryStore } from '../commands/undo-history'
+import { activityOf } from '../kinds/activity/activity-of'
+import type { ActivityItem } from '../kinds/activity/item'
+import { type CurrentStatus, statusOf } from '../kinds/cluster/current-status'
+import { reportOf } from '../kinds/cluster/diagnosis'
+import { nodeId } from '../kinds/graph/node-id'
+import { firstPictureTime } from '../session/moments/built-moments'
+import { useSession } from '../session/owners/contexts'
+import type { FoundField } from '../session/owners/features'
+import type { Session } from '../session/owners/session'
+import { useLab, useValue } from '../session/sources/hooks'
+import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
+import { announce } from '../session/view/announce'
+import { type Message, Offer } from '../session/view/offer'
+import { editorLinkOf } from '../session/work/editor-link'
+import { NoticeOffer } from './offers'
+
+/** After this long, a caption makes way for the result or the guide. */
+const READING_TIME_MS = 5000
+const STATUS_TONES = { calm: 'plain', starting: 'busy', degraded: 'warn', silent: 'bad' } as const
+
+const ManifestOffer = lazyComponent(() => import('./manifest-offer'))
+
+export function ClusterOffers() {
+  const session = useSession()
+  const { notice } = useNews()
+  const report = useValue(reportOf(session))
+  const spoilers = spoilersStore.use()
+  const isPaused = useLab((lab) => lab?.speed === 0, [])
+  const done = undoHistoryStore.use((state) => state.done)
+  const isReported =
+    report && done && done.notice === notice?.id && report.actedAt > done.time - SECOND
+  const isWaiting = isPaused && !spoilers.isRestoring
+  const reason = isWaiting ? 'The clock waits for your prediction.' : hiddenReason(spoilers)!
+  useAnnouncement(report)
+  return (
+    <>
+      {notice && !(isReported && notice.tone !== 'bad') && <NoticeOffer notice={notice} />}
+      {spoilers.isQuestionOpen ? (
+        // Even a symptom, such as an API server that doesn't respond, can be a question's answer.
+        <Offer id="status" rank="guide" tone="plain" text={reason} isSilent />
+      ) : (
+        <>
+          <Suspense>{done && <ManifestOffer />}</Suspense>
+          <LineOffers report={report} />
+        </>
+      )}
+    </>
+  )
+}
+
+function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
+  const session = useSession()
+  const status = useValue(statusOf(session))
+  const spoilers = spoilersStore.use()
+  const caption = useCaption(report)
+  const field = useField(report?.source)
+  const offer = (message: Message, key = message.id) => <Offer key={key} {...message} isSilent />
+  const list = (texts: readonly string[]) =>
+    texts
+      .map((text, at) => offer({ id: 'further', rank: 'news', tone: 'plain', text }, `${at}`))
+      .reverse()
+  if (report && !leads(status, report)) {
+    const { isOpen, tone, text, detail, more } = report
+    const action = field && { label: 'Show the line', run: field.show }
+    const id = isOpen && tone !== 'bad' ? 'progress' : 'result'
+    const { subjects } = activityOf(session).captions().findLast(isInput) ?? {}
+    return [
+      offer({ id, rank: 'fault', tone, text, detail, action, subjects }, 'report'),
+      ...list([...more, ...(status.settings ?? [])]),
+      caption && offer(caption),
+    ]
+  }
+  const isCalm = status.tone === 'calm'
+  if (isCalm && caption) return offer(caption)
+  // Ready nodes must not read as "all is well" above a challenge's broken app.
+  const { more, ...line } = fitLine(
+    isCalm && spoilers.isDiagnosing ? [hiddenReason(spoilers)] : status.statements,
+  )
+  const rank = isCalm ? 'idle' : 'fault'
+  return [
+    offer({ id: 'status', rank, tone: STATUS_TONES[status.tone], ...line }),
+    ...list(isCalm ? [] : more),
+    caption && offer(caption),
+  ]
+}
+
+const isInput = ({ source }: ActivityItem) => source === 'you'
+
+/** Whether the status has something more urgent than the report, which has no entry in the diagnosis. */
+function leads({ tone, hasBottleneck }: CurrentStatus, report: ActionReport): boolean {
+  if (tone === 'starting') return true
+  return report.tone !== 'bad' && (!!hasBottleneck || (tone === 'silent' && !report.isOpen))
+}
+
+/**
+ * Returns the latest caption. Beside a report, that is only the one which the user has stepped to, or
+ * one that the diagnosis can't replace.
+ */
+function useCaption(report: ActionReport | undefined): Message | undefined {
+  const session = useSession()
+  const { latest, notice } = useNews()
+  const { time: steppedTo } = steppedStore.use()
+  const isStepped = useLab((lab) => lab?.speed === 0 && lab.time === steppedTo, [steppedTo])
+  const isAside = ({ isUndiagnosed, isMinor, time }: ActivityItem) =>
+    isUndiagnosed && !isMinor && time >= (report?.actedAt ?? 0)
+  const item = report && !isStepped ? activityOf(session).captions().findLast(isAside) : latest
+  const text = useLab((lab) => item && textAt(item, lab?.time ?? 0), [item])
+  const isRead = useIsRead(item?.id) || isBoot(session, item)
+  if (!item || !text || (!report && notice?.sessionId !== undefined)) return undefined
+  const rank = isStepped || (report && !isRead) ? 'reply' : report || !isRead ? 'news' : 'idle'
+  return { id: 'caption', rank, tone: item.tone, text, subjects: item.subjects }
+}
+
+function useIsRead(captionId: string | undefined): boolean {
+  const [readId, setReadId] = useState<string>()
+  useEffect(() => {
+    const timer = setTimeout(() => setReadId(captionId), READING_TIME_MS)
+    return () => clearTimeout(timer)
+  }, [captionId])
+  return readId === captionId
+}
+
+/** Screen readers get each result and each stage of a fault once, however their numbers change. */
+function useAnnouncement(report: ActionReport | undefined): void {
+  const { page } = useSession()
+  const heard = useRef({ step: 0, wordings: new Set<string>() })
+  useEffect(() => {
+    if (!report || report.tone === 'busy') return
+    if (heard.current.step !== report.step)
+      heard.current = { step: report.step, wordings: new Set() }
+    const wording = wordingOf(report.tone === 'good' ? { ...report, detail: '' } : report)
+    if (heard.current.wordings.has(wording)) return
+    heard.current.wordings.add(wording)
+    announce(page, `${report.text} ${report.detail}`.trim())
+  }, [page, report])
+}
+
+/** Finds a cause's field in the editor. Undefined if no file has its object. */
+function useField(source: ActionReport['source']): FoundField | undefined {
+  const session = useSession()
+  const drafts = useValue(editorLinkOf(session).drafts)
+  const [found, setFound] = useState<{ source: unknown; field: FoundField | undefined }>()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: new drafts mean that the text has changed
+  useEffect(() => {
+    if (!source) return
+    const origin = {
+      id: nodeId({ ...source.object, type: source.object.kind }),
+      path: source.field,
+    }
+    void session.page.features.editor
+      ?.findOrigin(origin)
+      .then((field) => setFound({ source, field }))
+  }, [session, source, drafts])
+  return found?.source === source ? found?.field : undefined
+}
+
+/** What led to the first picture is no news. */
+const isBoot = (session: Session, caption?: ActivityItem) =>
+  (caption?.reason === 'Ready' && !caption.subjects[0]) ||
+  (caption?.time ?? 0) <= firstPictureTime(session)
+
+/** The step that Explain starts from. While the status leads, that is the latest caption of its fault. */
+export function useExplainedStep(): number | undefined {
+  const session = useSession()
+  const { latest } = useNews()
+  const { tone, isAppBroken } = useValue(statusOf(session))
+  const captions = activityOf(session).captions()
+  const fault =
+    tone === 'silent'
+      ? captions.findLast(({ mark }) => mark === 'fault')
+      : isAppBroken && captions.findLast(({ tone }) => tone === 'bad' || tone === 'warn')
+  return isBoot(session, latest) ? undefined : (fault || latest)?.step
+}
