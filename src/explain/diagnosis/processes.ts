@@ -40,5 +40,7 @@ export function outlookOf(context: DiagnosisContext, id: string, name: string): 
   const isRefused = name !== 'kubelet' && endedAt < startedAt + refusalTime
   const failsToStart =
     hasFailed && (isRefused || (endedAt < startedAt + startupTime && startedAt > settledAt()))
-  return !failsToStart && (willRestart || now < endedAt + restartTime) ? 'returning' : 'down'
+  const isInPod = name !== 'kubelet' && name !== 'runtime'
+  const isDue = willRestart || (isInPod && now < endedAt + restartTime)
+  return !failsToStart && isDue ? 'returning' : 'down'
 }

@@ -34,8 +34,8 @@ function incidentOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Ou
     (id) => /^pod\//.test(id) && !entryOf(diagnosis, id) && !changes.has(id),
   )
   if (lost) {
-    const details = ['It had no controller, so nothing replaces it.']
-    return { headline: `Pod ${lost.split('/').at(-1)} is gone.`, details, tone: 'warn' }
+    const headline = `Pod ${lost.split('/').at(-1)} is gone for good, because it had no controller.`
+    return { headline, details: [], tone: 'warn' }
   }
   const isRemoved = (id: string) => changes.has(id) && !entryOf(diagnosis, id)?.counts?.wanted
   const workloads = [...hit].filter((id) => !/^(service\/|dns$)/.test(id))

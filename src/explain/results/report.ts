@@ -126,7 +126,7 @@ function countText({ changes }: Action, workloads: readonly Entry[]): string {
   if (isRollout(entry) && entry.state !== 'ok') {
     // Until its controller has seen the new template, the diagnosis counts no pod as old.
     const fresh = ready - (old ?? (entry.cause?.type === 'reconciling' ? ready : 0))
-    return `${name} is replacing its pods. ${fresh} of ${formatCount(wanted, 'new pod')} ${pluralize(fresh, 'is')} ready.`
+    return `${name} is replacing its pods. ${fresh} of ${formatCount(wanted, 'new pod')} ${pluralize(wanted === 1 ? 1 : fresh, 'is')} ready.`
   }
   if (ready > wanted || wanted === 0)
     return `${name} is going down to ${formatCount(wanted, 'pod')}.`

@@ -68,7 +68,9 @@ export function alarmTexts(
     const second =
       app.find(({ object, cause }) => object && cause?.type === 'deadEndpoint') ??
       app.find(({ object, cause }) => object && cause?.type === 'podsLost' && !cause.isRunning)
-    const lead = second ? [planeText.replace(/\. .*/, '.'), longText(second, now)] : [planeText]
+    const lead = second
+      ? [planeText.replace(/\. .*/, '.'), ...appTexts([second], now)]
+      : [planeText]
     const mistakes = stuck.filter((one) => one.source?.type === 'object')
     return [...lead, ...notes, ...appTexts(mistakes, now), endOfLine, machine, ...machines].filter(
       Boolean,

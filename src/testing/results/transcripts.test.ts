@@ -93,7 +93,7 @@ const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[]
 
 /** Types a line, and returns each new wording up to the result. */
 function follow(c: Scenario, line: string): readonly string[] {
-  const typed = c.inject('test', () => c.cluster.type({ type: 'typeLine', session: 'a', line }))
+  const typed = c.inject('test', () => c.cluster.type({ session: 'a', line }))
   const start = c.now
   const lines: string[] = []
   let [wording, openAt, isTyping] = ['', start, true]

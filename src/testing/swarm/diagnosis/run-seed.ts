@@ -1,5 +1,6 @@
 // One run of the diagnosis swarm: bursts of overlapping actions, each followed by a quiet period in
 // which the diagnosis is sampled, and which shows whether it was true.
+
 import { createNarration } from '../../../cluster/create-narration'
 import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
 import type { HistoryInspection } from '../../../lab/inspections/history'
@@ -9,6 +10,7 @@ import { type Micros, millis, minutes, seconds } from '../../../sim/time'
 import { deadlineTolerance } from '../../checkers/diagnosis-exemptions'
 import { DiagnosisRules, stuckHorizon, waitMax } from '../../checkers/diagnosis-rules'
 import { InvariantReporter, Violation } from '../../checkers/reporter'
+import { ResultRules } from '../../checkers/result-rules'
 import { VisitRules } from '../../checkers/visit-rules'
 import { formatSeconds } from '../../scenario/failure'
 import { type Scenario, scenario } from '../../scenario/scenario'
@@ -48,6 +50,7 @@ export class DiagnosisRun {
   readonly #random: Random
   readonly #reporter: InvariantReporter
   readonly #rules: DiagnosisRules
+  readonly #results: ResultRules
   readonly #visits: VisitRules
   readonly #narration: ReturnType<typeof createNarration>
   readonly #inputs: { readonly time: Micros; readonly text: string }[] = []
@@ -59,6 +62,7 @@ export class DiagnosisRun {
     this.#random = randomStream(c.spec.seed, 'swarm/diagnosis')
     this.#reporter = new InvariantReporter(c.sim)
     this.#rules = new DiagnosisRules(this.#reporter, c)
+    this.#results = new ResultRules(this.#reporter, c)
     this.#visits = new VisitRules(this.#reporter, c)
     this.#narration = createNarration(c.cluster)
     c.boot()
@@ -144,6 +148,7 @@ export class DiagnosisRun {
     const history = this.#narration.inspect({ kind: 'history' }, now) as HistoryInspection
     this.#visits.checkTotals(history)
     const result = cluster.results.report(diagnosis)
+    this.#results.sample(result, diagnosis)
     const actionTimes = this.#inputs.map(({ time }) => time)
     if (result) this.#visits.checkResult(result, actionTimes)
     return diagnosis

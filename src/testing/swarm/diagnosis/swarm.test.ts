@@ -30,9 +30,12 @@ it('DG1: the diagnosis names the field of one mistake', () => {
   expect(runMistakes(1, ['a misspelled image']).revisions).toBeGreaterThan(200)
 })
 
-it.each([3, 5])('DG4–DG9: the diagnosis is true after random actions, seed %i', (seed) => {
-  expect(runDiagnosisSeed(seed).revisions).toBeGreaterThan(200)
-})
+it.each([3, 5])(
+  'DG4–DG9, DG11, DG12: the diagnosis and the results are true after random actions, seed %i',
+  (seed) => {
+    expect(runDiagnosisSeed(seed).revisions).toBeGreaterThan(200)
+  },
+)
 
 it('DG1–DG3: the diagnosis names the field of every planted mistake', () => {
   expect(runMistakes(1).revisions).toBeGreaterThan(200)
