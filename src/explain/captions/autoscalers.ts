@@ -21,6 +21,8 @@ export class AutoscalerNarrator implements Narrator {
   readonly #context: Context<ClusterFacts>
   /** The latest caption about each autoscaler's stabilization window, by its key. */
   readonly #waits = new Map<string, number>()
+  /** The page moves the demo's visitors by stopping all streams, and later starting one. Neither is news. */
+  #demoVisitors: 'present' | 'moving' | undefined
 
   constructor(context: Context<ClusterFacts>) {
     this.#context = context
@@ -28,15 +30,23 @@ export class AutoscalerNarrator implements Narrator {
 
   onCommand(command: LabCommand): void {
     const input = { tone: 'plain', reason: 'Traffic', isInput: true } as const
-    if (command.type === 'stopTraffic')
-      this.#context.add({ ...input, ...reportAction('The traffic', 'was stopped') })
+    const visitors = this.#demoVisitors
+    if (command.type === 'stopTraffic') {
+      if (visitors === 'present' && command.name === undefined) this.#demoVisitors = 'moving'
+      else this.#context.add({ ...input, ...reportAction('The traffic', 'was stopped') })
+    }
     if (command.type !== 'startTraffic') return
+    if (visitors === 'moving') {
+      this.#demoVisitors = undefined
+      return
+    }
     const rate = formatCount(command.perSecond ?? trafficPerSecondDefault, 'request')
     const action = { verb: `was sent ${rate} per second`, objects: [command.url] }
     this.#context.add({ ...input, text: `Sending ${rate} per second to ${command.url}.`, action })
   }
 
   onWrite(change: Change): void {
+    if (change.step.actor === 'kubarium' && !change.before) this.#demoVisitors = 'present'
     if (change.kind !== 'HorizontalPodAutoscaler') return
     const { object, before, after } = change as Change<Autoscaler>
     if (!after || metricFailureOf(after) || !semanticEqual(after.spec, before?.spec))

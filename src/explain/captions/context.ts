@@ -59,7 +59,7 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   captionedStep: StepId = 0
   /** While true, as during the boot, narrators track the cluster, but their captions are discarded. */
   isMuted = true
-  /** The latest writes of scripts in a hot loop, and their effects. They get no captions. */
+  /** The latest writes of scripts in a hot loop, the demo's removal, and their effects. They get no captions. */
   readonly mutedSteps = new Set<StepId>()
   readonly #groups = new Map<string, Group & { readonly time: Micros }>()
   readonly #timers = new Map<string, Timer>()

@@ -15,7 +15,12 @@ interface Burst {
   isMuted: boolean
 }
 
-/** Replaces the captions of a script that writes without a pause, and of its effects, with one. */
+const removesDemo = ({ actor, verb }: CauseStep) => actor === 'kubarium' && verb !== 'create'
+
+/**
+ * Replaces the captions of a script that writes without a pause, and of its effects, with one. The
+ * demo's removal and its effects get none.
+ */
 export class HotLoopFilter {
   readonly #context: Context
   readonly #bursts = new Map<string, Burst>()
@@ -29,7 +34,7 @@ export class HotLoopFilter {
     const { mutedSteps } = this.#context
     const isMuted = step.pod
       ? this.#countWrite(step, step.pod)
-      : mutedSteps.has(step.because[0] ?? 0)
+      : removesDemo(step) || mutedSteps.has(step.because[0] ?? 0)
     if (!isMuted || mutedSteps.add(step.id).size <= 2 * stepsMax) return
     for (const id of mutedSteps) if (id <= step.id - stepsMax) mutedSteps.delete(id)
   }
