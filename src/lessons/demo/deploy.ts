@@ -1,4 +1,5 @@
 // Creates and deletes the demo app. The build records it, and the page repeats it on request.
+
 import { parseAllDocuments } from 'yaml'
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Service } from '../../api/generated/core-v1'
@@ -9,6 +10,7 @@ import type { Transport } from '../../client/transport'
 import { anyWorker, visitTimeoutSeconds } from '../../lab/commands/commands'
 import type { LabChannel } from '../../lab/lab'
 import { type Micros, millis, minutes } from '../../sim/time'
+import { sortedJson } from '../../std/go-text'
 import { send } from '../play/send'
 import { demoAnnotation, demoManifest, demoName, isDemo } from './manifest'
 
@@ -18,6 +20,8 @@ const pollInterval = millis(500)
 const startTimeout = minutes(2)
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments'
+const replicaSets = '/apis/apps/v1/namespaces/default/replicasets'
+const pods = '/api/v1/namespaces/default/pods'
 const services = '/api/v1/namespaces/default/services'
 
 export interface DemoCluster {
@@ -32,8 +36,7 @@ export interface DemoOptions {
   readonly replicas?: number | undefined
 }
 
-export const demoUrlOf = ({ spec }: Service): string =>
-  `http://${anyWorker}:${spec?.ports?.[0]?.nodePort}`
+const demoUrlOf = ({ spec }: Service): string => `http://${anyWorker}:${spec?.ports?.[0]?.nodePort}`
 
 /** Creates what is missing of the app, and starts its visitors. Rejects with a message for the user. */
 export async function deployDemo(cluster: DemoCluster, options: DemoOptions): Promise<void> {
@@ -73,6 +76,10 @@ export async function deleteDemo(
       return request(cluster, { method: 'DELETE', path, body })
     }),
   )
+  // The pods get no grace period, so that the user's own can take their places at once.
+  const query = { labelSelector: `app=${demoName}` }
+  for (const path of [replicaSets, pods])
+    await request(cluster, { method: 'DELETE', path, query, body: { gracePeriodSeconds: 0 } })
 }
 
 /** Creates an object as `kubectl apply` does, without loading kubectl. */
@@ -80,7 +87,7 @@ function create(cluster: DemoCluster, path: string, object: Deployment, replicas
   const metadata = { annotations: {}, name: demoName, namespace: 'default' }
   const annotations = {
     [demoAnnotation]: 'true',
-    'kubectl.kubernetes.io/last-applied-configuration': `${JSON.stringify({ ...object, metadata })}\n`,
+    'kubectl.kubernetes.io/last-applied-configuration': `${sortedJson({ ...object, metadata })}\n`,
   }
   const spec = replicas === undefined ? object.spec : { ...object.spec, replicas }
   const body = { ...object, metadata: { ...metadata, annotations }, spec }

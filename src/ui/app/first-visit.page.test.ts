@@ -1,9 +1,14 @@
 // The demo app of a first visit: its guide, and when it makes way.
+
 import { afterEach, expect, it, vi } from 'vitest'
 import { demoFile, demoManifest } from '../../lessons/demo/manifest'
 import { clearBrowserStorage, closePage } from '../../testing/page/lifecycle'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
+import { setVisitorRate, startVisitors, visitorChoiceStore } from '../commands/visitors'
+import { openExampleTab } from '../editor/editor-commands'
+import { examples } from '../editor/examples'
+import { activityOf } from '../kinds/activity/activity-of'
 import { currentSharedPage } from '../runs/shared-page'
 import { isFirstVisit } from '../session/runs/first-visit'
 import { allRuns } from '../session/runs/storage'
@@ -14,6 +19,19 @@ afterEach(() => vi.restoreAllMocks())
 
 const stepOf = (page: TestPage) => page.all('welcome-step')[0]?.dataset.step
 const hasDemo = (page: TestPage) => page.has('deployment', { name: 'welcome' })
+
+const streamsOf = (page: TestPage) => page.session.lab.get()?.traffic ?? []
+const captionsOf = (page: TestPage, since = 0) =>
+  activityOf(page.session)
+    .captions()
+    .flatMap(({ time, text }) => (time >= since ? text : []))
+    .join('\n')
+
+async function applyExample(page: TestPage, name: string): Promise<void> {
+  openExampleTab(page.owner, examples.find(({ id }) => id === name)!)
+  await page.wait()
+  await page.click('apply')
+}
 
 async function firstVisit(spec = { masters: 1, workers: 2 }): Promise<TestPage> {
   const page = await renderPage({ spec, run: { isFirstVisit: true } })
@@ -76,22 +94,78 @@ it('makes way for the Kubernetes Basics tutorial, and comes back with Undo', asy
 
   const image = 'gcr.io/google-samples/kubernetes-bootcamp:v1'
   await type(page, `kubectl create deployment kubernetes-bootcamp --image=${image}`)
-  expect(page.text('narrator')).toContain('Kubarium removed its demo app')
+  expect(captionsOf(page)).not.toMatch(/welcome.* deleted|stop|fail/)
   expect(page.session.lab.get()?.traffic ?? []).toEqual([])
   const names = await type(page, 'kubectl get pods,services -o name')
   expect(names).toMatch(/^pod\/kubernetes-bootcamp-\S+\nservice\/kubernetes\n$/)
   expect(page.session.cluster.configMaps.get('default/page')).toBeDefined()
 
-  await page.click(page.role('button', /^Undo/))
+  await page.click('more-messages')
+  await page.click(page.get('demo').closest('li')!.querySelector('button')!)
   await page.untilReady('welcome-', 2)
   await type(page, 'kubectl create deployment second --image=nginx')
   expect(hasDemo(page)).toBe(true)
 })
 
+it('leaves without a caption before an Apply that creates a workload, and moves its visitors', async () => {
+  const page = await firstVisit()
+  const { session } = page
+  const app = demoManifest.replaceAll('welcome', 'shop')
+  const [deployment = ''] = app.split('---')
+  for (const mistake of ['replicas: -1', 'replica: 3'])
+    await page.apply(deployment.replace('replicas: 3', mistake))
+  await page.apply(deployment.replace('name: shop', 'name: shop\n  namespace: missing'))
+  await page.advance('1s')
+  expect([hasDemo(page), streamsOf(page).length]).toEqual([true, 1])
+
+  const since = session.lab.get()!.time
+  const { pods } = session.cluster
+  const seen: string[] = []
+  pods.subscribe(() =>
+    seen.push(
+      pods
+        .all()
+        .map(({ metadata }) => metadata.name)
+        .sort()
+        .join(),
+    ),
+  )
+  visitorChoiceStore(session).subscribe(({ isHeld }, before) => {
+    if (isHeld && !before.isHeld)
+      queueMicrotask(() => void Promise.all([startVisitors(session), setVisitorRate(session, 20)]))
+  })
+  await page.apply(app)
+  await page.until(() => expect(streamsOf(page)[0]?.answered).toBeGreaterThan(20), {
+    every: '500ms',
+  })
+  const { nodePort } = session.cluster.services.get('default/shop')!.spec.ports![0]!
+  expect(streamsOf(page)).toMatchObject([
+    { url: `http://any-worker:${nodePort}/`, perSecond: 20, failed: 0 },
+  ])
+  expect(seen.join('\n')).not.toMatch(/shop.*welcome/)
+  expect(captionsOf(page, since)).not.toMatch(/welcome|traffic|request/i)
+})
+
+it("starts an example's visitors at its rate, also without a demo and beside another app", async () => {
+  const page = await renderPage({ spec: { masters: 1, workers: 2 } })
+  for (const [id, perSecond] of [
+    ['canary', 10],
+    ['autoscaler', 5],
+  ] as const) {
+    await applyExample(page, id)
+    await page.until(() => expect(streamsOf(page)).toMatchObject([{ perSecond }]))
+  }
+  await setVisitorRate(page.session, 2)
+  await page.click('apply')
+  for (const by of ['2s', '2s']) await page.advance(by)
+  expect(streamsOf(page)).toMatchObject([
+    { url: 'http://elastic.default/', perSecond: 2, failed: 0 },
+  ])
+})
+
 const reference = '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a }, data: { a: welcome } }'
 
 it.each([
-  ['goes if it is untouched', '', '', false],
   ['stays if its image has changed', demoManifest.replace('1.27', '1.28'), '', true],
   ['stays if its Service has changed', demoManifest.replace('- port: 80', '- port: 81'), '', true],
   ['stays if a later object refers to it', '', `---\n${reference}`, true],

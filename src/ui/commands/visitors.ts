@@ -33,7 +33,7 @@ type Target = Pick<Visit, 'from' | 'url' | 'otherUrls'>
  * The name is the lab's default, so that Keep sending replaces this stream. The rate is low enough
  * not to trigger an autoscaler.
  */
-const DEFAULT_VISIT = { name: 'traffic', from: 'internet', perSecond: 5 }
+export const DEFAULT_VISIT = { name: 'traffic', from: 'internet', perSecond: 5 }
 const MENU_URLS_MAX = 8
 const MENU_MACHINES_MAX = 12
 
@@ -42,11 +42,15 @@ interface VisitorChoice {
   readonly shown?: string
   /** The streams that the card has stopped, latest first, with the entrances that existed then. */
   readonly stopped: readonly (Visit & { readonly entrances: string })[]
+  /** The rate at which the visitors will start once their app works. Undefined unless they wait. */
+  readonly awaitedRate?: number | undefined
+  /** True while the demo is being removed. No stream starts then, because it might go there. */
+  readonly isHeld?: boolean
 }
 
 export const visitorChoiceStore = sessionStore<VisitorChoice>(() => ({ stopped: [] }))
 
-const openEntrances = (session: Session) =>
+export const openEntrances = (session: Session) =>
   visitorsOf(session)
     .get()
     ?.entrances.filter(({ urls }) => urls.length > 0) ?? []
@@ -56,7 +60,7 @@ const entranceIds = (session: Session) =>
     .join()
 
 /** A visit to an entrance. A lesson's goals count single requests, so its visitors send only one. */
-function targetOf(session: Session, entrance: Entrance): Target {
+export function targetOf(session: Session, entrance: Entrance): Target {
   const {
     from,
     urls: [url = ''],
@@ -88,11 +92,13 @@ function resumableStreams(session: Session): readonly Visit[] {
 export function nextVisit(session: Session): Visit | undefined {
   const [frontDoor] = openEntrances(session)
   if (!frontDoor) return undefined
-  const [last] = visitorChoiceStore(session).getState().stopped
+  const { stopped, awaitedRate: perSecond = DEFAULT_VISIT.perSecond } =
+    visitorChoiceStore(session).getState()
+  const [last] = stopped
   const isCurrent = last?.from === 'internet' && last.entrances === entranceIds(session)
   return (
     resumableStreams(session)[0] ??
-    (isCurrent ? last : { ...DEFAULT_VISIT, ...targetOf(session, frontDoor) })
+    (isCurrent ? last : { ...DEFAULT_VISIT, perSecond, ...targetOf(session, frontDoor) })
   )
 }
 
@@ -103,7 +109,7 @@ export async function startVisitors(
 ): Promise<string | undefined> {
   const current = shownStream(session) ?? nextVisit(session)
   const { from, url, perSecond } = { ...DEFAULT_VISIT, ...current, ...change }
-  if (url === undefined) return undefined
+  if (url === undefined || visitorChoiceStore(session).getState().isHeld) return undefined
   // Another URL never replaces a lesson's stream.
   const name = change.name ?? (current?.url === url ? current : DEFAULT_VISIT).name
   const otherUrls = change.otherUrls ?? (current?.url === url ? current.otherUrls : undefined)
@@ -113,7 +119,7 @@ export async function startVisitors(
   )
   const { timeoutSeconds } = continued ?? visitTimeoutOf(session)
   const timeout = timeoutSeconds ? { timeoutSeconds } : {}
-  visitorChoiceStore(session).setState({ shown: name })
+  visitorChoiceStore(session).setState({ shown: name, awaitedRate: undefined })
   const [result] = await runLab(session, [
     { type: 'startTraffic', name, from, url, ...others, perSecond, ...timeout },
   ])
@@ -123,6 +129,9 @@ export async function startVisitors(
 /** Changes the shown stream's rate, which keeps its counts, or else starts the visitors at that rate. */
 export async function setVisitorRate(session: Session, perSecond: number): Promise<void> {
   const before = shownStream(session)
+  const { awaitedRate, isHeld } = visitorChoiceStore(session).getState()
+  if (isHeld || (awaitedRate && !before))
+    return visitorChoiceStore(session).setState({ awaitedRate: perSecond })
   // A command that changes nothing would replace the stream, and so reset its counts.
   if (before?.perSecond === perSecond) return
   const name = await startVisitors(session, { perSecond })
@@ -148,6 +157,7 @@ export async function stopVisitors(session: Session): Promise<void> {
     .stopped.filter(({ name }) => name !== visit.name)
   visitorChoiceStore(session).setState({
     stopped: [{ ...visit, entrances: entranceIds(session) }, ...others],
+    awaitedRate: undefined,
   })
   await stopTraffic(session, visit.name)
 }

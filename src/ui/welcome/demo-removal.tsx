@@ -1,75 +1,101 @@
-import { useEffect, useState } from 'react'
-import type { Pod } from '../../api/generated/core-v1'
-import { controllerOf } from '../../api/object'
+import { useEffect } from 'react'
 import { demoName, isDemo } from '../../lessons/demo/manifest'
-import { useNews } from '../commands/news'
-import { notifyDone, undoHistoryStore } from '../commands/undo-history'
 import { virtualWait } from '../commands/virtual-wait'
+import { statusOf } from '../kinds/cluster/current-status'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
-import { workloadKeyOf } from '../kinds/workloads/hues'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
+import { sessionStore } from '../session/owners/stores'
+import { useLab } from '../session/sources/hooks'
 import { waitFor } from '../session/sources/wait-for'
 import { Offer } from '../session/view/offer'
-import { editorLinkOf } from '../session/work/editor-link'
+import { impersonationFlags } from '../session/work/acting-user'
+import { editorLinkOf, type Incoming } from '../session/work/editor-link'
+import { DEMO_KEY, isDemoPod, isOwnWorkload } from './demo-objects'
 import { leaveWelcome, startDemo, welcomeStore } from './welcome-state'
 
 /** The rest of a manifest, which may refer to the demo, arrives within this virtual time. */
 const APPLY_MICROS = 200_000
-/** The user's own app makes news at once, which mustn't hide the removal. */
-const READING_TIME_MS = 8000
-
-export const DEMO_KEY = `default/${demoName}`
 
 const REMOVED = `Kubarium removed its demo app ${demoName}, to make room for yours.`
+
+/** The replicas of the removed demo, while the narrator offers to undo that. */
+const removalStore = sessionStore<{ readonly replicas?: number | undefined }>(() => ({}))
 
 /** Removes the demo when the user first creates another workload, and reports that. */
 export function DemoRemoval() {
   const session = useSession()
-  const [noticeId, setNoticeId] = useState<number>()
+  const { replicas } = removalStore.use()
   const isRemovable = welcomeStore.use((state) => state.isDemoRemovable)
   useEffect(() => {
     if (!isRemovable) return
     const unmounted = new AbortController()
-    const report = (replicas: number | undefined) => {
-      if (replicas === undefined) return
-      const undo = { undoes: 'deploy the demo again', undo: () => startDemo(session, replicas) }
-      notifyDone(session, { text: REMOVED, undo })
-      setNoticeId(undoHistoryStore(session).getState().done?.notice)
-      setTimeout(() => setNoticeId(undefined), READING_TIME_MS)
+    const report = (removed: number | undefined) => {
+      if (removed === undefined) return
+      leaveWelcome(session.page)
+      removalStore(session).setState({ replicas: removed })
     }
+    const { makeRoom } = editorLinkOf(session)
     // If the API fails meanwhile, the demo stays.
+    makeRoom.set((incoming) => makeWayFor(session, incoming).then(report, () => {}))
     makeWay(session, unmounted.signal).then(report, () => {})
-    return () => unmounted.abort()
+    return () => {
+      unmounted.abort()
+      makeRoom.set(undefined)
+    }
   }, [session, isRemovable])
-  return noticeId === undefined ? null : <Report noticeId={noticeId} />
+  // Before the user's action has a line, the offer would take it.
+  const hasReport = useLab((lab) => lab?.report !== undefined, [])
+  if (replicas === undefined || !hasReport) return null
+  const hide = () => removalStore(session).setState({ replicas: undefined })
+  const run = () => {
+    hide()
+    void startDemo(session, replicas)
+  }
+  const action = { label: 'Undo', run }
+  return (
+    <Offer
+      id="demo"
+      rank="guide"
+      tone="plain"
+      text={REMOVED}
+      action={action}
+      onClose={hide}
+      isSilent
+    />
+  )
 }
 
-/** Takes over from the notice, once news has replaced that. */
-function Report({ noticeId }: { readonly noticeId: number }) {
-  const isNoticeShown = useNews().notice?.id === noticeId
-  return isNoticeShown ? null : <Offer id="demo" rank="task" tone="plain" text={REMOVED} isSilent />
+/** Removes the demo before an Apply, if a dry run can predict its outcome. */
+async function makeWayFor(session: Session, incoming: Incoming): Promise<number | undefined> {
+  const isUncertain =
+    statusOf(session).get().tone === 'silent' || impersonationFlags(session).length > 0
+  return isUncertain || !demoRuns(session) ? undefined : remove(session, incoming)
 }
 
+/** Removes the demo after the user has created a workload in any other way. */
 async function makeWay(session: Session, signal: AbortSignal): Promise<number | undefined> {
-  const { page, cluster } = session
+  const { page } = session
   const { applying } = editorLinkOf(session)
   const hasOwnApp = () => demoRuns(session) && hasOtherWorkload(session) && applying.get() === 0
-  await waitFor([applying, cluster.pods, ...workloadTables(session)], hasOwnApp, signal)
+  await waitFor([applying, ...workloadTables(session)], hasOwnApp, signal)
   await virtualWait(session, APPLY_MICROS, signal)
   if (signal.aborted) return undefined
   leaveWelcome(page)
+  return remove(session)
+}
+
+async function remove(session: Session, incoming?: Incoming): Promise<number | undefined> {
   // A script that uses a real kubectl expects no objects to vanish.
-  if (kubectlBridgeStore(page).getState().isActive) return undefined
-  return (await import('./demo-app')).removeUnusedDemo(session)
+  if (kubectlBridgeStore(session.page).getState().isActive) return undefined
+  return (await import('./demo-app')).removeUnusedDemo(session, incoming)
 }
 
 export const demoRuns = ({ cluster }: Session): boolean => isDemo(cluster.deployments.get(DEMO_KEY))
 
-export const isDemoPod = (pod: Pod): boolean => workloadKeyOf(pod) === DEMO_KEY
-
 const workloadTables = ({ cluster }: Session) => [
+  cluster.pods,
   cluster.deployments,
   cluster.statefulSets,
   cluster.daemonSets,
@@ -79,9 +105,6 @@ const workloadTables = ({ cluster }: Session) => [
   cluster.cronJobs,
 ]
 
-/** A pod that runs once or waits for keys, as from `kubectl run -it`, is a tool and not an app. */
-const isTool = ({ spec }: Pod) => spec.restartPolicy === 'Never' || spec.containers[0]?.stdin
-
 /** Whether nothing of the user's runs, so that a hidden tab needs no clock. */
 export const isOnlyDemo = (session: Session): boolean =>
   demoRuns(session) &&
@@ -90,12 +113,5 @@ export const isOnlyDemo = (session: Session): boolean =>
     .all()
     .every((pod) => isDemoPod(pod) || isSystemNamespace(pod.metadata.namespace))
 
-function hasOtherWorkload(session: Session): boolean {
-  const pods = session.cluster.pods.all().filter((pod) => !isTool(pod))
-  return [pods, ...workloadTables(session).map((table) => table.all())]
-    .flat()
-    .some(
-      (object) =>
-        !isSystemNamespace(object.metadata.namespace) && !controllerOf(object) && !isDemo(object),
-    )
-}
+const hasOtherWorkload = (session: Session): boolean =>
+  workloadTables(session).some((table) => table.all().some(isOwnWorkload))

@@ -7,6 +7,7 @@ import { shellStore } from '../../commands/shell/shell-state'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
 import { notify } from '../../session/view/ui-state'
+import { editorLinkOf } from '../../session/work/editor-link'
 import { lastApplyOf } from '../../session/work/last-apply'
 import { directoryOf } from '../tabs/tab-storage'
 import { activeTab, isUnsaved, tabsStore } from '../tabs/tabs'
@@ -19,12 +20,12 @@ export function sourceOf(page: Page, chart: string): ChartSource {
   return { chart, edits: unsaved.map(({ name, text }) => ({ path: name, text })) }
 }
 
-/** Renders the chart for the active tab. Undefined if the engine has stopped. */
+/** Renders the chart for one of its files. Undefined if the engine has stopped. */
 export async function previewChart(
   { page, engine }: Session,
   chart: string,
+  file = activeTab(tabsStore(page).getState()).name,
 ): Promise<ChartPreview | undefined> {
-  const { name: file } = activeTab(tabsStore(page).getState())
   const request = { kind: 'chartPreview', ...sourceOf(page, chart), file } as const
   const found = await engine.lab.inspect(request).catch(() => undefined)
   if (found?.kind === 'helmFailure') return { kind: 'chartPreview', error: found }
@@ -51,6 +52,9 @@ export function helmLine(
 export async function installChart(session: Session, chart: string): Promise<void> {
   const preview = await previewChart(session, chart)
   if (!preview) return
+  const makeRoom = editorLinkOf(session).makeRoom.get()
+  const whole = makeRoom && (await previewChart(session, chart, preview.valuesFile ?? ''))
+  if (whole?.rendered && !whole.error) await makeRoom?.(whole.rendered.text)
   const tab = shellStore(session).getState().showWithoutFocus(findIdleShell(session))
   const output = await typeAndRead(session, [helmLine(chart, preview)], { tab })
   if (output === undefined || !preview.release) return

@@ -1,4 +1,5 @@
 // Run as controller: writes a script's manifest into a tab, and applies it.
+
 import type { Deployment } from '../../../api/generated/apps-v1'
 import type { ClusterRole } from '../../../api/generated/rbac-v1'
 import { type ResourceRef, resourcePath } from '../../../api/object'
@@ -8,6 +9,7 @@ import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { isSuccess } from '../../commands/requests'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
+import { editorLinkOf } from '../../session/work/editor-link'
 import type { Message } from '../run/message'
 import { parseManifestObjects } from '../run/objects'
 import { submit } from '../run/submit'
@@ -100,6 +102,7 @@ async function applyTab(context: RunContext, tab: Tab): Promise<readonly Message
   const { session, client, signal } = context
   const parsed = await parseManifestObjects(client, tab.text)
   if (!parsed.ok) return report(context, tab, parsed.messages)
+  await editorLinkOf(session).makeRoom.get()?.(tab.text)
   const run = { manifest: tab, objects: parsed.objects, signal, onProgress() {} }
   const { messages } = await submit(session, {
     ...run,

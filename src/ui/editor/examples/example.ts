@@ -9,6 +9,8 @@ export interface ExampleFile {
    */
   readonly watch: string
   readonly yaml: string
+  /** The rate at which visitors start once the example works. Undefined if it doesn't matter. */
+  readonly visitorsPerSecond?: number | undefined
 }
 
 /** An example in the gallery. */
@@ -19,11 +21,14 @@ export interface Example extends ExampleFile {
   readonly script?: string
 }
 
-/** Splits a file into its manifest and its first comment, which has the title and then the hint. */
+/** Splits a file into its manifest and its first comment, which has the title, the hint and any rate. */
 export function parseExample(text: string): ExampleFile {
   const end = text.indexOf('\n\n')
-  const [title = '', , ...hint] = text.slice(0, end).replace(/^# /gm, '').split('\n')
-  return { title, watch: hint.join(' '), yaml: text.slice(end + 2) }
+  const comment = text.slice(0, end).replace(/^# /gm, '')
+  const [words = '', rate] = comment.split('\n#\nVisitors per second: ')
+  const [title = '', , ...hint] = words.split('\n')
+  const visitorsPerSecond = rate === undefined ? undefined : Number(rate)
+  return { title, watch: hint.join(' '), yaml: text.slice(end + 2), visitorsPerSecond }
 }
 
 /** Replaces the default cluster's names, such as `worker-2`, with those of this cluster's workers. */

@@ -24,6 +24,7 @@ import type { TextEditor } from '../text/text-editor'
 import { KIND_NEEDS, textKind } from '../text/text-kind'
 import { buildImage, suggestedImageName } from './build'
 import { type DeletionTarget, fetchLiveObjects, previewDeletion } from './deletion'
+import { visitExample } from './example-visitors'
 import { openLessonTab, testLessonTab } from './lesson'
 import { type Message, needsAttention } from './message'
 import { parseManifestObjects } from './objects'
@@ -93,7 +94,8 @@ export function useRuns(
     const { tab, ...work } = input
     const onProgress = progressOf(action, work)
     const run = { ...work, action, signal, onProgress }
-    const { messages, previews, accepted } = await submit(session, run)
+    const { messages, previews, accepted, outcomes } = await submit(session, run)
+    if (action === 'apply') void visitExample(session, tab, outcomes)
     const notes = action === 'apply' ? noteMessages(await notesOn(work, accepted)) : []
     const failure = action === 'apply' ? failureText(messages, work) : undefined
     setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? { previews } : { failure })
@@ -212,6 +214,8 @@ export function useRuns(
         return setOutcome(tab, plan.messages, { failure })
       }
       const input = { ...plan, tab, name, isFollowed: follow }
+      if (action === 'apply')
+        await editorLinkOf(session).makeRoom.get()?.(plan.objects.map(({ value }) => value))
       if (follow) await followNextInput(session)
       const asksFirst = action === 'delete' && supports(session, 'directWrites')
       await (asksFirst ? previewDelete(input, signal) : send(action, input, signal))

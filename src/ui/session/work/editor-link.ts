@@ -23,6 +23,9 @@ export interface Correction {
   run(): unknown
 }
 
+/** The objects that the user is about to apply, which may be invalid, or else their YAML. */
+export type Incoming = readonly object[] | string
+
 export const editorLinkOf = perSession(() => ({
   /** The number of subscribers to the graph. Without any, the first example has no drafts. */
   viewers: new MutableSource(0),
@@ -30,6 +33,8 @@ export const editorLinkOf = perSession(() => ({
   corrections: new MutableSource<readonly Correction[]>([]),
   /** The number of objects that the editor is applying, or 0. */
   applying: new MutableSource(0),
+  /** The editor waits for this before it applies. Undefined unless a demo may have to make way. */
+  makeRoom: new MutableSource<((incoming: Incoming) => Promise<void>) | undefined>(undefined),
   /** Undefined unless the editor has the focus. */
   cursorLine: new MutableSource<number | undefined>(undefined),
 }))

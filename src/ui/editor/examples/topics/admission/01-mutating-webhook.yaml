@@ -2,6 +2,8 @@
 #
 # The Deployment `shop` gets no pods until the webhook answers. Then each of its pods has a second
 # container that the template lacks.
+#
+# Visitors per second: 0
 
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

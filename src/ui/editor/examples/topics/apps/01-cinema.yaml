@@ -1,7 +1,9 @@
 # Microservices: a cinema with eight parts
 #
-# Open App, and start the visitors. The calls are guessed from the configuration. Scale `db` to 0,
-# and the visits fail. Without `traces` or `mailer`, they succeed.
+# Open App. The calls are guessed from the configuration. Scale `db` to 0, and the visits fail.
+# Without `traces` or `mailer`, they succeed.
+#
+# Visitors per second: 5
 
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -2,6 +2,8 @@
 #
 # Send a request to each Service. `noisy` uses all CPUs of their worker, so `best-effort` is about
 # ten times as slow as `reserved`. Then uncomment the limit, and apply again.
+#
+# Visitors per second: 0
 
 apiVersion: apps/v1
 kind: Deployment

@@ -1,6 +1,8 @@
 # Canary deployment
 #
-# Click the Service and send requests. About one in five goes to the canary.
+# Compare the requests that the pods get. About one in five goes to the canary.
+#
+# Visitors per second: 10
 
 apiVersion: apps/v1
 kind: Deployment

@@ -1,8 +1,9 @@
 # HorizontalPodAutoscaler: more pods for more traffic
 #
-# Click the autoscaler, then Send traffic. About 3 pods serve 5 requests per second, and about 10
-# serve 20. At 50 the workers are full, and a cloud adds one. Five minutes after you stop, 1 pod is
-# left.
+# About 3 pods serve the 5 requests per second. Move the slider to 20, and about 10 do. At 50 the
+# workers are full, and a cloud adds one. Five minutes after you press Stop, 1 pod is left.
+#
+# Visitors per second: 5
 
 apiVersion: apps/v1
 kind: Deployment
