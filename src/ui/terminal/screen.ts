@@ -22,7 +22,6 @@ export function openScreen(
     cursorBlink: false,
     fontFamily: '"JetBrains Mono Variable", ui-monospace, monospace',
     fontSize,
-    lineHeight: 1.1,
     scrollback: SCROLLBACK_LINES,
     screenReaderMode: true,
     theme: terminalTheme(),

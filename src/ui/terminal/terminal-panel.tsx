@@ -45,7 +45,7 @@ export default function TerminalPanel({ isShown, isBesideStage, canHide = true }
       data-testid="terminal"
     >
       {!isBesideStage && <HeightSeparator />}
-      <div className="flex h-9 shrink-0 items-center gap-1 px-2 text-[13px]">
+      <div className="flex h-8 shrink-0 items-center gap-1 px-2 text-[13px]">
         <div role="tablist" aria-label="Shells" className="flex min-w-0 gap-1 overflow-x-auto">
           {tabs.map((tab) => (
             <Tab key={tab.id} tab={tab} isCurrent={tab.id === current} />
