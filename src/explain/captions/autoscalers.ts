@@ -4,6 +4,7 @@ import { keyOf } from '../../api/object'
 import { type HoldDetail, raisedByStabilization } from '../../client/causes'
 import { type LabCommand, trafficPerSecondDefault } from '../../lab/commands/commands'
 import type { Forecast } from '../../lab/explanations/caption'
+import { inputReasons } from '../../lab/explanations/caption'
 import { metricFailureOf, noMetricsApi } from '../../lab/explanations/metric-failures'
 import { capitalize, formatCount } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
@@ -29,7 +30,7 @@ export class AutoscalerNarrator implements Narrator {
   }
 
   onCommand(command: LabCommand): void {
-    const input = { tone: 'plain', reason: 'Traffic', isInput: true } as const
+    const input = { tone: 'plain', reason: inputReasons.traffic, isInput: true } as const
     const visitors = this.#demoVisitors
     if (command.type === 'stopTraffic') {
       if (visitors === 'present' && command.name === undefined) this.#demoVisitors = 'moving'

@@ -3,6 +3,7 @@ import { isPodActive } from '../../api/machinery/pod-phase'
 import type { LabCommand, NetworkGroups } from '../../lab/commands/commands'
 import { parseDuration } from '../../lab/commands/duration'
 import { describeRegistry } from '../../lab/commands/registries'
+import { inputReasons } from '../../lab/explanations/caption'
 import {
   capitalize,
   durationText,
@@ -70,7 +71,7 @@ export class FaultNarrator implements Narrator {
       const text = `${this.#describeMachines(names)} ${pluralize(count, 'was')} ${what}${then}.`
       return {
         ...(command.type === 'powerOn' ? repair : fault),
-        reason: isGraceful ? 'Shut down' : capitalize(what),
+        reason: isGraceful ? 'Shut down' : { ...inputReasons, restart: 'Restarted' }[command.type],
         text: isUnnoticed ? `${text} ${unnoticedText(count)}.` : text,
         action: { verb: `was ${what}`, objects: names },
         subjects: machineSubjects(names),

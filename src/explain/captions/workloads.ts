@@ -4,6 +4,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { keyOf } from '../../api/object'
+import { inputReasons } from '../../lab/explanations/caption'
 import { durationText, formatCount } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
@@ -128,7 +129,8 @@ export class WorkloadNarrator implements Narrator {
     report: ActionReport,
     { actor }: CauseStep,
   ): number {
-    const reason = kind === 'created' ? 'Created' : kind === 'scaled' ? 'Scaled' : 'Changed'
+    const reason =
+      kind === 'created' ? 'Created' : kind === 'scaled' ? inputReasons.scale : 'Changed'
     const draft = { ...about(workload), tone: 'plain', reason, ...report } as const
     return this.#context.add(
       actor === 'user' ? { ...draft, isInput: true } : { ...draft, mark: 'rollout' },

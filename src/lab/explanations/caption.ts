@@ -30,6 +30,13 @@ export interface UserAction {
 
 /** The `reason` of the caption that reports failing requests. */
 export const requestsFailReason = 'Requests fail'
+/** The `reason`s of the inputs that the guide of a first visit recognizes. */
+export const inputReasons = {
+  powerOff: 'Powered off',
+  powerOn: 'Powered on',
+  scale: 'Scaled',
+  traffic: 'Traffic',
+} as const
 /** The `reason` of the caption that names a workload whose requests wait. */
 export const bottleneckReason = 'Bottleneck'
 

@@ -101,7 +101,7 @@ export default function BottomBar() {
       </Needs>
       <Needs capability="lessons">
         {isPresent && <DemoRemoval />}
-        {isPresent && !isPresenting && <Welcome onStartLesson={() => startFirstLesson(page)} />}
+        {isPresent && <Welcome onStartLesson={() => startFirstLesson(page)} />}
       </Needs>
     </footer>
   )

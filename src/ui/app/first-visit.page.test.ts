@@ -13,7 +13,7 @@ import { currentSharedPage } from '../runs/shared-page'
 import { isFirstVisit } from '../session/runs/first-visit'
 import { allRuns } from '../session/runs/storage'
 import { recordedWorkerCount } from '../session/runs/worker-count'
-import { beginFirstVisit } from '../welcome/welcome-state'
+import { beginFirstVisit, welcomeStore } from '../welcome/welcome-state'
 
 afterEach(() => vi.restoreAllMocks())
 
@@ -70,6 +70,27 @@ it('leads through a worker, two masters and the replicas, once', async () => {
 
   await page.reload()
   expect([stepOf(page), hasDemo(page)]).toEqual([undefined, true])
+})
+
+it("ends the guide at the user's first action of their own", async () => {
+  const page = await firstVisit({ masters: 3, workers: 2 })
+  const isOn = () => welcomeStore(page.owner).getState().done !== undefined
+  await setVisitorRate(page.session, 2)
+  await page.apply(demoManifest.replace('replicas: 3', 'replicas: 4'))
+  await type(page, 'kubectl get pods; kubectl scale deployment welcome --replicas=3')
+  expect(stepOf(page)).toBe('worker')
+  for (const act of [
+    () => page.apply(demoManifest.replace('1.27', '1.28')),
+    () => type(page, 'kubectl -n kube-system scale deployment coredns --replicas=1'),
+    () => type(page, 'kubectl label node worker-1 disk=ssd'),
+    () => page.click(page.role('button', 'Power off lb-1')),
+  ]) {
+    welcomeStore(page.owner).setState({ done: [] })
+    await page.advance('1s')
+    expect(isOn()).toBe(true)
+    await act()
+    await page.until(() => expect(isOn(), `${act}`).toBe(false), { within: '4s' })
+  }
 })
 
 it("shares the demo's tab while the demo runs, and counts an added worker", async () => {
@@ -135,6 +156,7 @@ it('leaves without a caption before an Apply that creates a workload, and moves 
       queueMicrotask(() => void Promise.all([startVisitors(session), setVisitorRate(session, 20)]))
   })
   await page.apply(app)
+  await page.shows(() => expect(page.text('messages')).toContain('service/shop created'))
   await page.until(() => expect(streamsOf(page)[0]?.answered).toBeGreaterThan(20), {
     every: '500ms',
   })

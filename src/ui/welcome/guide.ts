@@ -1,6 +1,9 @@
 // Decides what the guide of a first visit asks for. It has three parts, in any order.
+import { inputReasons } from '../../lab/explanations/caption'
 import type { MachineState } from '../../lab/state'
 import { formatCount } from '../base/words'
+import type { ActivityItem } from '../kinds/activity/item'
+import { DEMO_KEY } from './demo-objects'
 
 export type Part = 'worker' | 'masters' | 'replicas'
 
@@ -16,6 +19,8 @@ export interface GuideFacts {
   readonly isAppRunning: boolean
   /** Whether the app runs, no visit fails, and the API responds. */
   readonly isGreen: boolean
+  /** Whether the user's latest action has no result yet. */
+  readonly isActionOpen: boolean
 }
 
 export interface Progress {
@@ -37,6 +42,18 @@ const FIRST_REPLICAS = 3
 const idsOf = ({ machines }: GuideFacts, role: string, power: string) =>
   machines.filter((one) => one.role === role && one.power === power).map(({ id }) => id)
 
+/** Whether a caption reports an action that no part of the guide asks for. Traffic is no action. */
+export function isOwnAction(
+  { source, reason, subjects: [subject] }: ActivityItem,
+  machines: GuideFacts['machines'],
+): boolean {
+  if (source !== 'you' || reason === inputReasons.traffic) return false
+  if (reason === inputReasons.scale) return subject?.key !== DEMO_KEY
+  const role = machines.find(({ id }) => id === subject?.key)?.role
+  const isPower = reason === inputReasons.powerOff || reason === inputReasons.powerOn
+  return !isPower || (role !== 'worker' && role !== 'master')
+}
+
 /** Returns the progress after these facts. A part ends when the app is whole again. */
 export function advance({ done, begun }: Progress, facts: GuideFacts): Progress {
   const hasLostPod = idsOf(facts, 'worker', 'off').some((id) => facts.readyOn.includes(id))
@@ -54,6 +71,7 @@ export function advance({ done, begun }: Progress, facts: GuideFacts): Progress 
 
 /** Undefined while the cluster's own story is to be watched. */
 export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideStep | undefined {
+  if (facts.isActionOpen) return undefined
   if (begun.includes('masters') && facts.quorum !== 'held') return quorumStep(facts)
   if (begun.length > 0 || !facts.isGreen) return undefined
   if (!done.includes('worker') && facts.readyOn.length > 0) {
@@ -62,21 +80,21 @@ export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideSt
       id: 'worker',
       text: `A simulated Kubernetes cluster runs ${formatCount(workers.length, 'pod')}, each with ${formatCount(facts.containers, 'container')}.`,
       detail: 'What happens if a worker loses power?',
-      bubble: { text: 'Power off this worker', machine: workers[workers.length >> 1] },
+      bubble: { text: 'Power off', machine: workers[workers.length >> 1] },
     }
   }
   if (!done.includes('masters')) return mastersStep(facts)
   if (!done.includes('replicas')) {
     // The narrator puts a machine that is off before any news.
     const machine = [...idsOf(facts, 'master', 'off'), ...idsOf(facts, 'worker', 'off')][0]
-    const bubble = { text: 'This one, too', machine }
+    const bubble = { text: 'Power on', machine }
     const text = 'A machine that gets its power back joins the cluster again.'
     if (machine) return { id: 'power', text, detail: `Power on ${machine}.`, bubble }
     return {
       id: 'replicas',
       text: 'The Deployment states how many pods you want.',
       detail: 'Press +, or change replicas in the manifest and apply it.',
-      bubble: { text: 'Last, ask for one more pod' },
+      bubble: { text: 'Add a pod' },
     }
   }
   return {
@@ -86,7 +104,6 @@ export function guideStep({ done, begun }: Progress, facts: GuideFacts): GuideSt
   }
 }
 
-/** The bubble skips the middle master, because the load balancer is above it. */
 function mastersStep(facts: GuideFacts): GuideStep {
   const [on, off] = [idsOf(facts, 'master', 'on'), idsOf(facts, 'master', 'off')]
   if (off.length > 0) {
@@ -105,18 +122,17 @@ function mastersStep(facts: GuideFacts): GuideStep {
       ? 'The ReplicaSet controller replaced the lost pod.'
       : 'The masters manage the cluster.',
     detail: `${isReplaced ? 'It runs on a master. ' : ''}What if two lose power?`,
-    bubble: { text: 'Next, power off two masters', machine: on.at(-1) },
+    bubble: { text: 'Power off two', machine: on.at(-1) },
   }
 }
 
 /** Undefined once enough masters are starting. */
 function quorumStep(facts: GuideFacts): GuideStep | undefined {
   if (facts.quorum === 'returning') return undefined
-  const text = `${facts.isAppRunning ? 'The app still runs. ' : ''}Now power on again`
   return {
     id: 'quorum',
     text: "Without a majority of the masters, the cluster can't change.",
-    detail: 'Power a master on again.',
-    bubble: { text, machine: idsOf(facts, 'master', 'off').at(-1) },
+    detail: `${facts.isAppRunning ? 'The app still runs. ' : ''}Power a master on again.`,
+    bubble: { text: 'Power on', machine: idsOf(facts, 'master', 'off').at(-1) },
   }
 }

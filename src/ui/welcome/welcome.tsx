@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
 import { useIsSlow } from '../base/use-is-slow'
+import { activityOf } from '../kinds/activity/activity-of'
 import { statusOf } from '../kinds/cluster/current-status'
 import { diagnosisOf } from '../kinds/cluster/diagnosis'
 import { isAvailable } from '../kinds/pod/phase'
@@ -9,13 +10,21 @@ import { usePage, useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useLab, useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { moreButtonId, powerButtonId, usePointAt } from '../session/view/bubble-state'
 import { Offer } from '../session/view/offer'
+import { presenterStore } from '../session/view/presenter-mode'
 import { DEMO_KEY, isDemoPod } from './demo-objects'
 import { demoRuns } from './demo-removal'
-import { advance, type GuideFacts, type GuideStep, guideStep, type Part } from './guide'
+import {
+  advance,
+  type GuideFacts,
+  type GuideStep,
+  guideStep,
+  isOwnAction,
+  type Part,
+} from './guide'
 import { closeWelcome, welcomeStore } from './welcome-state'
 
 /** The outcome of one part leads for this long, before the guide asks for the next. */
@@ -37,6 +46,7 @@ function factsOf(session: Session): GuideFacts | undefined {
     containers: pods[0]?.spec.containers.length ?? 1,
     quorum: quorumIn(plane),
     isAppRunning,
+    isActionOpen: lab.get()?.report?.isOpen === true,
     isGreen: isAppRunning && plane?.state !== 'stuck' && !isAppBroken && tone !== 'silent',
   }
 }
@@ -63,10 +73,19 @@ const factsSourceOf = perSession((session) => {
 export function Welcome({ onStartLesson }: { onStartLesson(): void }) {
   const done = welcomeStore.use((state) => state.done)
   const isInLesson = lessonTabStore.use((state) => state.isOpen)
+  const isPresenting = presenterStore.use((state) => state.on)
+  const session = useSession()
   const page = usePage()
+  useEffect(() => done && closeAtOwnAction(session), [session, done])
   useEffect(() => void (isInLesson && done && closeWelcome(page)), [isInLesson, done])
-  return done ? <Guide done={done} onStartLesson={onStartLesson} /> : null
+  return done && !isPresenting ? <Guide done={done} onStartLesson={onStartLesson} /> : null
 }
+
+const closeAtOwnAction = (session: Session) =>
+  activityOf(session).subscribeNewItems((items) => {
+    const machines = session.lab.get()?.machines ?? []
+    if (items.some((item) => isOwnAction(item, machines))) closeWelcome(session.page)
+  })
 
 function Guide({
   done,
@@ -100,14 +119,15 @@ function GuideOffer({ step, onStartLesson }: { readonly step: GuideStep; onStart
   const { text, machine } = step.bubble ?? {}
   usePointAt(machine ? powerButtonId(machine) : moreButtonId(DEMO_KEY), text)
   const isEnd = step.id === 'end'
-  // A result, or a machine that is still off, outranks the guide for as long as it lasts.
+  const isResultBad = useLab((lab) => lab?.report?.tone === 'bad', [])
+  // A result stays until the next action, so the guide must outrank it to be read.
   const hasTurn = useIsSlow(step.id !== 'worker' && step.id !== 'quorum', NEWS_FIRST_MS)
   return (
     <>
       <span hidden data-testid="welcome-step" data-step={step.id} />
       <Offer
         id="welcome"
-        rank={hasTurn ? 'task' : 'guide'}
+        rank={hasTurn && !isResultBad ? 'task' : 'guide'}
         tone="plain"
         text={step.text}
         detail={step.detail}

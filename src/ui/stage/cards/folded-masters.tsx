@@ -29,7 +29,7 @@ export function FoldedMasters() {
       aria-expanded={isOpen}
       data-testid="folded-masters"
       data-noun="master"
-      data-bubble={hidesBubble ? 'Next, open the masters' : undefined}
+      data-bubble={hidesBubble ? 'Show masters' : undefined}
       onClick={toggle}
     >
       <span>
