@@ -1,6 +1,6 @@
 // Auto's state between two plans. The host supplies the wall time, and runs the clock.
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
-import type { AutoOptions, AutoRequest, AutoState, Beat } from '../../lab/explanations/auto'
+import type { AutoOptions, AutoRequest, AutoState } from '../../lab/explanations/auto'
 import type { StepStatus } from '../../lab/lessons/lesson-step'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
@@ -31,6 +31,20 @@ export interface Tempo {
   readonly untilMs: number
 }
 
+/** The wait that is skipped without a lead: `next` on request, or the one that stopped for a hold. */
+type Requested = Wait | 'next' | undefined
+
+/** What Auto does with the clock. A transition replaces the whole phase. */
+type Phase = Readonly<
+  /** The clock follows another speed or a command. The beats are kept while it stays at `heldAt`. */
+  | { type: 'standBy'; heldAt?: Micros | undefined; requested?: Requested }
+  /** Real time. `action` is the user's latest, and `sinceMs` the start of the next skip's lead. */
+  | { type: 'play'; action: Action; sinceMs: number; requested: Requested }
+  | { type: 'hold'; heldAt: Micros; untilMs: number; requested: Requested }
+  | { type: 'skip'; action: Action; wait: Wait; speed: number }
+>
+type PhaseOf<T> = Extract<Phase, { type: T }>
+
 /** Paces a run. It only reads the cause record, the diagnosis and the timers, so it can't change the run. */
 export class Auto {
   readonly #sources: AutoSources
@@ -38,16 +52,8 @@ export class Auto {
   readonly #beats: BeatQueue
   #options: AutoOptions = { holdsBeats: false, skipsWaits: 'never' }
   #timers: Timers = {}
-  #diagnosis: Diagnosis | undefined
-  #isPacing = false
+  #phase: Phase = { type: 'standBy' }
   #deferredUntil: Micros = 0
-  #quietSinceMs = 0
-  #held: { readonly beat: Beat; readonly time: Micros; readonly untilMs: number } | undefined
-  #skip: (Extract<Pace, { type: 'skip' }> & { readonly from: Micros }) | undefined
-  /** The user's latest action at the time of the previous plan. */
-  #plannedAction: Action | undefined
-  /** The wait that is skipped without a lead: `next` on request, or the one that stopped for a beat. */
-  #requested: Wait | 'next' | undefined
   /** The step whose goals the user has asked to skip to, and when. */
   #goal: { readonly beganAt: Micros; readonly since: Micros } | undefined
   #state: AutoState = {}
@@ -62,9 +68,13 @@ export class Auto {
     return this.#state
   }
 
+  get isPacing(): boolean {
+    return this.#phase.type !== 'standBy'
+  }
+
   /** The virtual time that the clock must not pass before the next `plan`. It can change with any event. */
   get stopTime(): Micros {
-    const skip = this.#skip
+    const skip = this.#phase.type === 'skip' ? this.#phase : undefined
     const endsSkip = skip && (this.#beats.pending.length > 0 || !this.#hasOpenGoal())
     if (endsSkip) return this.#sources.now()
     const stop = nextStop(this.#beats.pending)
@@ -77,7 +87,7 @@ export class Auto {
     const { holdsBeats, defersBeats } = this.#options
     // A later object of the same manifest often removes the reason for a refusal.
     if (defersBeats && step.verb === 'refuse') return
-    if (this.#isPacing && holdsBeats) this.#beats.read(step, action)
+    if (this.isPacing && holdsBeats) this.#beats.read(step, action)
   }
 
   setTimers({ deadlines, rescales, detachWaits }: Timers): void {
@@ -86,21 +96,12 @@ export class Auto {
 
   request(request: AutoRequest, wallMs: number): void {
     if (request.type === 'configure') {
-      const isStricter = request.skipsWaits !== 'always' && this.#options.skipsWaits === 'always'
-      if (request.skipsWaits !== this.#options.skipsWaits) this.#quietSinceMs = wallMs
-      if (!this.#goal && (isStricter || request.skipsWaits === 'never')) this.#skip = undefined
-      if (request.defersBeats) this.#deferredUntil = Number.POSITIVE_INFINITY
-      else if (this.#options.defersBeats) this.#deferredUntil = this.#sources.now() + lastSyncs
-      this.#options = request
-      if (request.holdsBeats) return
-      this.#beats.clear()
-      this.#held = undefined
+      this.#configure(request, wallMs)
       return
     }
-    if (this.#isPacing) this.#held = undefined
-    this.#skip = undefined
-    this.#requested = request.type === 'skip' ? 'next' : undefined
-    this.#quietSinceMs = wallMs
+    const requested = request.type === 'skip' ? 'next' : undefined
+    const phase = this.#phase
+    this.#phase = phase.type === 'standBy' ? { ...phase, requested } : this.#play(wallMs, requested)
     if (request.type === 'interrupt') return
     for (const { action } of this.#waits()) action.isWatched = request.type === 'watch'
     const step = this.#step()
@@ -110,56 +111,75 @@ export class Auto {
     }
   }
 
-  /** Call this instead of `plan` while the clock follows another speed or a command. */
-  standBy(wallMs: number): void {
-    this.#isPacing = false
-    this.#quietSinceMs = wallMs
-    this.#skip = undefined
-    this.#requested = undefined
-    // A pause keeps the beats, so that a teacher can stop at one.
-    if (this.#held?.time !== this.#sources.now()) {
-      this.#held = undefined
-      this.#beats.clear()
+  #configure(options: AutoOptions, wallMs: number): void {
+    const { holdsBeats, defersBeats, skipsWaits } = options
+    const [phase, old] = [this.#phase, this.#options]
+    this.#options = options
+    if (defersBeats) this.#deferredUntil = Number.POSITIVE_INFINITY
+    else if (old.defersBeats) this.#deferredUntil = this.#sources.now() + lastSyncs
+    if (skipsWaits !== old.skipsWaits) {
+      const endsSkip = phase.type === 'skip' && skipsWaits !== 'always' && !this.#goal
+      if (endsSkip) this.#phase = this.#play(wallMs)
+      if (phase.type === 'play') this.#phase = this.#play(wallMs, phase.requested)
     }
-    this.#publish({ beat: this.#held?.beat })
+    if (holdsBeats) return
+    this.#beats.clear()
+    if (phase.type === 'hold') this.#phase = this.#play(wallMs)
+    if (phase.type === 'standBy') this.#phase = { ...phase, heldAt: undefined }
+  }
+
+  /** Call this instead of `plan` while the clock follows another speed or a command. */
+  standBy(): void {
+    const heldAt = 'heldAt' in this.#phase ? this.#phase.heldAt : undefined
+    this.#phase = { type: 'standBy', heldAt }
+    // A pause keeps the beats, so that a teacher can stop at one.
+    if (heldAt === this.#sources.now()) return
+    this.#beats.clear()
+    this.#publish({})
   }
 
   plan(wallMs: number): Tempo {
-    const now = this.#sources.now()
-    this.#isPacing = true
+    const [old, now] = [this.#phase, this.#sources.now()]
     if (this.#options.isAsleep) return { speed: 0, untilMs: Number.POSITIVE_INFINITY }
-    if (this.#held && wallMs < this.#held.untilMs) return { speed: 0, untilMs: this.#held.untilMs }
-    this.#diagnosis = this.#sources.diagnose()
-    const isSkipOver = this.#skip && (now >= this.stopTime || !this.#isPending(this.#skip.wait))
-    if (this.#held || isSkipOver || this.#actions.latest !== this.#plannedAction) {
-      this.#quietSinceMs = wallMs
-      // A skip that only stopped for a beat goes on after it.
-      if (isSkipOver && this.#beats.pending.length > 0) this.#requested = this.#skip?.wait
-      this.#held = this.#skip = undefined
-    }
-    this.#plannedAction = this.#actions.latest
-    const pace = this.#skip ?? this.#planPace(now, wallMs)
-    if (this.#beats.pending.length === 0) this.#requested = undefined
+    if (old.type === 'hold' && wallMs < old.untilMs) return { speed: 0, untilMs: old.untilMs }
+    const waits = this.#waits()
+    const phase = this.#continue(waits, wallMs)
+    if (phase.type === 'skip') return { speed: phase.speed, untilMs: Number.POSITIVE_INFINITY }
+    const pace = this.#planPace(phase, waits, wallMs)
+    if (pace.type === 'skip') return this.#beginSkip(pace, now)
     if (pace.type === 'hold') {
-      const beat = this.#beats.shift(now)
-      this.#held = { beat, time: now, untilMs: wallMs + pace.durationMs }
-      this.#publish({ beat })
-      return { speed: 0, untilMs: this.#held.untilMs }
+      const untilMs = wallMs + pace.durationMs
+      this.#phase = { type: 'hold', heldAt: now, untilMs, requested: phase.requested }
+      this.#publish({ beat: this.#beats.shift(now) })
+      return { speed: 0, untilMs }
     }
-    if (pace.type === 'skip') return this.#runSkip(pace, now)
+    this.#phase = this.#beats.pending.length > 0 ? phase : this.#play(phase.sinceMs)
     const { wait, skipsInMs = Number.POSITIVE_INFINITY } = pace
     const state = pace.skipsInMs === undefined ? 'offered' : 'planned'
     this.#publish({ wait: wait && { ...this.#describe(wait), state } })
     return { speed: 1, untilMs: wallMs + skipsInMs }
   }
 
-  #runSkip(pace: Extract<Pace, { type: 'skip' }>, now: Micros): Tempo {
+  #play(sinceMs: number, requested?: Requested): PhaseOf<'play'> {
+    return { type: 'play', action: this.#actions.latest, sinceMs, requested }
+  }
+
+  /** Returns the current phase if it goes on, or else the real time that follows it. */
+  #continue(waits: readonly Wait[], wallMs: number): PhaseOf<'play' | 'skip'> {
+    const [phase, { latest }] = [this.#phase, this.#actions]
+    if (phase.type === 'play' && phase.action === latest) return phase
+    if (phase.type !== 'skip') return this.#play(wallMs, phase.requested)
+    const isPending = waits.some((wait) => isAlike(wait, phase.wait))
+    if (!isPending || phase.action !== latest) return this.#play(wallMs)
+    if (this.#beats.pending.length > 0) return this.#play(wallMs, phase.wait)
+    return this.#sources.now() < this.stopTime ? phase : this.#play(wallMs)
+  }
+
+  #beginSkip(pace: Extract<Pace, { type: 'skip' }>, from: Micros): Tempo {
     const { type, until, action } = pace.wait as TimedWait
-    if (!this.#skip) action.skips.set(type, [...otherSkips(action, type, until), until])
-    this.#skip ??= { ...pace, from: now }
-    this.#publish({
-      wait: { ...this.#describe(pace.wait), state: 'skipping', from: this.#skip.from },
-    })
+    action.skips.set(type, [...otherSkips(action, type, until), until])
+    this.#phase = { ...pace, action: this.#actions.latest }
+    this.#publish({ wait: { ...this.#describe(pace.wait), state: 'skipping', from } })
     return { speed: pace.speed, untilMs: Number.POSITIVE_INFINITY }
   }
 
@@ -167,7 +187,8 @@ export class Auto {
     return { type, until: this.#step() ? undefined : until }
   }
 
-  #planPace(now: Micros, wallMs: number): Pace {
+  #planPace({ sinceMs, requested }: PhaseOf<'play'>, waits: readonly Wait[], wallMs: number): Pace {
+    const now = this.#sources.now()
     if (now < this.#deferredUntil) return { type: 'play' }
     const step = this.#step()
     const hasOpenGoal = this.#hasOpenGoal()
@@ -175,15 +196,14 @@ export class Auto {
     if (isGoalOver || now >= (this.#goal?.since ?? 0) + Math.max(...goalLimits)) {
       this.#goal = undefined
     }
-    const requested = this.#requested
-    const isRequested =
-      requested === 'next' ||
-      (requested && requested.until - now >= waitMin && this.#isPending(requested))
+    const resumes = typeof requested === 'object' && requested.until - now >= waitMin
+    const resumed = resumes ? waits.filter((wait) => isAlike(wait, requested)) : []
+    const isRequested = requested === 'next' || resumed.length > 0
     return planPace({
       now,
       beats: this.#beats.pending,
-      waits: this.#waits(),
-      quietMs: wallMs - this.#quietSinceMs,
+      waits: resumed.length > 0 ? resumed : waits,
+      quietMs: wallMs - sinceMs,
       skipsWaits: this.#options.skipsWaits,
       request: isRequested ? 'wait' : this.#goal && 'goal',
       step: step && { beganAt: step.beganAt, hasOpenGoal },
@@ -201,16 +221,11 @@ export class Auto {
     return !step || (step.doneAt === undefined && step.goals.some(({ holds }) => !holds))
   }
 
-  /** False once a wait has ended or is canceled. Its deadline may have moved. */
-  #isPending({ type, isDiagnosed }: Wait): boolean {
-    return this.#waits().some((wait) => wait.type === type && wait.isDiagnosed === isDiagnosed)
-  }
-
   /** Most timers have no recorded cause until they expire, so they count for the latest action. */
   #waits(): readonly TimedWait[] {
     const action = this.#actions.latest
     const { masters } = this.#sources.topology
-    const diagnosis = this.#diagnosis
+    const diagnosis = this.#sources.diagnose()
     const since = this.#goal?.since
     const goals = (since === undefined ? [] : goalLimits).map(
       (limit) => ({ type: 'goal', until: (since ?? 0) + limit }) as const,
@@ -231,6 +246,9 @@ export class Auto {
     if (!isSame) this.#state = state
   }
 }
+
+/** Ignores the deadlines, because one can move while its wait goes on. */
+const isAlike = (a: Wait, b: Wait) => a.type === b.type && a.isDiagnosed === b.isDiagnosed
 
 function timedWait({ type, until, action }: PodWait, isDiagnosed: boolean): TimedWait {
   const { time: actionTime, isWatched } = action

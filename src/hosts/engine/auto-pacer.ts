@@ -4,7 +4,7 @@ import type { Micros } from '../../sim/time'
 import { type PacedSimulation, Pacer, type Speed } from './pacer'
 
 /** A pacer whose speed of 1 follows Auto, once a client has configured that. */
-export class AutoPacer {
+export class AutoPacer implements PacedSimulation {
   readonly pacer: Pacer
   readonly #sim: PacedSimulation
   readonly #wallMs: () => number
@@ -12,16 +12,23 @@ export class AutoPacer {
   #auto: Auto | undefined
   /** The latest configuration that arrived before `start`. */
   #early: AutoRequest | undefined
-  /** Whether Auto limits the running slice. */
-  #isPacing = false
 
   constructor(sim: PacedSimulation, wallMs: () => number, isBlocked?: () => boolean) {
     this.#sim = sim
     this.#wallMs = wallMs
-    const limited: PacedSimulation = Object.create(sim, {
-      runUntil: { value: (time: Micros, eventsMax: number) => this.#runUntil(time, eventsMax) },
-    })
-    this.pacer = new Pacer(limited, wallMs, isBlocked)
+    this.pacer = new Pacer(this, wallMs, isBlocked)
+  }
+
+  get now(): Micros {
+    return this.#sim.now
+  }
+
+  get nextEventTime(): Micros | undefined {
+    return this.#sim.nextEventTime
+  }
+
+  get isWaiting(): boolean {
+    return this.#sim.isWaiting === true
   }
 
   /** Undefined until `start`. */
@@ -68,9 +75,8 @@ export class AutoPacer {
 
   /** Sets the pacer's speed, and returns the wall time at which the plan ends. */
   #plan(auto: Auto): number {
-    this.#isPacing = this.#speed === 1 && !this.pacer.hasGoal
-    if (!this.#isPacing) {
-      auto.standBy(this.#wallMs())
+    if (this.#speed !== 1 || this.pacer.hasGoal) {
+      auto.standBy()
       if (this.pacer.speed !== this.#speed) this.pacer.speed = this.#speed
       return Number.POSITIVE_INFINITY
     }
@@ -79,10 +85,10 @@ export class AutoPacer {
     return untilMs
   }
 
-  /** Runs one event at a time, because any event can bring Auto's stop forward. */
-  #runUntil(time: Micros, eventsMax: number): boolean {
+  /** Under Auto, runs one event at a time, because any event can bring its stop forward. */
+  runUntil(time: Micros, eventsMax: number): boolean {
     const [sim, auto] = [this.#sim, this.#auto]
-    if (!auto || !this.#isPacing) return sim.runUntil(time, eventsMax)
+    if (!auto?.isPacing) return sim.runUntil(time, eventsMax)
     for (let count = 0; count < eventsMax && !sim.isWaiting; count++) {
       const end = Math.min(time, auto.stopTime)
       const next = sim.nextEventTime
