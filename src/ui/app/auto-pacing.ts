@@ -2,47 +2,59 @@
 
 import type { AutoOptions } from '../../lab/explanations/auto'
 import { jsonEqual } from '../../std/json-equal'
+import { openOverlays } from '../base/open-overlays'
 import { small } from '../base/window-width'
-import { autoOf, autoStore } from '../session/engine/auto-state'
+import { autoOf, autoStore, userInputStore } from '../session/engine/auto-state'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import type { Session } from '../session/owners/session'
 import { lessonStore } from '../session/teaching/open-lesson'
-import { hidesExplanations, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
+import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
 import { isOnlyDemo } from '../welcome/demo-removal'
-import { isPanelShown, openPanelsOf } from './panels'
+import { isPanelShown, openPanelsOf, workTab } from './panels'
 
 /** The user counts as typing for this long after a key in the editor. */
 const TYPING_MS = 10_000
 /** A larger manifest is applied whole before its beats, so that they show no half of an app. */
 const PACED_OBJECTS_MAX = 4
-const BUSY_PANELS = ['terminal', 'inspector', 'follow', 'connection'] as const
-const OVERLAYS = 'dialog[open], [role=dialog], [role=alertdialog], [role=menu]'
 
-function optionsOf(session: Session, isTyping: boolean): AutoOptions {
-  const { page } = session
-  const isInLesson = lessonStore(page).getState().open !== undefined
-  const hasClient = kubectlBridgeStore(page).getState().isActive === true
-  const open = openPanelsOf(session).get()
+/** `optionsOf` reads its stores from here, so that each of them is subscribed to. */
+const sourcesOf = (session: Session) => ({
+  // The lab's state also changes with the cluster's objects, and as the typing times out.
+  lab: session.lab,
+  panels: openPanelsOf(session),
+  applying: editorLinkOf(session).applying,
+  auto: autoStore(session.page),
+  bridge: kubectlBridgeStore(session.page),
+  input: userInputStore(session.page),
+  lesson: lessonStore(session.page),
+  spoilers: spoilersStore(session.page),
+  view: viewStore(session.page),
+  overlays: openOverlays,
+  small,
+})
+
+function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): AutoOptions {
+  const { panels, applying, auto, bridge, input, lesson, spoilers, view, overlays, small } = sources
+  const isInLesson = lesson.getState().open !== undefined
+  const hasClient = bridge.getState().isActive === true
+  const open = panels.get()
   if (document.hidden && !hasClient && !open.includes('terminal') && isOnlyDemo(session)) {
     return { holdsBeats: false, skipsWaits: 'never', isAsleep: true }
   }
-  if (!autoStore(page).getState().isOn || hidesExplanations(spoilersOf(page))) {
+  if (!auto.getState().isOn || hidesExplanations(spoilers.getState())) {
     return { holdsBeats: false, skipsWaits: 'never', isInLesson }
   }
   const isBusy =
     hasClient ||
-    isTyping ||
+    performance.now() - input.getState().typedAtMs < TYPING_MS ||
     document.hidden ||
-    BUSY_PANELS.some((panel) => isPanelShown(page, panel, open)) ||
-    // Menus have no store. The lab's state changes often enough to notice them before a skip.
-    (autoOf(session).wait !== undefined && document.querySelector(OVERLAYS) !== null)
+    overlays.getState() > 0 ||
+    open.some((panel) => panel !== workTab(open) && isPanelShown(session.page, panel, open))
   const isCovered = small.matches() && !isInLesson && open.some((panel) => panel !== 'terminal')
-  const applying = editorLinkOf(session).applying.get()
-  const defersBeats = applying > (isCovered ? 0 : PACED_OBJECTS_MAX)
-  const hasStage =
-    !document.hidden && (!isCovered || defersBeats) && !viewStore(page).getState().tablesOpen
+  const defersBeats = applying.get() > (isCovered ? 0 : PACED_OBJECTS_MAX)
+  const hasStage = !document.hidden && (!isCovered || defersBeats) && !view.getState().tablesOpen
   return {
     holdsBeats: hasStage && !hasClient && !open.includes('follow'),
     defersBeats,
@@ -53,39 +65,27 @@ function optionsOf(session: Session, isTyping: boolean): AutoOptions {
 
 /** Paces a session while it is shown. Returns the function that stops this. */
 export function paceSession(session: Session): () => void {
-  const { page, engine } = session
+  const { engine } = session
+  const sources = sourcesOf(session)
   let sent: AutoOptions | undefined
-  let typedAtMs = Number.NEGATIVE_INFINITY
   const configure = (options: AutoOptions) => {
     if (!jsonEqual(options, sent)) engine.lab.pace({ type: 'configure', ...options })
     sent = options
   }
-  const update = () => configure(optionsOf(session, performance.now() - typedAtMs < TYPING_MS))
+  const update = () => configure(optionsOf(session, sources))
   const onInput = (event: Event) => {
-    const target = event.target instanceof Element ? event.target : undefined
     const isKey = event instanceof KeyboardEvent
-    const isTyped =
-      isKey && !event.ctrlKey && !event.metaKey && target?.closest('[data-testid=editor]')
-    typedAtMs = isTyped ? performance.now() : isKey ? typedAtMs : Number.NEGATIVE_INFINITY
     const { beat, wait } = autoOf(session)
     // Pausing keeps the beat on the stage.
-    const isPause = isKey ? event.key === ' ' : target?.closest('[data-testid=pause]')
+    const isPause = isKey ? event.key === ' ' : sources.input.getState().isPointerOnPause
     if (wait || (beat && !isPause)) engine.lab.pace({ type: 'interrupt' })
-    update()
+    if (!isKey) sources.input.setState({ typedAtMs: Number.NEGATIVE_INFINITY })
   }
   const controller = new AbortController()
   const listening = { capture: true, passive: true, signal: controller.signal }
   for (const type of ['pointerdown', 'keydown']) addEventListener(type, onInput, listening)
   document.addEventListener('visibilitychange', update, listening)
-  const sources = [
-    session.lab,
-    openPanelsOf(session),
-    autoStore(page),
-    spoilersStore(page),
-    editorLinkOf(session).applying,
-    kubectlBridgeStore(page),
-  ]
-  const unsubscribes = sources.map((source) => source.subscribe(update))
+  const unsubscribes = Object.values(sources).map((source) => source.subscribe(update))
   update()
   return () => {
     controller.abort()

@@ -3,6 +3,7 @@ import type { RefObject } from 'react'
 import { Menu, MenuItem, MenuSection } from 'react-aria-components/Menu'
 import { Popover } from 'react-aria-components/Popover'
 import type { MenuEntry, MenuGroups } from './menu-button'
+import { useOpenOverlay } from './open-overlays'
 
 interface Props {
   readonly label: string
@@ -14,6 +15,7 @@ interface Props {
 
 /** The open menu of a `MenuButton`. */
 export default function MenuList({ label, groups, anchor, onChoose, onClose }: Props) {
+  useOpenOverlay()
   return (
     <Popover
       isOpen

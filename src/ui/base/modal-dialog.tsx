@@ -1,6 +1,7 @@
 import type { ComponentProps } from 'react'
 import { Dialog } from 'react-aria-components/Dialog'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
+import { useOpenOverlay } from './open-overlays'
 
 interface Props extends ComponentProps<typeof Dialog> {
   /** The size and the layout of the box around the dialog. */
@@ -15,6 +16,7 @@ interface Props extends ComponentProps<typeof Dialog> {
 /** An empty dialog above the dimmed page. Esc or a click outside closes it. */
 export function ModalDialog(props: Props) {
   const { boxClassName, placeClassName, ignoresOutsideClick, onClose, className, ...rest } = props
+  useOpenOverlay()
   return (
     <ModalOverlay
       isOpen

@@ -102,6 +102,29 @@ it('skips nothing behind a confirmation', async () => {
   expect(page.time - before).toBeLessThan(seconds(7))
 })
 
+it.each<[string, () => Promise<unknown>]>([
+  ['a menu is open', () => page.click('clock-menu')],
+  ['the user types', () => page.press('#', page.get('editor').querySelector('textarea')!)],
+])('skips nothing while %s', async (_, getBusy) => {
+  await cutPower()
+  await getBusy()
+  const before = page.time
+  await page.wait(6000)
+  expect(page.time - before).toBeLessThan(seconds(7))
+})
+
+it('stays at a beat when the user clicks Pause', async () => {
+  await page.write(web(4, 'nginx:1.27'))
+  await page.user.click(page.get('apply'))
+  await page.user.hover(page.get('pause'))
+  await page.shows(() => expect(page.get('graph').dataset.beat).toBeDefined())
+  const { beat } = page.get('graph').dataset
+  await page.user.pointer('[MouseLeft>]')
+  await page.wait(100)
+  await page.user.pointer('[/MouseLeft]')
+  expect(await beatsWithin(3)).toEqual([beat])
+})
+
 it('stops a skip at any key, and for good if the user wants real time', async () => {
   await cutPower()
   await page.shows(() => page.get('skipping'))

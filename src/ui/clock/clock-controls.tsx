@@ -7,7 +7,7 @@ import { clockText, durationText } from '../base/time'
 import { Tip } from '../base/tip'
 import { useIsSlow } from '../base/use-is-slow'
 import { fastForwardStore, resumeSpeedStore } from '../commands/clock'
-import { autoStore } from '../session/engine/auto-state'
+import { autoStore, userInputStore } from '../session/engine/auto-state'
 import { allSpeeds, type ClockMode, clockModeOf } from '../session/engine/clock-mode'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
@@ -77,6 +77,8 @@ const ClockButtons = memo(function ClockButtons({ session, mode, isBrief }: Butt
         data-testid="pause"
         pressed={paused}
         onClick={() => togglePause(session)}
+        onPointerEnter={() => userInputStore(session.page).setState({ isPointerOnPause: true })}
+        onPointerLeave={() => userInputStore(session.page).setState({ isPointerOnPause: false })}
       />
       {!isBrief && (
         <MenuButton

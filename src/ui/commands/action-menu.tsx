@@ -2,6 +2,7 @@ import { ChevronRight, Search } from 'lucide-react'
 import { type ReactElement, useRef } from 'react'
 import { Menu, MenuItem, MenuSection, SubmenuTrigger } from 'react-aria-components/Menu'
 import { Popover } from 'react-aria-components/Popover'
+import { useOpenOverlay } from '../base/open-overlays'
 import { kindTitle } from '../session/objects/object-path'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
@@ -20,6 +21,7 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
   const page = usePage()
   const session = useSession()
   const anchor = useRef<HTMLSpanElement>(null)
+  useOpenOverlay()
   const { subject, choices = [] } = menu
   const actions = subject
     ? foldMenu(actionsFor(session, subject))

@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
+import { userInputStore } from '../session/engine/auto-state'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
@@ -145,6 +146,9 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
       data-testid="editor"
       data-state={loaded ? 'ready' : 'loading'}
       data-mode={failure === undefined ? 'full' : 'plain'}
+      onKeyDownCapture={({ ctrlKey, metaKey }) => {
+        if (!ctrlKey && !metaKey) userInputStore(page).setState({ typedAtMs: performance.now() })
+      }}
     >
       {failure !== undefined && (
         <p role="alert" className="border-b border-line bg-amber-soft px-3 py-2 text-xs text-amber">

@@ -3,6 +3,7 @@ import { type ReactNode, type RefObject, useId, useMemo } from 'react'
 import { Dialog } from 'react-aria-components/Dialog'
 import { Popover } from 'react-aria-components/Popover'
 import { Button } from '../base/button'
+import { useOpenOverlay } from '../base/open-overlays'
 import { labelError } from '../kinds/cluster/matcher'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import type { PodState } from '../kinds/pod/state'
@@ -38,6 +39,7 @@ const KINDS = [
 export default function FilterPanel({ anchor, onClose }: Props) {
   const filter = filterStore.use()
   const { kinds, states, set, clear } = filter
+  useOpenOverlay()
   return (
     <Popover
       isOpen

@@ -2,7 +2,7 @@
 import type { AutoState, Beat } from '../../../lab/explanations/auto'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'
-import { computedStore } from '../owners/stores'
+import { computedStore, pageStore } from '../owners/stores'
 import { useLab } from '../sources/hooks'
 import { lessonStore } from '../teaching/open-lesson'
 import { hidesExplanations, spoilersStore } from '../teaching/spoilers'
@@ -17,6 +17,13 @@ export function hasAuto(page: Page): boolean {
 /** Whether a speed of 1 means Auto. */
 export const autoStore = computedStore([viewStore, lessonStore], (page) => ({
   isOn: viewStore(page).getState().isAuto && hasAuto(page),
+}))
+
+/** What the editor and the clock's controls report about the user's input. */
+export const userInputStore = pageStore(() => ({
+  /** The wall time of the latest key in the editor, unless a click has followed it. */
+  typedAtMs: Number.NEGATIVE_INFINITY,
+  isPointerOnPause: false,
 }))
 
 export const autoOf = ({ lab }: Session): AutoState => lab.get()?.auto ?? {}

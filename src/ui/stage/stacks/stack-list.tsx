@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { CloseButton } from '../../base/close-button'
+import { useOpenOverlay } from '../../base/open-overlays'
 import { podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { usePage } from '../../session/owners/contexts'
@@ -43,6 +44,7 @@ function List({ cell }: { readonly cell: Cell }) {
   const page = usePage()
   const frame = useRef<HTMLDivElement>(null)
   const { open, show } = stacksStore.use()
+  useOpenOverlay()
   const close = () => {
     show(undefined)
     open?.opener.focus({ preventScroll: true })
