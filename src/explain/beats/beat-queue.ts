@@ -11,7 +11,7 @@ import { shorten, shortenVolumeNames } from '../stories/names'
 import { etcdOf, momentOf, objectPlace } from '../stories/rows'
 import type { Topology } from '../stories/topology'
 import { type Decision, decisionOf, userDecisionsOf } from './decisions'
-import { type Action, podKey, type UserActions } from './user-actions'
+import { type Action, isApplying, podKey, type UserActions } from './user-actions'
 
 /** An action that changes more pods than this gets no beats. */
 export const changedPodsMax = 30
@@ -84,6 +84,8 @@ export class BeatQueue {
 
   /** Reads the newest step, which follows from `action`. */
   read(step: CauseStep, action: Action): void {
+    // The rest of an Apply often removes the reason for a refusal. If not, a retry gets the beat.
+    if (action.isSilent || (refusalOf(step) && isApplying(action, step.time))) return
     if (action.size > changedPodsMax) {
       this.#entries = this.#entries.filter((entry) => entry.action !== action)
     } else if (step.actor === 'user') {

@@ -18,8 +18,12 @@ const writeGapMax = seconds(1)
 export interface Action {
   /** Undefined for the action that stands for all that happened before the first step was read. */
   readonly time: Micros | undefined
+  /** True for Kubarium's own writes, such as the demo's removal, which get no beat and no wait. */
+  readonly isSilent?: true
   /** The number of pods that the action changes, as far as it is known. */
   size: number
+  /** The time of the user's latest write in it. Undefined if it has none. */
+  writtenAt?: Micros
   beatCount: number
   /** The numbers of pods that it has created and deleted, and that a lost node has made unready. */
   readonly pods: { created: number; deleted: number; lost: number }
@@ -54,6 +58,10 @@ const newAction = (time: Micros | undefined): Action => ({
   isWatched: false,
 })
 
+/** Whether more writes of the same Apply may follow. */
+export const isApplying = ({ writtenAt }: Action, now: Micros): boolean =>
+  writtenAt !== undefined && now - writtenAt <= writeGapMax
+
 export const podKey = ({ object }: CauseStep): string => `${object?.namespace}/${object?.name}`
 
 /** Follows the user's actions, and the pods that are still starting or stopping because of them. */
@@ -79,7 +87,10 @@ export class UserActions {
     const action = this.#actionOf(step)
     this.#actions[step.id % stepsMax] = action
     const write = writeOf(step)
-    if (write && step.actor === 'user') action.size += declaredSize(write)
+    if (write && step.actor === 'user') {
+      action.size += declaredSize(write)
+      action.writtenAt = step.time
+    }
     if (step.object?.kind !== 'Pod' || isSystemNamespace(step.object.namespace)) return action
     if (write && isLoss(step, write)) action.pods.lost++
     if (write) this.#readPodWrite(podKey(step), write, action)
@@ -102,6 +113,7 @@ export class UserActions {
   }
 
   #actionOf(step: CauseStep): Action {
+    if (step.actor === 'kubarium') return { ...newAction(step.time), isSilent: true }
     let found = this.#earlier
     for (const id of step.because) {
       const action = step.id - id < stepsMax ? this.#actions[id % stepsMax] : undefined
@@ -140,7 +152,7 @@ export class UserActions {
     const progress = this.#pods.get(key)
     const { container, backOffMicros } = (step.detail ?? {}) as Partial<ContainerDetail>
     const wait = (type: WaitType, micros: Micros) =>
-      micros > 0
+      micros > 0 && !action.isSilent
         ? this.#waits.set(key, { type, until: step.time + micros, action })
         : this.#waits.delete(key)
     if (step.verb === 'backOff' && backOffMicros !== undefined) wait('backOff', backOffMicros)

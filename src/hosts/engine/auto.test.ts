@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import type { ApiRequest } from '../../client/request'
+import { ownUserAgent } from '../../client/request'
 import { topologyOf } from '../../cluster/create-stories'
 import { BeatQueue, changedPodsMax } from '../../explain/beats/beat-queue'
 import { type Action, UserActions } from '../../explain/beats/user-actions'
@@ -121,6 +122,36 @@ it("folds the pods of a dead worker's workloads into one beat for each decision"
   expect(count).toBeGreaterThan(2)
   expect(shown).toContain(`ReplicaSet controller created ${count} pods`)
   expect(shown).toContain(`Scheduler chose a node for each of ${count} pods`)
+})
+
+it("shows nothing of Kubarium's own writes", async () => {
+  const run = await new Watched().start('kubectl create deploy demo --image=busybox -- sleep 999')
+  const path = '/apis/apps/v1/namespaces/default/deployments/demo'
+  run.send({ method: 'DELETE', path, userAgent: ownUserAgent })
+  await run.watch(5)
+  expect(run.engine.cluster.objects().some((one) => one.metadata.deletionTimestamp)).toBe(true)
+  expect(run.engine.driver.state().auto?.wait).toBeUndefined()
+  await run.watch(30)
+  expect(run.shown).toEqual([])
+})
+
+it.each([
+  ['robot', 0],
+  ['other', 1],
+])('shows only a refusal that outlasts its Apply, with the account %s', async (name, count) => {
+  const run = await new Watched().start()
+  const print = '--dry-run=client -o yaml; echo ---'
+  const objects = [
+    `kubectl create deploy web --image=nginx --dry-run=client -o yaml | sed 's/^    spec:/&\\n      serviceAccountName: robot/'; echo ---`,
+    `for n in 1 2 3 4 5 6 7 8; do kubectl create cm c$n ${print}; done`,
+    `kubectl create sa ${name} ${print}`,
+  ]
+  const verbs = new Set<string>()
+  run.engine.cluster.sim.causes.subscribe(({ actor, verb }) => verbs.add(`${actor} ${verb}`))
+  run.run(`(${objects.join('; ')}) | kubectl apply -f -`)
+  const { shown } = await run.watch(15)
+  expect(verbs).toContain('replicaset-controller refuse')
+  expect(shown.filter((text) => text.includes('refused'))).toHaveLength(count)
 })
 
 it('skips nothing for a busy user until they ask, and nothing that they want to watch', async () => {
