@@ -59,8 +59,12 @@ it('leads through a worker, two masters and the replicas, once', async () => {
   await page.click(page.role('button', 'Power on worker-2'))
   await page.advance('2m')
   expect(stepOf(page)).toBe('masters')
-  for (const _ of ['first master', 'second master']) await press()
+  await press()
+  await untilStep('masters')
+  await press()
   await untilStep('quorum')
+  await page.wait(9000)
+  expect([page.has('result'), page.has('welcome')]).toEqual([true, false])
   await press()
   await untilStep('power')
   await press()
@@ -77,6 +81,7 @@ it("ends the guide at the user's first action of their own", async () => {
   const isOn = () => welcomeStore(page.owner).getState().done !== undefined
   await setVisitorRate(page.session, 2)
   await page.apply(demoManifest.replace('replicas: 3', 'replicas: 4'))
+  expect([page.session.lab.get()?.report?.isOpen, stepOf(page)]).toEqual([true, undefined])
   await type(page, 'kubectl get pods; kubectl scale deployment welcome --replicas=3')
   expect(stepOf(page)).toBe('worker')
   for (const act of [

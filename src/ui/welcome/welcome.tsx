@@ -121,7 +121,7 @@ function GuideOffer({ step, onStartLesson }: { readonly step: GuideStep; onStart
   const isEnd = step.id === 'end'
   const isResultBad = useLab((lab) => lab?.report?.tone === 'bad', [])
   // A result stays until the next action, so the guide must outrank it to be read.
-  const hasTurn = useIsSlow(step.id !== 'worker' && step.id !== 'quorum', NEWS_FIRST_MS)
+  const hasTurn = useIsSlow(step.id !== 'worker', NEWS_FIRST_MS)
   return (
     <>
       <span hidden data-testid="welcome-step" data-step={step.id} />
