@@ -1,6 +1,8 @@
 import { Auto, type AutoSources } from '../explain/beats/auto'
 import { Stories } from '../explain/stories/stories'
 import type { Topology } from '../explain/stories/topology'
+import type { Diagnosis } from '../lab/diagnosis/diagnosis'
+import type { ActionReport } from '../lab/explanations/result'
 import type { ClusterSpec } from '../lab/spec/spec'
 import type { CauseStep } from '../sim/causes'
 import { balancerName, masterNames, outsideName } from './addresses'
@@ -27,10 +29,18 @@ export function createStories({ sim, spec }: Cluster): Stories {
 /** Creates the reader of a cluster's cause record that paces the clock. It reads from now on. */
 export function createAuto(cluster: Cluster, diagnose: AutoSources['diagnose']): Auto {
   const { sim, spec } = cluster
+  /** The latest report, by diagnosis and time, because each slice reads it four times. */
+  let reportCache: readonly [Diagnosis, number, ActionReport | undefined] | undefined
   const auto = new Auto({
     topology: topologyOf(spec),
     now: () => sim.now,
     diagnose,
+    report() {
+      const diagnosis = diagnose()
+      if (reportCache?.[0] !== diagnosis || reportCache[1] !== sim.now)
+        reportCache = [diagnosis, sim.now, cluster.results.report(diagnosis)]
+      return reportCache[2]
+    },
     step: () => cluster.stepStatuses?.at(-1),
     votersOf: (step) => votersOf(cluster, step),
   })

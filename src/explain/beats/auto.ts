@@ -1,13 +1,15 @@
 // Auto's state between two plans. The host supplies the wall time, and runs the clock.
+
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import type { AutoOptions, AutoRequest, AutoState } from '../../lab/explanations/auto'
+import { type ActionReport, wordingOf } from '../../lab/explanations/result'
 import type { StepStatus } from '../../lab/lessons/lesson-step'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
-import { BeatQueue, type BeatSources } from './beat-queue'
+import { BeatQueue, type BeatSources, burstWindow, changedPodsMax } from './beat-queue'
 import { nextStop, type Pace, planPace, type Wait, waitMin } from './plan'
-import { componentTimers, diagnosedWaits, type Timers } from './timers'
-import { type Action, type PodWait, UserActions } from './user-actions'
+import { blockingWaits, componentTimers, diagnosedWaits, type Timer, type Timers } from './timers'
+import { type Action, UserActions } from './user-actions'
 
 /** A goal without a timer is skipped toward slowly at first. The lessons' bot allows ten minutes. */
 const goalLimits = [seconds(30), minutes(10)]
@@ -15,10 +17,18 @@ const goalLimits = [seconds(30), minutes(10)]
 /** Deferred beats also wait for the controllers to act on the last object. */
 const lastSyncs = millis(100)
 
+/** How long a line of the narrator stays at least, and how many lines of one action are held. */
+const lineMs = 1200
+const linesPerActionMax = 5
+/** A line whose wait ends at least this far ahead stays without a hold. */
+const lastingWaitMin = seconds(2)
+
 export interface AutoSources extends Omit<BeatSources, 'actions'> {
   now(): Micros
   /** The diagnosis that the page shows. It is read for every plan, so it must be cached. */
   diagnose(): Diagnosis
+  /** The report of the user's latest action, also cached. Undefined if there is none. */
+  report(): ActionReport | undefined
   /** The latest step of a lesson that has begun in the run. Undefined if there is none. */
   step(): StepStatus | undefined
 }
@@ -40,7 +50,7 @@ type Phase = Readonly<
   | { type: 'standBy'; heldAt?: Micros | undefined; requested?: Requested }
   /** Real time. `action` is the user's latest, and `sinceMs` the start of the next skip's lead. */
   | { type: 'play'; action: Action; sinceMs: number; requested: Requested }
-  | { type: 'hold'; heldAt: Micros; untilMs: number; requested: Requested }
+  | { type: 'hold'; heldAt: Micros; untilMs: number; sinceMs: number; requested: Requested }
   | { type: 'skip'; action: Action; wait: Wait; speed: number }
 >
 type PhaseOf<T> = Extract<Phase, { type: T }>
@@ -56,6 +66,8 @@ export class Auto {
   #deferredUntil: Micros = 0
   /** The step whose goals the user has asked to skip to, and when. */
   #goal: { readonly beganAt: Micros; readonly since: Micros } | undefined
+  /** The open action's line, and the wall time until which it holds the clock. */
+  #line = { wording: '', untilMs: 0 }
   #state: AutoState = {}
 
   constructor(sources: AutoSources) {
@@ -102,6 +114,7 @@ export class Auto {
     const requested = request.type === 'skip' ? 'next' : undefined
     const phase = this.#phase
     this.#phase = phase.type === 'standBy' ? { ...phase, requested } : this.#play(wallMs, requested)
+    this.#line.untilMs = 0
     if (request.type === 'interrupt') return
     for (const { action } of this.#waits()) action.isWatched = request.type === 'watch'
     const step = this.#step()
@@ -123,6 +136,7 @@ export class Auto {
       if (phase.type === 'play') this.#phase = this.#play(wallMs, phase.requested)
     }
     if (holdsBeats) return
+    this.#line.untilMs = 0
     this.#beats.clear()
     if (phase.type === 'hold') this.#phase = this.#play(wallMs)
     if (phase.type === 'standBy') this.#phase = { ...phase, heldAt: undefined }
@@ -142,22 +156,44 @@ export class Auto {
     const [old, now] = [this.#phase, this.#sources.now()]
     if (this.#options.isAsleep) return { speed: 0, untilMs: Number.POSITIVE_INFINITY }
     if (old.type === 'hold' && wallMs < old.untilMs) return { speed: 0, untilMs: old.untilMs }
+    this.#readLine(now, wallMs)
     const waits = this.#waits()
     const phase = this.#continue(waits, wallMs)
     if (phase.type === 'skip') return { speed: phase.speed, untilMs: Number.POSITIVE_INFINITY }
     const pace = this.#planPace(phase, waits, wallMs)
-    if (pace.type === 'skip') return this.#beginSkip(pace, now)
-    if (pace.type === 'hold') {
-      const untilMs = wallMs + pace.durationMs
-      this.#phase = { type: 'hold', heldAt: now, untilMs, requested: phase.requested }
-      this.#publish({ beat: this.#beats.shift(now) })
+    if (pace.type === 'hold' || wallMs < this.#line.untilMs) {
+      const untilMs = pace.type === 'hold' ? wallMs + pace.durationMs : this.#line.untilMs
+      const beat = pace.type === 'hold' ? this.#beats.shift(now) : this.#state.beat
+      // A line shows the situation, so its time counts toward the next skip's lead.
+      const sinceMs = pace.type === 'hold' ? untilMs : phase.sinceMs
+      this.#phase = { type: 'hold', heldAt: now, untilMs, sinceMs, requested: phase.requested }
+      // The host publishes a new state at once, and the line with it.
+      this.#state = { beat, isHeld: true }
       return { speed: 0, untilMs }
     }
+    if (pace.type === 'skip') return this.#beginSkip(pace, now)
     this.#phase = this.#beats.pending.length > 0 ? phase : this.#play(phase.sinceMs)
     const { wait, skipsInMs = Number.POSITIVE_INFINITY } = pace
     const state = pace.skipsInMs === undefined ? 'offered' : 'planned'
     this.#publish({ wait: wait && { ...this.#describe(wait), state } })
     return { speed: 1, untilMs: wallMs + skipsInMs }
+  }
+
+  /** Gives a new line of the open action its time, if it could otherwise vanish at once. */
+  #readLine(now: Micros, wallMs: number): void {
+    // A beat that is about to be held shows the line, so the line needs no hold before it.
+    const untilBeat = (nextStop(this.#beats.pending) ?? now) - now
+    if (now < this.#deferredUntil || (untilBeat > 0 && untilBeat <= burstWindow)) return
+    const [report, action] = [this.#sources.report(), this.#actions.latest]
+    const wording = report?.isOpen ? wordingOf(report) : ''
+    if (wording === this.#line.wording) return
+    // A countdown that has run out changes the wording too, but the user has read that line.
+    const isNear = (time: Micros) => time > now && time < now + lastingWaitMin
+    const isFleeting = report?.isOpen && report.waits.every(({ until }) => !until || isNear(until))
+    const hasBeats = this.#options.holdsBeats && action.size <= changedPodsMax
+    const isHeld = isFleeting && hasBeats && action.lineCount < linesPerActionMax
+    if (isHeld) action.lineCount++
+    this.#line = { wording, untilMs: isHeld ? wallMs + lineMs : 0 }
   }
 
   #play(sinceMs: number, requested?: Requested): PhaseOf<'play'> {
@@ -168,10 +204,13 @@ export class Auto {
   #continue(waits: readonly Wait[], wallMs: number): PhaseOf<'play' | 'skip'> {
     const [phase, { latest }] = [this.#phase, this.#actions]
     if (phase.type === 'play' && phase.action === latest) return phase
+    if (phase.type === 'hold') return this.#play(phase.sinceMs, phase.requested)
     if (phase.type !== 'skip') return this.#play(wallMs, phase.requested)
     const isPending = waits.some((wait) => isAlike(wait, phase.wait))
     if (!isPending || phase.action !== latest) return this.#play(wallMs)
-    if (this.#beats.pending.length > 0) return this.#play(wallMs, phase.wait)
+    const isHoldDue = this.#beats.pending.length > 0 || wallMs < this.#line.untilMs
+    // Without a deadline, a hold often means that the wait is about to end, so a new lead follows.
+    if (isHoldDue) return this.#play(wallMs, phase.wait.isOpenEnded ? undefined : phase.wait)
     return this.#sources.now() < this.stopTime ? phase : this.#play(wallMs)
   }
 
@@ -183,8 +222,8 @@ export class Auto {
     return { speed: pace.speed, untilMs: Number.POSITIVE_INFINITY }
   }
 
-  #describe({ type, until }: Wait) {
-    return { type, until: this.#step() ? undefined : until }
+  #describe({ type, until, isOpenEnded }: Wait) {
+    return { type, until: isOpenEnded || this.#step() ? undefined : until }
   }
 
   #planPace({ sinceMs, requested }: PhaseOf<'play'>, waits: readonly Wait[], wallMs: number): Pace {
@@ -230,30 +269,31 @@ export class Auto {
     const goals = (since === undefined ? [] : goalLimits).map(
       (limit) => ({ type: 'goal', until: (since ?? 0) + limit }) as const,
     )
-    const timers = [...componentTimers(this.#timers, diagnosis, masters), ...goals].map(
-      (timer) => ({ ...timer, action }),
-    )
+    const blocking = blockingWaits(this.#sources.report(), action, this.#sources.now())
+    const timers = [
+      ...diagnosedWaits(diagnosis),
+      ...componentTimers(this.#timers, diagnosis, masters),
+    ]
     return [
-      ...diagnosedWaits(diagnosis).map((wait) => timedWait({ ...wait, action }, true)),
-      ...[...timers, ...this.#actions.podWaits].map((wait) => timedWait(wait, false)),
+      ...blocking.map((timer) => timedWait(timer, action, true)),
+      ...[...timers, ...goals].map((timer) => timedWait(timer, action, false)),
+      ...[...this.#actions.podWaits].map((timer) => timedWait(timer, timer.action, false)),
     ]
   }
 
   #publish(state: AutoState): void {
-    const isSame =
-      state.beat === this.#state.beat &&
-      JSON.stringify(state.wait) === JSON.stringify(this.#state.wait)
-    if (!isSame) this.#state = state
+    if (JSON.stringify(state) !== JSON.stringify(this.#state)) this.#state = state
   }
 }
 
 /** Ignores the deadlines, because one can move while its wait goes on. */
-const isAlike = (a: Wait, b: Wait) => a.type === b.type && a.isDiagnosed === b.isDiagnosed
+const isAlike = (a: Wait, b: Wait) =>
+  a.type === b.type && a.isBlocking === b.isBlocking && a.isOpenEnded === b.isOpenEnded
 
-function timedWait({ type, until, action }: PodWait, isDiagnosed: boolean): TimedWait {
+function timedWait(timer: Timer, action: Action, isBlocking: boolean): TimedWait {
   const { time: actionTime, isWatched } = action
-  const skipCount = otherSkips(action, type, until).length
-  return { type, until, isDiagnosed, action, actionTime, skipCount, isWatched }
+  const skipCount = otherSkips(action, timer.type, timer.until).length
+  return { ...timer, isBlocking, action, actionTime, skipCount, isWatched }
 }
 
 /** A skip that was interrupted doesn't count against its own wait. */

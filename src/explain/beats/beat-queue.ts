@@ -22,7 +22,7 @@ const roundsMax = 3
 /** Like decisions that are closer together belong to one round. */
 const roundGapMin = millis(500)
 /** How long a beat waits for the next write of a burst, and for the other pods to start. */
-const burstWindow = millis(50)
+export const burstWindow = millis(50)
 const gatherMax = seconds(1)
 const placesMax = 6
 const textLengthMax = 80

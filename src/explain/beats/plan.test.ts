@@ -13,7 +13,7 @@ const beat = (changes: Partial<PendingBeat> = {}): PendingBeat => ({
 const wait = (lengthSeconds: number, changes: Partial<Wait> = {}): Wait => ({
   type: 'podEviction',
   until: now + seconds(lengthSeconds),
-  isDiagnosed: true,
+  isBlocking: true,
   actionTime: seconds(50),
   skipCount: 0,
   isWatched: false,
@@ -45,6 +45,12 @@ it.each<[string, Partial<PaceFacts>, string]>([
 it.each<[string, Partial<PaceFacts>, string]>([
   ['five minutes take four seconds', { waits: [wait(300)] }, 'skip podEviction at 75×'],
   ['a short wait', { waits: [wait(12)] }, 'skip podEviction at 10×'],
+  [
+    'a wait without a deadline',
+    { waits: [wait(590, { type: 'boot', isOpenEnded: true })] },
+    'skip boot at 30×',
+  ],
+  ['the twelfth pull', { waits: [wait(12, { type: 'pull', skipCount: 11 })] }, 'skip pull at 10×'],
   ['a very short wait', { waits: [wait(4)] }, 'play'],
   ['the situation comes first', { waits: [wait(300)], quietMs: 1000 }, 'skip in 2000 ms'],
   [
@@ -53,13 +59,13 @@ it.each<[string, Partial<PaceFacts>, string]>([
     'skip nodeNotReady at 10×',
   ],
   [
-    'a timer that nothing waits for',
-    { waits: [wait(300, { isDiagnosed: false })] },
+    'a timer that holds up no action',
+    { waits: [wait(300, { isBlocking: false })] },
     'offer podEviction',
   ],
   [
     'such a timer in a lesson',
-    { waits: [wait(300, { isDiagnosed: false })], step },
+    { waits: [wait(300, { isBlocking: false })], step },
     'skip podEviction at 75×',
   ],
   ['a busy user', { waits: [wait(300)], skipsWaits: 'onRequest' }, 'offer podEviction'],

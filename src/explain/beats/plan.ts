@@ -12,17 +12,21 @@ const skipMs = 4000
 const skipSpeedMin = 10
 /** The end of a wait for a goal is unknown, so the stage must still be able to show what happens. */
 const goalSpeedMax = 60
+/** A wait without a deadline can end at any moment, and the clock must not run far past that. */
+const openEndedSpeedMax = 30
 /** A shorter wait runs in real time. */
 export const waitMin = seconds(6)
-/** How often one action's waits of one type are skipped, because a series can be endless. */
-export const skipsMax = 2
+/** How often one action's waits of one type are skipped, if their series can be endless, and if not. */
+const skipsMax = { endless: 2, finite: 30 }
 
 /** A pending timer. */
 export interface Wait {
   readonly type: WaitType
   readonly until: Micros
-  /** Whether an entry of the diagnosis waits for it. Otherwise, it is only a component's timer. */
-  readonly isDiagnosed: boolean
+  /** True if it has no deadline, so that `until` only limits the skip. */
+  readonly isOpenEnded?: true
+  /** Whether it holds up the user's open action. */
+  readonly isBlocking: boolean
   /** When the user's action that it follows from happened. Undefined if that was before a reload. */
   readonly actionTime: Micros | undefined
   /** How many other waits of this type and action were skipped. */
@@ -75,7 +79,9 @@ export function planPace(facts: PaceFacts): Pace {
     return { type: 'play', wait, skipsInMs: leadMs - quietMs }
   }
   const speed = Math.max(skipSpeedMin, Math.round((wait.until - now) / (skipMs * 1000)))
-  return { type: 'skip', wait, speed: wait.type === 'goal' ? Math.min(speed, goalSpeedMax) : speed }
+  const speedMax =
+    wait.type === 'goal' ? goalSpeedMax : wait.isOpenEnded ? openEndedSpeedMax : speed
+  return { type: 'skip', wait, speed: Math.min(speed, speedMax) }
 }
 
 /**
@@ -93,9 +99,11 @@ function nextWait(facts: PaceFacts): Wait | undefined {
 }
 
 /** A lesson's goal can depend on any timer, also while nothing is `waiting`. */
-function isSkippable({ isDiagnosed, actionTime, skipCount }: Wait, { step }: PaceFacts): boolean {
-  if (!isDiagnosed && !step) return false
-  return actionTime !== undefined && actionTime > (step?.beganAt ?? 0) && skipCount < skipsMax
+function isSkippable(wait: Wait, { step }: PaceFacts): boolean {
+  const { type, isBlocking, actionTime = 0, skipCount } = wait
+  if (!isBlocking && !step) return false
+  const series = isBlocking && type !== 'backOff' && type !== 'rescale' ? 'finite' : 'endless'
+  return actionTime > (step?.beganAt ?? 0) && skipCount < skipsMax[series]
 }
 
 function isSkippedUnasked(wait: Wait, facts: PaceFacts): boolean {

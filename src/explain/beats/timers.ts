@@ -1,34 +1,46 @@
-// What Auto can skip: the waits of the diagnosis, and the components' other timers.
+// What Auto can skip: the waits of the open action and of the diagnosis, and the components' other timers.
+
 import type { Deadline } from '../../api/deadline'
 import { type Diagnosis, entryOf, machineId } from '../../lab/diagnosis/diagnosis'
+import type { ActionReport } from '../../lab/explanations/result'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { LabState } from '../../lab/state'
-import type { Wait } from './plan'
+import { type Micros, minutes } from '../../sim/time'
+import { type Wait, waitMin } from './plan'
+import type { Action } from './user-actions'
 
 export type Timers = Pick<LabState, 'deadlines' | 'rescales' | 'detachWaits'>
-type Timer = Pick<Wait, 'type' | 'until'>
+export type Timer = Pick<Wait, 'type' | 'until' | 'isOpenEnded'>
 
-/** The waits of the diagnosis for which the page has words. */
-const namedTypes: readonly Wait['type'][] = [
-  'nodeNotReady',
-  'nodeTaint',
-  'podEviction',
-  'pressureEnd',
-  'leaseExpiry',
-  'detach',
-  'rescale',
-  'gracePeriod',
-  'backOff',
-  'probeDelay',
-]
+/** How much of a wait without a deadline is skipped. */
+const openEndedMax = minutes(10)
+
+/**
+ * Returns the waits that hold up an open action, and updates `action.waitingSince`. One without a
+ * deadline counts once it has lasted for `waitMin`, because most end within moments.
+ */
+export function blockingWaits(
+  report: ActionReport | undefined,
+  action: Action,
+  now: Micros,
+): readonly Timer[] {
+  // The rest of an Apply comes from the client, which a faster clock doesn't speed up.
+  const waits = report?.isOpen ? report.waits.filter(({ type }) => type !== 'apply') : []
+  const openEnded = waits.filter(({ until }) => until === undefined)
+  const old = action.waitingSince
+  action.waitingSince = new Map(openEnded.map(({ type }) => [type, old?.get(type) ?? now]))
+  return waits.flatMap(({ type, until }): Timer | [] => {
+    if (until !== undefined) return { type, until }
+    const since = old?.get(type) ?? now
+    return now - since < waitMin ? [] : { type, until: since + openEndedMax, isOpenEnded: true }
+  })
+}
 
 /** Returns the waits that have a deadline. DNS is left out, because the stage hides its pods. */
 export function diagnosedWaits(diagnosis: Diagnosis | undefined): readonly Timer[] {
-  return (diagnosis?.entries ?? []).flatMap(({ type: entryType, wait }) => {
-    if (entryType === 'dns' || wait?.until === undefined) return []
-    const type = namedTypes.find((one) => one === wait.type)
-    return type ? { type, until: wait.until } : []
-  })
+  return (diagnosis?.entries ?? []).flatMap(({ type, wait }) =>
+    type === 'dns' || wait?.until === undefined ? [] : { type: wait.type, until: wait.until },
+  )
 }
 
 /** Returns the timers that concern the user's pods and the leaders, whether or not an entry waits. */

@@ -25,18 +25,22 @@ export interface Action {
   /** The time of the user's latest write in it. Undefined if it has none. */
   writtenAt?: Micros
   beatCount: number
+  /** The number of the narrator's lines for which the clock was held. */
+  lineCount: number
   /** The numbers of pods that it has created and deleted, and that a lost node has made unready. */
   readonly pods: { created: number; deleted: number; lost: number }
   /** The beats so far, by actor and topic: what the first was about, and the times of all. */
   readonly rounds: Map<string, { readonly subject: string; readonly times: readonly Micros[] }>
   /** The ends of the waits that Auto has skipped. */
   readonly skips: Map<WaitType, readonly Micros[]>
+  /** When each of its current waits without a deadline began. */
+  waitingSince?: ReadonlyMap<WaitType, Micros>
   /** Whether the user watches the action's waits in real time. */
   isWatched: boolean
 }
 
 /** A kubelet's timer for one pod. The diagnosis has none for a crash loop, or a surplus pod's stop. */
-export interface PodWait {
+interface PodWait {
   readonly type: WaitType
   readonly until: Micros
   readonly action: Action
@@ -52,6 +56,7 @@ const newAction = (time: Micros | undefined): Action => ({
   time,
   size: 0,
   beatCount: 0,
+  lineCount: 0,
   pods: { created: 0, deleted: 0, lost: 0 },
   rounds: new Map(),
   skips: new Map(),

@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
+import { resourcePath } from '../../api/object'
 import type { ApiRequest } from '../../client/request'
 import { ownUserAgent } from '../../client/request'
 import { topologyOf } from '../../cluster/create-stories'
@@ -9,10 +10,14 @@ import { BeatQueue, changedPodsMax } from '../../explain/beats/beat-queue'
 import { type Action, UserActions } from '../../explain/beats/user-actions'
 import type { LabCommand } from '../../lab/commands/commands'
 import type { Beat } from '../../lab/explanations/auto'
-import { defaultSpec } from '../../lab/spec/spec'
+import { wordingOf } from '../../lab/explanations/result'
+import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
 import { randomStream } from '../../sim/random'
 import { seconds } from '../../sim/time'
 import { randomFault, randomWrite } from '../../testing/fixtures/random-inputs'
+import { refOf } from '../../testing/scenario/scenario'
+import { app, cloudFaults, edits, faults, repairs } from '../../testing/swarm/diagnosis/actions'
+import { pick } from '../../testing/swarm/faults'
 import { Engine } from './engine'
 
 const tickMs = 50
@@ -30,8 +35,12 @@ class Watched {
   /** The beats' labels and the skips' types, in order. */
   readonly shown: string[] = []
 
-  constructor(seed = defaultSpec.seed) {
-    this.engine = new Engine({ spec: { ...defaultSpec, seed }, speed: 0, onFailure: expect.fail })
+  constructor(spec: Partial<ClusterSpec> = {}) {
+    this.engine = new Engine({
+      spec: { ...defaultSpec, ...spec },
+      speed: 0,
+      onFailure: expect.fail,
+    })
     open.push(this.engine)
     let skipFrom: number | undefined
     this.engine.subscribe(({ auto: { beat, wait } = {}, time }) => {
@@ -46,6 +55,11 @@ class Watched {
 
   get now(): number {
     return this.engine.cluster.sim.now
+  }
+
+  get report() {
+    const { cluster } = this.engine
+    return cluster.results.report(cluster.recentDiagnosis)
   }
 
   get nodeOfWeb(): string {
@@ -77,12 +91,13 @@ class Watched {
   }
 
   /** Lets wall time pass. Returns what was shown meanwhile, and when the last of it ended. */
-  async watch(wallSeconds: number) {
+  async watch(wallSeconds: number, onTick?: () => void) {
     const from = this.shown.length
     let lastSeconds = 0
     for (let ms = 0; ms < wallSeconds * 1000; ms += tickMs) {
       for (let turn = 0; turn < 3; turn++) await new Promise(setImmediate)
       vi.advanceTimersByTime(tickMs)
+      onTick?.()
       const { beat, wait } = this.engine.driver.state().auto ?? {}
       if (beat || wait?.state === 'skipping') lastSeconds = ms / 1000
     }
@@ -110,7 +125,7 @@ it('shows an Apply, a rollout, a dead worker and a dead master in a few beats ea
   )
   expect(applied.lastSeconds).toBeLessThan(8)
   expect(rolledOut.lastSeconds).toBeLessThan(15)
-  expect(healed.lastSeconds).toBeLessThan(21)
+  expect(healed.lastSeconds).toBeLessThan(24)
 })
 
 it("folds the pods of a dead worker's workloads into one beat for each decision", async () => {
@@ -172,9 +187,48 @@ it('skips nothing for a busy user until they ask, and nothing that they want to 
   expect((run.now - before) / seconds(10)).toBeCloseTo(1, 1)
 })
 
-describe('a deadline that is canceled', () => {
-  const skipsOf = ({ shown }: { shown: string[] }) => shown.filter((one) => one.startsWith('skip'))
+const skipsOf = ({ shown }: { shown: string[] }) => shown.filter((one) => one.startsWith('skip'))
 
+it.each([
+  ['boot', 'lab addWorker'],
+  ['schedule', 'kubectl create cronjob tick --image=busybox --schedule="*/5 * * * *" -- date'],
+  [
+    'start',
+    `kubectl run slow --image=nginx --overrides='{"spec":{"initContainers":[{"name":"a","image":"busybox","command":["sleep","90"]}]}}'`,
+  ],
+])('skips the %s that holds up an action, and no more', async (type, line) => {
+  const run = await new Watched({ provider: 'cloud', masters: 1 }).start()
+  run.run(line)
+  expect(skipsOf(await run.watch(25))).toEqual([`skip ${type}`])
+  expect(run.report?.isOpen).toBe(false)
+  expect(run.engine.driver.state().auto?.wait).toBeUndefined()
+})
+
+it('skips a queue of pulls, although each of them is short', async () => {
+  const run = await new Watched({ masters: 1, workers: 1 }).start()
+  const images = 'node python golang ruby php mysql mongo rust gcc perl postgres wordpress'
+  run.run(`for i in ${images}; do kubectl create deploy $i --image=$i -- sleep 999; done`)
+  expect(skipsOf(await run.watch(30))).not.toEqual([])
+  expect(run.report?.text).toMatch(/^Running after/)
+})
+
+it.each([true, false])(
+  'holds a fleeting line only where it holds beats: %s',
+  async (holdsBeats) => {
+    const run = await new Watched().start(web)
+    run.engine.pace({ type: 'configure', holdsBeats, skipsWaits: 'always' })
+    await run.perform({ type: 'restart', machine: run.nodeOfWeb })
+    const ticks = new Map<string, number>()
+    await run.watch(15, () => {
+      const wording = run.report?.isOpen && wordingOf(run.report)
+      if (wording) ticks.set(wording, (ticks.get(wording) ?? 0) + 1)
+    })
+    expect(ticks.size).toBeGreaterThan(0)
+    expect(Math.min(...ticks.values()) * tickMs >= 1150).toBe(holdsBeats)
+  },
+)
+
+describe('a deadline that is canceled', () => {
   it.each([
     [5, 'nodeNotReady'],
     [14, 'podEviction'],
@@ -195,7 +249,7 @@ describe('a deadline that is canceled', () => {
     await run.perform({ type: 'powerOff', machine: 'lb-1' })
     await run.perform({ type: 'advance', by: '70s' })
     await run.perform({ type: 'powerOn', machine: 'lb-1' })
-    expect(skipsOf(await run.watch(40))).toEqual([])
+    expect(skipsOf(await run.watch(40)).filter((one) => one !== 'skip boot')).toEqual([])
   })
 
   it("isn't even offered for a kubelet that restarts", async () => {
@@ -248,7 +302,7 @@ const seedCount = Number(process.env.KUBARIUM_AUTO_SEEDS ?? 1)
 describe.each(Object.entries(backgrounds))('random actions beside %s', (name, background) => {
   const seeds = Array.from({ length: seedCount }, (_, index) => name.length + 100 * index)
   it.each(seeds)('are only paced, with seed %i', { timeout: 600_000 }, async (seed) => {
-    const run = await new Watched(seed).start()
+    const run = await new Watched({ seed }).start()
     const { causes } = run.engine.cluster.sim
     const decisions = recordDecisions(run.engine)
     const random = randomStream(seed, name)
@@ -288,6 +342,47 @@ describe.each(Object.entries(backgrounds))('random actions beside %s', (name, ba
     ).toHaveLength(2)
   })
 })
+
+it.each(Array.from({ length: seedCount + 1 }, (_, index) => index + 7))(
+  'DG14: skips only while something is waiting, with seed %i',
+  { timeout: 600_000 },
+  async (seed) => {
+    const isCloud = seed % 3 === 0
+    const options = { seed, masters: seed % 2 ? 1 : 3, storage: true, calls: true }
+    const run = await new Watched({ ...options, ...(isCloud && { provider: 'cloud' }) }).start()
+    const { cluster, driver } = run.engine
+    for (const body of app) {
+      const ref = refOf(body)
+      const namespace = body.metadata.namespace ?? (ref.namespaced ? 'default' : undefined)
+      run.send({ method: 'POST', path: resourcePath(ref, { namespace }), body })
+    }
+    await run.perform({ type: 'advance', by: '60s' })
+    const random = randomStream(seed, 'DG14')
+    const groups = [faults, isCloud ? cloudFaults : faults, edits, repairs]
+    let [skippedTicks, idleTicks] = [0, 0]
+    const check = () => {
+      const { wait } = driver.state().auto ?? {}
+      const isSkipping = wait?.state === 'skipping'
+      if (isSkipping) skippedTicks++
+      const isIdle =
+        isSkipping && cluster.diagnose().entries.every(({ state }) => state !== 'waiting')
+      idleTicks = isIdle ? idleTicks + 1 : 0
+      // Auto reads the page's cached diagnosis, which may be a tick behind.
+      expect(idleTicks, `skips ${wait?.type} at ${run.now}`).toBeLessThan(2)
+    }
+    for (let count = 0; count < 20; count++) {
+      const action = pick(random, pick(random, groups))
+      for (const input of [
+        action({ cluster, sim: cluster.sim, spec: cluster.spec }, random),
+      ].flat()) {
+        if ('type' in input) await run.perform(input)
+        else run.send(input)
+      }
+      await run.watch(1 + random.below(20), check)
+    }
+    expect(skippedTicks).toBeGreaterThan(0)
+  },
+)
 
 /** Collects the steps that deserve a beat, whatever the clock does, each with its action. */
 function recordDecisions({ cluster }: Engine): ReadonlyMap<number, Action> {

@@ -1,5 +1,7 @@
 // Auto, the speed at which events pace the clock: it holds each decision, and skips each wait.
+
 import type { StepId, StepObject } from '../../sim/causes'
+import type { Wait } from '../diagnosis/diagnosis'
 import type { Place } from './story'
 
 /** One decision, or several like ones, for which Auto holds the clock. */
@@ -31,27 +33,18 @@ export type BeatSource = { readonly object: StepObject } & (
 )
 
 /** `goal` is the wait for a lesson's step while no timer is pending, so its end is only a limit. */
-export type WaitType =
-  | 'nodeNotReady'
-  | 'nodeTaint'
-  | 'podEviction'
-  | 'pressureEnd'
-  | 'leaseExpiry'
-  | 'detach'
-  | 'rescale'
-  | 'gracePeriod'
-  | 'backOff'
-  | 'probeDelay'
-  | 'goal'
+export type WaitType = Wait['type'] | 'goal'
 
 export interface AutoState {
   /** Undefined unless the clock is held for a beat, or was paused during one. */
   readonly beat?: Beat | undefined
+  /** True if the clock is held for a beat or for the narrator's line, or was paused then. */
+  readonly isHeld?: true
   /** The next wait that is worth skipping. Undefined if there is none. */
   readonly wait?:
     | {
         readonly type: WaitType
-        /** When the wait ends. Undefined in a lesson, where the step's goals can end a skip earlier. */
+        /** When the wait ends. Undefined if that is unknown, as in a lesson, whose goals end a skip. */
         readonly until: number | undefined
         /** `offered` means that Auto skips the wait only if the user asks for it. */
         readonly state: 'offered' | 'planned' | 'skipping'

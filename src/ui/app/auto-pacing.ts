@@ -75,10 +75,10 @@ export function paceSession(session: Session): () => void {
   const update = () => configure(optionsOf(session, sources))
   const onInput = (event: Event) => {
     const isKey = event instanceof KeyboardEvent
-    const { beat, wait } = autoOf(session)
+    const { isHeld, wait } = autoOf(session)
     // Pausing keeps the beat on the stage.
     const isPause = isKey ? event.key === ' ' : sources.input.getState().isPointerOnPause
-    if (wait || (beat && !isPause)) engine.lab.pace({ type: 'interrupt' })
+    if (wait || (isHeld && !isPause)) engine.lab.pace({ type: 'interrupt' })
     if (!isKey) sources.input.setState({ typedAtMs: Number.NEGATIVE_INFINITY })
   }
   const controller = new AbortController()

@@ -50,47 +50,53 @@ function roundedText(micros: number): string {
   return durationText(Math.round(micros / step) * step || micros)
 }
 
-/** What each wait is for: a sentence, and what follows it in lighter type. */
-const WAIT_TEXTS: { readonly [type in WaitType]: readonly [string, string?] } = {
+/** What a wait is for, whatever its cause: a sentence, and what follows it in lighter type. */
+const WAIT_TEXTS: { readonly [type in WaitType]?: readonly [string, string?] } = {
   nodeNotReady: ["Kubernetes hasn't noticed yet.", 'It waits for heartbeats that no longer come.'],
   nodeTaint: ['Kubernetes taints only one lost node at a time.'],
   podEviction: [
     'Kubernetes waits before it evicts the lost pods,',
     'in case their node comes back.',
   ],
-  pressureEnd: ['The kubelet waits before it reports that the pressure has ended.'],
-  leaseExpiry: ['The next leader waits for the old Lease to expire.'],
+  pressureEnd: ['The kubelet has yet to report that the pressure has ended.'],
+  leaseExpiry: ['The next leader has yet to get the Lease.'],
   detach: ['Kubernetes waits for the volume to be unmounted,', 'before it detaches it by force.'],
   rescale: ['The autoscaler waits before it changes the number of pods.'],
-  gracePeriod: ['A container gets its grace period to exit,', 'before it is killed.'],
-  backOff: ['The kubelet waits before it restarts the container.'],
-  probeDelay: ["The kubelet waits for the probe's initial delay."],
+  gracePeriod: ['A pod is stopping.', 'Its containers get a grace period to exit.'],
+  backOff: ['Kubernetes waits before it tries again.'],
+  probeDelay: ['Kubernetes waits before it counts a new pod as available.'],
+  pull: ['A node is pulling an image.'],
+  schedule: ['A CronJob waits for its first run.'],
   goal: ["The clock skips ahead until the step's goals hold."],
 }
 
-/** The narrator's button for the next wait. During the skip, it also explains the wait. */
+/** The narrator's button for the next wait. It explains a skip unless the open action's line does. */
 export function SkipOffer() {
   const { lab } = useSession().engine
   const wait = useLab((lab) => lab?.auto?.wait, [])
+  const isInLine = useLab(
+    (lab) => lab?.report?.waits.some(({ type }) => type === lab.auto?.wait?.type),
+    [],
+  )
   if (!wait) return null
-  const isSkipping = wait.state === 'skipping'
+  const explains = wait.state === 'skipping' && !isInLine
   const action =
     wait.state === 'offered'
       ? { label: 'Skip ahead', run: () => lab.pace({ type: 'skip' }) }
       : { label: 'Watch in real time', run: () => lab.pace({ type: 'watch' }) }
-  const [text, detail] = WAIT_TEXTS[wait.type]
+  const [text, detail] = WAIT_TEXTS[wait.type] ?? ['Your latest action is still in progress.']
   return (
     <Offer
       // A new key makes the message the newest of its rank.
       key={wait.from}
       id="wait"
-      rank={isSkipping ? 'fault' : 'guide'}
+      rank={explains ? 'fault' : 'guide'}
       tone="warn"
       text={text}
       detail={detail}
       action={action}
       lendsAction
-      isSilent={!isSkipping}
+      isSilent={!explains}
     />
   )
 }

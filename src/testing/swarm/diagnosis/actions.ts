@@ -13,7 +13,8 @@ import { mistakes } from './mistakes'
 import { containerPaths, withField, withValueAt } from './plant'
 
 export type Input = LabCommand | ApiRequest
-type Action = (c: Scenario, random: Random) => Input | readonly Input[]
+type Target = Pick<Scenario, 'cluster' | 'sim' | 'spec'>
+type Action = (c: Target, random: Random) => Input | readonly Input[]
 
 const job = withField(workload('Job', 'report'), 'spec.template.spec.containers', [
   { name: 'main', image: 'busybox:1.36', command: ['sleep', '150'] },
@@ -29,15 +30,15 @@ const edited = [
 ]
 export const app: readonly KubeObject[] = [...baseObjects, ...edited, workload('Pod', 'solo'), job]
 
-const machines = (c: Scenario, ...roles: readonly string[]) =>
+const machines = (c: Target, ...roles: readonly string[]) =>
   c.sim.machines.filter(({ spec }) => roles.includes(spec.role as string)).map(({ id }) => id)
-const allMachines = (c: Scenario) => machines(c, 'master', 'worker', 'load-balancer')
-const anyMachine = (c: Scenario, random: Random) => pick(random, allMachines(c))
-const anyWorker = (c: Scenario, random: Random) => pick(random, machines(c, 'worker'))
-const anyMaster = (c: Scenario, random: Random) => pick(random, machines(c, 'master'))
+const allMachines = (c: Target) => machines(c, 'master', 'worker', 'load-balancer')
+const anyMachine = (c: Target, random: Random) => pick(random, allMachines(c))
+const anyWorker = (c: Target, random: Random) => pick(random, machines(c, 'worker'))
+const anyMaster = (c: Target, random: Random) => pick(random, machines(c, 'master'))
 
-const podsOf = (c: Scenario) => c.cluster.objects().filter(({ kind }) => kind === 'Pod') as Pod[]
-const anyPod = (c: Scenario, random: Random) =>
+const podsOf = (c: Target) => c.cluster.objects().filter(({ kind }) => kind === 'Pod') as Pod[]
+const anyPod = (c: Target, random: Random) =>
   pick(
     random,
     podsOf(c).filter(({ metadata }) => metadata.namespace === 'default'),
@@ -53,12 +54,12 @@ function powerOff(machine: string, random: Random): LabCommand {
   return { type: 'powerOff', machine, how: random.chance(250) ? 'graceful' : 'abrupt' }
 }
 
-function split(c: Scenario, random: Random): LabCommand {
+function split(c: Target, random: Random): LabCommand {
   const left = allMachines(c).filter(() => random.chance(400))
   return { type: 'splitNetwork', groups: [left, allMachines(c).filter((m) => !left.includes(m))] }
 }
 
-function drain(c: Scenario, random: Random): readonly ApiRequest[] {
+function drain(c: Target, random: Random): readonly ApiRequest[] {
   const node = anyWorker(c, random)
   const evicted = podsOf(c).filter(
     ({ metadata, spec }) =>
@@ -74,7 +75,7 @@ function drain(c: Scenario, random: Random): readonly ApiRequest[] {
   return [cordon(node, true), ...evictions]
 }
 
-function plantMistake(_: Scenario, random: Random): readonly ApiRequest[] {
+function plantMistake(_: Target, random: Random): readonly ApiRequest[] {
   const { kind, metadata } = pick(random, edited)
   const site = {
     kind: kind as WorkloadKind,
