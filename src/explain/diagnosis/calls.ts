@@ -161,20 +161,22 @@ export function dependencyVerdict(
 
 /** Returns since when all Services that a container calls have had their present pods, or -Infinity. */
 export function dependenciesReadyAt(context: DiagnosisContext, container: PodContainer): Micros {
-  const { objects } = context
   const called = requiredCalls(context, container).flatMap((call) => serviceOf(context, call) ?? [])
   const dns = called.length > 0 ? dnsService(context) : undefined
-  const times = [...called, ...(dns ? [dns] : [])].map((service) => {
-    const since = objects
-      .slicesOf(service)
-      .flatMap(({ endpoints }) => endpoints ?? [])
-      .map(({ targetRef }) => objects.get<Pod>('Pod', `${targetRef?.namespace}/${targetRef?.name}`))
-      .filter(isReady)
-      .map((pod) => context.timeOf(readyCondition(pod)?.lastTransitionTime))
-    return Math.max(
-      context.writtenAt(service),
-      since.length > 0 ? Math.min(...since) : Number.NEGATIVE_INFINITY,
-    )
-  })
-  return Math.max(...times)
+  return Math.max(...[...called, ...(dns ? [dns] : [])].map((one) => readySince(context, one)))
+}
+
+/** Returns since when a Service has had its present spec, and a ready pod if it has one. */
+export function readySince(context: DiagnosisContext, service: KubeObject): Micros {
+  const { objects } = context
+  const since = objects
+    .slicesOf(service)
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .map(({ targetRef }) => objects.get<Pod>('Pod', `${targetRef?.namespace}/${targetRef?.name}`))
+    .filter(isReady)
+    .map((pod) => context.timeOf(readyCondition(pod)?.lastTransitionTime))
+  return Math.max(
+    context.writtenAt(service),
+    since.length > 0 ? Math.min(...since) : Number.NEGATIVE_INFINITY,
+  )
 }

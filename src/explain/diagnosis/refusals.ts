@@ -1,13 +1,15 @@
 // Why the API server refuses a workload's pods.
 
-import type { LimitRange, Pod, PodSpec, ResourceQuota } from '../../api/generated/core-v1'
+import type { LimitRange, Pod, PodSpec, ResourceQuota, Service } from '../../api/generated/core-v1'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { addQuantity, compareQuantity, mustQuantity } from '../../api/machinery/quantity'
 import type { KubeObject } from '../../api/object'
 import type { FieldPath, Verdict } from '../../lab/diagnosis/diagnosis'
+import { seconds } from '../../sim/time'
 import { templateOf } from '../references/pod-template'
 import { itemsAt } from '../references/reference'
 import { missingObject } from './broken-references'
+import { readySince } from './calls'
 import { containerFields, resourceFields } from './containers'
 import type { DiagnosisContext } from './context'
 import { nodeTrouble } from './machines'
@@ -164,7 +166,24 @@ const podSecurityRule: Rule = (context, { workload, message, namespace = '', spe
   return stuck({ type: 'podSecurity', level, violation }, context.podSource(workload, ...fields))
 }
 
-const rules = [referenceRule, quotaRule, demandRule, limitRangeRule, podSecurityRule]
+/** A webhook's server has its certificate, and has got a retry, this long after it became ready. */
+const webhookStartTime = seconds(30)
+
+/** A webhook that is still starting refuses pods only for a while. */
+const webhookRule: Rule = (context, { message }) => {
+  const [, name, namespace] =
+    /failed to call webhook: Post "https:\/\/([\w-]+)\.([\w-]+)\.svc/.exec(message) ?? []
+  const service = context.objects.get<Service>('Service', `${namespace}/${name}`)
+  if (!service) return undefined
+  const verdict = context.inheritFrom(service)
+  if (verdict) return verdict.state === 'waiting' ? verdict : undefined
+  const hasPods = context.objects.slicesOf(service).some(({ endpoints }) => endpoints?.[0])
+  return hasPods && context.now < readySince(context, service) + webhookStartTime
+    ? 'gone'
+    : undefined
+}
+
+const rules = [webhookRule, referenceRule, quotaRule, demandRule, limitRangeRule, podSecurityRule]
 
 /** Undefined if the reason for the refusal is gone, so that the controller's next try may succeed. */
 export function refusalVerdict(context: DiagnosisContext, refusal: Refusal): Verdict | undefined {

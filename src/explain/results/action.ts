@@ -84,6 +84,8 @@ export interface Outcome {
   readonly tone: 'good' | 'plain' | 'warn'
   /** What avoids a time without a ready pod. Undefined if nothing does. */
   readonly gapRemedy?: string | undefined
+  /** See `ActionReport`. */
+  readonly hasRemark?: boolean
   /** True if pods are still stopping or being evicted, and the action isn't done before. */
   readonly isPending?: boolean
 }

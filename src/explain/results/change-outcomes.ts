@@ -1,4 +1,5 @@
 // What came of the user's writes: new workloads, a rollout, scaling, a drain or a deletion.
+
 import type { Deployment, StatefulSet } from '../../api/generated/apps-v1'
 import type { Job } from '../../api/generated/batch-v1'
 import type { Node, Pod } from '../../api/generated/core-v1'
@@ -19,6 +20,7 @@ import { updatedText } from '../captions/workload-text'
 import type { Facts } from '../diagnosis/facts'
 import { nameOf } from '../diagnosis/verdict'
 import { describeCommand } from '../stories/command-clauses'
+import { helmAction, writtenRevision } from '../stories/helm-steps'
 import type { Action, Outcome } from './action'
 import { type Change, replicasOf, type Verb } from './changes'
 
@@ -34,8 +36,10 @@ const idOf = ({ object }: Change) => objectId(nameOf(object))
 const titles = (changes: readonly Change[]) => namesOrCount(changes.map(titleOf), 'object')
 
 /** Says what the user did, for an action that has nothing else to report. */
-export function changesText({ changes, command }: Action): string {
+export function changesText({ changes, command, step }: Action): string {
+  const release = writtenRevision(step)
   const all = [...changes.values()]
+  if (!all[0] && release) return `Helm ${helmAction(release)}.`
   if (!all[0]) return command ? `You ${describeCommand(command)}.` : 'No workload has changed.'
   const verb = all.every((one) => one.verb === all[0]?.verb) ? all[0].verb : 'changed'
   return `${titles(all)} ${pluralize(all.length, 'was')} ${verb.replace('-', ' ')}.`
@@ -115,7 +119,12 @@ function creationOutcome(
     ? `Pod ${subject} is ready.`
     : `${subject} ${has} ${formatCount(pods, 'pod')} ready.`
   const headline = `Running ${after(action.to - action.from)}.`
-  return { headline, details: [job || ready, ...remarks], tone: 'good' }
+  return {
+    headline,
+    details: [job || ready, ...remarks],
+    tone: 'good',
+    hasRemark: remarks.length > 0,
+  }
 }
 
 function rolloutOutcome(action: Action, rollouts: readonly Change[]): Outcome {

@@ -88,7 +88,7 @@ function labelOf({ type, state, cause, wait, counts, pod }: Entry, objects: Obje
   if (wait && type === 'autoscaler') return ['autoscaling']
   // A container's first restart has no delay.
   if (wait?.type === 'backOff' && wait.until !== undefined) return ['back-off']
-  if (state !== 'stuck') return [counts?.old === undefined ? 'starting' : 'updating']
+  if (state !== 'stuck') return [counts?.old ? 'updating' : 'starting']
   if (type === 'service' && cause && 'machine' in cause) return ['waiting for', cause.machine]
   const found = objects.get<Pod>('Pod', pod ?? '')
   return found && !found.spec.nodeName ? ['Pending'] : ['stuck']

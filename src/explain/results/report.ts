@@ -8,18 +8,25 @@ import { type ActionReport, endOfLine, fitLine } from '../../lab/explanations/re
 import { formatCount, pluralize } from '../../lab/explanations/words'
 import { type Micros, seconds } from '../../sim/time'
 import { namesOrCount } from '../captions/narrator'
+import type { Facts } from '../diagnosis/facts'
 import { type Action, isObstacle, type Outcome } from './action'
 import { changesText, jobText } from './change-outcomes'
 import { isRolloutVerb } from './changes'
+import { outcomeOf } from './outcomes'
 
 /** The causes that pass too quickly, or change too often, for the line to name them. */
-const briefCauses = /^(reconciling|starting|scheduling|applying|binding)$/
-/** A pull that ends sooner isn't named either. */
-const pullTimeMin = seconds(2)
+const briefCauses = /^(reconciling|starting|scheduling|applying|binding|pulling)$/
+/** Pulls are named once an action has taken this long. */
+const pullTimeMin = seconds(5)
 
 type Statements = Parameters<typeof fitLine>[0]
 
-export function reportOf(action: Action, diagnosis: Diagnosis, now: Micros): ActionReport {
+export function reportOf(
+  action: Action,
+  diagnosis: Diagnosis,
+  sources: { now(): Micros; facts(): Facts },
+): ActionReport {
+  const now = sources.now()
   const problems = action.problemsIn(diagnosis)
   const obstacles = problems.filter(isObstacle)
   const waits = problems.flatMap(({ wait }) => wait ?? [])
@@ -30,13 +37,16 @@ export function reportOf(action: Action, diagnosis: Diagnosis, now: Micros): Act
     const { id: step, time: actedAt } = action.step
     return { ...line, step, actedAt, isOpen, tone, waits, ...(source && { source }) }
   }
-  const { outcome } = action
+  // The diagnosis can be a moment ahead of the latest assessment.
+  const outcome = !obstacles[0] && (action.outcome ?? outcomeOf(action, diagnosis, sources.facts()))
+  const isOpen = action.isOpen || !action.outcome
   // A container that has only just started may still crash.
   const isEarly =
-    action.isOpen && !outcome?.isPending && (action.incident || workloadsOf(action, diagnosis)[0])
-  if (outcome && !obstacles[0] && !isEarly) {
+    isOpen && !action.outcome?.isPending && (action.incident || workloadsOf(action, diagnosis)[0])
+  if (outcome && !isEarly) {
     const [tone, statements] = describeOutcome(action, outcome, { diagnosis, now })
-    return report(action.isOpen && tone !== 'warn' ? 'busy' : tone, statements, action.isOpen)
+    const { hasRemark } = outcome
+    return { ...report(isOpen && tone !== 'warn' ? 'busy' : tone, statements, isOpen), hasRemark }
   }
   // A machine that is off since an earlier action leads only beside another fault.
   const hasFault = action.incident || problems.some(({ type }) => type === 'machine')
@@ -55,10 +65,13 @@ export function reportOf(action: Action, diagnosis: Diagnosis, now: Micros): Act
   const statements = [...alarms, ...progress]
   const isFault = told.some((one) => isAlarm(one) && (one.state === 'stuck' || action.incident))
   const tone = isStuck ? 'bad' : isFault ? 'warn' : 'busy'
-  const isOpen = !isStuck || waits.length > 0
   const done = action.incident && outcome ? 'The cluster works again.' : changesText(action)
   const rest = [isStuck && healedText(action, diagnosis), endOfLine, ...others]
-  return report(tone, [...(statements[0] ? statements : [done]), ...rest], isOpen)
+  return report(
+    tone,
+    [...(statements[0] ? statements : [done]), ...rest],
+    !isStuck || waits.length > 0,
+  )
 }
 
 /** Names the workloads that have healed, beside one that can't. Undefined if there are none. */
@@ -90,8 +103,8 @@ function workloadsOf(action: Action, diagnosis: Diagnosis): readonly Entry[] {
 function progressOf(action: Action, diagnosis: Diagnosis, now: Micros): readonly string[] {
   const problems = problemsOf({ entries: action.problemsIn(diagnosis) })
   const workloads = workloadsOf(action, diagnosis)
-  const isSlow = ({ type, cause, wait }: Entry) => {
-    if (wait?.type === 'pull') return (wait.until ?? now) > now + pullTimeMin
+  const isSlow = ({ type, cause }: Entry) => {
+    if (type === 'autoscaler') return workloads.every(({ state }) => state === 'ok')
     // Rules lag for a moment after every change, and for much longer after an outage of the API.
     if (type === 'service' || type === 'dns')
       return cause?.type === 'lateRules' && action.incident?.hit.has('control-plane')
@@ -102,6 +115,9 @@ function progressOf(action: Action, diagnosis: Diagnosis, now: Micros): readonly
     .filter((one) => !isAlarm(one) && isSlow(one))
     .sort((a, b) => (b.wait?.until ?? 0) - (a.wait?.until ?? 0))
   const count = workloads[0] ? [countText(action, workloads)] : []
+  const isPulling = problems.some(({ wait }) => wait?.type === 'pull')
+  if (isPulling && now > action.from + pullTimeMin)
+    return [...count, 'The kubelets are pulling images.']
   if (!last) return count
   const isNamed = last.type === 'service' || (workloads.length === 1 && workloads[0] === last)
   return [...count, `${isNamed ? '' : leadText(last)} ${longText(last, now)}`.trim()]
@@ -123,7 +139,7 @@ function countText({ changes }: Action, workloads: readonly Entry[]): string {
   const job = changes.get(entry.id)?.object
   if (job?.kind === 'Job') return jobText(job as Job)
   if (entry.object?.kind.endsWith('Job')) return `${entry.object.kind} ${name} is starting a pod.`
-  if (isRollout(entry) && entry.state !== 'ok') {
+  if ((isRollout(entry) || old) && entry.state !== 'ok') {
     // Until its controller has seen the new template, the diagnosis counts no pod as old.
     const fresh = ready - (old ?? (entry.cause?.type === 'reconciling' ? ready : 0))
     return `${name} is replacing its pods. ${fresh} of ${formatCount(wanted, 'new pod')} ${pluralize(wanted === 1 ? 1 : fresh, 'is')} ready.`

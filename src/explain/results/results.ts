@@ -1,11 +1,11 @@
 // Follows each action of the user through its phases to a result.
 import type { Pod } from '../../api/generated/core-v1'
 import { isPodActive } from '../../api/machinery/pod-phase'
-import { controllerOf, keyOf } from '../../api/object'
+import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { type Write, writeOf } from '../../client/causes'
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
 import type { ActionReport } from '../../lab/explanations/result'
-import type { CauseStep, StepObject } from '../../sim/causes'
+import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { Visit } from '../captions/cluster-facts'
 import { diagnose } from '../diagnosis/diagnose'
@@ -76,7 +76,7 @@ export class Results {
 
   /** Words the latest action with a diagnosis of the present. Undefined before the first action. */
   report(diagnosis: Diagnosis): ActionReport | undefined {
-    return this.#action && reportOf(this.#action, diagnosis, this.#sources.now())
+    return this.#action && reportOf(this.#action, diagnosis, this.#sources)
   }
 
   read(step: CauseStep): void {
@@ -131,7 +131,7 @@ export class Results {
       if (known && known.object.metadata.uid === object.metadata.uid)
         Object.assign(known, { object, writtenAt: step.time, isGone: !write.after })
       // An operator creates workloads for the user's custom resource.
-      else if (!write.before && step.pod && action.isOpen && isWorkload(step.object))
+      else if (!write.before && action.isOpen && isOperated(object))
         action.changes.set(id, this.#changes.read(step, write))
       return
     }
@@ -258,7 +258,11 @@ export class Results {
   }
 }
 
-const isWorkload = ({ kind }: StepObject) => WORKLOAD_TYPES.includes(kind)
+/** Whether an object is a workload whose controller isn't built in. */
+function isOperated(object: KubeObject): boolean {
+  const owner = controllerOf(object)?.kind ?? 'Node'
+  return WORKLOAD_TYPES.includes(object.kind ?? '') && ![...WORKLOAD_TYPES, 'Node'].includes(owner)
+}
 
 const isScheduled = ({ type, wait }: Entry) =>
   wait !== undefined && (type === 'autoscaler' || wait.type === 'schedule')

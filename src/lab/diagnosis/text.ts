@@ -1,6 +1,6 @@
 // Puts the entries of a diagnosis into sentences.
 
-import type { Micros } from '../../sim/time'
+import { type Micros, seconds } from '../../sim/time'
 import { countdownText } from '../explanations/caption'
 import { formatCount } from '../explanations/words'
 import { wordsOf } from './causes'
@@ -14,8 +14,10 @@ export const shortText = ({ cause }: Verdict): string => (cause ? wordsOf(cause)
 /** The cause in complete sentences, with the countdown as of `now`. Empty if there is no cause. */
 export function longText({ cause, wait, isGuess, via }: Verdict, now: Micros): string {
   if (!cause) return ''
-  const left = (wait?.until ?? now) - now
-  const [, text] = wordsOf(cause, left > 0 ? ` in ${countdownText(left)}` : '')
+  const left = (wait?.until ?? Number.NEGATIVE_INFINITY) - now
+  // The words stay the same while the component acts on its deadline.
+  const when = left > -seconds(1) ? ` in ${countdownText(Math.max(0, left))}` : ''
+  const [, text] = wordsOf(cause, when)
   // The words of the control plane and of DNS name their subject themselves.
   const need = via?.includes('/') && `It needs ${via}.`
   return [need, text, isGuess && guessNotice].filter(Boolean).join(' ')

@@ -22,6 +22,8 @@ export interface ActionReport extends Line {
   readonly tone: 'busy' | 'good' | 'plain' | 'warn' | 'bad'
   /** What holds up the action. The line's countdown, if it has one, is for one of these. */
   readonly waits: readonly Wait[]
+  /** Whether the line names something that a working app lacks, such as an external address. */
+  readonly hasRemark?: boolean | undefined
   /** The field at which the line's cause begins. Undefined if it has none. */
   readonly source?: Extract<Source, { type: 'object' }> | undefined
 }
@@ -46,9 +48,16 @@ export const endOfLine = '\n'
 export function fitLine(statements: readonly (string | false | undefined)[]): Line {
   const shown: string[] = []
   const more: string[] = []
-  const fits = (sentence: string) =>
-    shown.length < sentencesMax && [...shown, sentence].join(' ').split(' ').length <= wordsMax
-  const add = (sentence: string) => (shown.length === 0 || fits(sentence)) && shown.push(sentence)
+  const add = (sentence: string) => {
+    const words = sentence.split(' ')
+    const room = wordsMax - shown.flatMap((one) => one.split(' ')).length
+    if (shown.length === 0 || (shown.length < sentencesMax && words.length <= room))
+      return shown.push(sentence)
+    // A cause that quotes a long message of Kubernetes keeps the message's beginning.
+    const start = words.slice(0, room).join(' ')
+    if (shown.length === 1 && /“[^”]*$/.test(start)) shown.push(`${start}…”`)
+    return false
+  }
   let isFull = false
   for (const statement of new Set(statements)) {
     if (!statement) continue

@@ -115,6 +115,7 @@ function useCaption(report: ActionReport | undefined): Message | undefined {
   const item = report && !isStepped ? activityOf(session).captions().findLast(isAside) : latest
   const text = useLab((lab) => item && textAt(item, lab?.time ?? 0), [item])
   const isRead = useIsRead(item?.id) || isBoot(session, item)
+  if (item && isInput(item) && isBoot(session, item)) return undefined
   if (!item || !text || (!report && notice?.sessionId !== undefined)) return undefined
   const rank = isStepped || (report && !isRead) ? 'reply' : report || !isRead ? 'news' : 'idle'
   return { id: 'caption', rank, tone: item.tone, text, subjects: item.subjects }

@@ -1,5 +1,6 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { sentencesOf } from '../../lab/explanations/result'
 import { Button } from '../base/button'
 import { useWindowWidth } from '../base/window-width'
 import { showOnStage } from '../commands/go-to'
@@ -20,7 +21,7 @@ export function Narrator() {
   const lender = hasButtons ? undefined : lenders.find(({ action }) => action)
   const others = rest.filter((message) => hasButtons || !message.lendsAction || message.rows)
   const count = others.length + (first?.rows?.count ?? 0)
-  const { text, isCut } = useIsCut(first)
+  const { text, shown, isCut } = useFitted(first)
   const hasList = count > 0 || isCut
   const isOpen = messageListStore.use((state) => state.isOpen) && hasList
   useEffect(() => void (hasList || messageListStore(page).setState({ isOpen: false })), [hasList])
@@ -30,7 +31,7 @@ export function Narrator() {
       {first && <MessageSign message={first} />}
       <div ref={text} tabIndex={-1} className="narrator-text outline-none">
         <NoticeText isHidden={first?.id !== 'notice'} isPlain />
-        {first && first.id !== 'notice' && <Sentence message={first} />}
+        {shown && shown.id !== 'notice' && <Sentence message={shown} />}
       </div>
       <div className="narrator-buttons">
         {first && <MessageButtons message={{ ...first, action: (lender ?? first).action }} />}
@@ -65,18 +66,23 @@ export function Narrator() {
   )
 }
 
-/** Whether the line is too short for its message. */
-function useIsCut(message: Message | undefined) {
+/** Leaves out a message's last sentences until it fits the line. `isCut` unless all of it is shown. */
+function useFitted(message: Message | undefined) {
   const text = useRef<HTMLDivElement>(null)
-  const [isCut, setCut] = useState(false)
-  const windowWidth = useWindowWidth()
+  const isPresenting = presenterStore.use((state) => state.on)
+  const { size } = offersStore.use()
   // Measuring forces a layout, so a countdown's new digits don't repeat it.
   const length = (message?.text.length ?? 0) + (message?.detail?.length ?? 0)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: these decide whether the text fits
+  const room = [length, useWindowWidth(), isPresenting, size, message?.action?.label].join()
+  const [cut, setCut] = useState({ room, count: 0 })
+  const count = cut.room === room ? cut.count : 0
+  const sentences = sentencesOf(message?.detail ?? '')
   useLayoutEffect(() => {
-    setCut(text.current!.scrollHeight > text.current!.clientHeight + 2)
-  }, [length, windowWidth])
-  return { text, isCut }
+    const overflows = text.current!.scrollHeight > text.current!.clientHeight + 2
+    if (overflows && count <= sentences.length) setCut({ room, count: count + 1 })
+  }, [room, count, sentences.length])
+  const detail = sentences.slice(0, Math.max(0, sentences.length - count)).join(' ')
+  return { text, shown: message && { ...message, detail }, isCut: count > 0 }
 }
 
 /** In presenter mode, a click highlights the message's subjects on the stage, until the next click. */

@@ -59,7 +59,7 @@ export default function RemedyList() {
     <Offer
       id="remedies"
       rank={isUrgent ? 'task' : isMinor ? 'guide' : 'news'}
-      lendsAction={!isMinor && report?.isOpen === false}
+      lendsAction={report?.hasRemark === true}
       tone={stop ? 'busy' : isDone ? 'good' : fixesApply ? 'bad' : 'warn'}
       text={heading}
       isSilent={stop !== undefined}

@@ -19,7 +19,7 @@ spec:
       initContainers:
         - name: wait
           image: busybox:1.36
-          command: ["sh", "-c", "until nc -z orders 3306; do echo waiting for MySQL; sleep 2; done"]
+          command: ["sh", "-c", "until nc -z -w 2 orders 3306; do echo waiting for MySQL; sleep 2; done"]
       containers:
         - name: nginx
           image: nginx:1.27

@@ -1,0 +1,43 @@
+// Applies each example over the demo. examples.txt has the results, and `-u` rewrites it.
+import { expect, it } from 'vitest'
+import { openExampleTab, requestEditorAction } from '../../ui/editor/editor-commands'
+import { examples } from '../../ui/editor/examples'
+import { beginFirstVisit } from '../../ui/welcome/welcome-state'
+import { renderPage } from '../page/page'
+
+/** The examples whose point is that something doesn't work. */
+const broken =
+  `crash no-image no-command oom memory-pressure network-policy wrong-selector not-ready
+impatient too-big anti-affinity gate failing-job job-deadline missing-config quota non-root
+dead-webhook validating-policy`.split(/\s/)
+const transcript: string[] = []
+
+it.each(examples)('DG11: $id ends with a result', async (example) => {
+  const page = await renderPage({ spec: { masters: 1 }, run: { isFirstVisit: true } })
+  beginFirstVisit(page.session)
+  await page.until(() => expect(page.session.lab.get()?.traffic).toHaveLength(1), { every: '5s' })
+  openExampleTab(page.owner, example)
+  await page.wait()
+  requestEditorAction(page.owner, 'apply')
+  await page.wait()
+  const alarms = new Set<string>()
+  const report = () => page.session.lab.get()?.report
+  for (let seconds = 1; seconds < 30 || (report()?.isOpen && seconds < 300); seconds *= 3) {
+    await page.advance(`${seconds}s`)
+    const line = page.get('narrator').querySelector<HTMLElement>('span[data-tone]')!
+    expect(line.textContent).not.toMatch(/welcome|traffic was/)
+    if (/bad|warn/.test(line.dataset.tone ?? '')) alarms.add(line.textContent)
+  }
+  expect(report()?.isOpen).toBe(false)
+  expect(alarms.size > 0, [...alarms].join('\n')).toBe(broken.includes(example.id))
+  // The times and measurements depend on when the page's requests arrive.
+  const result = `${example.id}: ${report()?.text} ${report()?.detail}`
+  transcript.push(
+    result
+      .replace(/ after [^.]*\./, ' after …')
+      .replace(/[\d.]{7,}|\d+%/g, '…')
+      .trim(),
+  )
+})
+
+it('has these results', () => expect(transcript.join('\n')).toMatchFileSnapshot('examples.txt'))
