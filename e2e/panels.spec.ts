@@ -68,7 +68,7 @@ test('the inspector passes axe, and the page recovers from interruptions', async
   await test.step('a long fast-forward shows its progress, and can be stopped', async () => {
     // Midnight is almost a day of virtual time away.
     await playground.run("kubectl create cronjob daily --image=busybox:1.36 --schedule='0 0 * * *'")
-    await playground.advance('1s')
+    await playground.advance('3s')
     await expect(page.getByTestId('narrator')).toContainText('CronJob daily')
     await page.keyboard.press('j')
     const stop = page.getByTestId('stop-run')

@@ -39,7 +39,7 @@ test('a translated page keeps changing, and leaves names and reasons', async ({ 
     await playground.advance('1m')
     await expectTranslated(playground.service('web'), '1 of 2 ready')
     await expect(status).not.toContainText('is ready')
-    await expectTranslated(status, 'has sent no heartbeat')
+    await expectTranslated(status, 'will be replaced')
   })
 
   await test.step('the inspector, Explain, a close-up, the App view, tables and the terminal', async () => {

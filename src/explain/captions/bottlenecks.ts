@@ -151,7 +151,8 @@ export class Bottlenecks implements Narrator {
     const isServing = [index.pods.get(keyOf(pod)), ...index.podsOf(id)].some(isReady)
     if (isServing || now - seenAt >= episodeIdleMax) this.#episodes.delete(id)
     const text = `${nameOf(id)} has caught up. Its requests no longer wait for CPU time.`
-    if (isServing) this.#add({ tone: 'good', reason: 'Caught up', text }, pod, now)
+    if (isServing)
+      this.#add({ tone: 'good', reason: 'Caught up', isUndiagnosed: true, text }, pod, now)
   }
 
   #add(draft: Draft, pod: Pod, now: Micros): void {

@@ -110,7 +110,7 @@ function creationOutcome(
     const state = jobs[0] ? 'It has started a Job on its schedule.' : 'It needs no pods now.'
     const details = remarks[0] ? remarks : [created.length === 1 && state]
     const verb = isCron && !spec.suspend ? 'scheduled' : 'created'
-    const headline = `${subject} ${pluralize(created.length, 'was')} ${verb}.`
+    const headline = `${titles(created)} ${pluralize(created.length, 'was')} ${verb}.`
     return { headline, details, tone: 'plain' }
   }
   const pods = entries.reduce((sum, { counts }) => sum + (counts?.ready ?? 0), 0)

@@ -3,11 +3,13 @@
 import type { Pod } from '../../api/generated/core-v1'
 import type { Entry } from '../../lab/diagnosis/diagnosis'
 import type { Phase } from '../../lab/inspections/history'
-import type { Micros } from '../../sim/time'
+import { type Micros, seconds } from '../../sim/time'
 import { namesOrCount } from '../captions/narrator'
 import type { ObjectStore } from '../diagnosis/object-store'
 
 const phasesMax = 200
+/** A phase goes on after a shorter gap, as between a Job's pods. */
+const gapMax = seconds(2)
 
 /** The tone of each kind of phase. If several hold at once, the first one counts. */
 const phaseTones = {
@@ -42,7 +44,9 @@ export class Phases {
     if (open?.label === next?.label) return
     if (open) all.pop()
     if (open && open.from < time) all.push({ ...open, to: time })
-    if (next) all.push({ ...next, from: time })
+    const last = all.at(-1)
+    const resumes = last?.label === next?.label && time < (last?.to ?? 0) + gapMax
+    if (next) all.push({ ...next, from: resumes ? all.pop()!.from : time })
     if (all.length > phasesMax) all.shift()
   }
 }

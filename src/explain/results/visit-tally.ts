@@ -26,7 +26,7 @@ const shareCountMin = 10
 const stopped = 'requests still went to old pods that had stopped'
 /** Why a visit failed, and what avoids that. */
 const reasons = {
-  stopped: [stopped, 'a preStop sleep'],
+  stopped: [stopped, 'a preStop sleep delays their stop, which'],
   stoppedAfterHook: [stopped, 'a longer preStop sleep'],
   stoppedBeforeHook: [stopped, 'from now on, the new preStop hook'],
   starting: ['new pods got requests before they listened', 'a readiness probe'],
@@ -118,7 +118,7 @@ export class VisitTally {
     if (!cause) return this.#countText()
     const count = this.#countText(`, ${found.length > 1 ? 'mainly ' : ''}because ${cause}`)
     const [, second] = found[1] ?? []
-    const rest = second ? `, and ${second} the others` : ''
+    const rest = second ? `. ${capitalize(second)} avoids the others` : ''
     return `${count} ${remedy ? `${capitalize(remedy)} avoids that${rest}.` : gapRemedy}`.trim()
   }
 

@@ -44,6 +44,14 @@ describe('while explanations are hidden', () => {
     expect(await type('lab diagnose', 'question')).toContain('until you predict.\nexit 2')
   })
 
+  it('`lab result` refuses too', async () => {
+    expect(await type('lab result')).toMatch(/^There is no result yet/)
+    await type('kubectl create deployment web --image=nginx')
+    await engine.command([{ type: 'advance', by: '10s' }])
+    expect(await type('lab result', 'question')).toContain('until you predict.\nexit 2')
+    expect(await type('lab result')).toMatch(/^Running after \d s\. web has 1 pod ready\./)
+  })
+
   it('`lab eval` refuses only a check that reads the diagnosis', async () => {
     expect(await type(`lab eval "${check}"`, 'exercise')).toBe(refusal)
     expect(await type('lab eval "1 + 1"', 'exercise')).toBe('2\nexit 0\n')

@@ -185,7 +185,7 @@ function lostText({ count, wanted, machines, isRunning, fate }: LostFigures, whe
   const texts: { readonly [key in Fate]: string } = {
     unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
     untainted: `${lost}. The Node gets the taint that evicts ${them}${when}.`,
-    replaced: `${lost}, and will be replaced${when}.`,
+    replaced: `${lost}, and will be replaced${when}.${when && ' Kubernetes waits in case the node returns.'}`,
     evicted: `${lost}, and will be evicted${when}.`,
     returning: isRunning
       ? `${which} still ${count === 1 ? 'runs' : 'run'} on ${where}.`

@@ -67,7 +67,7 @@ export interface Caption {
   readonly action?: UserAction | undefined
   /** Whether the caption appears only in the transcript, and never as the latest news. */
   readonly isMinor?: boolean
-  /** Whether it reports a problem that has no entry in the diagnosis, so that no result names it. */
+  /** Whether it reports something that has no entry in the diagnosis, so that no result names it. */
   readonly isUndiagnosed?: boolean
 }
 

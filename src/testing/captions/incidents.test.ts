@@ -54,7 +54,7 @@ it("agrees with the pods' conditions and the traffic counters about a dead worke
   const from = c.now
   c.machine('worker-2').powerOff()
   c.advance(minutes(5))
-  expect(result()).toBe('')
+  expect(result()).toContain('will be replaced in')
   const isNewAndReady = () =>
     c
       .view(PODS)
@@ -63,16 +63,16 @@ it("agrees with the pods' conditions and the traffic counters about a dead worke
       ).length === 3
   c.until('three pods are ready', isNewAndReady)
   const to = c.now
-  c.advance(seconds(2))
+  c.advance(seconds(3))
   const { failed, answered, lastFailure } = c.state.traffic![0]!
   const [, healed, failing] =
-    /^Healed after (.*)\. A third of the visits failed during the first (\d+) s\.$/.exec(
+    /^Healed after (.*)\. A third of the visits failed during the first (\d+) s\./.exec(
       result(),
     ) ?? [result()]
   expect(healed).toBe(durationText(to - from))
   expect(Math.abs(seconds(Number(failing)) - (lastFailure!.at - from))).toBeLessThan(seconds(1.5))
   expect(failed / (5 * Number(failing))).toBeCloseTo(1 / 3, 1)
-  expect(phases()).toEqual(['unnoticed', 'waiting for worker-2', 'starting'])
+  expect(phases()).toEqual(['starting', 'unnoticed', 'waiting for worker-2', 'starting'])
 
   c.advance(minutes(1))
   const { visits, samples } = history()
@@ -122,7 +122,7 @@ it.each([
     'a bare pod',
     '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: nginx}]}}',
     {},
-    'Pod a is lost. It has no controller',
+    'It has no controller',
   ],
   [
     'a cluster without room',
@@ -196,15 +196,15 @@ it('reports a dead master, a lost quorum, and a deleted pod', () => {
   const leader = c.expectLeader()
   c.machine(leader).powerOff()
   c.advance(seconds(30))
-  expect(result()).toMatch(new RegExp(`^Healed after \\d+ s\\. ${c.etcdLeader} now leads etcd\\.`))
-  expect(phases()[0]).toBe('electing')
+  expect(result()).toMatch(new RegExp(`^Healed after \\d+ s\\. ${c.etcdLeader} now leads etcd`))
+  expect(phases()[1]).toBe('electing')
   c.delete(PODS, `default/${podsOf(c, 'web')[0]!.metadata.name}`)
   c.advance(seconds(10))
-  expect(result()).toMatch(/^Healed after \d s\.$/)
+  expect(result()).toMatch(/^Healed after .*\d s\. A controller replaces/)
   c.machine(c.expectLeader()).powerOff()
   stayBroken(seconds(10))
   expect([result(), phases().at(-1)]).toEqual([
-    expect.stringContaining('without a quorum'),
+    expect.stringContaining('has no quorum'),
     'no quorum',
   ])
 })

@@ -60,11 +60,11 @@ it('makes the back tier heavy in Details, and names it as the bottleneck', async
   expect(page.text('narrator')).toContain(
     'api is the bottleneck. Its requests wait because 1 pod is at its CPU limit.',
   )
-  expect(page.text('phase')).toContain('api overloaded')
+  expect(page.texts('phase').join()).toContain('api overloaded')
 
   await send(1)
   await page.advance('20s')
+  expect(page.text('narrator')).toContain('api has caught up.')
   await page.wait(10_000)
   expect(page.has('queue')).toBe(false)
-  expect(page.text('narrator')).toContain('api has caught up.')
 })

@@ -15,9 +15,9 @@ it('shows only the stage, the clock and captions in presenter mode', async () =>
     'clock',
   ])
   await page.act(page.machine('worker-2'), 'Power off')
-  expect(page.text('narrator')).toContain('worker-2 was powered off')
+  expect(page.text('narrator')).toContain('worker-2 is off, but its Node is still Ready.')
   await page.advance('1m')
-  expect(page.text('narrator')).toMatch(/worker-2 has sent no heartbeat for .+, so it is NotReady/)
+  expect(page.text('narrator')).toContain('worker-2 is off.')
 
   await page.press('{Escape}')
   expect(page.has('strip')).toBe(true)
@@ -30,7 +30,7 @@ it('announces changes to screen readers, unless the user switches that off', asy
   const page = await renderPage()
   await page.apply(web(2, 'nginx:1.27'))
   await page.settle()
-  await page.shows(() => expect(page.text('announcements')).toContain('web is ready'))
+  await page.shows(() => expect(page.text('announcements')).toContain('Running after'))
   await page.act(page.get('machine', { etcdRole: 'leader' }), 'Power off')
   await page.until(() => expect(page.text('announcements')).toContain('now leads etcd'))
 

@@ -159,7 +159,7 @@ describe('objects', () => {
     expect(textOf(document.body)).not.toContain(reason)
     setExercise(page.owner, undefined)
     await page.shows(() => expect(inspector.text('verdict')).toContain(reason))
-    await page.shows(() => expect(page.text('caption')).toContain(reason))
+    await page.shows(() => expect(page.text('result')).toContain(reason))
     const [restartAt] = /at \d\d:\d\d:\d\d/.exec(inspector.text('next')) ?? []
     expect(inspector.text('verdict')).toContain(restartAt)
   })

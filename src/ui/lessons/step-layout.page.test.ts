@@ -41,7 +41,7 @@ spec: { containers: [{ name: cache, image: "redis:7", env: [{ name: TZ, value: U
   await page.command({ type: 'typeLine', session: 'test', line: move })
   await page.advance('1m')
   if (page.has('more-messages')) await page.click('more-messages')
-  expect(page.text('status')).toContain("The scheduler on master-1 isn't running")
+  expect(page.text('narrator')).toContain("The scheduler on master-1 isn't running")
 })
 
 it('shows the command of a gesture only once the step is done', async () => {

@@ -35,14 +35,14 @@ it('neither calls a worker NotReady nor evicts its pod once it is back', async (
   const page = await openApp(1)
   await power(page, 'powerOff', 'worker-2')
   await page.advance('20s')
-  expect(narration(page)).toMatch(/In \d+ s, worker-2 becomes NotReady/)
+  expect(narration(page)).toMatch(/still Ready.*Kubernetes notices that in \d+ s/)
   await page.advance('70s')
   expect(narration(page)).toMatch(
     /1 of 3 pods is lost on worker-2, and will be replaced in \d:\d\d/,
   )
   await power(page, 'powerOn', 'worker-2')
   const seen = await watch(page, 30)
-  const afterReturn = seen.filter((text) => /on again and Ready|in time/.test(text))
+  const afterReturn = seen.filter((text) => /pods ready|Recovered/.test(text))
   expect(afterReturn).not.toEqual([])
   expect(afterReturn.join()).not.toMatch(/is NotReady|evicted|eviction in/)
   expect(seen.join()).not.toMatch(/pod failed|stuck/)
@@ -53,7 +53,7 @@ it('counts down to no eviction beside Ready workers while the load balancer is o
   await page.click('visitors-toggle')
   await power(page, 'powerOff', 'lb-1')
   await page.advance('2m')
-  expect(page.text('status')).toContain('The load balancer is off')
+  expect(page.text('result')).toContain('The load balancer is off')
   expect(page.pods().map(textOf).join()).not.toContain('eviction')
   expect(page.text('visitors')).toContain('All succeed')
   expect(page.text('visitors')).not.toContain('down')
@@ -66,8 +66,10 @@ it('names a worker that dies while all masters are off', async () => {
   expect(page.text('narrator')).toContain('Pods keep running')
   await power(page, 'powerOff', 'worker-1')
   await page.advance('30s')
-  expect(page.text('status')).toMatch(/All masters are off\. worker-1 is off/)
-  expect(page.text('status')).not.toContain('Pods keep running')
+  expect(page.text('result')).toMatch(
+    /All masters are off\. Some requests still go to a pod on worker-1/,
+  )
+  expect(page.text('result')).not.toContain('Pods keep running')
   expect(page.text('graph')).not.toContain("doesn't need the masters")
 })
 
@@ -75,7 +77,7 @@ it('says that an update is stuck, and counts down to nothing after its rollback'
   const page = await openApp(1)
   await page.apply(web(3, 'ngnix:1.28'))
   await page.advance('30s')
-  expect(narration(page)).toContain('The update of web is stuck, and 3 old pods still serve.')
+  expect(narration(page)).toContain('web is stuck in its update, and 3 old pods still serve.')
   const line = 'kubectl rollout undo deploy/web'
   await page.command({ type: 'typeLine', session: 'test', line })
   const seen = await watch(page, 8)
@@ -87,7 +89,7 @@ it("mentions no standby and no client's error while the only master restarts", a
   const page = await openApp(1)
   await power(page, 'powerOff', 'master-1')
   await page.advance('30s')
-  expect(page.text('status')).toContain('The master is off.')
+  expect(page.text('result')).toContain('The master is off.')
   await power(page, 'powerOn', 'master-1')
   const seen = await watch(page, 45)
   expect(seen.join()).not.toMatch(/standby|Last error|dial tcp|0 of 1/i)

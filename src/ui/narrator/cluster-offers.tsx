@@ -1,4 +1,5 @@
 // What the narrator says about the cluster: the latest action's report, or else its status or a caption.
+
 import { Suspense, useEffect, useRef, useState } from 'react'
 import { textAt } from '../../lab/explanations/caption'
 import { type ActionReport, fitLine, wordingOf } from '../../lab/explanations/result'
@@ -20,6 +21,7 @@ import { useLab, useValue } from '../session/sources/hooks'
 import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
 import { announce } from '../session/view/announce'
 import { type Message, Offer } from '../session/view/offer'
+import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
 import { NoticeOffer } from './offers'
 
@@ -135,7 +137,7 @@ function useAnnouncement(report: ActionReport | undefined): void {
   const { page } = useSession()
   const heard = useRef({ step: 0, wordings: new Set<string>() })
   useEffect(() => {
-    if (!report || report.tone === 'busy') return
+    if (!report || report.tone === 'busy' || !viewStore(page).getState().announces) return
     if (heard.current.step !== report.step)
       heard.current = { step: report.step, wordings: new Set() }
     const wording = wordingOf(report.tone === 'good' ? { ...report, detail: '' } : report)

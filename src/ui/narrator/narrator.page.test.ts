@@ -38,11 +38,9 @@ it('shows the most urgent message, lists the others, and announces each once', a
   const page = await renderPage({ spec })
   const timesHeard = listen(page)
   await page.click(page.role('button', 'Power off worker-2'))
-  expect(page.text('caption')).toMatch(
-    /^worker-2 was powered off\. In \d+ s, worker-2 becomes NotReady/,
-  )
+  expect(page.text('progress')).toMatch(/^worker-2 is off, but its Node is still Ready/)
   await page.advance('1m')
-  expect(await messages(page)).toEqual(['caption', 'status'])
+  expect(await messages(page)).toEqual(['result'])
 
   await page.apply(lackingSecret)
   await page.until(() => page.get('remedies'))
@@ -62,7 +60,7 @@ it('shows the most urgent message, lists the others, and announces each once', a
   setItem.mockRestore()
   await page.advance('5s')
   expect((await messages(page)).slice(0, 2)).toEqual(['apply-failure', 'remedies'])
-  const texts = ['no heartbeat', 'Waiting for the network', 'Apply failed', "can't store"]
+  const texts = ['Healed after', 'Waiting for the network', 'Apply failed', "can't store"]
   expect(texts.map(timesHeard)).toEqual([1, 1, 1, 1])
 })
 
@@ -75,12 +73,32 @@ it('lists a lost quorum behind an outage and an unsaved tab, whose warning can b
   tabsStore(page.owner).setState(({ active }) => ({ unpersisted: [active] }))
   reportOutage('test', 'network')
   await page.wait()
-  expect((await messages(page)).slice(0, 3)).toEqual(['outage', 'unsaved-tabs', 'status'])
+  expect((await messages(page)).slice(0, 3)).toEqual(['outage', 'unsaved-tabs', 'result'])
 
   reportOutage('test', undefined)
   await page.wait()
   await page.click(page.role('button', /^Hide: A tab won't survive/))
-  expect(page.text('status')).toContain('quorum')
+  expect(page.text('result')).toContain('quorum')
+})
+
+it('announces a result once, and no count on the way', async () => {
+  const page = await renderPage({ spec })
+  const timesHeard = listen(page)
+  await page.apply(web(6, 'nginx:1.27'))
+  await page.until(() => page.get('result'), { every: '300ms' })
+  await page.click(page.role('button', 'Power off worker-2'))
+  await page.until(() => page.get('result'), { every: '40s', within: '8m' })
+  await page.advance('1m')
+  const texts = ['Running after', 'of 6 pods ready', 'will be replaced', 'Healed after']
+  expect(texts.map(timesHeard)).toEqual([1, 0, 1, 1])
+})
+
+it("leads from a result to its cause's line", async () => {
+  const page = await renderPage({ spec })
+  await page.apply(web(1, 'ngnix:1.27'))
+  await page.click(await page.until(() => page.role('button', 'Show the line')))
+  const { value, selectionStart } = document.activeElement as HTMLTextAreaElement
+  expect(value.slice(selectionStart)).toMatch(/^.{0,8}ngnix/)
 })
 
 it('keeps Undo until the next action, even one that is typed', async () => {
@@ -100,31 +118,32 @@ it('keeps an error in sight when a caption arrives, until it expires', async () 
   await page.command({ type: 'powerOff', machine: 'worker-2' })
   expect(page.text('narrator')).toMatch(/^There is no such machine\.\d more$/)
   await page.wait(8000)
-  expect(page.text('narrator')).toMatch(/^worker-2 was powered off/)
+  expect(page.text('narrator')).toMatch(/^worker-2 is off/)
 })
 
-it('never leads with good news above a broken Service, and keeps its cause from an exercise', async () => {
+it('names a broken Service beside good news, and keeps its cause from an exercise', async () => {
   const page = await renderPage({ spec })
   const line = 'kubectl create service clusterip lost --tcp=80'
   await page.command({ type: 'typeLine', session: 'test', line })
   await page.advance('30s')
   await page.apply(web(1, 'nginx:1.27'))
   await page.advance('30s')
-  expect(page.text('status')).toMatch(/^Requests to Service lost fail. No pod has .* web is ready/)
+  expect(page.text('result')).toMatch(/^Running after .* Service lost is still stuck/)
+  expect(page.get('result').dataset.tone).toBe('warn')
 
   setExercise(page.owner, 0)
   await page.wait()
-  expect(page.text('narrator')).not.toMatch(/No pod|healthy/)
+  expect(page.text('narrator')).not.toMatch(/No pod|stuck|Running|healthy/)
 })
 
-it("highlights a caption's subjects on a click in presenter mode", async () => {
+it("highlights an action's subjects on a click in presenter mode", async () => {
   const page = await renderPage({ spec })
   await page.click(page.role('button', 'Power off worker-2'))
   await page.click('presenter-toggle')
   const rule = () => page.get('narrator').querySelector('style')?.textContent
-  await page.click('caption')
+  await page.click('progress')
   expect(rule()).toContain('worker-2')
-  await page.click('caption')
+  await page.click('progress')
   expect(rule()).toBeUndefined()
 })
 

@@ -14,7 +14,7 @@ it("leads with the result until the user's next action, and charts its phases", 
   expect(page.text('narrator')).toMatch(/^Healed after 5 min \d+ s\./)
   expect(page.has('undo')).toBe(true)
   expect(page.all('phase').map(textOf).join()).toMatch(
-    /^unnoticed \d+ s,waiting for worker-2, 5 min.*,starting \d s$/,
+    /^starting \d s,unnoticed \d+ s,waiting for worker-2, 5 min.*,starting \d s$/,
   )
   await page.click('enlarge-timeline')
   await page.shows(() => expect(page.text('chart')).toContain('Ready pods of web 2 of 2'))
@@ -28,5 +28,5 @@ it("leads with the result until the user's next action, and charts its phases", 
   await page.click('undo')
   await page.advance('1m')
   await page.wait(20_000)
-  expect(page.has('result')).toBe(false)
+  expect(page.text('result')).toMatch(/^worker-2 is back. Running pods never move/)
 })
