@@ -5,7 +5,7 @@ import { type Systemd, systemdName } from '../../cli/login/systemd'
 import type { ApiServer } from '../../control-plane/apiserver/server'
 import type { KubeScheduler } from '../../control-plane/scheduler/kube-scheduler'
 import type { Machinery, PolicyBlock, ProcessFacts } from '../../explain/diagnosis/facts'
-import type { ClusterSpec } from '../../lab/spec/spec'
+import { type ClusterSpec, managedOf } from '../../lab/spec/spec'
 import { storageDriverOf } from '../../lab/spec/storage-driver'
 import type { Kubelet } from '../../node/kubelet/kubelet'
 import { kernelNetwork } from '../../node/network/kernel'
@@ -47,6 +47,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
   return {
     state,
     isHosted: spec.hosted,
+    repairsMasters: managedOf(spec) !== 'plain',
     makesCalls: spec.calls === true,
     storageDriver: spec.storage ? storageDriverOf(spec).name : undefined,
     disturbedAt: () => (disturbedAt ??= latestDisturbance(sim)),

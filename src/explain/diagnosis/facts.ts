@@ -66,8 +66,10 @@ export interface Machinery {
     | 'provider'
     | 'storage'
   >
-  /** Whether a provider runs the masters, and restarts those that fail. */
+  /** Whether a provider runs the masters. */
   readonly isHosted: boolean
+  /** Whether it also restarts those that fail. */
+  readonly repairsMasters: boolean
   /** Whether stand-ins make the calls that their configuration names. */
   readonly makesCalls: boolean
   /** Undefined unless the cluster came with a CSI driver. */

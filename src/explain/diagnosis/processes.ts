@@ -19,7 +19,7 @@ const restartTime = seconds(5)
 /** Whether a machine has power, or is going to get it without the user. */
 export function willHavePower(context: DiagnosisContext, id: string): boolean {
   const { power, role } = context.machine(id) ?? {}
-  const isRepaired = context.machinery?.isHosted === true && role === 'master'
+  const isRepaired = context.machinery?.repairsMasters === true && role === 'master'
   return power === 'on' || power === 'booting' || isRepaired
 }
 

@@ -6,7 +6,7 @@ import { findCondition, isReady, readyCondition } from '../../api/machinery/cond
 import { isPodActive, isPodTerminal } from '../../api/machinery/pod-phase'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { isStandIn } from '../../lab/calls/stand-in-images'
-import type { Counts, Verdict } from '../../lab/diagnosis/diagnosis'
+import { areStaggered, type Counts, type Verdict } from '../../lab/diagnosis/diagnosis'
 import { seconds } from '../../sim/time'
 import { brokenCallVerdict } from './calls'
 import { podContainers } from './containers'
@@ -45,9 +45,13 @@ export function podsVerdict(wanted: number, findings: readonly PodFinding[]): Ve
   const machines = [...new Set(lost.flatMap((one) => one.machines))].sort()
   const isRunning = lost.every((one) => one.isRunning)
   const total = Math.max(wanted, findings.length)
+  const alike = findings
+    .map((one) => one.verdict)
+    .filter(({ wait }) => wait?.type === verdict?.wait?.type)
+  const isStaggered = areStaggered(alike)
   return {
     ...verdict!,
-    cause: { ...cause, count: lost.length, wanted: total, machines, isRunning },
+    cause: { ...cause, count: lost.length, wanted: total, machines, isRunning, isStaggered },
   }
 }
 

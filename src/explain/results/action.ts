@@ -84,6 +84,8 @@ export interface Outcome {
   readonly tone: 'good' | 'plain' | 'warn'
   /** What avoids a time without a ready pod. Undefined if nothing does. */
   readonly gapRemedy?: string | undefined
+  /** What Kubernetes didn't do, which comes before the details. */
+  readonly notes?: readonly string[]
   /** See `ActionReport`. */
   readonly hasRemark?: boolean
   /** True if pods are still stopping or being evicted, and the action isn't done before. */
@@ -118,7 +120,7 @@ export class Action {
   isRollback = false
   /** As of the latest assessment. Undefined if that found a problem. */
   outcome: Outcome | undefined
-  /** What is surprising about the present state, such as a worker that stays empty. */
+  /** What is surprising about its problems, such as pods that keep running. */
   notes: readonly string[] = []
 
   constructor(step: CauseStep, earlier: Diagnosis | undefined) {

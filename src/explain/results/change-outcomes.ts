@@ -30,8 +30,8 @@ const evictionRetryTime = seconds(6)
 export const after = (micros: Micros): string =>
   `after ${micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)}`
 
-const titleOf = ({ object }: Change) =>
-  `${object.kind} ${object.metadata.name}`.replace(/^Node /, '')
+const titleOf = ({ object: { kind, metadata }, verb }: Change) =>
+  kind === 'Node' && verb === 'uncordoned' ? metadata.name : `${kind} ${metadata.name}`
 const idOf = ({ object }: Change) => objectId(nameOf(object))
 const titles = (changes: readonly Change[]) => namesOrCount(changes.map(titleOf), 'object')
 
@@ -79,6 +79,31 @@ function completionOf(object: KubeObject): string | null | undefined {
   return phase === 'Succeeded' ? containerStatuses?.[0]?.state?.terminated?.finishedAt : undefined
 }
 
+/** Returns what the action's objects lack although they are `ok`, such as an external address. */
+function remarksOf({ changes }: Action, { entries }: Diagnosis): readonly string[] {
+  return entries
+    .filter(({ id, cause }) => cause && changes.has(id))
+    .map((one) =>
+      longText(one, 0).replace(/\b[Ii]t\b/, () => `${one.object?.kind} ${one.object?.name}`),
+    )
+}
+
+/** For any other action. A taint or a label can make a controller replace pods. */
+export function plainOutcome(action: Action, diagnosis: Diagnosis): Outcome {
+  const remarks = remarksOf(action, diagnosis)
+  const names = action
+    .restoredIn(diagnosis)
+    .flatMap(
+      ({ id, counts, object }) => (counts?.wanted && !action.changes.has(id) && object?.name) || [],
+    )
+  const restored = names[0] && `After that, ${wholeAgainText(names)}`
+  const details = [...remarks, restored]
+  return { headline: changesText(action), details, tone: 'plain', hasRemark: remarks.length > 0 }
+}
+
+export const wholeAgainText = (names: readonly string[]): string =>
+  `${namesOrCount(names, 'workload')} ${names[1] ? 'have all their' : 'has all its'} pods again.`
+
 function creationOutcome(
   action: Action,
   created: readonly Change[],
@@ -96,14 +121,7 @@ function creationOutcome(
     const details = [job || `${subject} ${has} succeeded.`]
     return { headline: `Completed ${after(end - action.from)}.`, details, tone: 'good' }
   }
-  const remarks = diagnosis.entries
-    .filter(({ id, cause }) => cause && action.changes.has(id))
-    .map((one) =>
-      longText(one, facts.now).replace(
-        /\b[Ii]t\b/,
-        () => `${one.object?.kind} ${one.object?.name}`,
-      ),
-    )
+  const remarks = remarksOf(action, diagnosis)
   const isCron = created.every((one) => one.object.kind === 'CronJob')
   if (isCron || entries.every(({ counts }) => counts?.wanted === 0)) {
     const jobs = facts.objects.controlledBy('Job', object)

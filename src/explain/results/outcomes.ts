@@ -1,4 +1,5 @@
 // What came of an action that has no problem left: an incident's end, or a machine's new state.
+
 import type { LabCommand } from '../../lab/commands/commands'
 import { alarmTexts, machineNames, machineOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
@@ -7,9 +8,15 @@ import { capitalize, formatList, pluralize } from '../../lab/explanations/words'
 import { quorumOf } from '../../lab/quorum'
 import type { Facts } from '../diagnosis/facts'
 import type { Action, Incident, Outcome } from './action'
-import { after, changeOutcome, changesText, repairOutcome } from './change-outcomes'
+import { after, changeOutcome, changesText, plainOutcome, repairOutcome } from './change-outcomes'
+import { outcomeSurprises } from './surprises'
 
-export function outcomeOf(action: Action, diagnosis: Diagnosis, facts: Facts): Outcome {
+export const outcomeOf = (action: Action, diagnosis: Diagnosis, facts: Facts): Outcome => ({
+  ...chooseOutcome(action, diagnosis, facts),
+  notes: outcomeSurprises(action, diagnosis, facts),
+})
+
+function chooseOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outcome {
   const incident = incidentOutcome(action, diagnosis, facts)
   const change = changeOutcome(action, diagnosis, facts)
   if (incident && change?.tone === 'good')
@@ -17,11 +24,8 @@ export function outcomeOf(action: Action, diagnosis: Diagnosis, facts: Facts): O
   return (
     (change?.isPending ? change : (incident ?? change)) ??
     machineOutcome(action, diagnosis, facts) ??
-    repairOutcome(action, diagnosis) ?? {
-      headline: changesText(action),
-      details: [],
-      tone: 'plain',
-    }
+    repairOutcome(action, diagnosis) ??
+    plainOutcome(action, diagnosis)
   )
 }
 
@@ -48,7 +52,7 @@ function incidentOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Ou
     details: [
       ...leaderTexts(incident, facts),
       restartText(action),
-      isReplaced && 'A controller replaces each of its pods that is deleted.',
+      isReplaced && !isHelped && 'A controller replaces each of its pods that is deleted.',
     ],
     tone: 'good',
     gapRemedy: 'Another replica avoids that.',

@@ -10,7 +10,7 @@ import { type Micros, seconds } from '../../sim/time'
 import { namesOrCount } from '../captions/narrator'
 import type { Facts } from '../diagnosis/facts'
 import { type Action, isObstacle, type Outcome } from './action'
-import { changesText, jobText } from './change-outcomes'
+import { changesText, jobText, wholeAgainText } from './change-outcomes'
 import { isRolloutVerb } from './changes'
 import { outcomeOf } from './outcomes'
 
@@ -40,16 +40,19 @@ export function reportOf(
   // The diagnosis can be a moment ahead of the latest assessment.
   const outcome = !obstacles[0] && (action.outcome ?? outcomeOf(action, diagnosis, sources.facts()))
   const isOpen = action.isOpen || !action.outcome
+  // An earlier action's harm that lasts has nothing to do with this one's progress.
+  const isForeign = action.incident?.harm.some(({ id }) => !action.touched.has(id))
+  const incident = isForeign ? undefined : action.incident
   // A container that has only just started may still crash.
   const isEarly =
-    isOpen && !action.outcome?.isPending && (action.incident || workloadsOf(action, diagnosis)[0])
+    isOpen && !action.outcome?.isPending && (incident || workloadsOf(action, diagnosis)[0])
   if (outcome && !isEarly) {
     const [tone, statements] = describeOutcome(action, outcome, { diagnosis, now })
     const { hasRemark } = outcome
     return { ...report(isOpen && tone !== 'warn' ? 'busy' : tone, statements, isOpen), hasRemark }
   }
   // A machine that is off since an earlier action leads only beside another fault.
-  const hasFault = action.incident || problems.some(({ type }) => type === 'machine')
+  const hasFault = incident || problems.some(({ type }) => type === 'machine')
   const own = new Set(problems)
   const isTold = (one: Entry) => own.has(one) || (hasFault && one.type === 'machine')
   const told = diagnosis.entries.filter(isTold).map((one) => asBooting(action, one))
@@ -63,9 +66,9 @@ export function reportOf(
     ? []
     : progressOf(action, diagnosis, now)
   const statements = [...alarms, ...progress]
-  const isFault = told.some((one) => isAlarm(one) && (one.state === 'stuck' || action.incident))
+  const isFault = told.some((one) => isAlarm(one) && (one.state === 'stuck' || incident))
   const tone = isStuck ? 'bad' : isFault ? 'warn' : 'busy'
-  const done = action.incident && outcome ? 'The cluster works again.' : changesText(action)
+  const done = incident && outcome ? 'The cluster works again.' : changesText(action)
   const rest = [isStuck && healedText(action, diagnosis), endOfLine, ...others]
   return report(
     tone,
@@ -79,8 +82,7 @@ function healedText({ incident }: Action, { entries }: Diagnosis): string | unde
   const names = entries
     .filter(({ id, counts, state }) => counts?.wanted && state === 'ok' && incident?.hit.has(id))
     .map(nameOf)
-  const has = names[1] ? 'have all their' : 'has all its'
-  return names[0] && `${namesOrCount(names, 'workload')} ${has} pods again.`
+  return names[0] && wholeAgainText(names)
 }
 
 /** A machine starts one process after the other, which would change the line several times a second. */
@@ -152,10 +154,10 @@ function countText({ changes }: Action, workloads: readonly Entry[]): string {
 /** An outcome never stands alone above something that is broken. */
 function describeOutcome(
   action: Action,
-  { headline, details, tone, gapRemedy }: Outcome,
+  { headline, details, tone, gapRemedy, notes = [] }: Outcome,
   { diagnosis, now }: { readonly diagnosis: Diagnosis; readonly now: Micros },
 ): readonly [ActionReport['tone'], Statements] {
-  const { incident, laterVisits, notes } = action
+  const { incident, laterVisits } = action
   const isOver = incident && !incident.harm[0]
   const tally = isOver ? incident.visits : action.visits
   const isMachineFault = isOver && !action.changesBy('deleted')[0]

@@ -18,7 +18,7 @@ import { ChangeReader, mergeChanges } from './changes'
 import { outcomeOf } from './outcomes'
 import { Phases } from './phases'
 import { reportOf } from './report'
-import { surprisesOf } from './surprises'
+import { faultSurprises } from './surprises'
 import { VisitTally } from './visit-tally'
 
 /** The lab commands that only send requests, or prepare a copy of a cluster. They are no actions. */
@@ -203,7 +203,7 @@ export class Results {
     if (action.isOpen) action.incident?.update(diagnosis, previous, time)
     const obstacles = problems.filter(isObstacle)
     action.outcome = obstacles[0] ? undefined : outcomeOf(action, diagnosis, facts)
-    action.notes = surprisesOf(action, diagnosis, facts)
+    action.notes = faultSurprises(diagnosis, facts)
     this.phases.update([...obstacles, ...(action.incident?.harm ?? [])], objects, time)
     const waits = problems.flatMap(({ wait }) => wait ?? [])
     action.isOpen &&= waits.length > 0 || !this.#isSettled(action, now)

@@ -11,14 +11,16 @@ import type { Facts } from '../diagnosis/facts'
 import { podSpecReferences } from '../references/pod-spec-references'
 import type { Action } from './action'
 
-export function surprisesOf(action: Action, diagnosis: Diagnosis, facts: Facts): readonly string[] {
-  const isDone = action.outcome !== undefined
-  return [
-    withoutApi(diagnosis),
-    stillRunning(diagnosis, facts),
-    isDone && emptyWorkers(action, diagnosis, facts),
-    isDone && oldConfiguration(action, facts),
-  ].filter((text) => typeof text === 'string')
+export const faultSurprises = (diagnosis: Diagnosis, facts: Facts): readonly string[] =>
+  [withoutApi(diagnosis), stillRunning(diagnosis, facts)].flatMap((text) => text ?? [])
+
+export function outcomeSurprises(
+  action: Action,
+  diagnosis: Diagnosis,
+  facts: Facts,
+): readonly string[] {
+  const own = [emptyWorkers(action, diagnosis, facts), oldConfiguration(action, facts)]
+  return [...own, action.incident && stillRunning(diagnosis, facts)].flatMap((text) => text ?? [])
 }
 
 /** Whether a pod is the user's, and could run on any worker. */

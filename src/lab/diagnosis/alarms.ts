@@ -4,7 +4,7 @@ import type { Micros } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import { endOfLine, sentencesOf } from '../explanations/result'
 import { formatCount, formatList } from '../explanations/words'
-import type { Entry } from './diagnosis'
+import { areStaggered, type Entry } from './diagnosis'
 import { leadText, longText, problemsOf, sourceText } from './text'
 
 /** The control plane's causes whose words already name the machines. */
@@ -127,13 +127,14 @@ function lostPodsText(group: readonly Entry[], now: Micros): string {
   const causes = group.flatMap(({ cause }) => (cause?.type === 'podsLost' ? cause : []))
   const sum = (key: 'count' | 'wanted') => causes.reduce((total, one) => total + one[key], 0)
   const machines = [...new Set(causes.flatMap((one) => one.machines))].sort()
-  const cause = { ...causes[0]!, count: sum('count'), wanted: sum('wanted'), machines }
-  const last = group.reduce((a, b) => ((b.wait?.until ?? 0) > (a.wait?.until ?? 0) ? b : a))
-  const text = longText({ ...last, cause }, now)
+  const isStaggered = areStaggered(group) || causes.some((one) => one.isStaggered)
+  const cause = { ...causes[0]!, count: sum('count'), wanted: sum('wanted'), machines, isStaggered }
+  const first = group.reduce((a, b) => ((b.wait?.until ?? 0) < (a.wait?.until ?? 0) ? b : a))
+  const text = longText({ ...first, cause }, now)
   const names = group.map(({ object }) => object?.name ?? '')
   const subject = names.length > 2 ? formatCount(names.length, 'workload') : formatList(names)
   if (cause.fate === 'noController') return text.replace(/^The pod/, () => `Pod ${subject}`)
-  return last.state === 'stuck'
+  return first.state === 'stuck'
     ? `${subject} can't heal yet. ${text}`
     : `In ${subject}, ${text.replace(/^The/, 'the')}`
 }

@@ -174,9 +174,13 @@ interface LostFigures {
   /** Whether their containers still run, as on a machine that is only cut off. */
   readonly isRunning: boolean
   readonly fate: Fate
+  /** True if their deadlines differ, so that the wait is only that of the first. */
+  readonly isStaggered?: boolean
 }
 
-function lostText({ count, wanted, machines, isRunning, fate }: LostFigures, when: string): string {
+function lostText(figures: LostFigures, first: string): string {
+  const { count, wanted, machines, isRunning, fate, isStaggered } = figures
+  const when = first && isStaggered ? `, starting${first}` : first
   const where = names(machines, 'node')
   const which =
     wanted === 1 && count === 1 ? 'The pod' : `${count} of ${Math.max(count, wanted)} pods`
@@ -185,7 +189,7 @@ function lostText({ count, wanted, machines, isRunning, fate }: LostFigures, whe
   const texts: { readonly [key in Fate]: string } = {
     unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
     untainted: `${lost}. The Node gets the taint that evicts ${them}${when}.`,
-    replaced: `${lost}, and will be replaced${when}.${when && ' Kubernetes waits in case the node returns.'}`,
+    replaced: `${lost}, and will be replaced${when}.${when && ' Kubernetes waits in case the machine returns.'}`,
     evicted: `${lost}, and will be evicted${when}.`,
     returning: isRunning
       ? `${which} still ${count === 1 ? 'runs' : 'run'} on ${where}.`

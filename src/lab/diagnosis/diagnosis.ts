@@ -1,7 +1,7 @@
 // What works in a cluster at one instant, what doesn't, and why. `explain/diagnosis` computes it.
 
 import type { StepObject } from '../../sim/causes'
-import type { Micros } from '../../sim/time'
+import { type Micros, seconds } from '../../sim/time'
 import type { Cause } from './causes'
 
 /**
@@ -134,4 +134,10 @@ export function entryOf(diagnosis: Diagnosis | undefined, id: string): Entry | u
   const entries = entriesCache.get(diagnosis) ?? new Map(diagnosis.entries.map((e) => [e.id, e]))
   entriesCache.set(diagnosis, entries)
   return entries.get(id)
+}
+
+/** Whether the deadlines of some verdicts are too far apart for one countdown. */
+export function areStaggered(verdicts: readonly Verdict[]): boolean {
+  const ends = verdicts.flatMap(({ wait }) => wait?.until ?? [])
+  return Math.max(...ends) - Math.min(...ends) > seconds(2)
 }

@@ -89,6 +89,12 @@ const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[]
     'lab splitNetwork master-3,worker-1 master-1,master-2,worker-2,worker-3,lb-1',
     'lab healNetwork',
   ],
+  [
+    'Hosted masters, and two workers in turn',
+    { masters: 3, hosted: true },
+    'lab powerOff master-1',
+    'lab powerOff worker-1; sleep 70; lab powerOff worker-2',
+  ],
 ]
 
 /** Types a line, and returns each new wording up to the result. */
