@@ -46,6 +46,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
   let disturbedAt: Micros | undefined
   return {
     state,
+    hasRegistered: (id) => programOf<Kubelet>(sim.machine(id), 'kubelet')?.hasRegistered === true,
     isHosted: spec.hosted,
     repairsMasters: managedOf(spec) !== 'plain',
     makesCalls: spec.calls === true,

@@ -217,7 +217,8 @@ function deafVerdict(
 ): Verdict {
   const machinery = context.machinery as Machinery
   const { pod, targetPort = 0 } = backend as Backend & { readonly pod: Pod }
-  const { name } = pod.metadata
+  const { name, deletionTimestamp } = pod.metadata
+  if (deletionTimestamp) return waiting({ type: 'stopping', pod: name }, 'controller')
   const open = machinery.openPorts(pod)
   const starts = (pod.status.containerStatuses ?? []).map(({ state }) =>
     context.timeOf(state?.running?.startedAt),

@@ -82,6 +82,8 @@ export interface Machinery {
   hasExpiredCertificate(master: string): boolean
   /** Whether `--controllers` leaves out a controller, such as `replicaset-controller`. */
   isControllerOff(name: string): boolean
+  /** Whether a machine's kubelet has registered its Node, which it does only once after its start. */
+  hasRegistered(machine: string): boolean
   /** Whether IP forwarding is off on a machine that is on. */
   isForwardingOff(machine: string): boolean
   /** Whether all of a pod's regular containers really run. */

@@ -157,7 +157,8 @@ function reportedVerdict(context: DiagnosisContext, machine: string): Verdict {
   const isJoining = hasNoNetwork
     ? now < context.timeOf(lastTransitionTime) + joinTime / 3
     : now < since + joinTime
-  if (isJoining) return { ...waiting({ type: 'joining', machine }, 'boot'), source }
+  const isDeleted = !node && machinery?.hasRegistered(machine)
+  if (isJoining && !isDeleted) return { ...waiting({ type: 'joining', machine }, 'boot'), source }
   if (!node) return stuck({ type: 'noNode', machine }, source)
   return stuck(
     { type: hasNoNetwork ? 'noPodNetwork' : 'notReady', machine, message },

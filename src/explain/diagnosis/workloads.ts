@@ -48,10 +48,20 @@ export function podsVerdict(wanted: number, findings: readonly PodFinding[]): Ve
   const alike = findings
     .map((one) => one.verdict)
     .filter(({ wait }) => wait?.type === verdict?.wait?.type)
+  const ready = findings.filter(({ standing }) => standing === 'ready').length
+  const hasOtherTrouble = ready + lost.length < total
   const isStaggered = areStaggered(alike)
   return {
     ...verdict!,
-    cause: { ...cause, count: lost.length, wanted: total, machines, isRunning, isStaggered },
+    cause: {
+      ...cause,
+      count: lost.length,
+      wanted: total,
+      machines,
+      isRunning,
+      isStaggered,
+      hasOtherTrouble,
+    },
   }
 }
 

@@ -19,6 +19,8 @@ export class Incident {
   readonly from: Micros
   /** The ids of the entries that it has harmed. */
   readonly hit = new Set<string>()
+  /** Those of them that were stuck for a mistake before. */
+  readonly #mistaken = new Set<string>()
   readonly inactiveRoles = new Set<string>()
   readonly visits: VisitTally
   /** The entries that are harmed, as of the latest assessment. */
@@ -62,9 +64,13 @@ export class Incident {
     })
     if (this.harm.length > 0) this.to = time
     this.harm = diagnosis.entries.filter(
-      (one) => one.state !== 'ok' && (this.hit.has(one.id) || isHarm(one)),
+      (one) =>
+        one.state !== 'ok' &&
+        (isHarm(one) || (this.hit.has(one.id) && !this.#mistaken.has(one.id))),
     )
     for (const { id, cause } of this.harm) {
+      const before = this.hit.has(id) ? undefined : entryOf(previous, id)
+      if (before?.state === 'stuck' && !isHarm(before)) this.#mistaken.add(id)
       this.hit.add(id)
       this.hadElection ||= cause?.type === 'electing'
       if (cause?.type === 'takeover') for (const role of cause.roles) this.inactiveRoles.add(role)
@@ -75,7 +81,9 @@ export class Incident {
 /** Whether a fault has reached the control plane, DNS or the user's app. */
 export const isHarm = (entry: Entry): boolean =>
   entry.state !== 'ok' &&
-  (entry.type === 'control-plane' || (entry.type !== 'machine' && isFromFault(entry)))
+  (entry.type === 'control-plane' ||
+    !!entry.counts?.lost ||
+    (entry.type !== 'machine' && isFromFault(entry)))
 
 /** What came of an action, apart from the present problems and the visits. */
 export interface Outcome {
@@ -108,6 +116,8 @@ export class Action {
   laterVisits = new VisitTally()
   /** The diagnosis before it. Undefined for a run's first action. */
   readonly earlier: Diagnosis | undefined
+  /** The visits of the action before, if they were failing when this one began. */
+  earlierFailures: VisitTally | undefined
   /** Its latest input. */
   step: CauseStep
   /** Its latest lab command. Undefined if it has none. */

@@ -7,6 +7,7 @@ import { hasCondition } from '../../api/machinery/conditions'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { parseTime } from '../../api/machinery/time'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
+import { writeOf } from '../../client/causes'
 import { wordsOf } from '../../lab/diagnosis/causes'
 import { type Diagnosis, entryOf, machineId, objectId } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
@@ -62,7 +63,9 @@ export function changeOutcome(
     return rolloutOutcome(action, rollouts)
   if (created[0]) return creationOutcome(action, created, { diagnosis, facts })
   if (scaled[0]) return scalingOutcome(action, scaled)
-  return deletionOutcome(action, facts)
+  const deletion = deletionOutcome(action, facts)
+  const repairs = repairOutcome(action, diagnosis)?.details ?? []
+  return deletion && { ...deletion, details: [...deletion.details, ...repairs] }
 }
 
 const isBatch = ({ kind }: KubeObject) => kind === 'Job' || kind === 'CronJob'
@@ -176,7 +179,11 @@ function rolloutOutcome(action: Action, rollouts: readonly Change[]): Outcome {
 
 function scalingOutcome(action: Action, scaled: readonly Change[]): Outcome {
   const details = scaled.map(({ object, before, step }) => {
-    const [from, to = 0] = [replicasOf(before), replicasOf(object)]
+    // An autoscaler's figures explain only its latest step.
+    const [from, to = 0] = [
+      replicasOf(step.actor === 'user' ? before : writeOf(step)?.before),
+      replicasOf(object),
+    ]
     const range = `${from === to ? 'back' : `from ${from}`} to ${formatCount(to, 'pod')}`
     return step.actor === 'user'
       ? `${object.metadata.name} went ${range}.`
@@ -223,7 +230,10 @@ function drainOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outco
   const moved = bare[0]
     ? `Nothing replaces ${titles(bare)}, which had no controller.`
     : own[0] && `${own.length} of your pods ${pluralize(own.length, 'was')} evicted.`
-  const headline = `Drained ${node} ${after(Math.max(action.to, ...evicted.map(({ writtenAt }) => writtenAt)) - action.from)}.`
+  // A drain that a budget held up began before this action.
+  const wasBlocked = entryOf(action.earlier, machineId(node))?.cause?.type === 'drainBlocked'
+  const end = Math.max(action.to, ...evicted.map(({ writtenAt }) => writtenAt))
+  const headline = `Drained ${node}${wasBlocked ? '' : ` ${after(end - action.from)}`}.`
   return {
     headline,
     details: [moved, rule],

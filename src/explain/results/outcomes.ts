@@ -63,7 +63,7 @@ function leaderTexts({ hadElection, inactiveRoles }: Incident, { machinery }: Fa
   const roles = [...inactiveRoles].sort()
   const leader = machinery && !machinery.isHosted && quorumOf(machinery.state).leader
   const clauses = [
-    hadElection && leader && `${leader.machine} now leads etcd`,
+    hadElection && leader && `${leader.machine} leads etcd`,
     roles[0] && `${formatList(roles)} ${pluralize(roles.length, 'is')} active again`,
   ].filter(Boolean)
   return clauses[0] ? [`${clauses.join(', and ').replace(/^the/, capitalize)}.`] : []

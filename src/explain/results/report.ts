@@ -6,6 +6,7 @@ import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
 import { leadText, longText, problemsOf } from '../../lab/diagnosis/text'
 import { type ActionReport, endOfLine, fitLine } from '../../lab/explanations/result'
 import { formatCount, pluralize } from '../../lab/explanations/words'
+import { recentSeconds } from '../../lab/state'
 import { type Micros, seconds } from '../../sim/time'
 import { namesOrCount } from '../captions/narrator'
 import type { Facts } from '../diagnosis/facts'
@@ -69,7 +70,14 @@ export function reportOf(
   const isFault = told.some((one) => isAlarm(one) && (one.state === 'stuck' || incident))
   const tone = isStuck ? 'bad' : isFault ? 'warn' : 'busy'
   const done = incident && outcome ? 'The cluster works again.' : changesText(action)
-  const rest = [isStuck && healedText(action, diagnosis), endOfLine, ...others]
+  const isUnexplained =
+    action.laterVisits.hasRecentFailure(now) && obstacles.every(({ counts }) => counts?.ready)
+  const rest = [
+    isUnexplained && action.laterVisits.recentText(),
+    isStuck && healedText(action, diagnosis),
+    endOfLine,
+    ...others,
+  ]
   return report(
     tone,
     [...(statements[0] ? statements : [done]), ...rest],
@@ -135,20 +143,23 @@ function countText({ changes }: Action, workloads: readonly Entry[]): string {
     const state = workloads.some(isRollout) ? 'up to date' : 'ready'
     return `${count} of ${workloads.length} workloads ${pluralize(count, 'is')} ${state}.`
   }
-  const { wanted = 0, ready = 0, old } = entry.counts ?? {}
+  const { wanted = 0, ready = 0, old, reportedReady } = entry.counts ?? {}
   const name = nameOf(entry)
   if (entry.wait?.type === 'schedule') return `CronJob ${name} waits for its schedule.`
   const job = changes.get(entry.id)?.object
   if (job?.kind === 'Job') return jobText(job as Job)
   if (entry.object?.kind.endsWith('Job')) return `${entry.object.kind} ${name} is starting a pod.`
-  if ((isRollout(entry) || old) && entry.state !== 'ok') {
-    // Until its controller has seen the new template, the diagnosis counts no pod as old.
-    const fresh = ready - (old ?? (entry.cause?.type === 'reconciling' ? ready : 0))
+  // Until its controller has seen the new template, the diagnosis counts no pod as old.
+  if (isRollout(entry) && old === undefined && entry.cause?.type === 'reconciling')
+    return `${name} has another pod template now.`
+  if (old || (isRollout(entry) && old === 0)) {
+    const fresh = ready - old
     return `${name} is replacing its pods. ${fresh} of ${formatCount(wanted, 'new pod')} ${pluralize(wanted === 1 ? 1 : fresh, 'is')} ready.`
   }
-  if (ready > wanted || wanted === 0)
-    return `${name} is going down to ${formatCount(wanted, 'pod')}.`
-  return `${name} has ${ready} of ${formatCount(wanted, 'pod')} ready.`
+  if (wanted === 0 && changes.get(entry.id)?.verb === 'created') return `${name} has no pods yet.`
+  if (ready > wanted || wanted === 0) return `${name} now asks for ${formatCount(wanted, 'pod')}.`
+  const belief = reportedReady === undefined ? '' : `, and the API still reports ${reportedReady}`
+  return `${name} has ${ready} of ${formatCount(wanted, 'pod')} ready${belief}.`
 }
 
 /** An outcome never stands alone above something that is broken. */
@@ -173,12 +184,13 @@ function describeOutcome(
     return ['warn', [!isOver && headline, laterVisits.recentText(), ...notes, ...machines]]
   }
   // Failures before or after the action would make its count look wrong beside the timeline.
-  const wasDown = action.earlier?.entries.some(
-    (one) => one.type === 'service' && one.state === 'stuck',
-  )
-  const counted = !action.isOpen && !laterVisits.last && (isOver || !wasDown) && visits
+  const wasDown = action.earlierFailures && tally === action.visits
+  const isRed = wasDown && [action.earlierFailures, tally].some((one) => one?.hasRecentFailure(now))
+  const lag =
+    isRed && tone === 'good' && `Visitors still counts the failures of the last ${recentSeconds} s.`
+  const counted = !action.isOpen && !laterVisits.last && !wasDown && visits
   const [first, last] = tally.last || isOver ? [counted] : [undefined, tone === 'good' && counted]
-  const [second, ...rest] = [first, ...notes, ...details, last].filter(Boolean)
+  const [second, ...rest] = [first, ...notes, ...details, last, lag].filter(Boolean)
   if (!broken[0]) return [tone, [headline, second, ...rest, ...machines]]
   const names = namesOrCount(
     alarms.map(({ object }) => (object ? `${object.kind} ${object.name}` : 'DNS')),
@@ -186,5 +198,8 @@ function describeOutcome(
   )
   const still = `${names} ${pluralize(alarms.length, 'is')} still stuck.`
   const isShort = second && fitLine([headline, second, still]).more.length === 0
-  return ['warn', [headline, isShort && second, still, second, ...broken, ...rest, ...machines]]
+  return [
+    'warn',
+    [headline, isShort && second, still, endOfLine, second, ...broken, ...rest, ...machines],
+  ]
 }

@@ -163,8 +163,11 @@ export class Results {
   }
 
   #begin(step: CauseStep): Action {
-    const { incident } = this.#action ?? {}
+    const { incident, visits, laterVisits } = this.#action ?? {}
     this.#action = new Action(step, this.#diagnosis)
+    this.#action.earlierFailures = [laterVisits, visits].find((one) =>
+      one?.hasRecentFailure(step.time),
+    )
     if (incident?.harm[0]) this.#action.incident = incident
     this.#problems = []
     this.#isCommandPaused = false
@@ -200,7 +203,8 @@ export class Results {
     this.#problems = problems
     action.note(problems)
     this.#openIncident(action, facts, diagnosis)
-    if (action.isOpen) action.incident?.update(diagnosis, previous, time)
+    if (action.isOpen || action.incident?.harm[0])
+      action.incident?.update(diagnosis, previous, time)
     const obstacles = problems.filter(isObstacle)
     action.outcome = obstacles[0] ? undefined : outcomeOf(action, diagnosis, facts)
     action.notes = faultSurprises(diagnosis, facts)

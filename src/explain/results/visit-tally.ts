@@ -7,7 +7,7 @@ import { slowVisitSeconds, type TrafficResponse } from '../../lab/commands/comma
 import { capitalize, durationText, formatCount } from '../../lab/explanations/words'
 import { recentSeconds } from '../../lab/state'
 import { hopText } from '../../lab/traffic/hop-text'
-import { failedHopsOf, hopsOfCall } from '../../lab/traffic/hops'
+import { failedHopsOf, type Hop, hopsOfCall } from '../../lab/traffic/hops'
 import { type Micros, seconds } from '../../sim/time'
 import type { Visit } from '../captions/cluster-facts'
 
@@ -70,6 +70,8 @@ export class VisitTally {
   last: Visit | undefined
   /** When the latest failed visit ended. */
   #failedAt = Number.NEGATIVE_INFINITY
+  /** The first failure of the latest kind. The latest would name another pod several times a second. */
+  #example: Hop | undefined
   #hasVisits = false
   #hasSlowVisits = false
   #failedCount = 0
@@ -81,6 +83,9 @@ export class VisitTally {
     if (!visit.failure) return
     const reason = reasonOf(visit.failure, pods)
     this.#countByReason.set(reason, (this.#countByReason.get(reason) ?? 0) + 1)
+    const [hop] = failedHopsOf(visit.failure.hops ?? [])
+    if (hop?.type !== this.#example?.type || !this.hasRecentFailure(visit.endedAt))
+      this.#example = hop
     this.#failedCount++
     this.#failedAt = visit.endedAt
     if (!this.first || visit.number < this.first.number) this.first = visit
@@ -92,9 +97,9 @@ export class VisitTally {
     return now < this.#failedAt + seconds(recentSeconds)
   }
 
-  /** Says where the latest visit failed, for failures that the diagnosis doesn't explain. */
+  /** Names where a recent visit failed, for failures that the diagnosis doesn't explain. */
   recentText(): string {
-    const [hop] = failedHopsOf(this.last?.failure?.hops ?? [])
+    const hop = this.#example
     return `Visits have failed in the last ${recentSeconds} s. ${hop ? hopText(hop) : ''}`.trim()
   }
 

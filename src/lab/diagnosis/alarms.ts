@@ -128,7 +128,16 @@ function lostPodsText(group: readonly Entry[], now: Micros): string {
   const sum = (key: 'count' | 'wanted') => causes.reduce((total, one) => total + one[key], 0)
   const machines = [...new Set(causes.flatMap((one) => one.machines))].sort()
   const isStaggered = areStaggered(group) || causes.some((one) => one.isStaggered)
-  const cause = { ...causes[0]!, count: sum('count'), wanted: sum('wanted'), machines, isStaggered }
+  const hasOtherTrouble =
+    group.reduce((all, { counts }) => all + (counts?.ready ?? 0), sum('count')) !== sum('wanted')
+  const cause = {
+    ...causes[0]!,
+    count: sum('count'),
+    wanted: sum('wanted'),
+    machines,
+    isStaggered,
+    hasOtherTrouble,
+  }
   const first = group.reduce((a, b) => ((b.wait?.until ?? 0) < (a.wait?.until ?? 0) ? b : a))
   const text = longText({ ...first, cause }, now)
   const names = group.map(({ object }) => object?.name ?? '')

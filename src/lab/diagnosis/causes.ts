@@ -76,7 +76,9 @@ const controlPlaneCauses = {
   ],
   apiSilent: ({ message }: { message?: string | undefined }) => [
     'API unreachable',
-    message ? `The API fails with ${quote(message)}.` : "The API doesn't respond yet.",
+    message
+      ? `The API fails with ${quote(message)}.`
+      : 'Clients are still reconnecting to the API.',
   ],
   certificateExpired: () => [
     'certificate expired',
@@ -121,7 +123,7 @@ const machineCauses = {
   /** `process` is such as `the kubelet`. */
   processDown: (down: On & { process: string; isReturning: boolean }) => [
     down.isReturning ? 'restarting' : 'stopped',
-    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? 'is starting' : "isn't running"}.`,
+    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? "isn't ready yet" : "isn't running"}.`,
   ],
   noForwarding: ({ machine }: On) => [
     'no IP forwarding',
@@ -174,6 +176,8 @@ interface LostFigures {
   /** Whether their containers still run, as on a machine that is only cut off. */
   readonly isRunning: boolean
   readonly fate: Fate
+  /** True if another pod isn't ready either, so that “1 of 3” would mislead. */
+  readonly hasOtherTrouble?: boolean
   /** True if their deadlines differ, so that the wait is only that of the first. */
   readonly isStaggered?: boolean
 }
@@ -182,21 +186,23 @@ function lostText(figures: LostFigures, first: string): string {
   const { count, wanted, machines, isRunning, fate, isStaggered } = figures
   const when = first && isStaggered ? `, starting${first}` : first
   const where = names(machines, 'node')
-  const which =
-    wanted === 1 && count === 1 ? 'The pod' : `${count} of ${Math.max(count, wanted)} pods`
+  // A DaemonSet stops wanting a lost pod, so its total would differ from its card's.
+  const isShare = !figures.hasOtherTrouble && fate !== 'tied'
+  const some = isShare ? `${count} of ${Math.max(count, wanted)} pods` : formatCount(count, 'pod')
+  const which = wanted === 1 && count === 1 ? 'The pod' : some
   const lost = `${which} ${pluralize(count, 'is')} ${isRunning ? 'out of reach' : 'lost'} on ${where}`
   const [it, them] = count === 1 ? ['Its pod is', 'it'] : ['Its pods are', 'them']
   const texts: { readonly [key in Fate]: string } = {
     unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
-    untainted: `${lost}. The Node gets the taint that evicts ${them}${when}.`,
+    untainted: `${lost}. The countdown to eviction begins${first || " with the Node's taint"}.`,
     replaced: `${lost}, and will be replaced${when}.${when && ' Kubernetes waits in case the machine returns.'}`,
     evicted: `${lost}, and will be evicted${when}.`,
     returning: isRunning
-      ? `${which} still ${count === 1 ? 'runs' : 'run'} on ${where}.`
+      ? `Kubernetes waits for the status of ${formatCount(count, 'running pod')} on ${where}.`
       : `${which} ${count === 1 ? 'comes' : 'come'} back with ${where}.`,
     stopping: `${which} ${count === 1 ? 'stops' : 'stop'} with ${where}.`,
     noControlPlane: `${lost}. Without the control plane, nothing replaces ${them}.`,
-    noWorker: `${lost}. No other worker can take ${them}.`,
+    noWorker: `${lost}. No other worker can run a replacement.`,
     notEvicted: `${lost}. So many Nodes are NotReady that Kubernetes evicts nothing.`,
     stillHeard: `${lost}. Heartbeats still arrive from there, so nothing replaces ${them}.`,
     tolerated: `${lost}. Its toleration has no time limit, so nothing evicts ${them}.`,
@@ -440,7 +446,7 @@ const referenceCauses = {
   ],
   deadEndpoint: (dead: On & { isRemoved: boolean; stranger?: string }, when: string) => [
     'dead endpoint',
-    `${dead.stranger ? `Some requests reach ${dead.stranger}, which has a pod's old address on ${dead.machine}` : `Some requests still go to a pod on ${dead.machine}, and fail`}. ${dead.isRemoved ? `That ends${when || ' when its endpoint is removed'}` : 'Nothing can remove its endpoint'}.`,
+    `${dead.stranger ? `Some requests reach ${dead.stranger}, which has a pod's old address on ${dead.machine}` : `Requests still go to a pod on ${dead.machine}, and those fail`}. ${dead.isRemoved ? `That ends${when || ' when its endpoint is removed'}` : 'Nothing can remove its endpoint'}.`,
   ],
   staleRules: ({ machine }: On) => [
     'outdated rules',

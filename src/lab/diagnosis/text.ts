@@ -38,7 +38,7 @@ export function leadText({ type, object, state, counts, cause, isPartial }: Entr
   }
   const { wanted, ready, old } = counts
   if (old && state === 'stuck' && cause?.type !== 'podsLost') {
-    return `${name} is stuck in its update, and ${formatCount(old, 'old pod')} still ${old === 1 ? 'serves' : 'serve'}.`
+    return `${name} is stuck in its update, and ${formatCount(old, 'old pod')} ${old === 1 ? 'is' : 'are'} still ready.`
   }
   if (ready >= wanted || /Job$/.test(kind)) return `${name} is ${state}.`
   return wanted === 1 ? `${name} isn't ready.` : `${name} has ${ready} of ${wanted} pods ready.`

@@ -162,6 +162,10 @@ export class Kubelet implements Process, ShutdownInhibitor {
     return this.#options.configuration
   }
 
+  get hasRegistered(): boolean {
+    return this.#nodeStatus.node.metadata.uid !== undefined
+  }
+
   start(): void {
     this.#env.note('program.version', this.#options.version)
     this.#env.spawn(this.#pollManifests())

@@ -178,7 +178,7 @@ it('names a worker that dies while the masters are off', () => {
   expect(result()).not.toContain('worker')
   c.machine('worker-1').powerOff()
   stayBroken(seconds(10))
-  expect(result()).toContain('Some requests still go to a pod on worker-1, and fail.')
+  expect(result()).toContain('Requests still go to a pod on worker-1, and those fail.')
 })
 
 it('has healed only while the whole app works', () => {
@@ -196,7 +196,7 @@ it('reports a dead master, a lost quorum, and a deleted pod', () => {
   const leader = c.expectLeader()
   c.machine(leader).powerOff()
   c.advance(seconds(30))
-  expect(result()).toMatch(new RegExp(`^Healed after \\d+ s\\. ${c.etcdLeader} now leads etcd`))
+  expect(result()).toMatch(new RegExp(`^Healed after \\d+ s\\. ${c.etcdLeader} leads etcd`))
   expect(phases()[1]).toBe('electing')
   c.delete(PODS, `default/${podsOf(c, 'web')[0]!.metadata.name}`)
   c.advance(seconds(10))

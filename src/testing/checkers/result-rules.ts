@@ -1,3 +1,4 @@
+import { nodeDeletionCause } from '../../client/causes'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import type { ActionReport } from '../../lab/explanations/result'
 import { type Micros, seconds } from '../../sim/time'
@@ -12,6 +13,30 @@ export const machinesCalled = (line: string, predicate: string): readonly string
   [...line.matchAll(RegExp(`((?:\\w+-\\d+,? (?:and )?)+)(?:is|are) ${predicate}`, 'g'))].flatMap(
     ([, names = '']) => names.match(/\w+-\d+/g) ?? [],
   )
+
+/** Yields what would be wrong with each claim about pods and Nodes, and whether the claim holds. */
+function* claimsOf(
+  line: string,
+  entries: Diagnosis['entries'],
+  c: Scenario,
+): Generator<readonly [string, boolean]> {
+  const workload = (name?: string) => entries.find((one) => one.counts && one.object?.name === name)
+  if (/^(Healed|Recovered)/.test(line))
+    yield ['comes before a lost pod is replaced', !entries.some(({ counts }) => counts?.lost)]
+  for (const [, name] of line.matchAll(/(\S+) is replacing its pods/g)) {
+    yield ['has no old pods', workload(name)?.counts?.old !== undefined]
+  }
+  const share = /(?:^|\. )(?:In (\S+),|(\S+) can't heal yet\.) (\d+) of (\d+) pods/g
+  for (const [, first, second, lost, all] of line.matchAll(share)) {
+    const { ready } = workload(first ?? second)?.counts ?? {}
+    yield ['implies that the other pods are ready', ready === Number(all) - Number(lost)]
+  }
+  for (const [, id = ''] of line.matchAll(/(\S+) is on, and its Node will be Ready/g)) {
+    const deletion = c.sim.causes.step(nodeDeletionCause(c.sim.causes, id).steps[0] ?? 0)
+    const startedAt = c.sim.machine(id)?.process('kubelet')?.startedAt ?? 0
+    yield ['is about a deleted Node', !deletion || deletion.time < startedAt]
+  }
+}
 
 /** Checks the report of the latest action against a diagnosis, which the other rules have checked. */
 export class ResultRules {
@@ -46,6 +71,7 @@ export class ResultRules {
     check('DG12', !/undefined|NaN|-\d+ of/.test(line.replace(/\w-\d/g, '')), 'lacks a figure')
     const countsDown = / (with)?in (\d+ s|\d+:\d\d)\./.test(line)
     check('DG12', !countsDown || waiting.some(({ wait }) => wait?.until), 'counts down to nothing')
+    for (const [fault, holds] of claimsOf(line, entries, this.#c)) check('DG12', holds, fault)
     for (const [predicate, power] of Object.entries({ off: 'off', back: 'on' })) {
       for (const id of machinesCalled(line, predicate))
         check('DG12', sim.machine(id)?.power === power, `is wrong about ${id}`)

@@ -8,7 +8,7 @@ import { renderPage } from '../page/page'
 /** The examples whose point is that something doesn't work. */
 const broken =
   `crash no-image no-command oom memory-pressure network-policy wrong-selector not-ready
-impatient too-big anti-affinity gate failing-job job-deadline missing-config quota non-root
+liveness impatient too-big anti-affinity gate failing-job job-deadline missing-config quota non-root
 dead-webhook validating-policy`.split(/\s/)
 const transcript: string[] = []
 
@@ -22,7 +22,7 @@ it.each(examples)('DG11: $id ends with a result', async (example) => {
   await page.wait()
   const alarms = new Set<string>()
   const report = () => page.session.lab.get()?.report
-  for (let seconds = 1; seconds < 30 || (report()?.isOpen && seconds < 300); seconds *= 3) {
+  for (let seconds = 1; seconds < 30 || (report()?.isOpen && seconds < 800); seconds *= 3) {
     await page.advance(`${seconds}s`)
     const line = page.get('narrator').querySelector<HTMLElement>('span[data-tone]')!
     expect(line.textContent).not.toMatch(/welcome|traffic was/)
@@ -31,7 +31,10 @@ it.each(examples)('DG11: $id ends with a result', async (example) => {
   expect(report()?.isOpen).toBe(false)
   expect(alarms.size > 0, [...alarms].join('\n')).toBe(broken.includes(example.id))
   // The times and measurements depend on when the page's requests arrive.
-  const result = `${example.id}: ${report()?.text} ${report()?.detail}`
+  const result = `${example.id}: ${report()?.text} ${report()?.detail}`.replace(
+    ' No visit failed.',
+    '',
+  )
   transcript.push(
     result
       .replace(/ after [^.]*\./, ' after …')

@@ -1,10 +1,13 @@
 // The narrator's lines after ordinary actions on the demo's app. `-u` rewrites transcripts.txt.
+
 import { expect, it } from 'vitest'
 import { wordingOf } from '../../lab/explanations/result'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { demoManifest } from '../../lessons/demo/manifest'
 import { millis, minutes, seconds } from '../../sim/time'
 import { workload } from '../captions/demo'
+import { InvariantReporter } from '../checkers/reporter'
+import { ResultRules } from '../checkers/result-rules'
 import { type Scenario, scenario } from '../scenario/scenario'
 
 const apply = (yaml: string) => `echo '${yaml}' | kubectl apply -f -`
@@ -90,6 +93,24 @@ const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[]
     'lab healNetwork',
   ],
   [
+    'One trouble after another',
+    {},
+    'kubectl delete node worker-3',
+    'lab restart worker-3',
+    'kubectl create pdb all --selector=app=welcome --min-available=3',
+    '(sleep 20; kubectl delete pdb all) & kubectl drain worker-2 --ignore-daemonsets',
+    'kubectl scale deploy welcome --replicas=0',
+    'kubectl uncordon worker-2; kubectl scale deploy welcome --replicas=3',
+    `${patch('livenessProbe: {httpGet: {path: /nope, port: 80}}')}; sleep 40`,
+    undo,
+    apply(
+      '{"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "none"}, "spec": {"podSelector": {}}}',
+    ),
+    patch('image: ngnix'),
+    'kubectl delete netpol none',
+    'lab powerOff worker-1',
+  ],
+  [
     'Hosted masters, and two workers in turn',
     { masters: 3, hosted: true },
     'lab powerOff master-1',
@@ -101,15 +122,19 @@ const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[]
 function follow(c: Scenario, line: string): readonly string[] {
   const typed = c.inject('test', () => c.cluster.type({ session: 'a', line }))
   const start = c.now
+  const rules = new ResultRules(new InvariantReporter(c.sim), c)
   const lines: string[] = []
   let [wording, openAt, isTyping] = ['', start, true]
   if (typeof typed !== 'string') typed.onDone(() => (isTyping = false))
   while (c.now < openAt + seconds(12)) {
-    c.advance(c.now < start + minutes(1) ? millis(250) : seconds(1))
+    // The first samples are dense, because Auto holds the clock between a controller's steps.
+    const pause = c.now < start + minutes(1) ? millis(250) : seconds(1)
+    c.advance(c.now < start + millis(200) ? millis(5) : pause)
     const report = c.cluster.results.report(c.cluster.recentDiagnosis)
     if (isTyping || report?.isOpen) openAt = c.now
     c.expect('the action has a result', c.now < start + minutes(10))
     if (!report || report.actedAt < start || wordingOf(report) + report.isOpen === wording) continue
+    rules.sample(report, c.cluster.recentDiagnosis)
     wording = wordingOf(report) + report.isOpen
     lines.push(`  ${report.isOpen ? '…' : '='} ${report.tone}: ${report.text} ${report.detail}`)
   }

@@ -32,7 +32,7 @@ it('announces changes to screen readers, unless the user switches that off', asy
   await page.settle()
   await page.shows(() => expect(page.text('announcements')).toContain('Running after'))
   await page.act(page.get('machine', { etcdRole: 'leader' }), 'Power off')
-  await page.until(() => expect(page.text('announcements')).toContain('now leads etcd'))
+  await page.until(() => expect(page.text('announcements')).toContain('leads etcd'))
 
   await page.act(page.get('page-menu-toggle'), 'Settings…')
   await page.press(' {Escape}', page.role('switch', /Announcements/))

@@ -67,17 +67,26 @@ it('names a worker that dies while all masters are off', async () => {
   await power(page, 'powerOff', 'worker-1')
   await page.advance('30s')
   expect(page.text('result')).toMatch(
-    /All masters are off\. Some requests still go to a pod on worker-1/,
+    /All masters are off\. Requests still go to a pod on worker-1/,
   )
   expect(page.text('result')).not.toContain('Pods keep running')
   expect(page.text('graph')).not.toContain("doesn't need the masters")
+})
+
+it("doesn't call the only app partly down, or its front page working", async () => {
+  const page = await openApp(1)
+  await page.click('visitors-toggle')
+  await page.advance('3s')
+  await power(page, 'powerOff', 'worker-1', 'worker-2', 'worker-3')
+  expect(page.text('visitors')).not.toMatch(/Partly|Front page/)
+  await page.until(() => expect(page.text('visitors')).toContain('web is down'))
 })
 
 it('says that an update is stuck, and counts down to nothing after its rollback', async () => {
   const page = await openApp(1)
   await page.apply(web(3, 'ngnix:1.28'))
   await page.advance('30s')
-  expect(narration(page)).toContain('web is stuck in its update, and 3 old pods still serve.')
+  expect(narration(page)).toContain('web is stuck in its update, and 3 old pods are still ready.')
   const line = 'kubectl rollout undo deploy/web'
   await page.command({ type: 'typeLine', session: 'test', line })
   const seen = await watch(page, 8)

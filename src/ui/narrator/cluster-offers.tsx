@@ -2,7 +2,7 @@
 
 import { Suspense, useEffect, useRef, useState } from 'react'
 import { textAt } from '../../lab/explanations/caption'
-import { type ActionReport, fitLine, wordingOf } from '../../lab/explanations/result'
+import { type ActionReport, endOfLine, fitLine, wordingOf } from '../../lab/explanations/result'
 import { lazyComponent } from '../base/lazy-component'
 import { SECOND } from '../base/time'
 import { useNews } from '../commands/news'
@@ -71,7 +71,15 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
       .map((text, at) => offer({ id: 'further', rank: 'news', tone: 'plain', text }, `${at}`))
       .reverse()
   if (report && !leads(status, report)) {
-    const { isOpen, tone, text, detail, more } = report
+    const { isOpen, tone } = report
+    const stale = status.tone === 'silent' && 'The cards show the last known state.'
+    const { text, detail, more } = fitLine([
+      report.text,
+      report.detail,
+      stale,
+      endOfLine,
+      ...report.more,
+    ])
     const action = field && { label: 'Show the line', run: field.show }
     const id = isOpen && tone !== 'bad' ? 'progress' : 'result'
     const { subjects } = activityOf(session).captions().findLast(isInput) ?? {}

@@ -101,6 +101,32 @@ it("leads from a result to its cause's line", async () => {
   expect(value.slice(selectionStart)).toMatch(/^.{0,8}ngnix/)
 })
 
+it('reports an Apply that changes nothing, and a result after one that failed', async () => {
+  const page = await renderPage({ spec })
+  await page.apply(web(1, 'nginx:1.27'))
+  await page.advance('10s')
+  await page.click('apply')
+  expect(page.text('narrator')).toMatch(/^Nothing changed/)
+  await page.apply(web(-1, 'nginx:1.27'))
+  await page.advance('5s')
+  await page.wait(8000)
+  expect(page.has('apply-failure')).toBe(true)
+  const line = 'kubectl -n kube-system scale deploy coredns --replicas=0'
+  await page.command({ type: 'typeLine', session: 'test', line })
+  await page.until(() => expect(page.text('result')).toContain('DNS has no pods'))
+})
+
+it("neither shows nor announces a result while a lesson's question is open", async () => {
+  const page = await renderPage({ hash: '#lesson=first-manifest&step=2' })
+  await page.shows(() => expect(page.get('lesson').dataset.phase).toBe('question'))
+  const timesHeard = listen(page)
+  await page.command({ type: 'typeLine', session: 'test', line: 'kubectl run a --image=nginx' })
+  await page.advance('10s')
+  expect([await messages(page), timesHeard('Running after')]).toEqual([['status'], 0])
+  await page.click(page.all('lesson-choice')[0]!)
+  expect(page.text('result')).toMatch(/^Running after/)
+})
+
 it('keeps Undo until the next action, even one that is typed', async () => {
   const page = await renderPage({ spec })
   await page.click(page.role('button', 'Power off worker-2'))

@@ -1,10 +1,14 @@
 // The messages that every page with a narrator has: the latest notice, a failed Apply and an outage.
-import { useSyncExternalStore } from 'react'
+
+import { useMemo, useSyncExternalStore } from 'react'
 import { currentOutage, subscribeToOutage } from '../../site/outage'
 import { hasOutageLine, outageText } from '../base/outage-notice'
+import { SECOND } from '../base/time'
 import { isAccessDenied } from '../commands/access/forbidden-help'
 import { setDialog } from '../commands/dialog-state'
 import { useSession } from '../session/owners/contexts'
+import { timeOf } from '../session/owners/session'
+import { useLab } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'
 import type { Notice } from '../session/view/ui-state'
 import { applyFailureStore } from '../session/work/apply-failure'
@@ -20,9 +24,20 @@ export function NoticeOffer({ notice }: { readonly notice: Notice }) {
 
 export function ApplyFailureOffer() {
   const failure = applyFailureStore.use((state) => state.failure)
+  const session = useSession()
+  const failedAt = useMemo(() => (failure ? timeOf(session) : 0), [session, failure])
+  const isOld = useLab((lab) => (lab?.report?.actedAt ?? 0) > failedAt + SECOND, [failedAt])
   if (!failure) return null
   const action = { label: 'Show error', run: failure.show }
-  return <Offer id="apply-failure" rank="task" tone="bad" text={failure.sentence} action={action} />
+  return (
+    <Offer
+      id="apply-failure"
+      rank={isOld ? 'news' : 'task'}
+      tone="bad"
+      text={failure.sentence}
+      action={action}
+    />
+  )
 }
 
 export function OutageOffer() {

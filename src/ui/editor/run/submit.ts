@@ -7,6 +7,7 @@ import { usedDefinitions } from '../../commands/manifest/new-definitions'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { subjectOfPath } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'
+import { notify } from '../../session/view/ui-state'
 import { recordDefaultNamespace } from './kubectl-namespace'
 import { type ManifestAction, type ManifestSource, runManifest } from './manifest-command'
 import type { FileRange, Message } from './message'
@@ -80,6 +81,12 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
   const succeeded = outcomes.filter(({ operation }) => operation !== undefined)
   const failed = outcomes.filter(({ failure }) => failure)
   if (action === 'apply' || action === 'delete') notifyChanges(session, options, succeeded)
+  const unchanged = succeeded.filter(({ operation }) => operation === 'unchanged')
+  if (action === 'apply' && unchanged[0] && unchanged.length === options.objects.length)
+    notify(
+      session.page,
+      'Nothing changed. Apply never deletes an object that you removed from the file.',
+    )
   // NotFound is not an error for a delete, since the object is already gone.
   const isAlreadyDeleted = ({ failure }: ObjectOutcome) =>
     failure?.reason === 'NotFound' && action.startsWith('delete')

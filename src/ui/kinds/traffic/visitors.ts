@@ -3,9 +3,11 @@
 import { serviceSelects } from '../../../api/machinery/service-selector'
 import { keyOf } from '../../../api/object'
 import { anyWorker, slowVisitSeconds } from '../../../lab/commands/commands'
+import { entryOf } from '../../../lab/diagnosis/diagnosis'
 import type { Entrance } from '../../../lab/entrances/entrances'
 import { findEntrances, isOpen, originOf } from '../../../lab/entrances/entrances'
 import { isSideTool } from '../../../lab/entrances/side-tools'
+import type { LabState } from '../../../lab/state'
 import { type MachineState, recentSeconds, type TrafficState } from '../../../lab/state'
 import { supports } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'
@@ -64,7 +66,9 @@ export const servicesDownOf = perSession((session) => {
   const diagnosis = diagnosisOf(session)
   return derive([diagnosis, services], () => {
     const down = services.all().filter((service) => {
-      if (!isDown(entryFor(diagnosis.get(), service))) return false
+      const entry = entryFor(diagnosis.get(), service)
+      // Pods that keep being killed serve in between.
+      if (!isDown(entry) || entryOf(diagnosis.get(), entry?.via ?? '')?.counts?.ready) return false
       const pod = pods.all().find(({ metadata }) => serviceSelects(service, metadata))
       const images = pod?.spec.containers.map(({ image = '' }) => image) ?? []
       return !isSideTool(service.metadata.name, images)
@@ -72,6 +76,16 @@ export const servicesDownOf = perSession((session) => {
     return down.length > 0 ? down.map(keyOf) : undefined
   })
 })
+
+/** Returns the keys of the Services that a stream's visits reach first. */
+export function enteredServices(lab: LabState | undefined, stream: string): readonly string[] {
+  const routes = lab?.requests?.map(({ route }) => route) ?? []
+  const gates = routes.flatMap((route) => (route.stream === stream && route.gate) || [])
+  const first = routes.filter(
+    (route) => route.stream === stream || gates.includes(route.gate ?? ''),
+  )
+  return [...new Set(first.flatMap(({ service }) => service ?? []))].sort()
+}
 
 /** The machines whose node ports visitors use: the workers, or else the masters. */
 export function nodeMachines({ lab }: Session): readonly MachineState[] {

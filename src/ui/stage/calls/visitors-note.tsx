@@ -4,6 +4,7 @@ import { canEditCalls, openAddCall } from '../../commands/workloads/call-actions
 import { missingCall, unsimulatedCalls } from '../../kinds/graph/calls'
 import { graphOf } from '../../kinds/graph/source'
 import { downText } from '../../kinds/traffic/traffic'
+import { enteredServices } from '../../kinds/traffic/visitors'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
@@ -25,14 +26,9 @@ export default function VisitorsNote({ stream, answered, allSucceed, down }: Pro
   const source = useMemo(() => {
     const { lab } = session
     const { observed } = graphOf(session)
-    const entered = derive([lab], () => {
-      const routes = lab.get()?.requests?.map(({ route }) => route) ?? []
-      const entryPoints = routes.flatMap((route) => (route.stream === stream && route.gate) || [])
-      const first = routes.filter(
-        (route) => route.stream === stream || entryPoints.includes(route.gate ?? ''),
-      )
-      return [...new Set(first.map(({ service }) => `Service ${service}`))].sort()
-    })
+    const entered = derive([lab], () =>
+      enteredServices(lab.get(), stream).map((key) => `Service ${key}`),
+    )
     return derive([observed, entered], () => ({
       hosts: unsimulatedCalls(observed.get(), entered.get()),
       call:

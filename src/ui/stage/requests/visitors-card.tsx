@@ -17,6 +17,7 @@ import {
 import { sourceLabel } from '../../kinds/traffic/request-source'
 import {
   addressText,
+  enteredServices,
   isAtAnyWorker,
   servicesDownOf,
   visitorsOf,
@@ -43,11 +44,17 @@ export function VisitorsCard() {
   const streams = useValue(useMemo(() => deriveAsIs([lab], () => lab.get()?.traffic), [lab]))
   useValue(visitorsOf(session))
   visitorChoiceStore.use()
-  const down = useValue(servicesDownOf(session))
+  const allDown = useValue(servicesDownOf(session))
   const [preview, setPreview] = useState<number>()
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
   if (!visit) return null
+  // Whether the front door works shows in the visits themselves, a moment later.
+  const isAhead =
+    allDown &&
+    stream?.ended.failed === 0 &&
+    enteredServices(session.lab.get(), stream.name).some((key) => allDown.includes(key))
+  const down = isAhead ? undefined : allDown
   const summary = stream && visitSummary(stream, down !== undefined)
   const perSecond = preview ?? visit.perSecond
   const isInside = visit.from !== 'internet'
