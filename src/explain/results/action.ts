@@ -1,17 +1,11 @@
 // What the user did, and which entries of the diagnosis that has touched.
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { isAlarm, isFromFault, machineOf, originOf } from '../../lab/diagnosis/alarms'
-import {
-  type Diagnosis,
-  type Entry,
-  entryOf,
-  machineId,
-  objectId,
-} from '../../lab/diagnosis/diagnosis'
+import { type Diagnosis, type Entry, entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import type { CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
-import { nameOf } from '../diagnosis/verdict'
-import { type Change, isRolloutVerb, type Verb } from './changes'
+import { typeOf } from '../references/object-type'
+import { type Change, entryId, isRolloutVerb, type Verb } from './changes'
 import { VisitTally } from './visit-tally'
 
 /** The time from a fault's first harm until the cluster is whole again. It can span several actions. */
@@ -38,16 +32,16 @@ export class Incident {
 
   /** Without the user's help, a pod on a lost node would be replaced later, or never. */
   noteChange({ object, verb }: Change): void {
-    const node = object.kind === 'Node' ? object.metadata.name : (object as Pod).spec?.nodeName
+    const node = typeOf(object) === 'Node' ? object.metadata.name : (object as Pod).spec?.nodeName
     const isRemoval = verb === 'deleted' || verb === 'evicted'
-    const isOutOfService = (object as Node).spec?.taints?.some(({ key }) =>
-      key.endsWith('/out-of-service'),
-    )
+    const isOutOfService =
+      typeOf(object) === 'Node' &&
+      (object as Node).spec?.taints?.some(({ key }) => key.endsWith('/out-of-service'))
     this.isHelped ||= this.harm.some(
       ({ id, cause }) =>
         cause?.type === 'podsLost' &&
         (node === undefined
-          ? isRolloutVerb(verb) && id === objectId(nameOf(object))
+          ? isRolloutVerb(verb) && id === entryId(object)
           : (isRemoval || isOutOfService) && cause.machines.includes(node)),
     )
   }

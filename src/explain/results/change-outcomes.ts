@@ -9,7 +9,7 @@ import { parseTime } from '../../api/machinery/time'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { writeOf } from '../../client/causes'
 import { wordsOf } from '../../lab/diagnosis/causes'
-import { type Diagnosis, entryOf, machineId, objectId } from '../../lab/diagnosis/diagnosis'
+import { type Diagnosis, entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
 import { durationText, formatCount, pluralize } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
@@ -19,11 +19,11 @@ import { namesOrCount } from '../captions/narrator'
 import { type Workload, workloadProgress } from '../captions/workload-progress'
 import { updatedText } from '../captions/workload-text'
 import type { Facts } from '../diagnosis/facts'
-import { nameOf } from '../diagnosis/verdict'
+import { typeOf } from '../references/object-type'
 import { describeCommand } from '../stories/command-clauses'
 import { helmAction, writtenRevision } from '../stories/helm-steps'
 import type { Action, Outcome } from './action'
-import { type Change, replicasOf, type Verb } from './changes'
+import { type Change, entryId, replicasOf, type Verb } from './changes'
 
 /** Longer than a drain's pause before it retries a refused eviction. */
 const evictionRetryTime = seconds(6)
@@ -33,7 +33,7 @@ export const after = (micros: Micros): string =>
 
 const titleOf = ({ object: { kind, metadata }, verb }: Change) =>
   kind === 'Node' && verb === 'uncordoned' ? metadata.name : `${kind} ${metadata.name}`
-const idOf = ({ object }: Change) => objectId(nameOf(object))
+const idOf = ({ object }: Change) => entryId(object)
 const titles = (changes: readonly Change[]) => namesOrCount(changes.map(titleOf), 'object')
 
 /** Says what the user did, for an action that has nothing else to report. */
@@ -135,7 +135,7 @@ function creationOutcome(
     return { headline, details, tone: 'plain' }
   }
   const pods = entries.reduce((sum, { counts }) => sum + (counts?.ready ?? 0), 0)
-  const isPod = created.length === 1 && object.kind === 'Pod'
+  const isPod = created.length === 1 && typeOf(object) === 'Pod'
   const ready = isPod
     ? `Pod ${subject} is ready.`
     : `${subject} ${has} ${formatCount(pods, 'pod')} ready.`
@@ -246,7 +246,8 @@ function deletionOutcome(action: Action, { objects }: Facts): Outcome | undefine
   const deleted = action.changesBy('deleted', 'evicted')
   if (!deleted[0]) return undefined
   const held = deleted.find(
-    ({ isGone, object }) => !isGone && (object.kind !== 'Pod' || object.metadata.finalizers?.[0]),
+    ({ isGone, object }) =>
+      !isGone && (typeOf(object) !== 'Pod' || object.metadata.finalizers?.[0]),
   )
   if (held) {
     const { name, finalizers: [finalizer] = [] } = held.object.metadata
@@ -255,20 +256,22 @@ function deletionOutcome(action: Action, { objects }: Facts): Outcome | undefine
   }
   const pods = [...action.pods.keys()].flatMap((key) => objects.get<Pod>('Pod', key) ?? [])
   const { length } = pods.filter(({ metadata }) => metadata.deletionTimestamp)
-  const isBare = ({ object }: Change) => object.kind === 'Pod' && !controllerOf(object)
-  const claims = deleted.flatMap(
-    ({ object }) =>
-      (object as StatefulSet).spec?.volumeClaimTemplates?.map(
-        ({ metadata }) =>
-          `${object.metadata.namespace}/${metadata?.name}-${object.metadata.name}-0`,
-      ) ?? [],
-  )
+  const isBare = ({ object }: Change) => typeOf(object) === 'Pod' && !controllerOf(object)
+  const claims = deleted
+    .filter(({ object }) => typeOf(object) === 'StatefulSet')
+    .flatMap(
+      ({ object }) =>
+        (object as StatefulSet).spec?.volumeClaimTemplates?.map(
+          ({ metadata }) =>
+            `${object.metadata.namespace}/${metadata?.name}-${object.metadata.name}-0`,
+        ) ?? [],
+    )
   const details = [
     length > 0 && `${formatCount(length, 'pod')} ${pluralize(length, 'is')} still stopping.`,
     deleted.every(isBare) && 'Nothing replaces a pod without a controller.',
     deleted.some(
       ({ object }) =>
-        object.kind !== 'Pod' &&
+        typeOf(object) !== 'Pod' &&
         objects.controllerOf(object) &&
         objects.get(object.kind ?? '', keyOf(object)),
     ) && 'Its owner created it again.',

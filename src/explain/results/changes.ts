@@ -4,11 +4,13 @@ import type { ReplicaSet } from '../../api/generated/apps-v1'
 import type { Node } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import type { Write } from '../../client/causes'
+import { objectId } from '../../lab/diagnosis/diagnosis'
 import type { CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import { isWorkloadKind, type Workload, workloadProgress } from '../captions/workload-progress'
 import { isRollout } from '../captions/workload-text'
 import { causeOf, pastTemplatesMax } from '../captions/workloads'
+import { nameOf } from '../diagnosis/verdict'
 import { typeOf } from '../references/object-type'
 
 export type Verb =
@@ -35,6 +37,10 @@ export interface Change {
   readonly before: KubeObject | undefined
   readonly step: CauseStep
 }
+
+/** Returns the id that an object's entry has, or would have. A custom kind includes its group. */
+export const entryId = (object: KubeObject): string =>
+  objectId({ ...nameOf(object), kind: typeOf(object) })
 
 export const isRolloutVerb = (verb: Verb | undefined): boolean =>
   verb === 'updated' || verb === 'restarted' || verb === 'rolled-back'

@@ -1,24 +1,17 @@
 // Words an action's line from one diagnosis: its problems, its progress, or its outcome.
 
-import type { Job } from '../../api/generated/batch-v1'
 import { alarmTexts, appAlarms, isAlarm, machineOf } from '../../lab/diagnosis/alarms'
 import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
-import { leadText, longText, problemsOf } from '../../lab/diagnosis/text'
 import { type ActionReport, endOfLine, fitLine } from '../../lab/explanations/result'
-import { formatCount, pluralize } from '../../lab/explanations/words'
+import { pluralize } from '../../lab/explanations/words'
 import { recentSeconds } from '../../lab/state'
-import { type Micros, seconds } from '../../sim/time'
+import type { Micros } from '../../sim/time'
 import { namesOrCount } from '../captions/narrator'
 import type { Facts } from '../diagnosis/facts'
 import { type Action, isObstacle, type Outcome } from './action'
-import { changesText, jobText, wholeAgainText } from './change-outcomes'
-import { isRolloutVerb } from './changes'
+import { changesText, wholeAgainText } from './change-outcomes'
 import { outcomeOf } from './outcomes'
-
-/** The causes that pass too quickly, or change too often, for the line to name them. */
-const briefCauses = /^(reconciling|starting|scheduling|applying|binding|pulling)$/
-/** Pulls are named once an action has taken this long. */
-const pullTimeMin = seconds(5)
+import { progressOf, workloadsOf } from './progress'
 
 type Statements = Parameters<typeof fitLine>[0]
 
@@ -89,7 +82,7 @@ export function reportOf(
 function healedText({ incident }: Action, { entries }: Diagnosis): string | undefined {
   const names = entries
     .filter(({ id, counts, state }) => counts?.wanted && state === 'ok' && incident?.hit.has(id))
-    .map(nameOf)
+    .map(({ object }) => object?.name ?? '')
   return names[0] && wholeAgainText(names)
 }
 
@@ -98,68 +91,6 @@ function asBooting({ booted }: Action, entry: Entry): Entry {
   const machine = machineOf(entry)
   const isBooting = entry.type === 'machine' && entry.wait?.type === 'boot' && booted.has(machine)
   return isBooting ? { ...entry, cause: { type: 'booting', machine } } : entry
-}
-
-/** Returns the workloads whose pods the action has changed. */
-function workloadsOf(action: Action, diagnosis: Diagnosis): readonly Entry[] {
-  const problems = new Set(action.problemsIn(diagnosis))
-  const isAsked = (id: string) => /^(created|scaled)$/.test(action.changes.get(id)?.verb ?? '')
-  return diagnosis.entries.filter(
-    (one) => one.counts && (action.touched.has(one.id) || problems.has(one) || isAsked(one.id)),
-  )
-}
-
-/** Counts what is ready, and names the wait that holds up the rest. */
-function progressOf(action: Action, diagnosis: Diagnosis, now: Micros): readonly string[] {
-  const problems = problemsOf({ entries: action.problemsIn(diagnosis) })
-  const workloads = workloadsOf(action, diagnosis)
-  const isSlow = ({ type, cause }: Entry) => {
-    if (type === 'autoscaler') return workloads.every(({ state }) => state === 'ok')
-    // Rules lag for a moment after every change, and for much longer after an outage of the API.
-    if (type === 'service' || type === 'dns')
-      return cause?.type === 'lateRules' && action.incident?.hit.has('control-plane')
-    return !briefCauses.test(cause?.type ?? '')
-  }
-  // The wait that ends last holds up the action, and keeps the line the same for longest.
-  const [last] = problems
-    .filter((one) => !isAlarm(one) && isSlow(one))
-    .sort((a, b) => (b.wait?.until ?? 0) - (a.wait?.until ?? 0))
-  const count = workloads[0] ? [countText(action, workloads)] : []
-  const isPulling = problems.some(({ wait }) => wait?.type === 'pull')
-  if (isPulling && now > action.from + pullTimeMin)
-    return [...count, 'The kubelets are pulling images.']
-  if (!last) return count
-  const isNamed = last.type === 'service' || (workloads.length === 1 && workloads[0] === last)
-  return [...count, `${isNamed ? '' : leadText(last)} ${longText(last, now)}`.trim()]
-}
-
-const nameOf = ({ object }: Entry) => object?.name ?? ''
-
-function countText({ changes }: Action, workloads: readonly Entry[]): string {
-  const isRollout = ({ id }: Entry) => isRolloutVerb(changes.get(id)?.verb)
-  const [entry] = workloads as [Entry]
-  if (workloads.length > 1) {
-    const count = workloads.filter(({ state }) => state === 'ok').length
-    const state = workloads.some(isRollout) ? 'up to date' : 'ready'
-    return `${count} of ${workloads.length} workloads ${pluralize(count, 'is')} ${state}.`
-  }
-  const { wanted = 0, ready = 0, old, reportedReady } = entry.counts ?? {}
-  const name = nameOf(entry)
-  if (entry.wait?.type === 'schedule') return `CronJob ${name} waits for its schedule.`
-  const job = changes.get(entry.id)?.object
-  if (job?.kind === 'Job') return jobText(job as Job)
-  if (entry.object?.kind.endsWith('Job')) return `${entry.object.kind} ${name} is starting a pod.`
-  // Until its controller has seen the new template, the diagnosis counts no pod as old.
-  if (isRollout(entry) && old === undefined && entry.cause?.type === 'reconciling')
-    return `${name} has another pod template now.`
-  if (old || (isRollout(entry) && old === 0)) {
-    const fresh = ready - old
-    return `${name} is replacing its pods. ${fresh} of ${formatCount(wanted, 'new pod')} ${pluralize(wanted === 1 ? 1 : fresh, 'is')} ready.`
-  }
-  if (wanted === 0 && changes.get(entry.id)?.verb === 'created') return `${name} has no pods yet.`
-  if (ready > wanted || wanted === 0) return `${name} now asks for ${formatCount(wanted, 'pod')}.`
-  const belief = reportedReady === undefined ? '' : `, and the API still reports ${reportedReady}`
-  return `${name} has ${ready} of ${formatCount(wanted, 'pod')} ready${belief}.`
 }
 
 /** An outcome never stands alone above something that is broken. */

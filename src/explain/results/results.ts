@@ -3,18 +3,18 @@ import type { Pod } from '../../api/generated/core-v1'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { type Write, writeOf } from '../../client/causes'
-import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
+import { type Diagnosis, type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
 import type { ActionReport } from '../../lab/explanations/result'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { Visit } from '../captions/cluster-facts'
 import { diagnose } from '../diagnosis/diagnose'
 import type { Facts } from '../diagnosis/facts'
-import { nameOf } from '../diagnosis/verdict'
+import { typeOf } from '../references/object-type'
 import { WORKLOAD_TYPES } from '../references/pod-template'
 import { writtenRevision } from '../stories/helm-steps'
 import { Action, Incident, isHarm, isObstacle } from './action'
-import { ChangeReader, mergeChanges } from './changes'
+import { ChangeReader, entryId, mergeChanges } from './changes'
 import { outcomeOf } from './outcomes'
 import { Phases } from './phases'
 import { reportOf } from './report'
@@ -124,8 +124,8 @@ export class Results {
     const isOwn = step.actor === 'user' || isAutoscaling
     const action = isOwn ? this.#join(step) : this.#action
     if (!action || !step.object) return
-    if (object.kind === 'Pod' && action.isOpen) action.pods.set(keyOf(object), object)
-    const id = objectId(nameOf(object))
+    if (typeOf(object) === 'Pod' && action.isOpen) action.pods.set(keyOf(object), object)
+    const id = entryId(object)
     const known = action.changes.get(id)
     if (!isOwn) {
       if (known && known.object.metadata.uid === object.metadata.uid)
@@ -142,7 +142,12 @@ export class Results {
     const change = this.#changes.read(step, write)
     action.changes.set(id, mergeChanges(known, change))
     const isOnCordoned = action.changes.get(`node/${object.spec?.nodeName}`)?.verb === 'cordoned'
-    if (object.kind === 'Pod' && change.verb === 'deleted' && controllerOf(object) && !isOnCordoned)
+    if (
+      typeOf(object) === 'Pod' &&
+      change.verb === 'deleted' &&
+      controllerOf(object) &&
+      !isOnCordoned
+    )
       this.#hitPods.push(write.before as Pod)
     action.incident?.noteChange(change)
   }
@@ -242,7 +247,7 @@ export class Results {
       .filter(isPodActive)
       .map((pod) => {
         const owner = objects.controllerOf(pod) ?? pod
-        return objectId(nameOf(objects.controllerOf(owner) ?? owner))
+        return entryId(objects.controllerOf(owner) ?? owner)
       })
       .filter((id) => entryOf(diagnosis, id))
     if (!hit[0] && !this.#problems.some(isHarm)) return

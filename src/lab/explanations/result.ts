@@ -55,7 +55,8 @@ export function fitLine(statements: readonly (string | false | undefined)[]): Li
       return shown.push(sentence)
     // A cause that quotes a long message of Kubernetes keeps the message's beginning.
     const start = words.slice(0, room).join(' ')
-    if (shown.length === 1 && /“[^”]*$/.test(start)) shown.push(`${start}…”`)
+    if (shown.length === 1 && start.includes('“'))
+      shown.push(start.includes('”') ? start.replace(/”.*/, '”.') : `${start}…”`)
     return false
   }
   let isFull = false

@@ -81,7 +81,7 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
       ...report.more,
     ])
     const action = field && { label: 'Show the line', run: field.show }
-    const id = isOpen && tone !== 'bad' ? 'progress' : 'result'
+    const id = isOpen && tone !== 'bad' ? 'action-progress' : 'result'
     const { subjects } = activityOf(session).captions().findLast(isInput) ?? {}
     return [
       offer({ id, rank: 'fault', tone, text, detail, action, subjects }, 'report'),

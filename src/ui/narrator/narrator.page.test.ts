@@ -38,7 +38,7 @@ it('shows the most urgent message, lists the others, and announces each once', a
   const page = await renderPage({ spec })
   const timesHeard = listen(page)
   await page.click(page.role('button', 'Power off worker-2'))
-  expect(page.text('progress')).toMatch(/^worker-2 is off, but its Node is still Ready/)
+  expect(page.text('action-progress')).toMatch(/^worker-2 is off, but its Node is still Ready/)
   await page.advance('1m')
   expect(await messages(page)).toEqual(['result'])
 
@@ -167,9 +167,9 @@ it("highlights an action's subjects on a click in presenter mode", async () => {
   await page.click(page.role('button', 'Power off worker-2'))
   await page.click('presenter-toggle')
   const rule = () => page.get('narrator').querySelector('style')?.textContent
-  await page.click('progress')
+  await page.click('action-progress')
   expect(rule()).toContain('worker-2')
-  await page.click('progress')
+  await page.click('action-progress')
   expect(rule()).toBeUndefined()
 })
 

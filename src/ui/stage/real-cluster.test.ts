@@ -134,7 +134,7 @@ describe('a Node that stops reporting', () => {
     const { session } = await attach(objects)
     expect(lineOf(session).get()).toMatchObject({
       tone: 'degraded',
-      sentence: expect.stringMatching(/^Nodes ready: 1 of 3\. a and b are NotReady\./),
+      statements: expect.arrayContaining(['Nodes ready: 1 of 3.', 'a and b are NotReady.']),
     })
   })
 })

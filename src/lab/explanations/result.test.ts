@@ -1,0 +1,14 @@
+import { expect, it } from 'vitest'
+import { endOfLine, fitLine } from './result'
+
+const words = (count: number) => Array(count).fill('a').join(' ')
+
+it.each([
+  ['a fourth sentence', ['B.', 'C. D.'], 'B. C.'],
+  ['the 36th word', [`${words(35)}.`], ''],
+  ['the marker', ['B.', endOfLine, 'C.'], 'B.'],
+  ['the end of a long quotation', [`Got “b. ${words(40)}”.`], `Got “b. ${words(32)}…”`],
+  ['what follows a quotation', [`Got “${words(32)}”, and stopped.`], `Got “${words(32)}”.`],
+])('ends a line before %s, and lists that statement', (_, statements, detail) => {
+  expect(fitLine(['A.', ...statements])).toEqual({ text: 'A.', detail, more: statements.slice(-1) })
+})
