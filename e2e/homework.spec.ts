@@ -129,6 +129,6 @@ test('homework is opened from a link, handed in as a file, and verified in anoth
   await row('honest.json').getByRole('button', { name: 'Open step 1' }).click()
   await new Playground(teacher).expectReady('web-', 2)
   await teacher.getByTestId('task').getByRole('button', { name: 'Show results' }).click()
-  await expect(teacher.getByTestId('result')).toHaveCount(4)
+  await expect(teacher.getByTestId('results').getByTestId('result')).toHaveCount(4)
   await teacher.close()
 })

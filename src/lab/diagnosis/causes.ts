@@ -19,7 +19,7 @@ const namesMax = 3
 const names = (all: Names, noun: string) =>
   all.length > namesMax ? formatCount(all.length, noun) : formatList(all)
 const be = (all: Names) => pluralize(all.length, 'is')
-const quote = (message: string) => `“${message.replace(/\.$/, '')}”`
+const quote = (message: string) => `“${message.replace(/\.\s*$/, '')}”`
 
 interface QuorumFigures {
   readonly members: number

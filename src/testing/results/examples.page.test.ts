@@ -38,7 +38,7 @@ it.each(examples)('DG11: $id ends with a result', async (example) => {
   transcript.push(
     result
       .replace(/ after [^.]*\./, ' after …')
-      .replace(/[\d.]{7,}|\d+%/g, '…')
+      .replace(/[\d.]{7,}|\d+(%|Ki)/g, '…')
       .trim(),
   )
 })

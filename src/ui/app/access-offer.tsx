@@ -18,7 +18,7 @@ export function AccessOffer() {
   return (
     <Offer
       id="acting-as"
-      rank="guide"
+      rank="aside"
       tone="warn"
       text={`Acting as ${user}${groups.length > 0 ? ` in ${formatList(groups)}` : ''}.`}
       detail="The stage and Details still show what the administrator sees."

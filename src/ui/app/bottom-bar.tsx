@@ -145,7 +145,7 @@ function ExplainButton() {
         data-testid="explain"
         onClick={() => storyStore(page).getState().explain({ type: 'step', id: step! })}
       >
-        Explain{isOpen && <span className="bar-label"> latest</span>}
+        <span>Explain{isOpen && <span className="bar-label"> latest</span>}</span>
       </Button>
     </Tip>
   )

@@ -24,7 +24,7 @@ it('serves requests but refuses writes with two of three masters off, until one 
   await page.settle()
   for (const name of ['master-1', 'master-2']) await page.act(page.machine(name), 'Power off')
   await page.advance('15s')
-  expect(page.text('api', { state: 'silent' })).toContain("The API server hasn't responded since")
+  expect(page.text('api', { state: 'silent' })).toContain('The cards show the last known state')
   expect(page.text('api')).toContain('no quorum (1 left, 2 needed)')
   expect(page.get('graph').dataset.stale).toBe('true')
   expect(page.pods()).toHaveLength(2)

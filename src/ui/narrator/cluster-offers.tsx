@@ -25,7 +25,7 @@ import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
 import { NoticeOffer } from './offers'
 
-/** After this long, a caption makes way for the result or the guide. */
+/** After this long, a caption or a good result makes way for other messages. */
 const READING_TIME_MS = 5000
 const STATUS_TONES = { calm: 'plain', starting: 'busy', degraded: 'warn', silent: 'bad' } as const
 
@@ -64,11 +64,13 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
   const status = useValue(statusOf(session))
   const spoilers = spoilersStore.use()
   const caption = useCaption(report)
+  const isFine = report?.tone === 'good' || report?.tone === 'plain'
+  const isRead = useIsRead(`${report?.step} ${isFine}`)
   const field = useField(report?.source)
   const offer = (message: Message, key = message.id) => <Offer key={key} {...message} isSilent />
   const list = (texts: readonly string[]) =>
     texts
-      .map((text, at) => offer({ id: 'further', rank: 'news', tone: 'plain', text }, `${at}`))
+      .map((text, at) => offer({ id: 'further', rank: 'guide', tone: 'plain', text }, `${at}`))
       .reverse()
   if (report && !leads(status, report)) {
     const { isOpen, tone } = report
@@ -84,7 +86,10 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
     const id = isOpen && tone !== 'bad' ? 'action-progress' : 'result'
     const { subjects } = activityOf(session).captions().findLast(isInput) ?? {}
     return [
-      offer({ id, rank: 'fault', tone, text, detail, action, subjects }, 'report'),
+      offer(
+        { id, rank: isRead && isFine ? 'result' : 'fault', tone, text, detail, action, subjects },
+        'report',
+      ),
       ...list([...more, ...(status.settings ?? [])]),
       caption && offer(caption),
     ]
@@ -127,17 +132,18 @@ function useCaption(report: ActionReport | undefined): Message | undefined {
   const isRead = useIsRead(item?.id) || isBoot(session, item)
   if (item && isInput(item) && isBoot(session, item)) return undefined
   if (!item || !text || (!report && notice?.sessionId !== undefined)) return undefined
-  const rank = isStepped || (report && !isRead) ? 'reply' : report || !isRead ? 'news' : 'idle'
+  const rank =
+    isStepped || (report && !isRead) ? 'reply' : report ? 'guide' : isRead ? 'idle' : 'news'
   return { id: 'caption', rank, tone: item.tone, text, subjects: item.subjects }
 }
 
-function useIsRead(captionId: string | undefined): boolean {
+function useIsRead(id: string | undefined): boolean {
   const [readId, setReadId] = useState<string>()
   useEffect(() => {
-    const timer = setTimeout(() => setReadId(captionId), READING_TIME_MS)
+    const timer = setTimeout(() => setReadId(id), READING_TIME_MS)
     return () => clearTimeout(timer)
-  }, [captionId])
-  return readId === captionId
+  }, [id])
+  return readId === id
 }
 
 /** Screen readers get each result and each stage of a fault once, however their numbers change. */

@@ -32,7 +32,7 @@ export function ApplyFailureOffer() {
   return (
     <Offer
       id="apply-failure"
-      rank={isOld ? 'news' : 'task'}
+      rank={isOld ? 'guide' : 'task'}
       tone="bad"
       text={failure.sentence}
       action={action}

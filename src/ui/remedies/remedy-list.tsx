@@ -58,7 +58,7 @@ export default function RemedyList() {
   return (
     <Offer
       id="remedies"
-      rank={isUrgent ? 'task' : isMinor ? 'guide' : 'news'}
+      rank={isUrgent ? 'task' : 'guide'}
       lendsAction={report?.hasRemark === true}
       tone={stop ? 'busy' : isDone ? 'good' : fixesApply ? 'bad' : 'warn'}
       text={heading}

@@ -70,7 +70,7 @@ function ClassOffers({ client }: { readonly client: StudentClient }) {
       {needsHelp && seat && (
         <Offer
           id="help-note"
-          rank="guide"
+          rank="aside"
           tone="plain"
           text="You asked for help."
           // The marks keep a name that is written from right to left in its place.

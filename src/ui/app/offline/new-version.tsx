@@ -17,7 +17,7 @@ export function NewVersion() {
   return (
     <Offer
       id="new-version"
-      rank="guide"
+      rank="aside"
       tone="plain"
       text="A new version is ready."
       detail={isRunPersisted ? 'Reloading keeps your objects.' : undefined}

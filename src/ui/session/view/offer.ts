@@ -8,9 +8,21 @@ import { announce } from './announce'
 
 /**
  * The most urgent first. `page` means that the page itself can't go on, `reply` answers what the user
- * just did, and `task` waits for the user. `idle` is shown only if there is nothing else.
+ * just did, and `task` waits for the user. An `aside` is about the page, such as a new version. It
+ * comes before a `result` that the user has read, which would otherwise hide it for good.
+ * `idle` is shown only if there is nothing else.
  */
-const RANKS = ['page', 'reply', 'task', 'fault', 'news', 'guide', 'idle'] as const
+const RANKS = [
+  'page',
+  'reply',
+  'task',
+  'fault',
+  'news',
+  'aside',
+  'result',
+  'guide',
+  'idle',
+] as const
 
 export interface Message {
   /** The test id of the message's text. */
