@@ -67,6 +67,7 @@ export class Results {
   readonly #hitPods: Pod[] = []
   /** Whether the user's command is going to write more, once its pause is over. */
   #isCommandPaused = false
+  #isStopped = false
   #assessedAt = Number.NEGATIVE_INFINITY
   #nextAssessment = Number.POSITIVE_INFINITY
 
@@ -79,7 +80,14 @@ export class Results {
     return this.#action && reportOf(this.#action, diagnosis, this.#sources)
   }
 
+  /** Follows no further action. */
+  stop(): void {
+    this.#isStopped = true
+    this.#action = this.#latestStep = undefined
+  }
+
   read(step: CauseStep): void {
+    if (this.#isStopped) return
     const { actor, verb, detail, time } = step
     if (actor === 'kubarium' && verb === 'create') this.#action = this.#latestStep = undefined
     if (!this.#latestStep && (actor !== 'user' || verb === 'boot')) return

@@ -26,6 +26,8 @@ export function replyTo(trial: Trial): Promise<TrialReply> {
 
 export function hostOf(engine: Engine): TrialHost {
   const { cluster, transport, driver } = engine
+  // A trial measures its own outcome, so results would only cost time.
+  cluster.results.stop()
   const { play } = playerOf(driver)
   return {
     cluster,
