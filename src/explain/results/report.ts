@@ -118,7 +118,9 @@ function describeOutcome(
   const wasDown = action.earlierFailures && tally === action.visits
   const isRed = wasDown && [action.earlierFailures, tally].some((one) => one?.hasRecentFailure(now))
   const lag =
-    isRed && tone === 'good' && `Visitors still counts the failures of the last ${recentSeconds} s.`
+    isRed &&
+    tone === 'good' &&
+    `The Visitors card still counts the failures of the last ${recentSeconds} s.`
   const counted = !action.isOpen && !laterVisits.last && !wasDown && visits
   const [first, last] = tally.last || isOver ? [counted] : [undefined, tone === 'good' && counted]
   const [second, ...rest] = [first, ...notes, ...details, last, lag].filter(Boolean)

@@ -36,6 +36,16 @@ const lost = deployment('web', {
 
 it.each<[string, Entry[], string]>([
   ['nothing for pods that start', [plane({}), starting], ''],
+  [
+    'that nothing is ready while the last lost pod is left',
+    [
+      deployment('web', {
+        counts: { wanted: 3, ready: 0, starting: 2, lost: 1 },
+        cause: { type: 'podsLost', ...figures, fate: 'noWorker' },
+      }),
+    ],
+    "web can't heal yet, and no pod is ready. 1 pod is lost on worker-1. No other worker can run a replacement.",
+  ],
   ['machines together', [off('worker-1'), off('worker-2')], 'worker-1 and worker-2 are off.'],
   [
     'what becomes of lost pods',

@@ -143,7 +143,9 @@ function lostPodsText(group: readonly Entry[], now: Micros): string {
   const names = group.map(({ object }) => object?.name ?? '')
   const subject = names.length > 2 ? formatCount(names.length, 'workload') : formatList(names)
   if (cause.fate === 'noController') return text.replace(/^The pod/, () => `Pod ${subject}`)
+  // Lost pods are evicted one by one, and their falling count must not read as a recovery.
+  const isDown = hasOtherTrouble && group.every(({ counts }) => counts?.ready === 0)
   return first.state === 'stuck'
-    ? `${subject} can't heal yet. ${text}`
+    ? `${subject} can't heal yet${isDown ? ', and no pod is ready' : ''}. ${text}`
     : `In ${subject}, ${text.replace(/^The/, 'the')}`
 }

@@ -77,8 +77,8 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
     const stale = status.tone === 'silent' && 'The cards show the last known state.'
     const { text, detail, more } = fitLine([
       report.text,
-      report.detail,
-      stale,
+      // During a recovery, the line is ahead of the cards.
+      ...(tone === 'bad' ? [report.detail, stale] : [stale, report.detail]),
       endOfLine,
       ...report.more,
     ])
