@@ -15,6 +15,8 @@ export class Incident {
   readonly hit = new Set<string>()
   /** Those of them that were stuck for a mistake before. */
   readonly #mistaken = new Set<string>()
+  /** Those of them that are pods without a controller. An operator's pods have entries too. */
+  readonly barePods = new Set<string>()
   readonly inactiveRoles = new Set<string>()
   readonly visits: VisitTally
   /** The entries that are harmed, as of the latest assessment. */
@@ -66,6 +68,8 @@ export class Incident {
       const before = this.hit.has(id) ? undefined : entryOf(previous, id)
       if (before?.state === 'stuck' && !isHarm(before)) this.#mistaken.add(id)
       this.hit.add(id)
+      if (id.startsWith('pod/') && cause?.type === 'podsLost' && cause.fate === 'noController')
+        this.barePods.add(id)
       this.hadElection ||= cause?.type === 'electing'
       if (cause?.type === 'takeover') for (const role of cause.roles) this.inactiveRoles.add(role)
     }

@@ -238,7 +238,7 @@ function drainOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outco
     headline,
     details: [moved, rule],
     tone: 'good',
-    gapRemedy: 'Another replica avoids that.',
+    gapRemedy: 'A replica on another node avoids that.',
   }
 }
 

@@ -1,5 +1,6 @@
 // What came of an action that has no problem left: an incident's end, or a machine's new state.
 
+import { isPodActive } from '../../api/machinery/pod-phase'
 import type { LabCommand } from '../../lab/commands/commands'
 import { alarmTexts, machineNames, machineOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
@@ -34,9 +35,7 @@ function incidentOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Ou
   const { incident, changes } = action
   if (!incident || incident.harm[0]) return undefined
   const { from, to, hit, isHelped, visits } = incident
-  const lost = [...hit].find(
-    (id) => /^pod\//.test(id) && !entryOf(diagnosis, id) && !changes.has(id),
-  )
+  const lost = [...incident.barePods].find((id) => !entryOf(diagnosis, id) && !changes.has(id))
   if (lost) {
     const headline = `Pod ${lost.split('/').at(-1)} is gone for good, because it had no controller.`
     return { headline, details: [], tone: 'warn' }
@@ -55,7 +54,7 @@ function incidentOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Ou
       isReplaced && !isHelped && 'A controller replaces each of its pods that is deleted.',
     ],
     tone: 'good',
-    gapRemedy: 'Another replica avoids that.',
+    gapRemedy: action.changesBy('deleted').length === 1 ? 'Another replica avoids that.' : '',
   }
 }
 
@@ -69,10 +68,11 @@ function leaderTexts({ hadElection, inactiveRoles }: Incident, { machinery }: Fa
   return clauses[0] ? [`${clauses.join(', and ').replace(/^the/, capitalize)}.`] : []
 }
 
-/** Undefined unless the action's latest command killed a process or a container. */
-function restartText({ command }: Action): string | undefined {
+/** Undefined unless the action's latest command killed a process or a container that runs again. */
+function restartText({ command, pods }: Action): string | undefined {
   const detail = command?.detail as LabCommand | undefined
-  if (detail?.type === 'crashContainer')
+  const pod = pods.get(`${command?.object?.namespace}/${command?.object?.name}`)
+  if (detail?.type === 'crashContainer' && pod && isPodActive(pod))
     return 'The kubelet restarted the container in the same pod.'
   return detail?.type === 'crashProcess'
     ? `${detail.machine} runs ${detail.process} again.`
