@@ -68,7 +68,7 @@ export interface LabState {
   readonly requests?: readonly RequestCount[]
   /** Undefined during the boot, and until a client has subscribed to the captions. */
   readonly diagnosis?: Diagnosis | undefined
-  /** Of the user's latest action, as of `diagnosis`. Undefined before the first, and for a real cluster. */
+  /** The latest action's progress or result. Undefined before the first action, and for a real cluster. */
   readonly report?: ActionReport | undefined
   /** The workloads whose requests wait for CPU time, the busiest first. Undefined if there are none. */
   readonly bottlenecks?: readonly Bottleneck[]

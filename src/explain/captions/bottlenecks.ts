@@ -2,7 +2,6 @@ import type { Pod } from '../../api/generated/core-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
 import { isReady } from '../../api/machinery/conditions'
 import { keyOf, splitKey } from '../../api/object'
-import { bottleneckReason } from '../../lab/explanations/caption'
 import type { Phase } from '../../lab/inspections/history'
 import type { Bottleneck } from '../../lab/state'
 import type { CauseStep, StepId } from '../../sim/causes'
@@ -133,7 +132,7 @@ export class Bottlenecks implements Narrator {
       : `Requests to ${name} also wait`
     const text = `${lead} ${reasonOf(pods)}.`
     const open = this.#episodes.get(workload)
-    if (!open) this.#add({ tone: 'warn', reason: bottleneckReason, text }, pod, now)
+    if (!open) this.#add({ tone: 'warn', reason: 'Bottleneck', text }, pod, now)
     let phase = open?.phase
     if (phase) phase.to = undefined
     else if (isFirst) {

@@ -48,11 +48,11 @@ export function reportOf(
   // A machine that is off since an earlier action leads only beside another fault.
   const hasFault = incident || problems.some(({ type }) => type === 'machine')
   const own = new Set(problems)
-  const isTold = (one: Entry) => own.has(one) || (hasFault && one.type === 'machine')
-  const told = diagnosis.entries.filter(isTold).map((one) => asBooting(action, one))
-  const alarms = alarmTexts(told, now, told.some(isAlarm) ? action.notes : [])
+  const isInLine = (one: Entry) => own.has(one) || (hasFault && one.type === 'machine')
+  const entries = diagnosis.entries.filter(isInLine).map((one) => asBooting(action, one))
+  const alarms = alarmTexts(entries, now, entries.some(isAlarm) ? action.notes : [])
   const others = alarmTexts(
-    diagnosis.entries.filter((one) => !isTold(one) && !one.via),
+    diagnosis.entries.filter((one) => !isInLine(one) && !one.via),
     now,
   )
   const isStuck = obstacles.some(({ state }) => state === 'stuck')
@@ -60,7 +60,7 @@ export function reportOf(
     ? []
     : progressOf(action, diagnosis, now)
   const statements = [...alarms, ...progress]
-  const isFault = told.some((one) => isAlarm(one) && (one.state === 'stuck' || incident))
+  const isFault = entries.some((one) => isAlarm(one) && (one.state === 'stuck' || incident))
   const tone = isStuck ? 'bad' : isFault ? 'warn' : 'busy'
   const done = incident && outcome ? 'The cluster works again.' : changesText(action)
   const isUnexplained =

@@ -21,7 +21,7 @@ import { reportOf } from './report'
 import { faultSurprises } from './surprises'
 import { VisitTally } from './visit-tally'
 
-/** The lab commands that only send requests, or prepare a copy of a cluster. They are no actions. */
+/** The lab commands that only send requests, or prepare a copy of a cluster. They aren't actions. */
 const neutralCommands = /^((start|stop)Traffic|request|typeLine|addStandIns|addDisks)$/
 /** A burst of steps is assessed once, this long after its first. */
 const assessDelay = millis(100)
@@ -34,7 +34,7 @@ const pausePerPod = millis(20)
 const freePodCount = 100
 /** A result needs this long without a problem, because a crashing container is briefly ready. */
 const settleTime = seconds(1.5)
-/** Helm goes on within this time after a hook, and a drain after a refused eviction. */
+/** Helm goes on within this time after a hook. */
 const commandPauseMax = seconds(6)
 /** A later problem, or a later failed visit, is no longer part of the action. */
 const aftermathMax = seconds(30)

@@ -78,11 +78,11 @@ export function alarmTexts(
   }
   // The cause of failing requests doesn't say what happened to the machine.
   const own = stuck.filter((one) => one.counts || !isFromFault(one))
-  const told = new Set(own.map(originOf))
+  const namedOrigins = new Set(own.map(originOf))
   const rest = app.filter(
     (one) =>
       !own.includes(one) &&
-      (one.counts || (!told.has(originOf(one)) && (one.object || one === app[0]))),
+      (one.counts || (!namedOrigins.has(originOf(one)) && (one.object || one === app[0]))),
   )
   const [first = '', ...ownTexts] = appTexts(own, now)
   const restTexts = appTexts(rest, now)

@@ -37,8 +37,6 @@ export const inputReasons = {
   scale: 'Scaled',
   traffic: 'Traffic',
 } as const
-/** The `reason` of the caption that names a workload whose requests wait. */
-export const bottleneckReason = 'Bottleneck'
 
 /** A plain-language account of one happening. Times are virtual microseconds. */
 export interface Caption {

@@ -141,7 +141,7 @@ function follow(c: Scenario, line: string): readonly string[] {
   return lines.map((one) => one.trimEnd().replace(/-\w{8,10}-\w{5}\b/g, '-*'))
 }
 
-it('tells the progress and the result of each action', async () => {
+it('reports the progress and the result of each action', async () => {
   const transcript = scripts.flatMap(([title, spec, ...lines]) => {
     const c = scenario({ masters: 1, ...spec }, { freezes: false })
     c.boot()
@@ -149,8 +149,8 @@ it('tells the progress and the result of each action', async () => {
     c.advance(seconds(20))
     void c.cluster.results
     c.perform({ type: 'startTraffic', from: 'internet', url: 'http://any-worker:30080' })
-    const told = lines.flatMap((line) => [`$ ${line.replace(/\s+/g, ' ')}`, ...follow(c, line)])
-    return [`# ${title}`, ...told, '']
+    const output = lines.flatMap((line) => [`$ ${line.replace(/\s+/g, ' ')}`, ...follow(c, line)])
+    return [`# ${title}`, ...output, '']
   })
   await expect(transcript.join('\n')).toMatchFileSnapshot('transcripts.txt')
 })

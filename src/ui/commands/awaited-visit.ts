@@ -51,21 +51,21 @@ export async function visitWhenReady(session: Session, visit: AwaitedVisit): Pro
 
 /** Returns the app's front door. Undefined unless it works, and no Service that it may call is starting. */
 function workingTarget(session: Session, { services }: AwaitedVisit) {
-  const door = openEntrances(session).find(
+  const entrance = openEntrances(session).find(
     ({ service = '' }) => services?.includes(service) ?? true,
   )
-  const key = door?.service ?? services?.[0] ?? ''
+  const key = entrance?.service ?? services?.[0] ?? ''
   const service = session.cluster.services.get(key)
   const diagnosis = diagnosisOf(session).get()
   if (!service || entryFor(diagnosis, service)?.state !== 'ok') return undefined
   const isBlocked = diagnosis?.entries.some(({ type, state }) =>
     state === 'waiting'
       ? type === 'service' || type === 'route'
-      : state === 'stuck' && type === 'route' && door && door.key !== key,
+      : state === 'stuck' && type === 'route' && entrance && entrance.key !== key,
   )
   if (isBlocked || editorLinkOf(session).applying.get() > 0) return undefined
   const { namespace, name } = splitKey(key)
-  return door
-    ? targetOf(session, door)
+  return entrance
+    ? targetOf(session, entrance)
     : { from: 'outside', url: serviceUrl(service, `${name}.${namespace}`) }
 }

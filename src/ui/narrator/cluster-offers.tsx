@@ -15,15 +15,14 @@ import { reportOf } from '../kinds/cluster/diagnosis'
 import { nodeId } from '../kinds/graph/node-id'
 import { firstPictureTime } from '../session/moments/built-moments'
 import { useSession } from '../session/owners/contexts'
-import type { FoundField } from '../session/owners/features'
 import type { Session } from '../session/owners/session'
 import { useLab, useValue } from '../session/sources/hooks'
 import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
 import { announce } from '../session/view/announce'
 import { type Message, Offer } from '../session/view/offer'
 import { viewStore } from '../session/view/view-settings'
-import { editorLinkOf } from '../session/work/editor-link'
 import { NoticeOffer } from './offers'
+import { useFoundField } from './use-found-field'
 
 /** After this long, a caption or a good result makes way for other messages. */
 const READING_TIME_MS = 5000
@@ -66,7 +65,10 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
   const caption = useCaption(report)
   const isFine = report?.tone === 'good' || report?.tone === 'plain'
   const isRead = useIsRead(`${report?.step} ${isFine}`)
-  const field = useField(report?.source)
+  const source = report?.source
+  const field = useFoundField(
+    source && { id: nodeId({ ...source.object, type: source.object.kind }), path: source.field },
+  )
   const offer = (message: Message, key = message.id) => <Offer key={key} {...message} isSilent />
   const list = (texts: readonly string[]) =>
     texts
@@ -149,35 +151,16 @@ function useIsRead(id: string | undefined): boolean {
 /** Screen readers get each result and each stage of a fault once, however their numbers change. */
 function useAnnouncement(report: ActionReport | undefined): void {
   const { page } = useSession()
-  const heard = useRef({ step: 0, wordings: new Set<string>() })
+  const announced = useRef({ step: 0, wordings: new Set<string>() })
   useEffect(() => {
     if (!report || report.tone === 'busy' || !viewStore(page).getState().announces) return
-    if (heard.current.step !== report.step)
-      heard.current = { step: report.step, wordings: new Set() }
+    if (announced.current.step !== report.step)
+      announced.current = { step: report.step, wordings: new Set() }
     const wording = wordingOf(report.tone === 'good' ? { ...report, detail: '' } : report)
-    if (heard.current.wordings.has(wording)) return
-    heard.current.wordings.add(wording)
+    if (announced.current.wordings.has(wording)) return
+    announced.current.wordings.add(wording)
     announce(page, `${report.text} ${report.detail}`.trim())
   }, [page, report])
-}
-
-/** Finds a cause's field in the editor. Undefined if no file has its object. */
-function useField(source: ActionReport['source']): FoundField | undefined {
-  const session = useSession()
-  const drafts = useValue(editorLinkOf(session).drafts)
-  const [found, setFound] = useState<{ source: unknown; field: FoundField | undefined }>()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: new drafts mean that the text has changed
-  useEffect(() => {
-    if (!source) return
-    const origin = {
-      id: nodeId({ ...source.object, type: source.object.kind }),
-      path: source.field,
-    }
-    void session.page.features.editor
-      ?.findOrigin(origin)
-      .then((field) => setFound({ source, field }))
-  }, [session, source, drafts])
-  return found?.source === source ? found?.field : undefined
 }
 
 /** What led to the first picture is no news. */

@@ -1,16 +1,14 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { Deployment } from '../../api/generated/apps-v1'
 import { notifyDone, undoHistoryStore } from '../commands/undo-history'
 import { lastCountStore } from '../commands/workloads/scale'
 import { idOf } from '../kinds/graph/node-id'
 import type { Count } from '../kinds/workloads/counts'
 import { useSession } from '../session/owners/contexts'
-import type { FoundField } from '../session/owners/features'
 import type { Session } from '../session/owners/session'
-import { useValue } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'
 import { noticeStore, notify } from '../session/view/ui-state'
-import { editorLinkOf } from '../session/work/editor-link'
+import { useFoundField } from './use-found-field'
 
 /** After the user has scaled a workload, offers to write the number into its manifest. */
 export default function ManifestOffer() {
@@ -31,13 +29,7 @@ function CountOffer({
 }) {
   const session = useSession()
   const { object, field, value } = count
-  const drafts = useValue(editorLinkOf(session).drafts)
-  const [found, setFound] = useState<FoundField>()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: new drafts mean that the text has changed
-  useEffect(() => {
-    const origin = { id: idOf(object), path: ['spec', field] }
-    void session.page.features.editor?.findOrigin(origin).then(setFound)
-  }, [session, object, field, drafts])
+  const found = useFoundField({ id: idOf(object), path: ['spec', field] })
   const written = (found?.object as Deployment | undefined)?.spec?.[field as 'replicas']
   // A number that the user has typed since then is meant to be applied.
   const [first, setFirst] = useState(written)
