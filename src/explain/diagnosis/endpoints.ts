@@ -143,11 +143,22 @@ export function deliveryVerdict(
       access?.state === 'waiting' ? access : stuck({ type: 'staleRules', machine }, source),
     )
   }
-  const verdict = worst(verdicts)
+  const verdict = withAllDead(verdicts)
   if (verdict || machinery.disturbedAt() === Number.NEGATIVE_INFINITY) return verdict
   // After a fault, kube-proxy's watches can take a minute to resume.
   const machine = connected.find(misroutes)
   return machine === undefined ? undefined : waiting({ type: 'lateRules', machine }, 'controller')
+}
+
+/** Returns the worst verdict. If it is one of several dead endpoints, it names all their machines. */
+function withAllDead(verdicts: readonly (Verdict | undefined)[]): Verdict | undefined {
+  const verdict = worst(verdicts)
+  const dead = verdicts.flatMap((one) =>
+    one?.cause?.type === 'deadEndpoint' && one.state === verdict?.state ? one.cause.machine : [],
+  )
+  const all = [...new Set(dead)].sort()
+  if (verdict?.cause?.type !== 'deadEndpoint' || all.length < 2) return verdict
+  return { ...verdict, cause: { ...verdict.cause, all } }
 }
 
 function deadVerdict(

@@ -56,7 +56,11 @@ function examineClosely(context: DiagnosisContext, pod: Pod): PodFinding {
   }
   // A kubelet that restarts leaves its containers running.
   const isSpared = runs && trouble?.wait?.type === 'boot'
-  if (trouble && !isSpared) return found('lost', lostPodVerdict(context, pod, trouble))
+  if (trouble && !isSpared)
+    return found(
+      'lost',
+      worst([lostPodVerdict(context, pod, trouble), badImageVerdict(context, pod)])!,
+    )
   if (pod.metadata.deletionTimestamp) return found('starting', stoppingVerdict(context, pod))
   if (runs) {
     const recurring = podContainers(pod).map((one) => !one.isInit && recurringVerdict(context, one))
@@ -66,6 +70,14 @@ function examineClosely(context: DiagnosisContext, pod: Pod): PodFinding {
   // Without the API, a pod's progress isn't reported, and no Service learns of it.
   const { api } = controlPlaneOf(context)
   return found('starting', nodeName && api && own.state !== 'stuck' ? api : own)
+}
+
+/** Finds an image that a lost pod's replacement won't get either. */
+function badImageVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefined {
+  return podContainers(pod)
+    .filter(({ status }) => status?.state?.waiting?.reason?.includes('Image'))
+    .map((container) => creationVerdict(context, container))
+    .find((verdict) => verdict?.state === 'stuck' && verdict.source?.type === 'object')
 }
 
 function unboundVerdict(context: DiagnosisContext, pod: Pod): Verdict {

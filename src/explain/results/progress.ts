@@ -38,7 +38,11 @@ export function progressOf(action: Action, diagnosis: Diagnosis, now: Micros): r
   const [last] = problems
     .filter((one) => !isAlarm(one) && isSlow(one))
     .sort((a, b) => (b.wait?.until ?? 0) - (a.wait?.until ?? 0))
-  const count = workloads[0] ? [countText(action, workloads)] : []
+  // A returning kubelet reports its pods before its Node, and their cards wait for both.
+  const isAhead =
+    problems.some(({ cause }) => cause?.type === 'joining') &&
+    workloads.every(({ state }) => state === 'ok')
+  const count = workloads[0] && !isAhead ? [countText(action, workloads)] : []
   const isPulling = problems.some(({ wait }) => wait?.type === 'pull')
   if (isPulling && now > action.from + pullTimeMin)
     return [...count, 'The kubelets are pulling images.']

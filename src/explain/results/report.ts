@@ -59,7 +59,11 @@ export function reportOf(
   const progress = obstacles.some((one) => one.type !== 'machine' && isAlarm(one))
     ? []
     : progressOf(action, diagnosis, now)
-  const statements = [...alarms, ...progress]
+  // An outage that has ended beside a lasting mistake gets no other result.
+  const hasMistake = appAlarms(entries)[0]?.source?.type === 'object'
+  const isOver = hasMistake && incident?.visits.last && !incident.visits.hasRecentFailure(now)
+  const summary = isOver ? [incident.visits.shareText(incident.from)] : []
+  const statements = [...alarms.slice(0, 1), ...summary, ...alarms.slice(1), ...progress]
   const isFault = entries.some((one) => isAlarm(one) && (one.state === 'stuck' || incident))
   const tone = isStuck ? 'bad' : isFault ? 'warn' : 'busy'
   const done = incident && outcome ? 'The cluster works again.' : changesText(action)

@@ -444,9 +444,12 @@ const referenceCauses = {
     'only on localhost',
     `${pod} listens on port ${port} only for localhost.`,
   ],
-  deadEndpoint: (dead: On & { isRemoved: boolean; stranger?: string }, when: string) => [
+  deadEndpoint: (
+    dead: On & { isRemoved: boolean; stranger?: string; all?: Names },
+    when: string,
+  ) => [
     'dead endpoint',
-    `${dead.stranger ? `Some requests reach ${dead.stranger}, which has a pod's old address on ${dead.machine}` : `Requests still go to a pod on ${dead.machine}, and those fail`}. ${dead.isRemoved ? `That ends${when || ' when its endpoint is removed'}` : 'Nothing can remove its endpoint'}.`,
+    `${dead.stranger ? `Some requests reach ${dead.stranger}, which has a pod's old address on ${dead.machine}` : `Requests still go to ${dead.all ? `pods on ${names(dead.all, 'worker')}` : `a pod on ${dead.machine}`}, and those fail`}. ${dead.isRemoved ? `That ends${(!dead.all && when) || ` when ${dead.all ? 'their endpoints are' : 'its endpoint is'} removed`}` : `Nothing can remove ${dead.all ? 'their endpoints' : 'its endpoint'}`}.`,
   ],
   staleRules: ({ machine }: On) => [
     'outdated rules',

@@ -31,6 +31,8 @@ function* claimsOf(
     const { ready } = workload(first ?? second)?.counts ?? {}
     yield ['implies that the other pods are ready', ready === Number(all) - Number(lost)]
   }
+  if (/will be Ready soon/.test(line))
+    yield ['counts pods as ready before their Node is', !/has (\d+) of \1 pods? ready/.test(line)]
   for (const [, id = ''] of line.matchAll(/(\S+) is on, and its Node will be Ready/g)) {
     const deletion = c.sim.causes.step(nodeDeletionCause(c.sim.causes, id).steps[0] ?? 0)
     const startedAt = c.sim.machine(id)?.process('kubelet')?.startedAt ?? 0
