@@ -1,8 +1,10 @@
 // The narrator and the cards agree with each other, also while a fault begins or ends.
+
 import { expect, it } from 'vitest'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
+import { servicesDownOf } from '../kinds/traffic/visitors'
 import { offersStore } from '../session/view/offer'
 
 async function openApp(masters: number): Promise<TestPage> {
@@ -70,6 +72,9 @@ it('names a worker that dies while all masters are off', async () => {
     /All masters are off\. Requests still go to a pod on worker-1/,
   )
   expect(page.text('result')).not.toContain('Pods keep running')
+  await power(page, 'powerOff', 'worker-2')
+  await page.advance('1s')
+  expect(page.text('result')).toContain('pods on worker-1 and worker-2')
   expect(page.text('graph')).not.toContain("doesn't need the masters")
 })
 
@@ -103,4 +108,33 @@ it("mentions no standby and no client's error while the only master restarts", a
   const seen = await watch(page, 45)
   expect(seen.join()).not.toMatch(/standby|Last error|dial tcp|0 of 1/i)
   expect(page.get('api').dataset.tone).toBe('calm')
+})
+
+it('calls the app down throughout the evictions, while all workers are off', async () => {
+  const page = await openApp(1)
+  await power(page, 'powerOff', 'worker-1', 'worker-2', 'worker-3')
+  await page.advance('5m')
+  const down = servicesDownOf(page.session)
+  const seen = new Set([down.get()?.join()])
+  down.subscribe(() => seen.add(down.get()?.join()))
+  for (let count = 0; count < 3; count += 1) {
+    const { time, deadlines = [] } = page.session.lab.get()!
+    const due = Math.min(...deadlines.flatMap(({ type, at }) => (type === 'podEviction' ? at : [])))
+    if (Number.isFinite(due)) await page.advance(`${Math.floor((due - time) / 1000)}ms`)
+    for (let step = 0; step < 12; step += 1) await page.advance('4ms')
+  }
+  expect(page.pods({ node: '' })).toHaveLength(3)
+  expect([...seen]).toEqual(['default/web'])
+})
+
+it('still calls an update stuck after the worker of its new pod dies', async () => {
+  const page = await openApp(1)
+  await page.apply(web(3, 'ngnix:1.28'))
+  await page.advance('30s')
+  const pod = page.session.cluster.pods.all().find((one) => /ngnix/.test(JSON.stringify(one.spec)))
+  await page.click('visitors-toggle')
+  await power(page, 'powerOff', pod!.spec.nodeName!)
+  await page.advance('80s')
+  expect(page.text('deployment')).toContain('update stuck')
+  expect(page.text('result')).toMatch(/stuck in its update.*visits failed/)
 })

@@ -38,11 +38,14 @@ function DrainOffer({ drain }: { readonly drain: Drain }) {
   const session = useSession()
   const { id, node, phase, total, evicted } = drain
   const isRunning = phase === 'running'
+  // kubectl lists the pods itself, and can find more than the page has.
+  const hasCount = !isRunning || evicted + drain.terminating.length + drain.blocked.length > 0
+  const count = `: ${evicted} of ${formatCount(total, 'pod')} gone.${systemPodsText(drain)}`
   return (
     <Offer
       id="drain"
       {...PHASES[phase]}
-      text={`${node} ${PHASES[phase].text}: ${evicted} of ${formatCount(total, 'pod')} gone.${systemPodsText(drain)}`}
+      text={`${node} ${PHASES[phase].text}${hasCount ? count : '.'}`}
       detail={detailOf(drain)}
       action={
         isRunning ? { label: 'Cancel drain', run: () => cancelDrain(session, id) } : undefined

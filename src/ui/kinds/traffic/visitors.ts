@@ -64,11 +64,15 @@ export const visitorsOf = perSession((session): Derived<Visitors | undefined> =>
 export const servicesDownOf = perSession((session) => {
   const { services, pods } = session.cluster
   const diagnosis = diagnosisOf(session)
-  return derive([diagnosis, services], () => {
+  return derive<readonly string[] | undefined>([diagnosis, services], (before) => {
     const down = services.all().filter((service) => {
       const entry = entryFor(diagnosis.get(), service)
+      // A replacement that is only on its way serves no request yet.
+      const isStillDown =
+        before?.includes(keyOf(service)) && entry?.state === 'waiting' && entry.via
+      if (!isDown(entry) && !isStillDown) return false
       // Pods that keep being killed serve in between.
-      if (!isDown(entry) || entryOf(diagnosis.get(), entry?.via ?? '')?.counts?.ready) return false
+      if (entryOf(diagnosis.get(), entry?.via ?? '')?.counts?.ready) return false
       const pod = pods.all().find(({ metadata }) => serviceSelects(service, metadata))
       const images = pod?.spec.containers.map(({ image = '' }) => image) ?? []
       return !isSideTool(service.metadata.name, images)
