@@ -96,10 +96,7 @@ export class Auto {
 
   read(step: CauseStep): void {
     const action = this.#actions.read(step)
-    const { holdsBeats, defersBeats } = this.#options
-    // A later object of the same manifest often removes the reason for a refusal.
-    if (defersBeats && step.verb === 'refuse') return
-    if (this.isPacing && holdsBeats) this.#beats.read(step, action)
+    if (this.isPacing && this.#options.holdsBeats) this.#beats.read(step, action)
   }
 
   setTimers({ deadlines, rescales, detachWaits }: Timers): void {

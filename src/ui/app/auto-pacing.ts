@@ -16,8 +16,6 @@ import { isPanelShown, openPanelsOf, workTab } from './panels'
 
 /** The user counts as typing for this long after a key in the editor. */
 const TYPING_MS = 10_000
-/** A larger manifest is applied whole before its beats, so that they show no half of an app. */
-const PACED_OBJECTS_MAX = 4
 
 /** `optionsOf` reads its stores from here, so that each of them is subscribed to. */
 const sourcesOf = (session: Session) => ({
@@ -53,7 +51,8 @@ function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): Aut
     overlays.getState() > 0 ||
     open.some((panel) => panel !== workTab(open) && isPanelShown(session.page, panel, open))
   const isCovered = small.matches() && !isInLesson && open.some((panel) => panel !== 'terminal')
-  const defersBeats = applying.get() > (isCovered ? 0 : PACED_OBJECTS_MAX)
+  // On a phone, the editor uncovers the stage only when its Apply has succeeded.
+  const defersBeats = isCovered && applying.get().length > 0
   const hasStage = !document.hidden && (!isCovered || defersBeats) && !view.getState().tablesOpen
   return {
     holdsBeats: hasStage && !hasClient && !open.includes('follow'),

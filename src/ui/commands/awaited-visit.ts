@@ -63,7 +63,7 @@ function workingTarget(session: Session, { services }: AwaitedVisit) {
       ? type === 'service' || type === 'route'
       : state === 'stuck' && type === 'route' && entrance && entrance.key !== key,
   )
-  if (isBlocked || editorLinkOf(session).applying.get() > 0) return undefined
+  if (isBlocked || editorLinkOf(session).applying.get()[0]) return undefined
   const { namespace, name } = splitKey(key)
   return entrance
     ? targetOf(session, entrance)

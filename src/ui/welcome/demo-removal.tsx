@@ -78,7 +78,7 @@ async function makeWayFor(session: Session, incoming: Incoming): Promise<number 
 async function makeWay(session: Session, signal: AbortSignal): Promise<number | undefined> {
   const { page } = session
   const { applying } = editorLinkOf(session)
-  const hasOwnApp = () => demoRuns(session) && hasOtherWorkload(session) && applying.get() === 0
+  const hasOwnApp = () => demoRuns(session) && hasOtherWorkload(session) && !applying.get()[0]
   await waitFor([applying, ...workloadTables(session)], hasOwnApp, signal)
   await virtualWait(session, APPLY_MICROS, signal)
   if (signal.aborted) return undefined

@@ -86,8 +86,8 @@ export function useRuns(
 
   const send = async (action: RunAction, input: ActionInput, signal: AbortSignal) => {
     const { applying } = editorLinkOf(session)
-    applying.set(action === 'apply' ? input.objects.length : 0)
-    await sendAndReport(action, input, signal).finally(() => applying.set(0))
+    applying.set(action === 'apply' ? input.objects.map(({ value }) => value) : [])
+    await sendAndReport(action, input, signal).finally(() => applying.set([]))
   }
 
   const sendAndReport = async (action: RunAction, input: ActionInput, signal: AbortSignal) => {

@@ -1,6 +1,8 @@
 // The state that the manifest editor shares with the views of the app's graph.
+
 import type { KubeObject } from '../../../api/object'
 import { perSession } from '../owners/stores'
+import { derive } from '../sources/derive'
 import { MutableSource } from '../sources/mutable-source'
 
 /** An object in the editor's active tab or its app, whether it is applied or not. */
@@ -31,10 +33,20 @@ export const editorLinkOf = perSession(() => ({
   viewers: new MutableSource(0),
   drafts: new MutableSource<readonly Draft[]>([]),
   corrections: new MutableSource<readonly Correction[]>([]),
-  /** The number of objects that the editor is applying, or 0. */
-  applying: new MutableSource(0),
+  /** The objects that the editor is applying, which may be invalid. */
+  applying: new MutableSource<readonly Partial<KubeObject>[]>([]),
   /** The editor waits for this before it applies. Undefined unless a demo may have to make way. */
   makeRoom: new MutableSource<((incoming: Incoming) => Promise<void>) | undefined>(undefined),
   /** Undefined unless the editor has the focus. */
   cursorLine: new MutableSource<number | undefined>(undefined),
 }))
+
+/** The objects of the drafts that the editor is applying. */
+export const incomingOf = perSession((session) => {
+  const { drafts, applying } = editorLinkOf(session)
+  const nameOf = ({ kind, metadata }: Partial<KubeObject>) => `${kind} ${metadata?.name}`
+  return derive([drafts, applying], () => {
+    const names = new Set(applying.get().map(nameOf))
+    return drafts.get().flatMap(({ object }) => (names.has(nameOf(object)) ? object : []))
+  })
+})
