@@ -5,9 +5,9 @@ import { REVISION_TAG_EM } from './revision-tag'
 /**
  * The size of a pod's cell on the stage: the fewer pods, the larger their cells. `large` and `tile`
  * have two lines, and `small` fits only short names. `tall` is for stacked pods, where a few cells
- * fill the card and show an icon per pod. `long` is low, and leaves room for a long workload name.
+ * fill the card and show an icon per pod. `row` is for the layout of rows, and omits the workload's name.
  */
-export type CellSize = 'tall' | 'large' | 'tile' | 'medium' | 'long' | 'slim' | 'small'
+export type CellSize = 'tall' | 'large' | 'tile' | 'medium' | 'row' | 'slim' | 'small'
 
 /** The font metrics of a pod name. They must match pod-cell.css. */
 export interface NameMetrics {
@@ -31,7 +31,7 @@ export const CELL_METRICS: { readonly [size in CellSize]: CellMetrics } = {
   large: { size: 14, weight: 550, spacing: -0.02, iconSize: 16, reservedWidth: 36 },
   tile: { size: 14, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
   medium: { size: 13, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 39 },
-  long: { size: 12, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
+  row: { size: 12, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
   slim: { size: 12, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
   small: { size: 12, weight: 550, spacing: -0.02, iconSize: 12, reservedWidth: 27 },
 }

@@ -159,21 +159,25 @@ it("a network split by keyboard draws one line with each side's votes, and can b
   expect(page.all('split-line')).toHaveLength(1)
 })
 
-it("folds a large app's Services, except the entry, the selected one and those that are down", async () => {
+it('gives each workload of a large app a row, and leads to those that are out of view', async () => {
   page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
-  const names = ['web', ...Array.from({ length: 11 }, (_, index) => `part-${index + 1}`)]
-  const shown = () => page.all('service').map(({ dataset }) => dataset.name)
-  const manifestOf = (name: string, replicas = 1) =>
-    web(replicas, 'nginx:1.27').replaceAll('web', name)
-  await page.apply(names.map((name) => manifestOf(name)).join('\n---\n'))
-  await page.settle()
-  expect(page.pods()).toHaveLength(12)
-  expect(shown()).toEqual(['web'])
-  expect(page.text('folded-services')).toBe('+11 Services')
+  const names = ['web', ...Array.from({ length: 27 }, (_, index) => `part-${index + 10}`)]
+  const shown = () => page.all('deployment').map(({ dataset }) => dataset.name)
+  const manifestOf = (name: string, index: number) =>
+    web(Number(index % 9 === 0), index === 27 ? 'ngnix' : 'nginx:1.27').replaceAll('web', name)
+  await page.apply(names.map(manifestOf).join('\n---\n'))
+  await page.until(() => expect(page.text('rows-below')).toMatch(/more below ?1 broken/))
+  expect(shown()).toEqual(names.slice(0, shown().length))
 
-  await page.apply(manifestOf('part-5', 0))
-  await page.settle()
-  await page.click(page.get('folded-services'))
-  await page.click(page.role('menuitem', 'Service part-2'))
-  expect(shown().sort()).toEqual(['part-2', 'part-5', 'web'])
+  await page.click('rows-below')
+  expect(page.text('graph')).toContain('part-36: ')
+  expect(shown()).not.toContain('web')
+  goTo(page.owner, { kind: 'deployment', key: 'default/web' })
+  await page.shows(() => expect(shown()[0]).toBe('web'))
+
+  const lost = page.readyPods('web')[0]!.dataset
+  await page.command({ type: 'powerOff', machine: lost.node! })
+  await page.advance('6m')
+  expect(page.text('pod', { name: lost.name! })).toContain('replaced')
+  expect(textOf(page.readyPods('web')[0]!)).toContain('new')
 })

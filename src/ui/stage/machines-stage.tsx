@@ -20,6 +20,7 @@ import { LEGEND_HEIGHT, Messages, useShowsMessages } from './messages/messages'
 import { HeartbeatLines } from './planes/heartbeats'
 import { Planes } from './planes/planes'
 import { PodLayer } from './pods/pod-layer'
+import { scrollToSubject } from './rows/row-scroll'
 import { SplitLine } from './split/split-line'
 import { StackList } from './stacks/stack-list'
 import { type StageContextValue, StageProvider, useStageContext } from './stage-context'
@@ -77,11 +78,16 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
       width,
       height,
       scale,
+      zoomMin: stage.layout.rows && scale,
       rects: () => stageRects(stage),
       rectOf: stageRectOf.bind(undefined, stage),
       ...(hasWires && wiringOf(session, stage).geometry),
     }),
     [width, height, scale, stage, session, hasWires],
+  )
+  const expandTo = useMemo(
+    () => scrollToSubject.bind(undefined, session.page, stage),
+    [session, stage],
   )
   useXrayKey()
   useLabObservation()
@@ -95,6 +101,7 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
         painted={painted}
         style={spacingStyle(layout)}
         scrolls={model.workers.length <= SMALL_WORKERS_MAX && height * scale > frameSize.height + 1}
+        expandTo={expandTo}
         minimap={MINIMAP}
         backdrop={<OverviewLayer painted={painted} />}
         overlay={
@@ -134,9 +141,9 @@ function CardLayer() {
 
 function CardsAndWires() {
   const mounted = useMountedParts()
-  const { width, height, tiers } = useStageContext().layout
+  const { width, height, tiers, rows } = useStageContext().layout
   return (
-    <>
+    <div className={rows ? 'rows contents' : 'contents'}>
       <div className="stage-extent" style={{ width, height }} />
       {!tiers && <Planes />}
       <Lanes />
@@ -146,7 +153,7 @@ function CardsAndWires() {
       <Cards mounted={mounted} />
       <FaultWires />
       <PodLayer mounted={mounted} />
-    </>
+    </div>
   )
 }
 

@@ -1,5 +1,5 @@
 import type { Pod } from '../../api/generated/core-v1'
-import { type KubeObject, keyOf, splitKey } from '../../api/object'
+import { type KubeObject, keyOf } from '../../api/object'
 import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import { entryPointPath } from '../../lab/entrances/entry-points'
 import type { MachineRole, MachineState } from '../../lab/state'
@@ -22,11 +22,9 @@ import { perSession } from '../session/owners/stores'
 import { type Derived, derive, deriveAsIs } from '../session/sources/derive'
 import type { Subject } from '../session/subject'
 import { workerOf } from './layout/disk-row'
-import { appCellsOf } from './layout/large-app'
 import type { TrafficInput } from './layout/service-row'
 import type { ChainOutline } from './layout/workload-row'
 import { workerLoad } from './load/worker-load'
-import { type NotableServices, notableServicesOf } from './notable-services'
 import { CellAllocator } from './pods/cell-allocator'
 import { type PodIndexSource, podIndexSource, type StagePod, WAITING } from './pods/pod-index'
 import { hasAddress } from './wires/route-stops'
@@ -69,7 +67,6 @@ interface LayoutNeeds {
   /** The number of pod rows that master cards need. */
   readonly masterLines: number
   readonly chains: readonly ChainOutline[]
-  readonly appCells: number | undefined
   readonly hasWaitingReason: boolean
   readonly hasWorkerNotes: boolean
   readonly hasMeters: boolean
@@ -85,7 +82,6 @@ export interface StageViews {
   readonly cellAllocator: CellAllocator
   readonly needs: Derived<LayoutNeeds>
   readonly chains: Derived<readonly Chain[]>
-  readonly notableServices: Derived<NotableServices>
   readonly disks: Derived<readonly Disk[]>
   readonly workers: Derived<ReadonlySet<string>>
   /** True if any of the user's pods requests CPU or memory, or if any worker is busy. */
@@ -196,10 +192,9 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   const hasWorkerFaults = workerFaults(session)
   const { disks, workers, diskNeeds } = diskViews(session, machines, visible)
   const sources = [lab, diskNeeds, podIndex, masterLines, outlines, hasMeters, hasWorkerFaults]
-  const needs = derive<LayoutNeeds>([...sources, chains], () => ({
+  const needs = derive<LayoutNeeds>(sources, () => ({
     masterLines: masterLines.get(),
     chains: outlines.get(),
-    appCells: appCellsOf(chains.get().flatMap(appReplicasOf), workers.get().size),
     hasWaitingReason: podIndex.get().locations.get(WAITING)?.pods.some(hasReason) ?? false,
     hasWorkerNotes: hasWorkerFaults.get(),
     hasMeters: hasMeters.get(),
@@ -210,15 +205,8 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   const views = { model, podIndex, needs, chains, disks, workers, hasMeters, waiting }
   return {
     ...views,
-    notableServices: notableServicesOf(session),
     cellAllocator: new CellAllocator(),
   }
-}
-
-/** Returns the desired pods of a chain, if it is one of the user's long-running workloads. */
-function appReplicasOf({ root: { key, progress } }: Chain): readonly number[] {
-  const isApp = progress?.label === 'ready' && !isSystemNamespace(splitKey(key).namespace)
-  return isApp ? [progress.desired] : []
 }
 
 /** A cloud load balancer gets a card if it leads to a visible Service, an Ingress or a Gateway. */

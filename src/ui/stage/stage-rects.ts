@@ -10,9 +10,10 @@ import { ADD_WORKER, powerButtonId } from '../session/view/bubble-state'
 import { placedDisksOf } from './disks/placed-disks'
 import { addWorkerRect } from './layout/add-worker'
 import { masterSlots, powerRect, workerSlots } from './layout/component-slots'
-import { balancerKey, FOLDED_SERVICES } from './layout/service-row'
+import { balancerKey } from './layout/service-row'
 import { MORE_BUTTON } from './layout/workload-row'
 import { overviewGrids } from './overview/overview-scene'
+import { objectsWithoutRow, rowRects } from './rows/row-chips'
 import { cellsOf, machineRect, type StageContextValue } from './stage-context'
 import { serviceRowSubject } from './stage-model'
 import { subjectId } from './surface/surface-geometry'
@@ -53,7 +54,7 @@ function componentRects(stage: StageContextValue, id: string): ReadonlyMap<Compo
  */
 export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> {
   const { layout, model } = stage
-  const rects = new Map<string, Rect>()
+  const rects = new Map(rowRects(stage))
   for (const [id, rect] of layout.machines) {
     if (model.clients.includes(id)) continue
     const m = magnificationOf(stage, id)
@@ -74,13 +75,14 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
     if (line) rects.set(`button:folded:${role}`, line)
   if (layout.curtain) rects.set('button:curtain', layout.curtain)
   for (const [key, rect] of layout.services) rects.set(subjectId(serviceRowSubject(key)), rect)
-  for (const key of [...(model.cloudBalancers?.map(balancerKey) ?? []), FOLDED_SERVICES]) {
+  for (const key of model.cloudBalancers?.map(balancerKey) ?? []) {
     const rect = layout.trafficCards.get(key)
     if (rect) rects.set(`button:${key}`, rect)
   }
   for (const [id, { rect }] of layout.chips) rects.set(id, rect)
   for (const [id, { rect }] of placedDisksOf(stage)) rects.set(id, rect)
-  if (layout.moreChips) rects.set(`button:${MORE_BUTTON}`, layout.moreChips)
+  if (layout.moreChips && (!layout.rows || objectsWithoutRow(stage)[0]))
+    rects.set(`button:${MORE_BUTTON}`, layout.moreChips)
   const addWorker = addWorkerRect(layout, model.workers)
   if (addWorker) rects.set(`button:${ADD_WORKER}`, addWorker)
   return rects
@@ -114,15 +116,13 @@ export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | 
         layout.services.get(subject.key) ??
         layout.chips.get(subjectId(subject))?.rect ??
         diskRectOf(stage, subject.key) ??
-        (model.services.includes(subject.key)
-          ? layout.trafficCards.get(FOLDED_SERVICES)
-          : undefined)
+        rowRects(stage).get(subjectId(subject))
       )
     case 'pod': {
       const cells = cellsOf(stage)
       const pod = cells.podIndex.pod(subject.key)
       const location = pod && cells.podIndex.locations.get(pod.location)
-      if (!pod || !location) return undefined
+      if (!pod || !location || layout.rows) return cells.of(subject.key)?.rect
       const grids = overviewGrids(cells, layout, model.masters)
       return (
         cells.of(subject.key)?.rect ??
@@ -130,6 +130,7 @@ export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | 
       )
     }
     case 'deployment':
+      if (layout.rows) return rowRects(stage).get(subjectId(subject))
       return layout.chips.get(subjectId(subject))?.rect ?? layout.moreChips
     case 'provider':
       return layout.provider

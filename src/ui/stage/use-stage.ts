@@ -1,27 +1,29 @@
-// Chooses between the usual layout of Machines and that of a focus.
+// Chooses the layout of Machines: the usual one, rows, or that of a focus.
 
 import { useMemo } from 'react'
+import type { Pod } from '../../api/generated/core-v1'
 import { workersMax } from '../../lab/spec/spec'
 import { focusOf } from '../kinds/cluster/focus'
 import { supports } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useDerived, useValue } from '../session/sources/hooks'
+import { useValue } from '../session/sources/hooks'
 import { storyStore } from '../session/teaching/story-state'
 import { curtainStore } from '../session/view/curtain-state'
 import { directionStore } from '../session/view/direction-state'
 import { TYPE_SCALE_MIN } from '../session/view/presenter-mode'
-import { uiStore } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { type FocusRequest, focusInput } from './focus/focus-input'
 import { layOutFocus } from './focus/focus-layout'
 import { faultsOf } from './focus/machine-faults'
-import { reduceForApp } from './layout/large-app'
 import { balancerKey, VISITORS } from './layout/service-row'
 import { LOW_HEIGHT } from './layout/sizes'
 import { layOutStage, type StageInput, type StageLayout } from './layout/stage-layout'
 import { SMALL_WORKERS_MAX } from './layout/stage-plan'
 import { WAITING } from './pods/pod-index'
+import { rowIdOf } from './rows/row'
+import { layOutRows } from './rows/rows-layout'
+import { rowScrollStore, useRows } from './rows/use-rows'
 import { orderBySide } from './split/split-layout'
 import { useSplit } from './split/use-split'
 import type { StageContextValue } from './stage-context'
@@ -46,9 +48,9 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
   const all = useValue(views.model)
   const needs = useValue(views.needs)
   const split = useSplit()
-  const isLargeApp = needs.appCells !== undefined
-  const request = useFocusRequest(views, height < LOW_HEIGHT || width < FOLD_WIDTH || isLargeApp)
-  const notableServices = useNotableServices(views, isLargeApp)
+  const rows = useRows(views)
+  const { first } = rowScrollStore.use()
+  const request = useFocusRequest(views, height < LOW_HEIGHT || width < FOLD_WIDTH)
   const hasStory = storyStore.use((state) => state.ownsMoment)
   const isOpen = curtainStore.use((state) => state.isOpen)
   return useMemo(() => {
@@ -61,7 +63,6 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
       ...ordered,
       ...needs,
       ...(hosted && curtain),
-      notableServices,
       canAddWorker,
       zones: new Map(ordered.zones),
       width: width / typeScale,
@@ -74,15 +75,19 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     const canFold =
       !hosted && isHealthy && all.masters.length > 1 && needs.masterLines === 0 && !hasStory
     const folded = canFold ? { ...curtain, isFolded: !isOpen } : undefined
-    let layout = layOutStage(
-      reduceForApp(width < FOLD_WIDTH ? { ...whole, ...folded } : whole, folded),
-    )
+    const rowOf = (pod: Pod) => rowIdOf(pod, session.cluster.jobs)
+    const inRows =
+      rows && !split && !request?.targets[0]
+        ? layOutRows(
+            { ...whole, ...(height < LOW_HEIGHT && folded), rows, first, rowOf },
+            CARDS_ZOOM_MAX / typeScale,
+          )
+        : undefined
+    let layout = inRows ?? layOutStage(width < FOLD_WIDTH ? { ...whole, ...folded } : whole)
     const fits = (one: StageLayout, share = 1) => one.height * one.scale <= whole.height * share + 1
     const isCramped = (height < LOW_HEIGHT || width < FOLD_WIDTH) && !fits(layout)
     if (request && (request.targets.length > 0 || isCramped)) {
-      const isBrief = isLargeApp && request.targets.length === 0
-      const brief = { foldsServices: isBrief, hasOneChipLine: isBrief }
-      const input = focusInput({ ...whole, ...brief }, request)
+      const input = focusInput(whole, request)
       const { form, marked, ids } = input.worker
       // Many workers' cards need the overview, which only the usual layout has.
       const isSmall = (form === 'all' ? ids : marked).length <= SMALL_WORKERS_MAX
@@ -105,30 +110,14 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     needs,
     split,
     request,
-    notableServices,
+    rows,
     width,
     height,
     typeScale,
-    isLargeApp,
+    first,
     hasStory,
     isOpen,
   ])
-}
-
-/** Undefined for a small app, whose Services are never folded. */
-function useNotableServices(views: StageViews, isLargeApp: boolean): readonly string[] | undefined {
-  const selected = uiStore.use(({ selection }) =>
-    isLargeApp && selection?.kind === 'service' ? selection.key : '',
-  )
-  return useDerived(
-    () =>
-      derive(isLargeApp ? [views.notableServices] : [], () => {
-        if (!isLargeApp) return undefined
-        const { entries, unready } = views.notableServices.get()
-        return [...entries.slice(0, 1), selected, ...unready, ...entries]
-      }),
-    [views, isLargeApp, selected],
-  )
 }
 
 /** Undefined for a real cluster, and for a stage that has no focus and nothing to fold. */

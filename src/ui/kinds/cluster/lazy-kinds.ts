@@ -1,25 +1,4 @@
-import { BaseSource } from '../../session/sources/mutable-source'
+import { LazyModule } from '../../session/sources/lazy-module'
 
-type Kinds = typeof import('../built-in-kinds')
-
-/**
- * Lazily loads the built-in kinds, to keep their strings out of the page's first bundle. `get`
- * returns undefined until they arrive, which is long before a cluster has objects.
- */
-class LazyKinds extends BaseSource {
-  #kinds: Kinds | undefined
-  #isRequested = false
-
-  readonly get = (): Kinds | undefined => {
-    if (!this.#isRequested) void this.#load()
-    return this.#kinds
-  }
-
-  async #load(): Promise<void> {
-    this.#isRequested = true
-    this.#kinds = await import('../built-in-kinds')
-    this.notify()
-  }
-}
-
-export const lazyKinds = new LazyKinds()
+/** The built-in kinds' strings stay out of the first bundle. They arrive long before a cluster has objects. */
+export const lazyKinds = new LazyModule(() => import('../built-in-kinds'))

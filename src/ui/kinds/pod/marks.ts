@@ -24,6 +24,8 @@ export type PodMarks = { readonly [key: string]: PodMark }
 
 const BORN_MS = 2000
 const NEW_MS = 45_000
+/** A replacement stays new for longer, so that it can be found when the last one is ready. */
+const REPLACEMENT_MS = 180_000
 /** A pod is no longer new once its workload has created another one this much later. */
 const GENERATION_MS = 10_000
 /** If more pods than this are new, and most pods are, a mark would tell none apart. */
@@ -59,7 +61,10 @@ export function marksOf(all: readonly Pod[], nowMs: number, isLost: (pod: Pod) =
     const successors = new Set(live.filter(({ spec }) => spec.nodeName))
     for (const lost of pods.filter((pod) => isLost(pod) && isOwnedBy(pod, REPLACING))) {
       const successor = [...successors].find((pod) => createdMs(pod) >= deletedMs(lost))
-      if (successor && successors.delete(successor)) marks[keyOf(lost)] = 'replaced'
+      if (!successor) continue
+      successors.delete(successor)
+      marks[keyOf(lost)] = 'replaced'
+      if (nowMs - createdMs(successor) < REPLACEMENT_MS) marks[keyOf(successor)] = 'new'
     }
   }
   const fresh = Object.keys(marks).filter((key) => marks[key] === 'new')

@@ -3,7 +3,7 @@ import type { ComponentType } from 'react'
 import { useSession } from '../../session/owners/contexts'
 import { DiskCards } from '../disks/disk-cards'
 import { FoldedTiers } from '../focus/folded-tiers'
-import { FOLDED_SERVICES } from '../layout/service-row'
+import { RowCards } from '../rows/row-cards'
 import { useStageContext } from '../stage-context'
 import { WorkloadChips } from '../workloads/workload-chips'
 import { AddWorkerButton } from './add-worker-button'
@@ -15,7 +15,6 @@ import { BalancerCard, ClientCard } from './entrance-cards'
 import { EntryPointCard } from './entry-point-card'
 import { EtcdCard } from './etcd-card'
 import { FoldedMasters } from './folded-masters'
-import { FoldedServices } from './folded-services'
 import { MasterCard } from './master-card'
 import type { MountedParts } from './mounted-parts'
 import { ProviderCard } from './provider-card'
@@ -54,7 +53,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
       <FoldedTiers />
       {cardsOf(model.masters.filter(isMounted), MasterCard)}
       {cardsOf(model.etcd.filter(isMounted), EtcdCard)}
-      <WorkloadChips />
+      {!layout.rows && <WorkloadChips />}
       {layout.waiting.height > 0 && (
         <Card rect={layout.waiting} isMagnified>
           <WaitingCard />
@@ -65,9 +64,9 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
           <WorkerCard id={id} detail={mounted.get(id)!} />
         </Card>
       ))}
+      {layout.rows && <RowCards />}
       <AddWorkerButton />
       <DiskCards mounted={mounted} />
-      {layout.trafficCards.has(FOLDED_SERVICES) && <FoldedServices />}
       {[...services.keys()].filter(isMounted).map((key) => (
         <Card key={key} rect={services.get(key)} isMagnified>
           {key.startsWith('/') ? (

@@ -1,4 +1,4 @@
-// On a phone, or beside a large app, healthy masters share one card until the user opens it.
+// On a phone, or above rows on a low stage, healthy masters share one card until the user opens it.
 import './machine.css'
 import { ChevronDown, ChevronUp, Circle, Crown } from 'lucide-react'
 import { quorumOf } from '../../../lab/quorum'
@@ -42,7 +42,7 @@ export function FoldedMasters() {
         )}
         <Chevron size={16} aria-hidden />
       </span>
-      <span hidden={isOpen || layout.hasLongCells}>
+      <span hidden={isOpen || !!layout.rows}>
         {names.map((name) => (
           <span
             key={name}

@@ -57,7 +57,7 @@ export function useMountedParts(): MountedParts {
   const stage = useStageContext()
   const detail = useDetailFactor()
   const parts = useMemo(() => partsOf(stage, detail), [stage, detail])
-  const mountsAll = mountsAllCards(stage.model)
+  const mountsAll = !!stage.layout.rows || mountsAllCards(stage.model)
   const all = useMemo(() => new Map(parts.map(({ id, detail }) => [id, detail])), [parts])
   const incremental = useIncrementalMount(mountsAll ? undefined : parts)
   const complete = mountsAll || incremental.complete

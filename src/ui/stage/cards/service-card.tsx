@@ -16,6 +16,7 @@ import {
   type ServiceEndpoint,
   UNKNOWN_ENDPOINTS,
 } from '../../kinds/service/endpoints'
+import { servicesDownOf } from '../../kinds/traffic/visitors'
 import { useHue } from '../../kinds/workloads/hues'
 import { KindIcon } from '../../marks/kind-icon'
 import { useSession } from '../../session/owners/contexts'
@@ -29,6 +30,8 @@ import { useZoomLevel } from '../surface/zoom-level'
 /** The size of a card's text, and the width of its icon and padding. They must match service.css. */
 const PILL_TEXT_SIZE = 13
 const PILL_SPACING = 40
+/** A narrower card shares its line in a row, and omits the workload's name from its own. */
+const SHARED_WIDTH = 120
 const NO_ENDPOINTS: readonly ServiceEndpoint[] = []
 
 /**
@@ -55,7 +58,9 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const gap = useGap(ENDPOINTSLICES, namespace)
   const hue = useHue('services', key)
   const problem = useProblem(service)
-  if (!service) return null
+  const isDown = useValue(servicesDownOf(session))?.includes(key)
+  if (!service) return layout.rows ? <div className="service-pill row-outline" /> : null
+  const row = layout.rows?.all.find(({ cards }) => cards.includes(key))
   const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
   const ports = portsText(service)
@@ -74,13 +79,33 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
       data-namespace={namespace}
       data-endpoints={ready}
       data-state={gap ? 'unknown' : ready > 0 ? 'ready' : 'empty'}
+      data-down={isDown || undefined}
       data-dim={!matchesFilter || undefined}
       className="service-pill"
       title={`${namespace}/${name} ${service.spec?.clusterIP ?? ''}`}
     >
-      <KindIcon kind="Service" />
+      {(!row || row.name === name) && <KindIcon kind="Service" />}
       {detailed ? (
         <ServiceDetail service={service} text={text} />
+      ) : row ? (
+        <span className="pill-words">
+          <span className="mr-auto">
+            {row.kind && row.name === name ? (
+              <>
+                Service<span className="sr-only"> {name}</span>
+              </>
+            ) : (
+              <b>
+                {row.kind && (rect?.width ?? 0) < SHARED_WIDTH
+                  ? name.replace(`${row.name}-`, '…')
+                  : name}
+              </b>
+            )}
+          </span>{' '}
+          <span className={problem || isDown ? 'pill-problem' : 'text-muted'}>
+            {problem ?? (isDown && ready > 0 ? `down · API: ${text}` : text)}
+          </span>
+        </span>
       ) : (
         <span className="pill-words">
           <span className="pill-words">

@@ -118,6 +118,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
         </b>
         {!isPlain && badgeFits && badge}
         {!hasSlimWorkers && <Fault view={view} />}
+        {hasSlimWorkers && layout.rows && isOff && <b className="text-xs text-red">Off</b>}
         {pressure && (
           <PressureBadge pressure={pressure} roomEm={(room - BADGE_SPACING) / DEFAULT_TEXT_SIZE} />
         )}
@@ -156,7 +157,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
       <div
         className="machine-notes"
         style={{
-          left: gutterOf(card.width),
+          left: layout.rows ? 6 : gutterOf(card.width),
           height: layout.workerFoot - SPACING[layout.density].padding,
         }}
       >

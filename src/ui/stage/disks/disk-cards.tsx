@@ -16,6 +16,7 @@ import { openMenu, uiStore } from '../../session/view/ui-state'
 import { Card } from '../cards/card'
 import type { MountedParts } from '../cards/mounted-parts'
 import type { PlacedDisk } from '../layout/disk-row'
+import { useStageContext } from '../stage-context'
 import { StageButton, StageItem } from '../stage-item'
 import { usePlacedDisks } from './placed-disks'
 
@@ -91,6 +92,7 @@ const DiskCard = memo(function DiskCard({ disk, isBelowWorker }: Props) {
   const text = mismatch?.brief ?? (countdown ? `Forced detach in ${countdown}` : brief)
   const tone = mismatch ? 'amber' : disk.tone
   const isShared = !node && tone === 'green'
+  const [isIcon, isCalm] = [!!useStageContext().layout.rows, tone === 'green']
   const Icon = isShared ? Network : HardDrive
   return (
     <StageItem
@@ -108,19 +110,28 @@ const DiskCard = memo(function DiskCard({ disk, isBelowWorker }: Props) {
       data-related={isOfSelectedPod || undefined}
       data-dim={!matchesFilter || undefined}
     >
-      <span className="disk-line">
-        <Icon size="1.15em" aria-hidden className="disk-medium shrink-0" />
-        <b className="truncate">{name}</b>
-        <span className="disk-wide ml-auto text-muted">{size}</span>
-      </span>
-      <span className={`disk-line ${toneTextClass[tone]}`}>
-        <ToneIcon tone={tone} size={12} />
-        <span className="disk-wide truncate">{text}</span>
-        <span className="disk-narrow truncate">
-          {countdown && <span className="disk-medium">Detach in </span>}
-          {countdown ?? shorten(text)}
-        </span>
-      </span>
+      {isIcon ? (
+        <>
+          <Icon size={isCalm ? 14 : 11} aria-hidden />
+          {!isCalm && <ToneIcon tone={tone} size={11} />}
+        </>
+      ) : (
+        <>
+          <span className="disk-line">
+            <Icon size="1.15em" aria-hidden className="disk-medium shrink-0" />
+            <b className="truncate">{name}</b>
+            <span className="disk-wide ml-auto text-muted">{size}</span>
+          </span>
+          <span className={`disk-line ${toneTextClass[tone]}`}>
+            <ToneIcon tone={tone} size={12} />
+            <span className="disk-wide truncate">{text}</span>
+            <span className="disk-narrow truncate">
+              {countdown && <span className="disk-medium">Detach in </span>}
+              {countdown ?? shorten(text)}
+            </span>
+          </span>
+        </>
+      )}
     </StageItem>
   )
 })

@@ -2,6 +2,7 @@ import type { Disk } from '../../kinds/storage/disks'
 import { useValue } from '../../session/sources/hooks'
 import { type PlacedDisks, placeDisks } from '../layout/disk-row'
 import type { StageLayout } from '../layout/stage-layout'
+import { placeRowDisks } from '../rows/row-cells'
 import { type StageContextValue, useStageContext } from '../stage-context'
 
 /** The latest placement for each layout. The overview repaints its disks when the identity changes. */
@@ -9,6 +10,7 @@ const placements = new WeakMap<StageLayout, { disks: readonly Disk[]; placed: Pl
 
 export function placedDisksOf({ views, layout }: StageContextValue): PlacedDisks {
   const disks = views.disks.get()
+  if (layout.rows) return placeRowDisks(disks, layout, views.podIndex.get())
   const latest = placements.get(layout)
   if (latest?.disks === disks) return latest.placed
   const placed = placeDisks(disks, layout, views.workers.get())
@@ -20,5 +22,7 @@ export function placedDisksOf({ views, layout }: StageContextValue): PlacedDisks
 export function usePlacedDisks(): PlacedDisks {
   const stage = useStageContext()
   useValue(stage.views.disks)
+  // In rows, a disk follows its pod.
+  useValue<unknown>(stage.layout.rows ? stage.views.podIndex : stage.views.disks)
   return placedDisksOf(stage)
 }

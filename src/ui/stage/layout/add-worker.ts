@@ -10,6 +10,7 @@ export function addWorkerRect(layout: StageLayout, workers: readonly string[]): 
   const cards = workers.flatMap((id) => layout.machines.get(id) ?? [])
   const [last] = cards.sort((a, b) => b.y - a.y || b.x - a.x)
   if (!layout.canAddWorker || !last) return undefined
+  if (layout.rows) return layout.rows.addWorker
   const { x, width } = layout.lanes.at(-1)?.rect ?? last
   const beside = { ...last, x: x + width + ADD_WORKER_BESIDE.gap, width: ADD_WORKER_BESIDE.width }
   if (beside.x + beside.width <= layout.width) return beside

@@ -1,5 +1,5 @@
 import type { Rect } from '../../base/rect'
-import type { CellSize } from '../../marks/pod-name'
+import { CELL_METRICS, type CellSize } from '../../marks/pod-name'
 import { type FineGrid, fineGrid, roundUpToStep } from './fine-grid'
 import { CARD_PADDING, gutterOf, MASTER_LINE, NARROW_CARD, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
@@ -28,19 +28,19 @@ interface SizeRule {
   readonly widthMin: number
 }
 
-export type RowSize = Exclude<CellSize, 'tall'>
+export type RowSize = Exclude<CellSize, 'tall' | 'row'>
 
 /** A large cell has room for a status line, and a medium one for the full name of a pod. */
 const RULES: { readonly [size in RowSize]: SizeRule } = {
   large: { height: 44, widthMin: 240 },
   tile: { height: 36, widthMin: 124 },
   medium: { height: 24, widthMin: 220 },
-  long: { height: 20, widthMin: 170 },
   slim: { height: 24, widthMin: 112 },
   small: { height: 24, widthMin: 86 },
 }
+/** The width that a cell needs beside its workload's name, for icons and, on one line, the suffix. */
+const BESIDE_NAME = { large: 50, tile: 44, medium: 110, slim: 86, small: 78 }
 const CELL_SIZES: readonly RowSize[] = ['large', 'tile', 'medium', 'slim', 'small']
-const APP_CELL_SIZES: readonly RowSize[] = ['medium', 'long', 'slim', 'small']
 /** The minimum size of a tall cell: one line of text and one row of pod icons. */
 const TALL: SizeRule = { height: 62, widthMin: 124 }
 
@@ -82,12 +82,12 @@ export function workerBody(layout: StageLayout, id: string): Rect {
 }
 
 /** Returns the height that `pods` cells need on a worker's card. */
-export function bodyHeightFor(pods: number, cardWidth: number, size: RowSize = 'slim'): number {
+export function bodyHeightFor(pods: number, cardWidth: number): number {
   const { columns } = maxCells(
     { width: cardWidth - gutterOf(cardWidth) - CARD_PADDING, height: 0 },
-    RULES[size],
+    RULES.slim,
   )
-  return Math.ceil(pods / columns) * (RULES[size].height + CELL_ROW_GAP) - CELL_ROW_GAP
+  return Math.ceil(pods / columns) * (RULES.slim.height + CELL_ROW_GAP) - CELL_ROW_GAP
 }
 
 export function gridCapacity(grid: CellGrid): number {
@@ -104,11 +104,13 @@ export function cellRect(grid: CellGrid, slot: number): Rect {
   }
 }
 
-/** Returns the cell grid of a worker card's body for a cell size. */
-export function workerGrid(body: Rect, size: RowSize): CellGrid {
-  const rule = RULES[size]
+/** Returns the cell grid of a worker card's body for a cell size, with room for a name of `nameEm`. */
+export function workerGrid(body: Rect, size: RowSize, nameEm = 0): CellGrid {
+  const widthMin = nameEm && nameEm * CELL_METRICS[size].size + BESIDE_NAME[size]
+  const widened = (one: SizeRule) => ({ ...one, widthMin: Math.max(one.widthMin, widthMin) })
+  const rule = widened(RULES[size])
   if (size === 'large' || size === 'tile') {
-    const paired = size === 'tile' ? Math.min(2, maxCells(body, PAIRED_TILE).columns) : 1
+    const paired = size === 'tile' ? Math.min(2, maxCells(body, widened(PAIRED_TILE)).columns) : 1
     const grid = cardGrid(body, Math.max(paired, maxCells(body, rule).columns))
     const spare = body.height / Math.ceil(TILES_MIN / grid.columns) - TILE_ROW_GAP
     const height = Math.max(rule.height, Math.floor(Math.min(TILE_HEIGHT_MAX, spare)))
@@ -228,11 +230,10 @@ export function waitingGrid(layout: StageLayout): CellGrid {
 }
 
 /** Returns the cell sizes for a worker's card, largest first. Large cells need a scaled stage. */
-export function cellSizesFor(body: Rect, { scale, hasLongCells }: StageLayout): readonly RowSize[] {
+export function cellSizesFor(body: Rect, { scale }: StageLayout): readonly RowSize[] {
   const usual: readonly RowSize[] =
     body.width < NARROW_CARD ? ['tile', 'slim', 'small'] : CELL_SIZES.slice(scale === 1 ? 1 : 0)
-  const forApp = APP_CELL_SIZES.filter((size) => RULES[size].widthMin <= body.width)
-  return (hasLongCells ? forApp : usual).filter((size) => RULES[size].height <= body.height)
+  return usual.filter((size) => RULES[size].height <= body.height)
 }
 
 /**
@@ -241,4 +242,24 @@ export function cellSizesFor(body: Rect, { scale, hasLongCells }: StageLayout): 
  */
 export function chooseCellSize(body: Rect, pods: number, sizes = CELL_SIZES): RowSize {
   return sizes.find((size) => pods <= gridCapacity(workerGrid(body, size))) ?? 'small'
+}
+
+/**
+ * Chooses the cells of the workers. Whole names and tiles for the `present` pods come before the
+ * `reserved` room, which keeps a pod in place when another one arrives.
+ */
+export function chooseCells(
+  body: Rect,
+  { present, reserved, nameEm }: Record<'present' | 'reserved' | 'nameEm', number>,
+  sizes: readonly RowSize[],
+): readonly [size: RowSize, nameEm?: number] {
+  const fitting = (count: number, some: readonly RowSize[]) =>
+    some.find((size) => count <= gridCapacity(workerGrid(body, size, nameEm)))
+  const tiles = sizes.filter((size) => size === 'large' || size === 'tile')
+  const size =
+    fitting(reserved, tiles) ??
+    fitting(present, tiles.slice(-1)) ??
+    fitting(reserved, sizes) ??
+    fitting(present, sizes)
+  return size ? [size, nameEm] : [chooseCellSize(body, present, sizes)]
 }

@@ -86,7 +86,11 @@ export function workerSlots(layout: StageLayout, id: string): ComponentSlots {
   if (layout.workerComponentRows === 0) return new Map()
   if (layout.components) return masterSlots(layout, id)
   const { width } = layout.machines.get(id)!
-  return slotsOf(workerRows(width), width, SPACING[layout.density])
+  return slotsOf(
+    layout.rows ? [WORKER_COMPONENTS] : workerRows(width),
+    width,
+    SPACING[layout.density],
+  )
 }
 
 function slotsOf(

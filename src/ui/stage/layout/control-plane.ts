@@ -75,10 +75,10 @@ export function placeControlPlane(
   return { ...top, controlLabel, machines, curtain, masterHead, bottom }
 }
 
-/** Places the card of hosted or folded masters: below the top row, or for a large app at its end. */
+/** Places the card of hosted or folded masters: below the top row, or above rows at its end. */
 function placeCurtain(input: StageInput, { width, m, density }: RowGeometry, top: TopRow): Rect {
   const { line, wireRow } = SPACING[density]
-  const isBrief = input.appCells !== undefined
+  const isBrief = 'rows' in input
   const x = Math.max(...[...top.machines.values()].map((one) => one.x + one.width)) + WIRE_LENGTH
   const room = width - MARGIN - x
   if (isBrief && !top.provider && room >= CURTAIN_WIDTH_MIN)

@@ -9,10 +9,6 @@ export interface TrafficInput {
   readonly dns?: string
   /** The keys of the Services, in display order. */
   readonly services: readonly string[]
-  /** True if the Services get one row. Unless all fit, one card stands for all but the notable ones. */
-  readonly foldsServices?: boolean
-  /** The Services that keep their cards as far as the row has room, the most important first. */
-  readonly notableServices?: readonly string[]
   /** The API paths of the Ingresses and Gateways. */
   readonly entryPoints?: readonly string[]
   /** The keys of the Services whose cloud load balancers have a card. */
@@ -33,9 +29,7 @@ export interface TrafficLayout {
 
 export const VISITORS = 'visitors'
 export const balancerKey = (service: string): string => `balancer:${service}`
-export const FOLDED_SERVICES = 'folded-services'
 const DISKS = 'disks'
-const SPARE = 'spare'
 
 /** The plane's padding, the heights of its cards, and the gap between its rows. */
 export const PLANE_SIZES = {
@@ -91,29 +85,16 @@ const sized = (keys: readonly string[], size: Omit<Item, 'key'>): readonly Item[
   keys.map((key) => ({ key, ...size }))
 
 function serviceRows(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
-  const { dns, services, diskColumns = 0, notableServices = [] } = input
+  const { dns, services, diskColumns = 0 } = input
   const height = PLANE_SIZES[geometry.density].service
   const { full } = roomOf(input, geometry)
-  const itemsWith = (keys: readonly string[]) => [
+  const items = [
     ...sized(dns ? [dns] : [], { min: 70, max: 80, height }),
-    ...sized(keys === services ? [] : [FOLDED_SERVICES], { min: 120, max: 160, height }),
-    ...sized(keys, { min: SERVICE_WIDTH_MIN, max: input.isBare ? 310 : 280, height }),
+    ...sized(services, { min: SERVICE_WIDTH_MIN, max: input.isBare ? 310 : 280, height }),
     ...sized(diskColumns ? [DISKS] : [], { min: 170, max: 230 * diskColumns, height: DISK_HEIGHT }),
   ]
-  const rows = wrap(itemsWith(services), full)
-  if (!input.foldsServices || rows.length === 1) return rows
-  const free = full - widthOf({ items: itemsWith([]), gap: GAP }, 'min')
-  const notable = [...new Set(notableServices)].filter((key) => services.includes(key))
-  const length = Math.max(1, Math.floor(free / (SERVICE_WIDTH_MIN + GAP)))
-  const kept = notable.slice(0, length)
-  if (kept.length === services.length) return rows
-  // The first one keeps its place, and the others appear in spare room beside it.
-  const keys = [...new Set([kept[0], ...services])].filter((key) => key && kept.includes(key))
-  return wrap(itemsWith(Array.from({ length }, (_, index) => keys[index] ?? SPARE)), full)
+  return wrap(items, full)
 }
-
-export const serviceRowCount = (input: TrafficInput, geometry: RowGeometry): number =>
-  serviceRows(input, geometry).length
 
 function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
   const { cloudBalancers = [] } = input
@@ -167,7 +148,6 @@ export function placeTraffic(input: TrafficInput, geometry: RowGeometry): Traffi
     }
     top += heightOf(row) + PLANE_SIZES[density].rowGap
   }
-  cards.delete(SPARE)
   const objects = new Set([input.dns, ...input.services, ...(input.entryPoints ?? [])])
   const services = new Map([...cards].filter(([key]) => objects.has(key)))
   return { services, trafficCards: cards, unattachedDisks: cards.get(DISKS) }

@@ -1,7 +1,9 @@
 // Computes the positions of all cards in the machines arrangement.
+
 import type { Rect } from '../../base/rect'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
 import type { PlacedTier } from '../focus/focus-layout'
+import type { PlacedRows } from '../rows/row'
 import { bodyHeightFor, COMFORT_ROWS } from './cell-grid'
 import { placeControlPlane } from './control-plane'
 import {
@@ -32,9 +34,6 @@ export interface StageInput extends TrafficInput {
   readonly masterLines: number
   /** The chains of the workload row, oldest first. */
   readonly chains?: readonly ChainOutline[]
-  readonly hasOneChipLine?: boolean
-  /** The cells that each worker needs for a large app. Undefined for other apps. */
-  readonly appCells?: number | undefined
   /** True if the waiting area needs room for the reason why a pod can't be scheduled. */
   readonly hasWaitingReason?: boolean
   /** True if any worker needs a line for the badges of a fault. */
@@ -69,6 +68,8 @@ export interface StageInput extends TrafficInput {
 export interface StageLayout extends TrafficLayout {
   /** What the machines of each role show under a focus. Undefined in the usual layout. */
   readonly tiers?: readonly PlacedTier[]
+  /** Undefined unless each workload has a row. */
+  readonly rows?: PlacedRows
   /** The size of the whole stage, in stage pixels. At zoom `scale` it fits or scrolls. */
   readonly width: number
   readonly height: number
@@ -111,8 +112,6 @@ export interface StageLayout extends TrafficLayout {
   readonly waiting: Rect
   readonly hasWaitingReason: boolean
   readonly hasDisks: boolean
-  /** True if the workers have room for a large app's pods in `long` cells. */
-  readonly hasLongCells?: boolean
   readonly density: Density
   /** The two planes, and the room for the upper one's name. */
   readonly control: Rect
@@ -185,7 +184,6 @@ export function layOutStage(input: StageInput): StageLayout {
     meterLines,
     hasSlimWorkers,
     hasDisks: input.hasDisks ?? false,
-    hasLongCells: input.appCells !== undefined,
     channelTop: workers.bottom,
     ...placeTraffic(input, serviceRow),
   }

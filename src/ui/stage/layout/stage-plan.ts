@@ -228,8 +228,7 @@ function workersHeight(input: StageInput, plan: StagePlan): number {
     plan,
   )
   const foot = SPACING[plan.density].padding + Math.max(meterLines, noteLines) * NOTE_LINE
-  const appHeight = input.appCells ? bodyHeightFor(input.appCells, width, 'long') : 0
-  const row = head + Math.max(bodyHeightFor(plan.pods, width), appHeight) + foot + diskRow
+  const row = head + bodyHeightFor(plan.pods, width) + foot + diskRow
   return plan.workers.rows * row + workerGaps(plan.workers, plan.magnification)
 }
 

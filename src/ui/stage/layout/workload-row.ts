@@ -32,8 +32,6 @@ interface Input {
   readonly isBare?: boolean
   /** True if the chains are in focus, and so get a second line before they lose detail. */
   readonly hasFullChains?: boolean
-  /** True if the row is limited to one line, to leave room for the pods. */
-  readonly hasOneChipLine?: boolean
   /** The chains of the row, oldest first. */
   readonly chains?: readonly ChainOutline[]
   /** True if the waiting area needs room for the reason why a pod can't be scheduled. */
@@ -84,8 +82,8 @@ type Form = 'full' | 'roots' | 'brief'
 type Shown = readonly (readonly [ChainOutline, Form])[]
 
 /** Returns the height of the row, with its gaps, while no pod is unschedulable. */
-export function steadyRowHeight({ chains, hasOneChipLine }: Input, row: RowGeometry): number {
-  return placeWorkloads({ chains, hasOneChipLine }, row).bottom - row.y
+export function steadyRowHeight({ chains }: Input, row: RowGeometry): number {
+  return placeWorkloads({ chains }, row).bottom - row.y
 }
 
 export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
@@ -141,7 +139,7 @@ export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
  * Spare room goes to the kinds' names, then to owned objects, and then to the chains of rank 0.
  */
 function chooseChains(
-  { chains = [], hasFullChains, hasOneChipLine }: Input,
+  { chains = [], hasFullChains }: Input,
   row: RowGeometry,
   inner: number,
 ): Shown {
@@ -151,7 +149,7 @@ function chooseChains(
   const oldestFirst = chains.filter((chain) => candidates.includes(chain))
   const linesOf = (shown: Shown) => flow(shown, chains, inner).at(-1)!.line + 1
   let shown: Shown = []
-  let linesMax = hasOneChipLine ? 1 : row.width / row.m < PHONE_WIDTH ? 3 : 2
+  let linesMax = row.width / row.m < PHONE_WIDTH ? 3 : 2
   /** Gives some chains a form, if the row then fits. Returns whether it does. */
   const attempt = (some: readonly ChainOutline[], form: Form): boolean => {
     const forms = new Map([...shown, ...some.map((chain) => [chain, form] as const)])

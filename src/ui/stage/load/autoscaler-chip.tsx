@@ -8,7 +8,7 @@ import { useObject } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { StageItem } from '../stage-item'
 
-interface Props {
+export interface Props {
   readonly subject: Subject
   readonly autoscalerKey: string
   /** True if the chip has room only for the load. */

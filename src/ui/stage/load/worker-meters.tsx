@@ -56,12 +56,16 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
     ))
   if (layout.meterLines === 1) {
     const shared = { resource: fuller, total, isInline: true } as const
+    // A narrow card has room only for the higher figure.
+    const hasBoth = (layout.machines.get(id)?.width ?? 0) >= BOTH_FIGURES_WIDTH
+    const showsUsed = used && (hasBoth || !!podGap || used[fuller] > requested[fuller])
+    const showsRequested = !podGap && (hasBoth || !showsUsed)
     return (
       <div className="flex gap-1.5 text-xs text-muted">
         {LABELS[fuller]}
-        {!podGap && <Meter kind="requested" amounts={requested} {...shared} />}
-        {!podGap && used && <span>·</span>}
-        {used && <Meter kind="used" amounts={used} {...shared} />}
+        {showsRequested && <Meter kind="requested" amounts={requested} {...shared} />}
+        {showsRequested && showsUsed && <span>·</span>}
+        {showsUsed && <Meter kind="used" amounts={used} {...shared} />}
       </div>
     )
   }
@@ -91,6 +95,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   )
 }
 
+const BOTH_FIGURES_WIDTH = 220
 /** The virtual time that a new cluster's metrics-server may take for its first sample. */
 const METRICS_START = 60 * SECOND
 const STARTING_TEXT = 'metrics-server is starting, and has no sample yet.'

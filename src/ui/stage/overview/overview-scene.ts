@@ -95,8 +95,9 @@ export function overviewGrids(
  * view.
  */
 function areLegible({ locations }: Cells, scale: number, isMaster: ReadonlySet<string>): boolean {
-  for (const [location, { grid }] of locations) {
-    if (location !== WAITING && !isMaster.has(location)) return grid.height * scale >= LABELED_MIN
+  for (const [location, { cells }] of locations) {
+    if (cells[0] && location !== WAITING && !isMaster.has(location))
+      return cells[0].rect.height * scale >= LABELED_MIN
   }
   return true
 }

@@ -1,10 +1,13 @@
+import { groupBy } from '../../../std/group-by'
 import type { Rect } from '../../base/rect'
+import { widthOf } from '../../base/text-width'
 import type { CellSize } from '../../marks/pod-name'
 import {
   type CellGrid,
   cellRect,
   cellSizesFor,
   chooseCellSize,
+  chooseCells,
   gridCapacity,
   masterGrid,
   type RowSize,
@@ -18,6 +21,7 @@ import type { FineGrid } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
 import type { StageLayout } from '../layout/stage-layout'
+import { RowCells } from '../rows/row-cells'
 import { type LocationPods, type PodIndex, type StagePod, WAITING } from './pod-index'
 
 /** A cell on the stage, which shows one pod or a stack of pods. */
@@ -39,7 +43,6 @@ export interface Cell {
 
 /** The cells of one location: a machine or the waiting area. */
 export interface LocationCells {
-  readonly grid: CellGrid
   readonly cells: readonly Cell[]
   readonly byPod: ReadonlyMap<string, Cell>
   readonly stacked: boolean
@@ -100,6 +103,9 @@ export class CellAllocator {
   readonly #entries = new Map<string, LocationEntry>()
   /** The number of pods that each worker has cells for. */
   #room = 0
+  /** The most pods that a worker has had lately. */
+  #present = 0
+  readonly #rowCells = new RowCells()
   /** The number of cells on workers with stacks. Stacking leaves fewer, so they can be larger. */
   #crowdedRoom = 0
   #podIndex: PodIndex | undefined
@@ -118,11 +124,11 @@ export class CellAllocator {
       layout.width !== this.#layout?.width ||
       layout.height !== this.#layout.height ||
       layout.machines.size !== this.#layout.machines.size
-    if (isResized) this.#room = this.#crowdedRoom = 0
+    if (isResized) this.#room = this.#present = this.#crowdedRoom = 0
     const plans = this.#plans(podIndex, layout, masters)
     const all: Planned[] = []
     for (const [location, pods] of podIndex.locations) {
-      const plan = plans(location)
+      const plan = (!layout.rows || masters.includes(location)) && plans(location)
       if (plan)
         all.push({
           location,
@@ -137,6 +143,9 @@ export class CellAllocator {
       const plan = body && isCrowded(planned) ? crowdedPlan(body) : planned.plan
       locations.set(planned.location, this.#assignCells(planned.stacked, plan))
     }
+    const inRows = layout.rows ? this.#rowCells.arrange(podIndex, layout) : []
+    for (const [location, cells] of groupBy(inRows, ({ pods }) => pods[0]!.location))
+      locations.set(location, { cells, byPod: cellsByPod(cells), stacked: false })
     for (const location of this.#entries.keys())
       if (!locations.has(location)) this.#entries.delete(location)
     this.#podIndex = podIndex
@@ -153,13 +162,16 @@ export class CellAllocator {
     masters: readonly string[],
   ): (location: string) => Plan | undefined {
     const isMaster = new Set(masters)
-    let [maxPods, livePods] = [0, 0]
+    let [maxPods, livePods, longest] = [0, 0, '']
     let body: Rect | undefined
     for (const [location, { pods }] of podIndex.locations) {
       const rect = layout.machines.get(location)
       if (!rect || isMaster.has(location)) continue
       maxPods = Math.max(maxPods, pods.length)
-      livePods += pods.filter(isLasting).length
+      const lasting = pods.filter(isLasting)
+      livePods += lasting.length
+      for (const { ownerName } of lasting)
+        if (ownerName.length > longest.length) longest = ownerName
       const own = workerBody(layout, location)
       if (!body || own.height <= body.height) body = own
     }
@@ -169,7 +181,9 @@ export class CellAllocator {
     // A lesson's few pods need no spare room, which would often cost them their tiles.
     const spare = layout.tiers && livePods <= others + 1 ? 0 : 1
     this.#room = steadyRoom(this.#room, Math.max(maxPods, Math.ceil(livePods / others) + spare))
-    const size = body && chooseCellSize(body, this.#room, cellSizesFor(body, layout))
+    this.#present = steadyRoom(this.#present, maxPods)
+    const needs = { present: this.#present, reserved: this.#room, nameEm: widthOf(longest, 550) }
+    const [size, nameEm] = body ? chooseCells(body, needs, cellSizesFor(body, layout)) : []
     return (location) => {
       if (
         location === WAITING
@@ -183,7 +197,7 @@ export class CellAllocator {
       const columnsMax = layout.tiers && podIndex.locations.get(location)?.pods.length
       if (isMaster.has(location))
         return { grid: masterGrid(rect, layout, columnsMax), size: 'small' }
-      return workerPlan(workerBody(layout, location), size ?? 'small')
+      return workerPlan(workerBody(layout, location), size ?? 'small', nameEm)
     }
   }
 
@@ -237,12 +251,16 @@ export class CellAllocator {
       const { scale, squares } = grid
       return { id, pods, name, size, scale, squares, rect: cellRect(grid, slots.get(id)!) }
     })
-    const byPod = new Map<string, Cell>()
-    for (const cell of cells) for (const { key } of cell.pods) byPod.set(key, cell)
-    const result = { grid, cells, byPod, stacked: stacked.hasStacks }
+    const result = { cells, byPod: cellsByPod(cells), stacked: stacked.hasStacks }
     this.#entries.set(from.location, { stacked, grid, result })
     return result
   }
+}
+
+function cellsByPod(cells: readonly Cell[]): ReadonlyMap<string, Cell> {
+  const byPod = new Map<string, Cell>()
+  for (const cell of cells) for (const { key } of cell.pods) byPod.set(key, cell)
+  return byPod
 }
 
 /** A Job's pods come and go, so they reserve no cells. */
@@ -253,8 +271,8 @@ const isLasting = ({ pod }: StagePod): boolean =>
 const steadyRoom = (room: number, needed: number): number =>
   2 * needed <= room ? needed : Math.max(room, needed)
 
-function workerPlan(body: Rect, size: RowSize): Plan {
-  return { grid: workerGrid(body, size), size, body }
+function workerPlan(body: Rect, size: RowSize, nameEm?: number): Plan {
+  return { grid: workerGrid(body, size, nameEm), size, body }
 }
 
 function sameGrid(a: CellGrid, b: CellGrid): boolean {

@@ -12,6 +12,7 @@ import { useAll } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { usageTitle } from '../load/pod-usage'
 import { usePodRate } from '../requests/pod-rate'
+import { RowPod } from '../rows/row-pod'
 import { StageItem } from '../stage-item'
 import { placedAt } from '../surface/placement'
 import type { Cell } from './cell-allocator'
@@ -69,6 +70,8 @@ export const PodCell = memo(function PodCell({ cell, detail, timer, sample }: Pr
         <Detail maxFactor={detail} available={cell.rect} lines={podDetailLines(entry)}>
           <PodDetail entry={entry} />
         </Detail>
+      ) : size === 'row' ? (
+        <RowPod cell={cell} timer={timer} rate={rate} queue={queue} />
       ) : (
         <PodLabel
           entry={entry}

@@ -24,7 +24,7 @@ import type { ShownPod } from './pod-index'
 import { PodStatusIcon } from './pod-status-icon'
 
 /** A pod of a rollout's old revision isn't tagged as new, however young it is. */
-const tagOf = ({ mark, revision }: ShownPod) =>
+export const tagOf = ({ mark, revision }: ShownPod) =>
   mark === 'replaced' ? mark : mark && revision?.latest !== false ? 'new' : undefined
 
 export function podTitle({ pod: { metadata }, view }: ShownPod): string {
@@ -86,7 +86,7 @@ const TAG_SPACING = 12
 /** All digits are measured alike, so that a changing rate doesn't change the form of a label. */
 const noteWidth = (text = '') =>
   text ? widthOf(text.replace(/\d/g, '0'), STATUS_FONT.weight) * STATUS_FONT.size + NOTE_GAP : 0
-const wordOf = ({ view }: ShownPod) => (view.word === 'Running' ? 'Not ready' : view.word)
+export const wordOf = ({ view }: ShownPod) => (view.word === 'Running' ? 'Not ready' : view.word)
 
 /** The content of a pod's cell or row. A narrow one has a bar in place of its cubes. */
 export function PodLabel(props: Props) {

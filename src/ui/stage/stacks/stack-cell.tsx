@@ -4,6 +4,7 @@ import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { availableNameWidth, CELL_METRICS, PodName, textWidth } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import type { Cell } from '../pods/cell-allocator'
+import { RowPod } from '../rows/row-pod'
 import { StageButton } from '../stage-item'
 import { placedAt } from '../surface/placement'
 import { countPodsByState, formatStateCounts, type StateCount } from './stack-counts'
@@ -53,6 +54,8 @@ export const StackCell = memo(function StackCell({ cell, detail }: Props) {
     >
       {detail > 1 ? (
         <StackDetail cell={cell} counts={counts} maxFactor={detail} />
+      ) : cell.size === 'row' ? (
+        <RowPod cell={cell} />
       ) : cell.size === 'tall' ? (
         <TallStack cell={cell} counts={counts} />
       ) : (

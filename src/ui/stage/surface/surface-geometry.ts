@@ -12,6 +12,8 @@ export interface SurfaceGeometry {
    * stage pixel.
    */
   readonly scale: number
+  /** Undefined unless zooming out further would show nothing more. */
+  readonly zoomMin?: number | undefined
   /**
    * Returns the rectangles of all items that the arrow keys can reach, keyed by `data-subject`.
    * Computed lazily.

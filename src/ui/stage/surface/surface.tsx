@@ -43,15 +43,7 @@ import { stageOptionsStore } from './stage-options'
 import { StageTools } from './stage-tools'
 import type { FrameSize, SurfaceGeometry } from './surface-geometry'
 import { TraceMarks } from './trace-marks'
-import {
-  extentOf,
-  type SurfaceView,
-  useSurfaceView,
-  ZOOM_MAX,
-  ZOOM_MIN,
-  ZOOM_MIN_SCROLLED,
-  ZOOM_STEP,
-} from './viewport'
+import { extentOf, type SurfaceView, useSurfaceView, ZOOM_MAX, ZOOM_STEP } from './viewport'
 import { useZoomLevel } from './zoom-level'
 
 const ItemControls = lazyComponent(() => import('./item-controls'))
@@ -152,6 +144,7 @@ export function Surface(props: SurfaceProps) {
           painted={painted}
           onMoved={view.onMoved}
           scrolls={scrolls}
+          minZoom={view.minZoom}
           width={extent.width}
           height={extent.height + (frameSize.footerHeight ?? 0) / geometry.scale}
         >
@@ -203,6 +196,7 @@ interface PaneProps {
   readonly painted?: RefObject<PaintedStage | null>
   readonly onMoved: SurfaceView['onMoved']
   readonly scrolls: boolean
+  readonly minZoom: number
   /** The extent to which panning is limited, in stage pixels. */
   readonly width: number
   readonly height: number
@@ -231,7 +225,7 @@ const Pane = memo(function Pane(props: PaneProps) {
       nodesFocusable={false}
       edgesFocusable={false}
       elementsSelectable={false}
-      minZoom={scrolls ? ZOOM_MIN_SCROLLED : ZOOM_MIN}
+      minZoom={props.minZoom}
       maxZoom={ZOOM_MAX}
       translateExtent={extent}
       panOnScroll={scrolls}

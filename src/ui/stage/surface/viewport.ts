@@ -5,15 +5,16 @@ import type { FrameSize, SurfaceGeometry } from './surface-geometry'
 
 /** The margin between an item that is panned into view and the viewport's edge, in pixels. */
 const VIEW_EDGE = 12
-export const ZOOM_MIN = 0.05
+const ZOOM_MIN = 0.05
 /** The minimum zoom of a scrolling stage. Below it, no text would be readable. */
-export const ZOOM_MIN_SCROLLED = 0.6
+const ZOOM_MIN_SCROLLED = 0.6
 export const ZOOM_MAX = 6
 export const ZOOM_STEP = 1.25
 
 export interface SurfaceView {
   /** True once the user has panned or zoomed away from the fitted viewport. */
   readonly moved: boolean
+  readonly minZoom: number
   zoomBy(factor: number): void
   /**
    * Fits the whole stage in the viewport. A scrolling stage is fitted by width and scrolled to the
@@ -38,6 +39,7 @@ export function useSurfaceView(
   const { setViewport, getViewport } = useReactFlow()
   const [moved, setMoved] = useState(false)
   const { width, height, scale } = geometry
+  const minZoom = geometry.zoomMin ?? (scrolls ? ZOOM_MIN_SCROLLED : ZOOM_MIN)
   const show = useCallback(
     (view: Viewport, duration?: number) => {
       const at = clampViewport(view, { width, height, scale }, frameSize)
@@ -51,13 +53,12 @@ export function useSurfaceView(
   }, [width, scale, frameSize, show])
   const zoomBy = useCallback(
     (factor: number) => {
-      const minZoom = scrolls ? ZOOM_MIN_SCROLLED : ZOOM_MIN
       const before = getViewport()
       const zoom = Math.min(ZOOM_MAX, Math.max(minZoom, before.zoom * factor))
       show(zoomViewport(before, zoom, frameSize))
       setMoved(true)
     },
-    [frameSize, scrolls, getViewport, show],
+    [frameSize, minZoom, getViewport, show],
   )
   useEffect(() => {
     const { x, y, zoom } = getViewport()
@@ -75,7 +76,7 @@ export function useSurfaceView(
     },
     [width, scale, frameSize, scrolls],
   )
-  return { moved, zoomBy, fitAll, show, onMoved }
+  return { moved, minZoom, zoomBy, fitAll, show, onMoved }
 }
 
 type FlowViewport = Pick<ReactFlowState, 'transform' | 'width' | 'height'>

@@ -54,7 +54,7 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
       className="wires"
       width={layout.width}
       height={layout.height}
-      data-busy={isStreaming || layout.hasLongCells}
+      data-busy={isStreaming && !wiring.input.callers}
       aria-hidden
     >
       {listWires(wiring, { entrances, used, selection, isInView })

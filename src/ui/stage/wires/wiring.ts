@@ -1,17 +1,23 @@
 // Joins the stops of requests with wires, in the machines arrangement.
+
 import type { RequestOutcome, RequestRoute } from '../../../lab/traffic/requests'
 import { viewsOf } from '../../kinds/cluster/views'
 import type { ServiceEndpoint } from '../../kinds/service/endpoints'
 import { type HueMap, huesOf } from '../../kinds/workloads/hues'
 import type { Session } from '../../session/owners/session'
 import { derive, deriveAsIs } from '../../session/sources/derive'
+import { type Subject, sameSubject } from '../../session/subject'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
-import { FOLDED_SERVICES, VISITORS } from '../layout/service-row'
+import { uiStore } from '../../session/view/ui-state'
+import { VISITORS } from '../layout/service-row'
 import type { StageLayout } from '../layout/stage-layout'
 import { trafficWire, type WireEnd } from '../layout/traffic-wires'
 import type { Cells } from '../pods/cell-allocator'
 import { requestCounts, tracedLegs } from '../requests/flow-context'
+import { rowWire } from '../rows/row-wire'
+import { isLargeAppOf } from '../rows/use-rows'
 import { cellsOf, type StageContextValue } from '../stage-context'
+import { serviceRowSubject } from '../stage-model'
 import type { StageEdge } from '../surface/surface-geometry'
 import { machineStop, podStop, type StopContext, stopsOfRoute } from './route-stops'
 
@@ -27,6 +33,8 @@ interface WiringInput extends StopContext {
   /** The machines that have disks below them. */
   readonly diskNodes: readonly string[]
   readonly hues: HueMap
+  /** The stops of the pods whose calls are drawn. Undefined if those of all pods are. */
+  readonly callers?: readonly string[] | undefined
   readonly endpoints: ReadonlyMap<string, readonly ServiceEndpoint[]>
 }
 
@@ -37,6 +45,11 @@ export interface TrafficEdge extends StageEdge {
 }
 
 type Stop = WireEnd & { readonly id: string }
+
+const subjectOfStop = ({ id }: Stop): Subject =>
+  id.startsWith(podStop(''))
+    ? { kind: 'pod', key: id.slice(podStop('').length) }
+    : serviceRowSubject(id)
 
 /** The wires for one placement of the cards and pods. Each is routed on first use. */
 export class Wiring {
@@ -49,16 +62,15 @@ export class Wiring {
 
   /** Returns the wires along some stops, and skips the stops that the stage doesn't show. */
   along(keys: readonly string[]): readonly TrafficEdge[] {
-    const { endpoints, services, layout } = this.input
-    const isBundled = keys.some((key) => (endpoints.get(key)?.length ?? 0) > SINGLE_WIRES_MAX)
-    const service = keys.find((key) => services.includes(key))
-    // A request that ends at a folded Service ends at the card that stands for it.
-    const endsFolded = service && keys.at(-1) === service && !layout.services.has(service)
-    const shown = endsFolded ? [...keys, FOLDED_SERVICES] : keys
-    const stops = shown.flatMap((key) => this.#stopOf(key, isBundled) ?? [])
+    const { endpoints, layout, callers } = this.input
+    const isBundled =
+      !layout.rows && keys.some((key) => (endpoints.get(key)?.length ?? 0) > SINGLE_WIRES_MAX)
+    const [origin = ''] = keys
+    const hidesCall = callers && origin.startsWith(podStop('')) && !callers.includes(origin)
+    const stops = keys.slice(hidesCall ? 1 : 0).flatMap((key) => this.#stopOf(key, isBundled) ?? [])
     return stops.flatMap((to, index) => {
       const from = stops[index - 1]
-      return from && from.id !== to.id ? this.#edgeOf(from, to, service) : []
+      return from && from.id !== to.id ? this.#edgeOf(from, to) : []
     })
   }
 
@@ -76,6 +88,9 @@ export class Wiring {
     if (!machine) return undefined
     const hasDisks = diskNodes.includes(location)
     const cell = isBundled ? undefined : cells.of(key)
+    // A row's wires reach neither a master nor a row that is out of view.
+    if (layout.rows && (machine.y < layout.workersTop || (!cell && location !== key)))
+      return undefined
     if (!cell) return { id: machineStop(location), rect: machine, machine, hasDisks }
     const bottoms = cells.locations.get(location)!.cells.map(({ rect }) => rect.y + rect.height)
     return {
@@ -87,18 +102,19 @@ export class Wiring {
     }
   }
 
-  /** A wire that skips a folded Service has the hue and the track of that Service. */
-  #edgeOf(from: Stop, to: Stop, service = ''): TrafficEdge {
+  #edgeOf(from: Stop, to: Stop): TrafficEdge {
     const id = `${from.id}>${to.id}`
     let edge = this.#edges.get(id)
     if (!edge) {
       const { layout, services, hues } = this.input
-      const folded = layout.services.has(service) ? '' : service
-      const index = Math.max(...[from.id, to.id, folded].map((key) => services.indexOf(key)))
+      const index = Math.max(...[from.id, to.id].map((key) => services.indexOf(key)))
       // A wire without a Service runs between the tracks of the Services.
       const track = { index: index < 0 ? -0.4 : index, count: services.length }
-      const hue = hues[from.id] ?? hues[to.id] ?? hues[folded]
-      edge = { id, from: from.id, to: to.id, hue, ...trafficWire(layout, [from, to], track) }
+      const hue = hues[from.id] ?? hues[to.id]
+      const route = layout.rows
+        ? { points: rowWire(layout, from, to), crowded: { ends: [from, to].map(subjectOfStop) } }
+        : trafficWire(layout, [from, to], track)
+      edge = { id, from: from.id, to: to.id, hue, ...route }
       this.#edges.set(id, edge)
     }
     return edge
@@ -114,20 +130,45 @@ export function wiringOf(session: Session, stage: StageContextValue) {
   return sources
 }
 
+/** A large app's calls belong to App. Machines draws those of the selected workload, and of a connection test. */
+function shownCallers(session: Session, { views, layout }: StageContextValue) {
+  const [isLarge, ui, traced] = [
+    isLargeAppOf(session),
+    uiStore(session.page.run),
+    tracedLegs(session),
+  ]
+  return derive([isLarge, ui, traced, views.podIndex], () => {
+    if (!isLarge.get() || layout.tiers) return undefined
+    const { selection } = ui.getState()
+    const chain = views.chains.get().find(({ root }) => sameSubject(selection, root.subject))
+    const owner =
+      selection?.kind === 'pod' ? views.podIndex.get().pod(selection.key)?.owner : chain?.root.key
+    const pods = owner
+      ? [...views.podIndex.get().locations.values()].flatMap(({ pods }) => pods)
+      : []
+    return [
+      ...pods.filter((pod) => pod.owner === owner).map(({ key }) => podStop(key)),
+      ...traced.get().map(({ caller }) => caller.replace('pod/', podStop(''))),
+    ]
+  })
+}
+
 /** Derives a stage's wiring, and the wires that recent requests and the connection test used. */
 function wiringSources(session: Session, stage: StageContextValue) {
   const { lab } = session
   const { endpoints, entryPoints } = viewsOf(session)
   const [hues, counts] = [huesOf(session), requestCounts(session)]
   const balancers = derive([lab], () => lab.get()?.provider?.balancers ?? [])
+  const callers = shownCallers(session, stage)
   const wiring = deriveAsIs(
-    [stage.views.podIndex, stage.views.disks, endpoints, entryPoints, hues, balancers],
+    [stage.views.podIndex, stage.views.disks, endpoints, entryPoints, hues, balancers, callers],
     () =>
       new Wiring({
         layout: stage.layout,
         cells: cellsOf(stage),
         services: stage.model.services,
         diskNodes: stage.views.disks.get().flatMap(({ node }) => node ?? []),
+        callers: callers.get(),
         dns: stage.model.dns,
         hues: hues.get().services,
         endpoints: endpoints.get(),

@@ -180,10 +180,12 @@ function chipOf(object: KubeObject, { kinds, diagnosis }: ChainInput): Chip {
   const progress = kinds.kindOf(object).progress?.(object)
   const entry = entryFor(diagnosis, object)
   const stuck = stuckText(entry)
-  const tone = stuck ? 'red' : status.tone
+  // A later object of the same Apply often removes the reason for a refusal.
+  const isRetrying = status.word === 'FailedCreate' && entry?.state === 'waiting'
+  const tone = stuck ? 'red' : isRetrying ? 'blue' : status.tone
   // A note widens the chip, and a machine's fault must move no card.
   const isMistake = stuck && progress && (entry?.source?.type ?? 'object') === 'object'
-  const note = noteOf(status.word) || (isMistake ? `, ${stuck}` : '')
+  const note = (!isRetrying && noteOf(status.word)) || (isMistake ? `, ${stuck}` : '')
   const summary = progress ? progressSummary(progress) : (kinds.summaryOf(object) ?? status.word)
   const hasState =
     status.word === 'Terminating' || !(status.word === 'Stored' || STATELESS_KINDS.includes(kind))
@@ -202,6 +204,8 @@ function chipOf(object: KubeObject, { kinds, diagnosis }: ChainInput): Chip {
     autoscalerKey: object.apiVersion === 'autoscaling/v2' ? keyOf(object) : undefined,
   }
 }
+
+export const labelOf = ({ kind, name, text }: Chip): string => `${kind} ${name}, ${text}`
 
 /** What a workload's chip adds to its counts, keyed by the word of the workload's status. */
 const NOTES: { readonly [word: string]: string } = {
@@ -237,7 +241,7 @@ const AUTOSCALER = { label: 'HPA', width: 370, briefWidth: 122 }
 const OWNED_WIDTH = 220
 
 /** Estimates a text's width in pixels, without a canvas. All digits are equally wide. */
-function estimateWidth(text: string): number {
+export function estimateWidth(text: string): number {
   const count = (pattern: RegExp) => [...text].filter((letter) => pattern.test(letter)).length
   const extra = 0.3 * count(/[mwMW]/) + 0.1 * count(/[A-Z]/) - 0.24 * count(/[fijlrt ,.:']/)
   return Math.ceil((0.62 * text.length + extra) * DEFAULT_TEXT_SIZE)

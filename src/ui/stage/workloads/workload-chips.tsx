@@ -1,6 +1,7 @@
+import type { Subject } from '../../session/subject'
 import './workloads.css'
 import { ArrowRight } from 'lucide-react'
-import { memo, Suspense } from 'react'
+import { memo, type ReactNode, Suspense } from 'react'
 import { lazyComponent } from '../../base/lazy-component'
 import type { Rect } from '../../base/rect'
 import { useHue } from '../../kinds/workloads/hues'
@@ -18,19 +19,25 @@ import { StageButton, StageItem } from '../stage-item'
 import { subjectId } from '../surface/surface-geometry'
 import { SOCKET_PITCH_MIN, SocketRow } from './socket-row'
 import { Stepper, useCounts } from './stepper'
-import { type Chain, type Chip, COUNT_WIDTH, SOCKETS_WIDTH } from './workload-chains'
+import { type Chip, COUNT_WIDTH, labelOf, SOCKETS_WIDTH } from './workload-chains'
 
-const AutoscalerChip = lazyComponent(() => import('../load/autoscaler-chip'))
+export const AutoscalerChip = lazyComponent(() => import('../load/autoscaler-chip'))
 
 /** The chips of the workload row, and the arrows from each owner to what it owns. */
 export const WorkloadChips = memo(function WorkloadChips() {
   const { views, layout } = useStageContext()
   const chains = useValue(views.chains)
   const placeOf = (chip: Chip) => layout.chips.get(subjectId(chip.subject))
-  const hidden = chains.filter(({ root }) => !placeOf(root))
+  const hidden = chains.flatMap(({ root }) =>
+    placeOf(root) ? [] : { subject: root.subject, label: labelOf(root) },
+  )
   return (
     <>
-      {layout.moreChips && <MoreButton chains={hidden} rect={layout.moreChips} />}
+      {layout.moreChips && (
+        <MoreButton choices={hidden} rect={layout.moreChips}>
+          +{hidden.length}
+        </MoreButton>
+      )}
       {chains.flatMap(({ autoscaler, root, owned }) => {
         return [...(autoscaler ? [autoscaler] : []), root, ...owned].map((chip) => {
           const place = placeOf(chip)
@@ -81,7 +88,7 @@ interface ChipProps {
 
 const WorkloadChip = memo(function WorkloadChip(props: ChipProps) {
   const { chip, isBrief, isRoot, height } = props
-  const { subject, kind, name, progress, replicas } = chip
+  const { subject, kind, name, replicas } = chip
   const tone = shownTone(props)
   const hue = useHue('workloads', chip.key)
   const isCard = isRoot && !isBrief && replicas
@@ -89,18 +96,9 @@ const WorkloadChip = memo(function WorkloadChip(props: ChipProps) {
   const hasStepper = isCard && count?.field === 'replicas'
   const item = (
     <StageItem
-      subject={subject}
+      {...chipAttributes(chip, hue)}
       className="workload"
-      aria-description={labelOf(chip)}
-      title={labelOf(chip)}
-      data-testid={subject.kind === 'deployment' ? 'deployment' : 'workload'}
-      data-object={`${kind}/${name}`}
-      data-hue={progress || kind === 'CronJob' ? hue : 0}
-      data-kind={kind}
-      data-name={name}
       data-tone={tone}
-      data-wanted={progress?.desired}
-      data-ready={progress?.done}
       data-card={isCard ? '' : undefined}
     >
       {isCard ? (
@@ -161,21 +159,38 @@ function ChipLine(props: ChipProps) {
   )
 }
 
-function labelOf({ kind, name, text }: Chip): string {
-  return `${kind} ${name}, ${text}`
+export function chipAttributes(chip: Chip, hue: number) {
+  const { subject, kind, name, progress } = chip
+  return {
+    subject,
+    'aria-description': labelOf(chip),
+    title: labelOf(chip),
+    'data-testid': subject.kind === 'deployment' ? 'deployment' : 'workload',
+    'data-object': `${kind}/${name}`,
+    'data-hue': progress || kind === 'CronJob' ? hue : 0,
+    'data-kind': kind,
+    'data-name': name,
+    'data-tone': chip.tone,
+    'data-wanted': progress?.desired,
+    'data-ready': progress?.done,
+  }
 }
 
-/** The button whose menu lists the chains that don't fit, newest first. */
-function MoreButton({ chains, rect }: { readonly chains: readonly Chain[]; readonly rect: Rect }) {
+interface MoreProps {
+  readonly choices: readonly { readonly subject: Subject; readonly label: string }[]
+  readonly rect: Rect
+  readonly children: ReactNode
+}
+
+/** The button whose menu lists the objects without a card, newest first. */
+export function MoreButton({ choices, rect, children }: MoreProps) {
   const page = usePage()
-  const choices = chains.map(({ root }) => ({ subject: root.subject, label: labelOf(root) }))
   return (
     <Card rect={rect} isMagnified>
       <StageButton
         id={MORE_BUTTON}
         className="workload nopan"
         aria-haspopup="menu"
-        aria-label={`${chains.length} more`}
         title="Show the other objects"
         data-testid="more-deployments"
         onClick={({ currentTarget }) => {
@@ -188,7 +203,7 @@ function MoreButton({ chains, rect }: { readonly chains: readonly Chain[]; reado
           })
         }}
       >
-        +{chains.length}
+        {children} <span className="sr-only">more</span>
       </StageButton>
     </Card>
   )

@@ -1,0 +1,146 @@
+// Places each pod and disk where its workload's row crosses its worker's column.
+
+import { groupBy } from '../../../std/group-by'
+import type { Rect } from '../../base/rect'
+import type { Disk } from '../../kinds/storage/disks'
+import type { PlacedDisks } from '../layout/disk-row'
+import { Slots } from '../layout/slots'
+import { type CellItem, stackPods } from '../layout/stacks'
+import type { StageLayout } from '../layout/stage-layout'
+import type { Cell } from '../pods/cell-allocator'
+import { type PodIndex, type StagePod, WAITING } from '../pods/pod-index'
+import type { PlacedRow } from './row'
+import { TRUNK_GAP } from './rows-layout'
+
+const PADDING = 5
+const GAP = 3
+const DISK_WIDTH = 24
+/** The widths of a cell with only a cube, and of one with all its text. */
+const CELL_WIDTH = { min: 20, max: 190 }
+
+/** Undefined unless the location is a worker. */
+function crossing(layout: StageLayout, { label }: PlacedRow, location: string): Rect | undefined {
+  const card = layout.machines.get(location)
+  if (card?.y !== layout.workersTop) return undefined
+  return { ...label, x: card.x + PADDING, width: card.width - 2 * PADDING }
+}
+
+const hasClaim = ({ pod }: StagePod) =>
+  pod.spec.volumes?.some((one) => one.persistentVolumeClaim ?? one.ephemeral)
+
+/** Remembers the pods' places, so that none moves when its neighbor goes. */
+export class RowCells {
+  #slots = new Map<string, Slots>()
+
+  /** Returns the cells of the rows in view. */
+  arrange(podIndex: PodIndex, layout: StageLayout): readonly Cell[] {
+    const { shown, rowOf } = layout.rows!
+    const before = this.#slots
+    this.#slots = new Map()
+    const all = [...podIndex.locations.values()].flatMap(({ pods }) => pods)
+    return [...groupBy(all, ({ pod }) => rowOf(pod))].flatMap(([id, pods]) => {
+      const row = shown.get(id)
+      if (!row) return []
+      // If a worker fails, the others share its pods.
+      const others = Math.max(1, layout.workerGrid.lefts.length - 1)
+      const wanted = row.replicas ?? 1
+      const reserved = Math.max(Math.min(2, wanted), Math.ceil(wanted / others))
+      const diskRoom = pods.some(hasClaim) ? DISK_WIDTH + GAP : 0
+      const byLocation = groupBy(pods, ({ location }) => location)
+      const cells = [...byLocation].flatMap(([location, own]) => {
+        const area = crossing(layout, row, location)
+        if (!area) return []
+        const slots = before.get(id + location) ?? new Slots()
+        this.#slots.set(id + location, slots)
+        const rest = { ...area, x: area.x + diskRoom, width: area.width - diskRoom }
+        return fill(rest, own, { slots, reserved, id })
+      })
+      const waiting = byLocation.get(WAITING)
+      const rect =
+        waiting &&
+        freeSpan(
+          layout,
+          row,
+          cells.map(({ rect }) => rect),
+          diskRoom,
+        )
+      return rect ? [...cells, cellOf(stackPods(waiting, 1, new Set())[0]!, rect, id)] : cells
+    })
+  }
+}
+
+/** A stack of several owners has the same id in every row, so the row's id is added. */
+function cellOf(item: CellItem, rect: Rect, row: string): Cell {
+  return {
+    ...item,
+    id: item.name === undefined ? item.id : `${item.id} ${row}`,
+    rect,
+    scale: 1,
+    size: 'row',
+  }
+}
+
+/** The pods of one crossing get their names, or only cubes, or a count. */
+function fill(
+  area: Rect,
+  pods: readonly StagePod[],
+  { slots, reserved, id }: { slots: Slots; reserved: number; id: string },
+): readonly Cell[] {
+  const capacity = Math.floor((area.width + GAP) / (CELL_WIDTH.min + GAP))
+  const isStacked = pods.length > capacity
+  const items = stackPods(
+    pods,
+    isStacked ? Math.max(1, Math.floor(capacity / 3)) : capacity,
+    new Set(),
+  )
+  const columns = Math.max(items.length, isStacked ? 1 : Math.min(capacity, reserved))
+  slots.sync(items.map((item) => item.id))
+  slots.compact(columns)
+  const step = Math.min(CELL_WIDTH.max + GAP, (area.width + GAP) / columns)
+  const last = Math.max(...items.map((item) => slots.get(item.id)!))
+  return items.map((item) => {
+    const slot = slots.get(item.id)!
+    // A pod that isn't ready uses the spare room for its state.
+    const grows = slot === last && item.pods[0]!.view.state !== 'ready'
+    const width = grows ? Math.min(CELL_WIDTH.max, area.width - slot * step) : step - GAP
+    return cellOf(item, { ...area, x: area.x + slot * step, width }, id)
+  })
+}
+
+/** Returns the widest part of a row that has no pod or disk. Undefined if not even a cube fits. */
+export function freeSpan(
+  { workerGrid, traffic }: StageLayout,
+  { label }: PlacedRow,
+  taken: readonly Rect[],
+  diskRoom = 0,
+): Rect | undefined {
+  const sorted = taken.toSorted((a, b) => a.x - b.x)
+  const starts = [workerGrid.lefts[0]! + PADDING, ...sorted.map(({ x, width }) => x + width + GAP)]
+  const ends = [...sorted.map(({ x }) => x - GAP - diskRoom), traffic.x - TRUNK_GAP]
+  const spans = starts.map((x, index) => ({ ...label, x, width: ends[index]! - x }))
+  return spans.sort((a, b) => b.width - a.width).find(({ width }) => width >= CELL_WIDTH.min)
+}
+
+/** Places each disk left of a pod that uses it, on the worker that has it. Other disks get no card. */
+export function placeRowDisks(
+  disks: readonly Disk[],
+  layout: StageLayout,
+  podIndex: PodIndex,
+): PlacedDisks {
+  const { shown, rowOf } = layout.rows!
+  const placed = disks.flatMap((disk) => {
+    const user = disk.pods.map(podIndex.pod).find((one) => one && one.location !== WAITING)
+    const [row, worker] = [user && shown.get(rowOf(user.pod)), disk.node ?? user?.location ?? '']
+    const area = row && crossing(layout, row, worker)
+    return area
+      ? { disk, worker, id: `disks:${worker} ${row.id}`, rect: { ...area, width: DISK_WIDTH } }
+      : []
+  })
+  return new Map(
+    [...groupBy(placed, ({ id }) => id)].map(([id, group]) => {
+      const { disk, rect, worker } = group[0]!
+      const card = { rect, worker, disks: group.map((one) => one.disk) }
+      return group[1] ? [`button:${id}`, { ...card, button: id }] : [`object:${disk.path}`, card]
+    }),
+  )
+}

@@ -1,0 +1,55 @@
+import type { Rect } from '../../base/rect'
+import { subjectOfPath } from '../../session/objects/object-path'
+import type { StageContextValue } from '../stage-context'
+import { subjectId } from '../surface/surface-geometry'
+import { type Chain, type Chip, labelOf } from '../workloads/workload-chains'
+
+/** The ids of the buttons that scroll the rows. */
+export const [ROWS_ABOVE, ROWS_BELOW] = ['rows-above', 'rows-below']
+
+/** Returns each object's chip and autoscaler, by the id that its row would have. */
+export function chipsByRow(chains: readonly Chain[]): ReadonlyMap<string, readonly [Chip, Chip?]> {
+  return new Map(
+    chains.flatMap(({ root, owned, autoscaler }) =>
+      [root, ...owned].map((chip) => [
+        `${chip.kind} ${chip.key}`,
+        [chip, chip === root ? autoscaler : undefined],
+      ]),
+    ),
+  )
+}
+
+/** Returns the rectangles of the workloads' cards and of the buttons that scroll, by subject id. */
+export function rowRects({
+  views,
+  layout: { rows },
+}: StageContextValue): ReadonlyMap<string, Rect> {
+  const rects = new Map<string, Rect>()
+  if (!rows) return rects
+  const chips = chipsByRow(views.chains.get())
+  for (const row of rows.shown.values()) {
+    const [chip, autoscaler] = chips.get(row.id) ?? []
+    if (chip) rects.set(subjectId(chip.subject), row.label)
+    if (autoscaler && row.autoscaler) rects.set(subjectId(autoscaler.subject), row.autoscaler)
+  }
+  if (rows.firstMax > 0)
+    rects.set(`button:${ROWS_ABOVE}`, rows.head).set(`button:${ROWS_BELOW}`, rows.foot)
+  return rects
+}
+
+/** Returns the objects that belong to no row, such as ConfigMaps and unused claims, for a menu. */
+export function objectsWithoutRow({ views, layout }: StageContextValue) {
+  const ids = new Set(layout.rows?.all.map(({ id }) => id))
+  const chips = views.chains
+    .get()
+    .flatMap(({ root }) => (ids.has(`${root.kind} ${root.key}`) ? [] : root))
+  const isBound = (key: string) => views.podIndex.get().pod(key)?.pod.spec.nodeName
+  const disks = views.disks.get().filter(({ pods }) => !pods.some(isBound))
+  return [
+    ...chips.map((chip) => ({ subject: chip.subject, label: labelOf(chip) })),
+    ...disks.map(({ path, object, name, brief }) => ({
+      subject: subjectOfPath(path),
+      label: `${object.kind} ${name}, ${brief}`,
+    })),
+  ]
+}

@@ -1,0 +1,100 @@
+import { controllerOf } from '../../../api/object'
+import { widthOf } from '../../base/text-width'
+import { formatCount } from '../../base/words'
+import type { LabTimer } from '../../kinds/kind'
+import { waitingText } from '../../kinds/load/bottlenecks'
+import { Explanation } from '../../marks/explanation'
+import { Cube } from '../../marks/pod-cube'
+import { RevisionTag } from '../../marks/revision-tag'
+import { useCountdown } from '../../marks/timer-hooks'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
+import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
+import type { Cell } from '../pods/cell-allocator'
+import { type StagePod, WAITING } from '../pods/pod-index'
+import { tagOf, wordOf } from '../pods/pod-label'
+import { PodStatusIcon } from '../pods/pod-status-icon'
+
+interface Props {
+  readonly cell: Cell
+  readonly timer?: LabTimer | undefined
+  readonly rate?: string | undefined
+  readonly queue?: number | undefined
+}
+
+/** The widths of a cell's icon and padding, of a tag, and of a gap. They must match rows.css. */
+const [ICON_ROOM, NEW_ROOM, REVISION_ROOM, GAP] = [22, 40, 26, 4]
+
+/** Returns the words for a pod's state, the longest first. */
+function stateWords(entry: StagePod, evictedIn: string | undefined, isHidden: boolean): string[] {
+  const { pod, view, mark } = entry
+  if (view.state === 'ready')
+    return view.restarts ? [formatCount(view.restarts, 'restart'), `↻${view.restarts}`] : []
+  if (isHidden || (view.state !== 'off' && view.state !== 'unknown'))
+    return [view.waitsFor ?? wordOf(entry), wordOf(entry)]
+  if (mark === 'replaced') return ['lost, replaced', 'replaced']
+  if (evictedIn) return [`eviction in ${evictedIn}`, evictedIn]
+  if (!pod.metadata.deletionTimestamp) return [view.state === 'off' ? 'lost' : view.word, 'lost']
+  return [controllerOf(pod)?.kind === 'ReplicaSet' ? 'evicted' : 'not replaced', 'lost']
+}
+
+/** The content of a cell in a row. The row has the workload's name, so a pod shows only its own part. */
+export function RowPod({ cell: { pods, rect }, timer, rate, queue }: Props) {
+  const entry = pods.find(({ view }) => view.state !== 'ready') ?? pods[0]!
+  const { pod, view, revision, location } = entry
+  const evictedIn = useCountdown(timer?.id.startsWith('toleration ') ? timer.endMicros : undefined)
+  const isHidden = spoilersStore.use(hidesExplanations)
+  const icon =
+    view.state === 'ready' ? (
+      <Cube state="full" width={13} />
+    ) : (
+      <PodStatusIcon entry={entry} timer={timer} size={13} />
+    )
+  if (location === WAITING) {
+    return (
+      <>
+        {icon}
+        <span className="truncate" data-testid="waiting-reason">
+          <b>{pods.length} Pending, on no node.</b> <Explanation>{view.sentence}</Explanation>
+        </span>
+      </>
+    )
+  }
+  let room = rect.width - ICON_ROOM
+  /** Takes room for a part if it fits. The most important part asks first. */
+  const take = (width: number) => {
+    const fits = width <= room
+    if (fits) room -= width
+    return fits
+  }
+  const fitting = (texts: readonly string[]) =>
+    texts.find((text) => take(widthOf(text.replace(/\d/g, '0'), 550) * DEFAULT_TEXT_SIZE + GAP))
+  const alike = pods.filter((one) => one.view.state === view.state).length
+  const count =
+    pods[1] &&
+    fitting([alike < pods.length ? `${alike} of ${pods.length}` : `×${alike}`, `${pods.length}`])
+  const hasRevision =
+    revision && pods.every((one) => one.revision === revision) && take(REVISION_ROOM)
+  const isCalm = view.state === 'ready' || (view.state === 'creating' && !view.isBlocked)
+  const isNew = !pods[1] && isCalm && !queue && tagOf(entry) === 'new' && take(NEW_ROOM)
+  const state = fitting(queue ? [waitingText(queue)] : stateWords(entry, evictedIn, isHidden))
+  const { name, generateName } = pod.metadata
+  const isRandom = generateName && controllerOf(pod)?.kind !== 'StatefulSet'
+  const suffix = isRandom ? name.slice(-5) : `…${name.slice(name.lastIndexOf('-'))}`
+  const shortName = !pods[1] && fitting(isRandom ? [suffix] : [name, suffix])
+  const note = state ?? (rate && shortName && fitting([rate]))
+  return (
+    <>
+      {icon}
+      {hasRevision && <RevisionTag {...revision} />}
+      {(count || shortName) && <span className="pod-name">{count || shortName}</span>}
+      {isNew && (
+        <span className="pod-tag" data-tag="new">
+          new
+        </span>
+      )}
+      {note && (
+        <span className={`pod-note ${note === 'not replaced' ? 'text-red' : ''}`}>{note}</span>
+      )}
+    </>
+  )
+}

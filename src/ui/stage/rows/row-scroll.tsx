@@ -1,0 +1,151 @@
+// Scrolls the rows under the workers' headers, by whole rows.
+
+import { useStore, useStoreApi } from '@xyflow/react'
+import { ChevronDown, ChevronUp } from 'lucide-react'
+import { useEffect, useEffectEvent } from 'react'
+import { splitKey } from '../../../api/object'
+import { isAlarm } from '../../../lab/diagnosis/alarms'
+import { entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
+import { diagnosisOf } from '../../kinds/cluster/diagnosis'
+import { usePage, useSession } from '../../session/owners/contexts'
+import type { Page } from '../../session/owners/page'
+import { useValue } from '../../session/sources/hooks'
+import { type Subject, sameSubject } from '../../session/subject'
+import { Card } from '../cards/card'
+import { type StageContextValue, useStageContext } from '../stage-context'
+import { StageButton } from '../stage-item'
+import type { Row } from './row'
+import { chipsByRow, ROWS_ABOVE, ROWS_BELOW } from './row-chips'
+import { rowScrollStore } from './use-rows'
+
+/** How far a wheel or a finger moves for one row, in screen pixels. */
+const ROW_TRAVEL = 28
+
+const scrollTo = ({ run }: Page, first: number) => rowScrollStore(run).setState({ first })
+
+/** Scrolls to a subject's row. Returns whether it has one that was out of view. */
+export function scrollToSubject(
+  page: Page,
+  { views, layout }: StageContextValue,
+  subject: Subject,
+): boolean {
+  const { rows } = layout
+  const chips = chipsByRow(views.chains.get())
+  const pod = subject.kind === 'pod' ? views.podIndex.get().pod(subject.key)?.pod : undefined
+  const row = rows?.all.find(({ id, cards }) => {
+    if (pod) return id === rows.rowOf(pod)
+    const isCard = subject.kind !== 'deployment' && cards.includes(subject.key)
+    return isCard || chips.get(id)?.some((chip) => sameSubject(chip?.subject, subject))
+  })
+  if (!rows || !row || rows.shown.has(row.id)) return false
+  scrollTo(page, rows.all.indexOf(row))
+  return true
+}
+
+/** The rows' title or, if they don't all fit, the counts of those above and below. */
+export function RowScroll() {
+  const { all, first, firstMax, shown, head, foot } = useStageContext().layout.rows!
+  useScrollGestures()
+  if (firstMax === 0) {
+    return (
+      <Card rect={head}>
+        <p className="row-heading font-semibold uppercase">You want</p>
+      </Card>
+    )
+  }
+  return (
+    <>
+      <Card rect={head}>
+        <Edge id={ROWS_ABOVE} hidden={all.slice(0, first).reverse()} next={first - shown.size} />
+      </Card>
+      <Card rect={foot}>
+        <Edge id={ROWS_BELOW} hidden={all.slice(first + shown.size)} next={first + shown.size} />
+      </Card>
+    </>
+  )
+}
+
+interface EdgeProps {
+  readonly id: string
+  /** The rows beyond this edge, the nearest first. */
+  readonly hidden: readonly Row[]
+  /** The first row of the next page. */
+  readonly next: number
+}
+
+/** Leads to the nearest broken row, or else to the next page. It stays at the end, to keep the focus. */
+function Edge({ id, hidden, next }: EdgeProps) {
+  const session = useSession()
+  const { all, first } = useStageContext().layout.rows!
+  const diagnosis = useValue(diagnosisOf(session))
+  const broken = hidden.filter((row) =>
+    [row, ...row.cards.map((key) => ({ kind: 'Service', ...splitKey(key) }))]
+      .flatMap((object) => entryOf(diagnosis, objectId(object)) ?? [])
+      .some(isAlarm),
+  )
+  const [Icon, side] = id === ROWS_ABOVE ? [ChevronUp, 'above'] : [ChevronDown, 'below']
+  return (
+    <StageButton
+      id={id}
+      className="workload row-edge nopan"
+      aria-disabled={!hidden[0]}
+      data-testid={id}
+      data-tone={broken[0] && 'red'}
+      onClick={(event) => {
+        event.stopPropagation()
+        scrollTo(session.page, broken[0] ? all.indexOf(broken[0]) : next)
+      }}
+      onKeyDown={(event) => {
+        const [key, step] = id === ROWS_ABOVE ? ['ArrowUp', -1] : ['ArrowDown', 1]
+        if (event.key !== key || !hidden[0]) return
+        event.stopPropagation()
+        scrollTo(session.page, first + step)
+      }}
+    >
+      {hidden[0] ? (
+        <>
+          <Icon size={14} aria-hidden />
+          {hidden.length} more {side}
+          {broken[0] && <b>{broken.length} broken</b>}
+        </>
+      ) : (
+        `No more ${side}`
+      )}
+    </StageButton>
+  )
+}
+
+/** The wheel and one finger scroll the rows, unless the user has zoomed in and pans instead. */
+function useScrollGestures(): void {
+  const page = usePage()
+  const flow = useStoreApi()
+  const pane = useStore((state) => state.domNode)
+  const { rows, scale } = useStageContext().layout
+  const { firstMax } = rows!
+  const scrolls = useEffectEvent(() => firstMax > 0 && flow.getState().transform[2] <= scale)
+  const scrollBy = useEffectEvent((count: number) => {
+    const first = Math.max(0, Math.min(firstMax, rowScrollStore(page.run).getState().first))
+    scrollTo(page, first + count)
+  })
+  useEffect(() => {
+    let [travel, fingerY] = [0, 0]
+    const move = (event: Event, distance: number) => {
+      if (!scrolls()) return
+      event.stopPropagation()
+      travel += distance
+      if (Math.abs(travel) >= ROW_TRAVEL) scrollBy(Math.trunc(travel / ROW_TRAVEL))
+      travel %= ROW_TRAVEL
+    }
+    const onTouch = (event: TouchEvent) => {
+      const { clientY } = event.touches[0]!
+      if (event.type === 'touchmove' && event.touches.length === 1) move(event, fingerY - clientY)
+      fingerY = clientY
+    }
+    const ended = new AbortController()
+    const options = { capture: true, passive: true, signal: ended.signal }
+    pane?.addEventListener('wheel', (event) => event.ctrlKey || move(event, event.deltaY), options)
+    for (const type of ['touchstart', 'touchmove'] as const)
+      pane?.addEventListener(type, onTouch, options)
+    return () => ended.abort()
+  }, [pane])
+}

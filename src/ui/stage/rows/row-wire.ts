@@ -1,0 +1,46 @@
+import { centre, type Point, type Rect } from '../../base/rect'
+import type { StageLayout } from '../layout/stage-layout'
+import type { WireEnd } from '../layout/traffic-wires'
+
+/** The distance from a cell's edge to the middle of its cube. */
+const PORT = 11
+/** Cards that are at most this far apart get a straight wire. */
+const NEIGHBOR_GAP_MAX = 10
+
+/**
+ * Routes a wire in the layout of rows. It runs below a row's pods, and changes rows left of the
+ * Services. Between two cards of the traffic plane, it runs along their right side.
+ */
+export function rowWire(layout: StageLayout, from: WireEnd, to: WireEnd): readonly Point[] {
+  if (!from.machine && !to.machine) return sideWire(layout, from.rect, to.rect)
+  const { rows, traffic, workersTop, workerHead } = layout
+  const trunk = traffic.x - (from.machine ? 10 : 4)
+  const toTrunk = ({ rect, machine }: WireEnd, isCaller: boolean): Point[] => {
+    if (!machine && rect.x < traffic.x + PORT)
+      return [rect.x, trunk].map((x) => ({ x, y: centre(rect).y }))
+    const x = isCaller ? rect.x + rect.width - PORT : rect.x + PORT
+    const edge =
+      rect === machine ? workersTop + workerHead - 1 - rows!.wireDrop : rect.y + rect.height
+    const y = edge + rows!.wireDrop
+    return [
+      { x, y: edge },
+      { x, y },
+      { x: trunk, y },
+    ]
+  }
+  return [...toTrunk(from, !!from.machine), ...toTrunk(to, false).reverse()]
+}
+
+function sideWire({ traffic }: StageLayout, from: Rect, to: Rect): readonly Point[] {
+  const gap = to.y - from.y - from.height
+  if (
+    gap > 0 &&
+    gap <= NEIGHBOR_GAP_MAX &&
+    centre(to).x > from.x &&
+    centre(to).x < from.x + from.width
+  )
+    return [from.y + from.height, to.y].map((y) => ({ x: centre(to).x, y }))
+  const side = traffic.x + traffic.width - 2
+  const toSide = (card: Rect) => [card.x + card.width, side].map((x) => ({ x, y: centre(card).y }))
+  return [...toSide(from), ...toSide(to).reverse()]
+}

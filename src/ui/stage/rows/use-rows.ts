@@ -1,0 +1,63 @@
+// Decides whether an app gets rows, and holds their scroll position.
+import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
+import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
+import { useSession } from '../../session/owners/contexts'
+import { perSession, runStore } from '../../session/owners/stores'
+import { type Derived, derive, deriveAsIs } from '../../session/sources/derive'
+import { useDerived, useValue } from '../../session/sources/hooks'
+import { LazyModule } from '../../session/sources/lazy-module'
+import { editorLinkOf, incomingOf } from '../../session/work/editor-link'
+import type { StageViews } from '../stage-model'
+import { chainTables } from '../workloads/workload-chains'
+import { LASTING_KINDS, type Row } from './row'
+
+const ROWS_WORKLOADS_MIN = 4
+const ROWS_WORKERS_MAX = 6
+
+/** The order of the rows needs the app's graph, which a small app doesn't load. */
+const rowList = new LazyModule(() => import('./row-list'))
+/** The rows of each stage's views, which remember their order while the stage is unmounted. */
+const sources = new WeakMap<StageViews, Derived<readonly Row[]>>()
+
+/** `first` is the index of the first row in view. */
+export const rowScrollStore = runStore(() => ({ first: 0 }))
+
+function isLarge(objects: readonly KubeObject[]): boolean {
+  const own = objects.filter(
+    (one) =>
+      LASTING_KINDS.test(one.kind ?? '') &&
+      !isSystemNamespace(one.metadata.namespace) &&
+      controllerOf(one)?.kind !== 'Deployment',
+  )
+  return new Set(own.map((one) => one.kind + keyOf(one))).size >= ROWS_WORKLOADS_MIN
+}
+
+/** Whether the user has enough workloads for rows, or is applying that many. */
+export const isLargeAppOf = perSession((session) => {
+  const tables = [...chainTables(session.cluster).workloads, session.cluster.replicaSets]
+  const incoming = incomingOf(session)
+  return derive([...tables, incoming], () =>
+    isLarge([...tables.flatMap<KubeObject>((table) => table.all()), ...incoming.get()]),
+  )
+})
+
+/** Undefined for a small app or a large cluster, and until the code has loaded. */
+export function useRows(views: StageViews): readonly Row[] | undefined {
+  const session = useSession()
+  const { drafts } = editorLinkOf(session)
+  const workerCount = useValue(views.workers).size
+  const isWanted = useValue(isLargeAppOf(session)) && workerCount <= ROWS_WORKERS_MAX
+  const module = useDerived(
+    () =>
+      deriveAsIs([rowList, drafts], () =>
+        isWanted || isLarge(drafts.get().map(({ object }) => object)) ? rowList.get() : undefined,
+      ),
+    [isWanted, drafts],
+  )
+  return useDerived<readonly Row[] | undefined>(() => {
+    if (!module || !isWanted) return derive([], () => undefined)
+    const source = sources.get(views) ?? module.rowsSource(session, views)
+    sources.set(views, source)
+    return source
+  }, [session, views, module, isWanted])
+}
