@@ -37,6 +37,8 @@ export interface ElectionState {
   readonly holder: string
   /** When this candidate may take over. Undefined if it leads, or has observed no holder. */
   readonly expiry: Extract<Deadline, { type: 'leaseExpiry' }> | undefined
+  /** The machine of the previous holder, and when the Lease left it. Undefined if it observed none. */
+  readonly takeover: { readonly from: string; readonly at: Micros } | undefined
 }
 
 /**
@@ -54,6 +56,9 @@ export class LeaderElection {
   readonly #jitterMax: Micros
   #observed: Lease | undefined
   #observedAt: Micros = 0
+  /** Outlasts a release, which empties `holderIdentity`. */
+  #lastHolder = ''
+  #takeover: ElectionState['takeover']
   #leading = false
   /** The `#observedAt` of the Lease whose expiry is in the cause record. */
   #expiredAt: Micros = -1
@@ -93,7 +98,8 @@ export class LeaderElection {
 
   inspect(): ElectionState {
     const { leading, holder } = this
-    return { leading, identity: this.#options.identity, holder, expiry: this.#expiry() }
+    const { identity } = this.#options
+    return { leading, identity, holder, expiry: this.#expiry(), takeover: this.#takeover }
   }
 
   #expiry(): ElectionState['expiry'] {
@@ -259,6 +265,10 @@ export class LeaderElection {
   #observe(lease: Lease): void {
     this.#observed = lease
     this.#observedAt = this.#env.clock.monotonic()
+    if (this.holder === '' || this.holder === this.#lastHolder) return
+    if (this.#lastHolder)
+      this.#takeover = { from: machineOf(this.#lastHolder), at: this.#observedAt }
+    this.#lastHolder = this.holder
   }
 
   #update(lease: Lease): Task<Result<Lease>> {

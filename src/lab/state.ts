@@ -41,6 +41,8 @@ export interface LabState {
    */
   readonly etcdVoterCount?: number
   readonly leases: readonly LeaseState[]
+  /** The latest change of each component's leader. Undefined if there was none. */
+  readonly handovers?: readonly Handover[]
   /** Undefined during a replay, and for a real cluster. */
   readonly api?: ApiHealth | undefined
   /**
@@ -215,6 +217,8 @@ export interface ProviderState {
   readonly api: ProviderApiState
   readonly instances: readonly InstanceState[]
   readonly balancers: readonly BalancerState[]
+  /** The routes from pod CIDRs to machines. */
+  readonly routes: readonly { readonly cidr: string; readonly target: string }[]
   readonly groups: readonly InstanceGroupState[]
   readonly quotas: readonly QuotaState[]
   /** The total cost of all resources per hour, in thousandths of a dollar. */
@@ -368,6 +372,16 @@ export interface LeaseState {
   readonly name: string
   readonly holder: string
   readonly machine: string
+  /** The cloud controllers that the holder's flags switch off. Undefined for other components. */
+  readonly disabled?: readonly string[]
+}
+
+/** A change of leader from one machine to another, of etcd or of a component with a Lease. */
+export interface Handover {
+  readonly component: string
+  readonly from: string
+  /** Undefined while etcd has no leader. */
+  readonly to?: { readonly machine: string; readonly at: number }
 }
 
 /**

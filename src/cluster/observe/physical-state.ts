@@ -1,6 +1,8 @@
+import { voters } from '../../lab/quorum'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type {
   EtcdState,
+  Handover,
   LabState,
   LeaseState,
   MachineState,
@@ -54,10 +56,31 @@ function leases(sim: Simulation, spec: ClusterSpec): LeaseState[] {
   for (const machine of masterNames(spec)) {
     for (const name of electedComponents) {
       const election = electionOf(sim.machine(machine), name)
-      if (election?.leading) found.push({ name, holder: election.holder, machine })
+      if (!election?.leading) continue
+      const { holder, disabled }: Pick<LeaseState, 'holder' | 'disabled'> = election
+      found.push({ name, holder, machine, ...(disabled && { disabled }) })
     }
   }
   return found
+}
+
+/** Reads each leader's predecessor from its memory, so that a replay shows the same handovers. */
+function handoversOf(sim: Simulation, state: Pick<LabState, 'etcd' | 'leases'>): Handover[] {
+  const found = state.leases.flatMap(({ name: component, machine }): Handover[] => {
+    const takeover = electionOf(sim.machine(machine), component)?.takeover
+    return takeover ? [{ component, from: takeover.from, to: { machine, at: takeover.at } }] : []
+  })
+  const running = voters(state)
+    .filter(({ role }) => role !== 'down')
+    .sort((a, b) => b.term - a.term)
+  const member = running.find(({ role }) => role === 'leader') ?? running[0]
+  if (member) {
+    const { machine, role, leader } = member
+    const { from, at } = memberOn(sim.machine(machine))!.takeover
+    const change = role === 'leader' ? { from, to: { machine, at } } : { from: leader || from }
+    found.push({ component: 'etcd', ...change })
+  }
+  return found.filter(({ from, to }) => from !== '' && from !== to?.machine)
 }
 
 /**
@@ -82,6 +105,8 @@ export function physicalState(
 ): Omit<LabState, 'speed' | 'activity'> {
   const targets = programOf<LoadBalancer>(sim.machine(balancerIp), 'load-balancer')?.targets()
   const inspectors = leaderInspectors(sim, spec)
+  const leaders = { ...etcdState(sim, spec), leases: leases(sim, spec) }
+  const handovers = handoversOf(sim, leaders)
   const rescales = plannedRescales(inspectors)
   const detachWaits = inspectors.detachWaits?.() ?? []
   return {
@@ -90,8 +115,8 @@ export function physicalState(
     seed: sim.seed,
     traceHash: sim.traceHash(),
     machines,
-    ...etcdState(sim, spec),
-    leases: leases(sim, spec),
+    ...leaders,
+    ...(handovers.length > 0 ? { handovers } : {}),
     ...(targets ? { apiTargets: targets } : {}),
     ...(split ? { split } : {}),
     settled,

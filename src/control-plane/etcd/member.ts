@@ -119,6 +119,7 @@ export class EtcdMember implements StateMachine {
   readonly #requestTimeout: Micros
   readonly #elections: ElectionSteps
   #leaderId = 0
+  #formerLeaderId = 0
   /** The term in which this member last learned of a leader. */
   #leaderTerm = 0
   #leaderElectedAt: Micros = 0
@@ -242,6 +243,11 @@ export class EtcdMember implements StateMachine {
 
   get hasLeader(): boolean {
     return this.#leaderId !== 0
+  }
+
+  /** The machine of the last leader that this member lost, or '', and when it last gained one. */
+  get takeover(): { readonly from: string; readonly at: Micros } {
+    return { from: this.machineOf(this.#formerLeaderId), at: this.#leaderElectedAt }
   }
 
   /** The running hash of the store's changes. See `advanceDigest`. */
@@ -435,6 +441,7 @@ export class EtcdMember implements StateMachine {
       this.#reads.retry(now, true)
     }
     if (role.lead !== this.#leaderId) this.#logLeaderChange(role.lead)
+    if (role.lead !== this.#leaderId && this.hasLeader) this.#formerLeaderId = this.#leaderId
     this.#leaderId = role.lead
     if (this.#stopping && !isLeader) this.#env.exit(0)
   }

@@ -43,6 +43,7 @@ const labDefaults: { readonly [field in keyof Required<CheckedState>]: Value | u
   etcd: undefined,
   etcdVoterCount: undefined,
   leases: undefined,
+  handovers: [],
   apiTargets: [],
   split: [],
   settled: undefined,

@@ -62,8 +62,9 @@ class CloudControllerManager implements Process {
     this.#election.start()
   }
 
-  inspect(): ReturnType<LeaderElection['inspect']> {
-    return this.#election.inspect()
+  inspect(): ReturnType<LeaderElection['inspect']> & { readonly disabled: readonly string[] } {
+    const disabled = Object.keys(controllers).filter((each) => this.#options.isDisabled?.(each))
+    return { ...this.#election.inspect(), disabled }
   }
 
   #client(user: string, credentials: Credentials): ApiClient {

@@ -422,6 +422,7 @@ export class CloudAccount {
       quotas,
       instances,
       balancers,
+      routes: [...this.routes.values()],
       groups: this.groups().map(({ name, type, min, max, size }) => ({
         name,
         type,

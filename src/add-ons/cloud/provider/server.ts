@@ -163,9 +163,11 @@ export class ProviderServer implements Process {
       *putRoute(route) {
         yield* server.#pause(routeTime)
         account.routes.set(route.cidr, route)
+        account.version++
         return done
       },
       deleteRoute({ cidr }) {
+        account.version++
         return account.routes.delete(cidr) ? done : missing(`route to ${cidr}`)
       },
     }
