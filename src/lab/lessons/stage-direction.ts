@@ -50,7 +50,7 @@ export type StageTarget =
   | { readonly type: 'cloud' }
 
 export interface CloseUp {
-  readonly kind: 'pod' | 'api-server' | 'etcd' | 'controller' | 'scheduler' | 'service'
+  readonly kind: 'pod' | 'api-server' | 'etcd' | 'controller' | 'scheduler' | 'service' | 'cloud'
   /** What the close-up is about. Undefined lets the close-up choose. */
   readonly objects?: ObjectsTarget
   /** The machine whose component is opened. Undefined lets the close-up choose. */

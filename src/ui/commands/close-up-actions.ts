@@ -29,6 +29,7 @@ export const closeUpOpenerStore = sessionStore<{ closeUp?: CloseUp; card?: Subje
 
 /** Undefined if the subject has no close-up. */
 function closeUpOf(session: Session, subject: Subject): CloseUp | undefined {
+  if (subject.kind === 'provider') return { kind: 'cloud' }
   if (subject.kind === 'component') {
     const ref = parseComponentKey(subject.key)
     const kinds = Object.keys(OPENED_COMPONENTS) as CloseUp['kind'][]

@@ -25,7 +25,13 @@ it("shows a new cloud cluster's load balancer, and a stopped and a deleted insta
   expect(page.text('provider')).toContain('/h')
 
   await page.apply(loadBalancedWeb)
+  await page.act(page.get('provider'), 'Open close-up')
+  await page.shows(() =>
+    expect(page.text('close-up')).toContain('No load balancer for default/web'),
+  )
   await page.advance('1m')
+  for (const side of ['wanted', 'seen']) expect(page.texts(side)).toEqual(['4', '4', '1'])
+  await page.press('{Escape}')
   await page.click('provider')
   expect(balancer()).toContain('3 of 3 healthy')
 

@@ -81,6 +81,7 @@ export const OPENED_COMPONENTS: { readonly [kind in CloseUp['kind']]?: Component
 
 /** Returns the target for the card that a close-up grows out of. */
 export function openedTarget({ kind, objects }: CloseUp): StageTarget {
+  if (kind === 'cloud') return { type: 'cloud' }
   const component = OPENED_COMPONENTS[kind]
   if (component) return { type: 'component', component }
   return objects ?? { type: 'objects', resource: kind }

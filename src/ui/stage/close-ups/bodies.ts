@@ -11,6 +11,7 @@ export const closeUpBodies: { readonly [kind in CloseUp['kind']]: ComponentType<
   'api-server': lazyComponent(() => import('./api-server/api-server-close-up')),
   etcd: lazyComponent(() => import('./etcd/etcd-close-up')),
   controller: lazyComponent(() => import('./controller/controller-close-up')),
+  cloud: lazyComponent(() => import('./controller/cloud-close-up')),
   scheduler: lazyComponent(() => import('./scheduler/scheduler-close-up')),
   pod: lazyComponent(() => import('./pod/pod-close-up')),
   service: lazyComponent(() => import('./service/service-close-up')),

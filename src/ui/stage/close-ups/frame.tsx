@@ -1,5 +1,5 @@
 import './close-up.css'
-import { Box, Database, RefreshCw, Scale, ShieldCheck, Split } from 'lucide-react'
+import { Box, Cloud, Database, RefreshCw, Scale, ShieldCheck, Split } from 'lucide-react'
 import {
   type RefObject,
   Suspense,
@@ -26,6 +26,7 @@ const TITLES = {
   'api-server': { title: 'API server', Icon: ShieldCheck },
   etcd: { title: 'etcd', Icon: Database },
   controller: { title: 'Controller', Icon: RefreshCw },
+  cloud: { title: 'Cloud controller manager', Icon: Cloud },
   scheduler: { title: 'Scheduler', Icon: Scale },
   service: { title: 'Service', Icon: Split },
 }
@@ -66,7 +67,7 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
   return (
     <div
       className="close-up-band"
-      data-side={kind in OPENED_COMPONENTS ? 'above' : 'below'}
+      data-side={kind in OPENED_COMPONENTS || kind === 'cloud' ? 'above' : 'below'}
       data-hue={look.hue || undefined}
     >
       <Cone

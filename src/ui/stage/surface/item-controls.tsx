@@ -14,7 +14,7 @@ import { Stepper, useCounts } from '../workloads/stepper'
 import { type SurfaceGeometry, subjectAt, subjectId } from './surface-geometry'
 import { useZoomLevel } from './zoom-level'
 
-const MAGNIFIED_KINDS = ['pod', 'service', 'component']
+const MAGNIFIED_KINDS = ['pod', 'service', 'component', 'provider']
 /** The pointer may cross the background on its way from an item to the controls at its corner. */
 const LEAVE_DELAY_MS = 250
 

@@ -15,12 +15,13 @@ const POD_ICONS_MAX = 6
 
 /** Draws one controller: the comparison leads down to the action, which leads back up to what is seen. */
 export function LoopDiagram({ loop }: { readonly loop: Loop }) {
-  const { actor, name, stopped, gap, latest } = loop
+  const { actor, name, stopped, gap, latest, task } = loop
+  const { sides = ['Wanted', stopped ? 'Exists' : 'Seen'] } = loop
   const title = actorTitle(actor).replace('HorizontalPod', '')
   return (
     <section
       className="loop"
-      aria-label={`${title} for ${name}`}
+      aria-label={name ? `${title} for ${name}` : title}
       data-testid="loop"
       data-actor={actor}
     >
@@ -28,7 +29,7 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
         <b>{title}</b> <small title={name}>{gap ? name : `on ${latest?.machine}`}</small>
       </h3>
       {gap ? (
-        <Comparison gap={gap} isStopped={stopped !== undefined} />
+        <Comparison gap={gap} sides={sides} />
       ) : (
         <Box className="loop-gap">{capitalize(latest?.saw ?? `watches ${name}`)}</Box>
       )}
@@ -53,8 +54,8 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
           {gap && latest.saw && <small>It {latest.saw}</small>}
         </Box>
       ) : (
-        <Box className="loop-action" look="absent">
-          No recent action
+        <Box className="loop-action" look={task ? undefined : 'absent'}>
+          {task ?? 'No recent action'}
         </Box>
       )}
       <CornerRightUp aria-hidden />
@@ -62,14 +63,14 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
   )
 }
 
-function Comparison({ gap, isStopped }: { readonly gap: Gap; readonly isStopped: boolean }) {
+function Comparison({ gap, sides }: { readonly gap: Gap; readonly sides: readonly string[] }) {
   const { wanted, seen, isClosed } = gap
   const tone = isClosed === undefined ? undefined : isClosed ? 'green' : 'amber'
   const Sign = isClosed ? Check : EqualNot
   return (
     <div className="loop-gap">
       <Box>
-        <span className="cu-label">Wanted</span>
+        <span className="cu-label">{sides[0]}</span>
         <b data-testid="wanted">{wanted[0]}</b>
         <small title={wanted[1]}>{wanted[1]}</small>
       </Box>
@@ -77,7 +78,7 @@ function Comparison({ gap, isStopped }: { readonly gap: Gap; readonly isStopped:
         {tone && <Sign role="img" aria-label={isClosed ? 'matches' : 'differs from'} />}
       </span>
       <Box tone={tone}>
-        <span className="cu-label">{isStopped ? 'Exists' : 'Seen'}</span>
+        <span className="cu-label">{sides[1]}</span>
         <b data-testid="seen">{seen[0]}</b>
         <small title={seen[1]}>{seen[1] ?? <Pods {...gap} />}</small>
       </Box>

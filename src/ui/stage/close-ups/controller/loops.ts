@@ -19,6 +19,10 @@ export interface Loop {
   readonly stopped?: 'switched off' | 'not running' | undefined
   /** Undefined if only the actions show what the controller compares. */
   readonly gap?: Gap | undefined
+  /** The labels of the gap's two sides. Undefined for Wanted and Seen. */
+  readonly sides?: readonly [string, string]
+  /** What the controller has left to do, or else its purpose. Undefined if `latest` shows its work. */
+  readonly task?: string
   readonly latest?: ControllerAction & { readonly ago: string }
 }
 
