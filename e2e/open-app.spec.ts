@@ -78,6 +78,7 @@ test("a link to a repository's zip becomes an app, which a link to the run keeps
     await page.getByRole('row', { name: 'service.yaml' }).click()
     await page.getByTestId('apply').click()
     await expect(page.getByTestId('outcome')).toHaveText('1 refused, 2 created')
+    await expect(page.getByTestId('graph')).toHaveAttribute('data-arrangement', 'machines')
     await page.getByRole('button', { name: 'bad.yaml, line 4' }).click()
     await expect(page.getByTestId('editor')).toContainText('wheels')
     expect(await axeViolations(page, '[data-testid="manifest"]')).toEqual([])

@@ -59,7 +59,7 @@ export async function openApp(
     : openAsOneTab(page, chosen, directory)
   const text = `Opened ${formatCount(chosen.files.length, 'file')} in ${opened}.`
   notify(page, text + describeLeftOut(leftOut), leftOut[0]?.isMissed ? 'bad' : 'plain')
-  arrangementStore(page).getState().set('app')
+  arrangementStore(page).getState().startPreview()
   showManifest(page)
   return true
 }

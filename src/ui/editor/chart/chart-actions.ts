@@ -6,6 +6,7 @@ import { findIdleShell, typeAndRead } from '../../commands/shell/shell-keyboard'
 import { shellStore } from '../../commands/shell/shell-state'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
+import { arrangementStore } from '../../session/view/arrangement-state'
 import { notify } from '../../session/view/ui-state'
 import { editorLinkOf } from '../../session/work/editor-link'
 import { lastApplyOf } from '../../session/work/last-apply'
@@ -52,6 +53,7 @@ export function helmLine(
 export async function installChart(session: Session, chart: string): Promise<void> {
   const preview = await previewChart(session, chart)
   if (!preview) return
+  arrangementStore(session.page).getState().endPreview()
   const makeRoom = editorLinkOf(session).makeRoom.get()
   const whole = makeRoom && (await previewChart(session, chart, preview.valuesFile ?? ''))
   if (whole?.rendered && !whole.error) await makeRoom?.(whole.rendered.text)

@@ -7,6 +7,7 @@ import { usedDefinitions } from '../../commands/manifest/new-definitions'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { subjectOfPath } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'
+import { arrangementStore } from '../../session/view/arrangement-state'
 import { notify } from '../../session/view/ui-state'
 import { recordDefaultNamespace } from './kubectl-namespace'
 import { type ManifestAction, type ManifestSource, runManifest } from './manifest-command'
@@ -62,6 +63,7 @@ export interface Submission {
  */
 export async function submit(session: Session, options: SubmitOptions): Promise<Submission> {
   const { action, objects, signal } = options
+  if (action === 'apply') arrangementStore(session.page).getState().endPreview()
   const manifest = { ...options.manifest, newDefinitions: newDefinitions(session, objects) }
   const {
     outcomes: all,

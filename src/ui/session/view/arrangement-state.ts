@@ -8,7 +8,12 @@ export const arrangements: readonly Arrangement[] = ['machines', 'app']
 interface ArrangementState {
   /** How the stage lays out the cluster. Saved as a setting. */
   readonly arrangement: Arrangement
+  /** Whether App is shown only to preview an opened app, and not by the user's choice. */
+  readonly isPreview: boolean
   set(arrangement: Arrangement): void
+  startPreview(): void
+  /** Returns to Machines, unless the user chose App. */
+  endPreview(): void
 }
 
 /** The stored names that open App, which replaced the views Ownership and Traffic. */
@@ -19,7 +24,14 @@ export function parseArrangement(stored: unknown): Arrangement {
   return APP_NAMES.includes(stored) ? 'app' : 'machines'
 }
 
-export const arrangementStore = savedStore<ArrangementState>(['arrangement'], (set) => ({
+export const arrangementStore = savedStore<ArrangementState>(['arrangement'], (set, get) => ({
   arrangement: parseArrangement(readSetting('arrangement')),
-  set: (arrangement) => set({ arrangement }),
+  isPreview: false,
+  set: (arrangement) => set({ arrangement, isPreview: false }),
+  startPreview() {
+    if (get().arrangement !== 'app') set({ arrangement: 'app', isPreview: true })
+  },
+  endPreview() {
+    if (get().isPreview) get().set('machines')
+  },
 }))
