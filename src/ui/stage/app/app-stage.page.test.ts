@@ -78,7 +78,8 @@ it('shows a rollout, loose ends and a dead pod, and stays selected after a reloa
   await page.advance('15s')
   expect(textOf('Pod/tool')).toContain('tool Ready')
 
-  await page.command({ type: 'powerOff', machine: 'worker-1' })
+  await page.click(page.role('button', 'Power off worker-1'))
+  expect(page.select('.arranged-stage > style').textContent).toContain('[data-node="worker-1"]')
   expect(page.pods({ node: 'worker-1' })[0]!.dataset.look).toBe('off')
   expect(textOf('Deployment/web')).toContain(' lost')
 

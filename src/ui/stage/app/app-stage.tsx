@@ -18,6 +18,7 @@ import { appFlow } from './app-flow'
 import { appGeometry, stageEdges } from './app-geometry'
 import type { DrawnMap } from './app-map'
 import { openGroupsStore } from './groups'
+import { MachineStrip } from './machine-strip'
 import { StaleNote } from './stale-note'
 import { useAppMap } from './use-app-map'
 import { useScene } from './use-scene'
@@ -25,7 +26,10 @@ import { useScene } from './use-scene'
 /** The App arrangement: what the user deployed and how it is connected, from the entry to the data. */
 export default function AppStage() {
   return (
-    <SurfaceFrame label="Stage: app">{(frameSize) => <App frameSize={frameSize} />}</SurfaceFrame>
+    <>
+      <SurfaceFrame label="Stage: app">{(frameSize) => <App frameSize={frameSize} />}</SurfaceFrame>
+      <MachineStrip />
+    </>
   )
 }
 

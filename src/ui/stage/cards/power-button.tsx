@@ -6,19 +6,26 @@ import { useSession } from '../../session/owners/contexts'
 import { powerButtonId } from '../../session/view/bubble-state'
 import { StageButton } from '../stage-item'
 
+interface Props {
+  readonly machine: MachineState
+  /** Whether the button is outside the surface, so that Tab reaches it instead of the arrow keys. */
+  readonly isInStrip?: boolean
+}
+
 /** The button that cuts a machine's power, or restores it. */
-export function PowerButton({ machine: { id, power } }: { readonly machine: MachineState }) {
+export function PowerButton({ machine: { id, power }, isInStrip }: Props) {
   const session = useSession()
   if (!supports(session, 'faults')) return null
   const isOff = power === 'off'
   const label = `Power ${isOff ? 'on' : 'off'} ${id}`
+  const Button = isInStrip ? 'button' : StageButton
   return (
-    <StageButton
+    <Button
       id={powerButtonId(id)}
       className="power-button nopan"
       aria-label={label}
       title={label}
-      data-testid="power"
+      data-testid={isInStrip ? 'strip-power' : 'power'}
       data-off={isOff}
       onClick={(event) => {
         event.stopPropagation()
@@ -26,6 +33,6 @@ export function PowerButton({ machine: { id, power } }: { readonly machine: Mach
       }}
     >
       <Power size={14} aria-hidden />
-    </StageButton>
+    </Button>
   )
 }

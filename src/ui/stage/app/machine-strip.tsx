@@ -1,0 +1,98 @@
+import '../cards/machine.css'
+import { useState } from 'react'
+import type { MachineState } from '../../../lab/state'
+import { PowerBadge, ReadyBadge } from '../../marks/machine-badges'
+import { useMachine } from '../../marks/machine-hooks'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { useLab } from '../../session/sources/hooks'
+import { useMastersHidden } from '../../session/view/curtain-state'
+import { chooseView, directionStore } from '../../session/view/direction-state'
+import { select, uiStore } from '../../session/view/ui-state'
+import { PowerButton } from '../cards/power-button'
+
+const PER_ROLE_MAX = 8
+
+/** Lists the first machines of each role, and then others that are off, so that a fault moves none. */
+function listMachines(machines: readonly MachineState[], hidesMasters: boolean) {
+  const roles = hidesMasters ? ['worker'] : ['worker', 'master', 'etcd']
+  const groups = roles.map((role) => machines.filter((machine) => machine.role === role))
+  const rest = groups.flatMap((group) => group.slice(PER_ROLE_MAX))
+  const ids = [...groups, rest.filter(({ power }) => power === 'off')].flatMap((group) =>
+    group.slice(0, PER_ROLE_MAX).map(({ id }) => id),
+  )
+  return { ids, more: groups.flat().length - ids.length }
+}
+
+/** The machines below App. The one under the pointer, in focus or selected outlines its pods. */
+export function MachineStrip() {
+  const page = usePage()
+  const hidesMasters = useMastersHidden(useSession())
+  const { ids, more } = useLab(
+    (lab) => listMachines(lab?.machines ?? [], hidesMasters),
+    [hidesMasters],
+  )
+  const isDirected = directionStore.use(({ shown }) => shown.focus.length > 0 || !!shown.open)
+  const selected = uiStore.use(({ selection }) => selection?.kind === 'machine' && selection.key)
+  const [pointed, setPointed] = useState<string>()
+  if (isDirected || ids.length === 0) return null
+  const outlined = pointed ?? selected
+  return (
+    <>
+      {outlined && (
+        <style>{`.stage .pod-cell[data-node="${CSS.escape(outlined)}"] { outline: 3px solid var(--accent) }`}</style>
+      )}
+      <ul className="machine-strip enlarged" aria-label="Machines of the cluster">
+        {ids.map((id) => (
+          <StripMachine key={id} id={id} isSelected={id === selected} onPoint={setPointed} />
+        ))}
+        {more > 0 && (
+          <li>
+            <button type="button" onClick={() => chooseView(page, 'machines')}>
+              Show {more} more
+            </button>
+          </li>
+        )}
+      </ul>
+    </>
+  )
+}
+
+interface Props {
+  readonly id: string
+  readonly isSelected: boolean
+  onPoint(id: string | undefined): void
+}
+
+function StripMachine({ id, isSelected, onPoint }: Props) {
+  const page = usePage()
+  const facts = useMachine(id)
+  if (!facts) return null
+  const { machine, node, view } = facts
+  const isUp = view.physical === 'on' || view.physical === 'unknown'
+  return (
+    <li
+      data-testid="strip-machine"
+      data-name={id}
+      data-power={machine.power}
+      onPointerEnter={() => onPoint(id)}
+      onPointerLeave={() => onPoint(undefined)}
+      onFocus={() => onPoint(id)}
+      onBlur={() => onPoint(undefined)}
+    >
+      <button
+        type="button"
+        title={view.sentence}
+        aria-pressed={isSelected}
+        onClick={() => select(page, { kind: 'machine', key: id })}
+      >
+        {view.label}
+        {isUp ? (
+          node && view.ready !== 'True' && <ReadyBadge view={view} />
+        ) : (
+          <PowerBadge view={view} />
+        )}
+      </button>
+      <PowerButton machine={machine} isInStrip />
+    </li>
+  )
+}
