@@ -21,7 +21,8 @@
  * | `script-state`, `script-queue`, `script-problem`, `reconcile` | in the close-up of a user's controller: each replica's state and queue, the latest problem, and a row of like reconciles |
  * | `xray` | the X-ray toggle |
  * | `machine` | `data-name`, `data-role` (`master`, `worker`, `etcd`, `load-balancer`), `data-power` (physical), `data-physical` (power or `cut-off`), `data-ready` (`True`, `False`, `Unknown`, `missing`: the Node's Ready condition); masters also `data-etcd-role`, `data-etcd-term` |
- * | `component` | in a machine: `data-name` (`etcd`, `kube-apiserver`, `kubelet`, `runtime`, …), `data-state` (`running`, `starting`: runs but isn't ready, `down`), `data-active` (holds the leader lease) |
+ * | `component` | in a machine: `data-name` (`etcd`, `kube-apiserver`, `kubelet`, `runtime`, …), `data-state` (`running`, `starting`: runs but isn't ready, `down`), `data-active` (holds the leader lease), `data-mark` (`held`, `expiring`, `waiting`, `new`, `former`) |
+ * | `strip-machine`, `strip-power` | below App: a machine (`data-name`, `data-power`), and its power button |
  * | `power`, `meter`, `node-mark` | in a machine: its power button; the share of CPU or memory that pods request; a taint or label that the user set |
  * | `disagreement` | in a machine: the API and the physical state differ; its text explains how |
  * | `pod` | `data-name`, `data-namespace`, `data-state` (see kinds/pod/state.ts), `data-word`, `data-ready`, `data-node` (empty while unscheduled), `data-revision` (`v2`, while its workload has pods of several) |

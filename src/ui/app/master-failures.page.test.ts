@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
+import { setExercise } from '../session/teaching/spoilers'
 import { applyFailureStore } from '../session/work/apply-failure'
 
 it("keeps working after the etcd leader's master is powered off", async () => {
@@ -9,13 +10,27 @@ it("keeps working after the etcd leader's master is powered off", async () => {
   const name = leader()
   await page.act(page.machine(name), 'Power off')
   expect(page.machine(name).dataset.power).toBe('off')
+  const marked = (mark: string) =>
+    page.all('component', { mark }).map(({ dataset }) => dataset.subject)
+  await page.advance('5s')
+  expect(page.text('plane', { plane: 'control' })).toContain('2 of 3 · one more stops it')
+  expect(marked('former')).toEqual([`component:${name}/etcd`])
+  expect(marked('new')).toEqual([`component:${leader()}/etcd`])
+  const expiring = marked('expiring')
+  expect(page.texts('component', { mark: 'expiring' })[0]).toMatch(/Lease \d+\ss/)
   await page.settle()
   expect(leader()).not.toBe(name)
+  expect(marked('former')).toEqual([`component:${name}/etcd`, ...expiring])
+  expect(marked('new')).toHaveLength(1 + expiring.length)
+  setExercise(page.owner, 0)
+  await page.shows(() => expect(page.text('graph')).not.toMatch(/Lease|was leader|one more/))
+  setExercise(page.owner, undefined)
   await page.apply(web(2, 'nginx:1.27'))
   await page.untilReady('web-', 2)
   await page.act(page.machine(name), 'Power on')
   await page.settle()
   expect(page.machine(name).dataset.etcdRole).toBe('follower')
+  expect(page.text('plane', { plane: 'control' })).toContain('decides')
 })
 
 it('serves requests but refuses writes with two of three masters off, until one returns', async () => {

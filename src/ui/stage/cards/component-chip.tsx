@@ -1,5 +1,14 @@
-import { Circle, CircleDashed, CircleHelp, Crown, TriangleAlert } from 'lucide-react'
-import { type ReactNode, useSyncExternalStore } from 'react'
+import {
+  Circle,
+  CircleDashed,
+  CircleHelp,
+  Crown,
+  KeyRound,
+  Pause,
+  TriangleAlert,
+  X,
+} from 'lucide-react'
+import { useSyncExternalStore } from 'react'
 import type { Rect } from '../../base/rect'
 import {
   type ComponentId,
@@ -8,13 +17,16 @@ import {
   componentSubject,
 } from '../../kinds/machine/component-catalog'
 import { componentWord } from '../../kinds/machine/component-word'
-import type { ComponentStatus } from '../../kinds/machine/components'
+import { type ComponentStatus, usesLeaderElection } from '../../kinds/machine/components'
+import { leaderMark } from '../../kinds/machine/leader-mark'
 import { usePage, useSession } from '../../session/owners/contexts'
+import { useLab } from '../../session/sources/hooks'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
-import { tierOf, WORDED_WIDTH } from '../layout/component-slots'
+import { tagPlace, tierOf, WORDED_WIDTH } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { positionOf } from '../surface/placement'
+import { LeaderTag } from './leader-tag'
 
 interface Props {
   readonly machine: string
@@ -22,14 +34,15 @@ interface Props {
   readonly status: ComponentStatus
   /** The chip's place on its card. Undefined if the chip is part of the card's line of text. */
   readonly rect?: Rect
-  readonly children?: ReactNode
+  /** Whether this is an etcd member that acts as the leader. */
+  readonly hasCrown?: boolean
 }
 
 const STATE_WORDS = { running: 'Running', starting: 'Not ready', down: 'Down', unknown: 'Unknown' }
-const STATE_ICONS = { running: Circle, starting: CircleDashed, down: Circle, unknown: CircleHelp }
+const STATE_ICONS = { running: Circle, starting: CircleDashed, down: X, unknown: CircleHelp }
 
 /** A component on a machine's card. Its title gives its state. */
-export function ComponentChip({ machine, id, status, rect, children }: Props) {
+export function ComponentChip({ machine, id, status, rect, hasCrown }: Props) {
   const { label } = componentCatalog[id]
   const { state, active = false, standby, deposed, lapsed } = status
   const isHidden = spoilersStore.use(hidesExplanations)
@@ -37,9 +50,16 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
   const stateSentence = isHidden
     ? `${STATE_WORDS[state]}${active ? ' and active' : ''}.`
     : status.sentence
-  const sentence = notice ? `${stateSentence} ${notice}` : stateSentence
-  const Icon = STATE_ICONS[state]
-  const hasWord = !!tierOf(useStageContext().layout, machine)?.named.length
+  const isMarked = !isHidden && (id === 'etcd' || usesLeaderElection(id))
+  const mark = useLab(
+    (lab) => (lab && isMarked ? leaderMark(lab, { machine, component: id }, status) : undefined),
+    [machine, id, status, isMarked],
+  )
+  const sentence = [stateSentence, mark?.sentence, notice].filter(Boolean).join(' ')
+  const roleIcon = hasCrown ? Crown : active ? KeyRound : standby && Pause
+  const Icon = (state === 'running' && roleIcon) || STATE_ICONS[state]
+  const { layout } = useStageContext()
+  const hasWord = !!tierOf(layout, machine)?.named.length
   const hasTwoLines = hasWord && !!rect && rect.width < WORDED_WIDTH
   return (
     <StageItem
@@ -53,17 +73,18 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
       data-name={id}
       data-state={state}
       data-active={active}
+      data-crown={hasCrown || undefined}
+      data-mark={mark?.type}
       data-standby={standby || undefined}
       data-deposed={deposed || lapsed}
     >
       <Icon aria-hidden strokeWidth={3} className="component-state" />
       <span className="component-name">{label}</span>
       <span className="sr-only"> on {machine}</span>
-      {hasWord ? (
-        <StateWord machine={machine} id={id} status={status} isBrief={hasTwoLines} />
-      ) : (
-        children
+      {isMarked && !(hasWord && mark?.type === 'held') && (
+        <LeaderTag id={id} mark={mark} place={tagPlace(layout, { machine, component: id }, rect)} />
       )}
+      {hasWord && <StateWord machine={machine} id={id} status={status} isBrief={hasTwoLines} />}
       {notice && <TriangleAlert aria-hidden className="component-notice" />}
     </StageItem>
   )
@@ -88,10 +109,5 @@ function StateWord({ machine, id, status, isBrief }: Props & { readonly isBrief:
       { ...status, isBrief, spoilers: spoilersOf(page) },
     ),
   )
-  return (
-    <span className="component-word">
-      {word === 'leader' && <Crown size={14} aria-hidden className="text-amber" />}
-      {word}
-    </span>
-  )
+  return <span className="component-word">{word}</span>
 }

@@ -8,7 +8,7 @@ import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
 import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
-import { EtcdRole, EtcdTerm, SlowDiskBadge } from './etcd-role'
+import { EtcdTerm, SlowDiskBadge } from './etcd-role'
 import { MachineHead } from './machine-head'
 
 /** The card of a dedicated etcd machine (external etcd topology). */
@@ -28,9 +28,8 @@ export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) 
       id="etcd"
       status={etcdStatus(member, isDeposed)}
       rect={slots?.get('etcd')}
-    >
-      {member && <EtcdRole etcd={member} />}
-    </ComponentChip>
+      hasCrown={member?.role === 'leader'}
+    />
   )
   return (
     <StageGroup

@@ -1,4 +1,3 @@
-import { Crown } from 'lucide-react'
 import type { EtcdState, MachineState } from '../../../lab/state'
 import { etcdRoleView, isEtcdSteady } from '../../kinds/machine/etcd'
 import { useDeposed } from '../../marks/machine-hooks'
@@ -12,14 +11,6 @@ import { useStageContext } from '../stage-context'
 function useShowsRaft(): boolean {
   const isSteady = useLab((state) => isEtcdSteady(state), [])
   return xrayStore.use((state) => state.on) || !isSteady
-}
-
-/** The leader's crown, inside its component chip. */
-export function EtcdRole({ etcd }: { readonly etcd: EtcdState }) {
-  const isDeposed = useDeposed(etcd)
-  return (
-    etcd.role === 'leader' && <Crown className="etcd-crown" data-deposed={isDeposed} aria-hidden />
-  )
 }
 
 export function SlowDiskBadge({ machine }: { readonly machine: MachineState }) {

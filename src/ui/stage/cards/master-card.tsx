@@ -16,7 +16,7 @@ import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
 import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
-import { EtcdRole, EtcdTerm, SlowDiskBadge } from './etcd-role'
+import { EtcdTerm, SlowDiskBadge } from './etcd-role'
 import { MachineHead } from './machine-head'
 import { OffBadge } from './off-badge'
 
@@ -88,9 +88,8 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
               id={component.name}
               status={component}
               rect={slots.get(component.name)}
-            >
-              {component.name === 'etcd' && member && <EtcdRole etcd={member} />}
-            </ComponentChip>
+              hasCrown={component.name === 'etcd' && member?.role === 'leader'}
+            />
           ))}
       </div>
     </StageGroup>

@@ -1,6 +1,6 @@
 // Lays out the inside of a machine's card: its components and its power button.
 import type { Rect } from '../../base/rect'
-import type { ComponentId } from '../../kinds/machine/component-catalog'
+import type { ComponentId, ComponentRef } from '../../kinds/machine/component-catalog'
 import type { Tier } from '../focus/focus-input'
 import { type Density, SPACING, TRAIT_LINE } from './sizes'
 import type { StageLayout } from './stage-layout'
@@ -14,7 +14,7 @@ const MASTER: Rows[number] = ['kube-apiserver', 'etcd', 'kube-controller-manager
 export const WORKER_COMPONENTS: Rows[number] = ['kubelet', 'runtime', 'kube-proxy']
 /** The widths of a component's icon, name and padding. They must match machine.css. */
 const WIDTHS: { readonly [id in ComponentId]?: number } = {
-  etcd: 60,
+  etcd: 50,
   kubelet: 62,
   runtime: 64,
   'kube-scheduler': 75,
@@ -110,6 +110,29 @@ function slotsOf(
     }
   })
   return slots
+}
+
+/** Where a chip has its leader's tag: after its name, below the chip, or shortened after its name. */
+export type TagPlace = 'inside' | 'below' | 'brief'
+
+const TAG_WIDTH = 70
+const BRIEF_TAG_WIDTH = 22
+const WORD_WIDTH = 60
+
+/** Undefined if the chip has no room for a tag. `slot` is undefined for a chip in a line of text. */
+export function tagPlace(
+  layout: StageLayout,
+  { machine, component }: ComponentRef,
+  slot?: Rect,
+): TagPlace | undefined {
+  const card = layout.machines.get(machine)
+  if (!slot || !card) return 'brief'
+  const hasWord = tierOf(layout, machine)?.named.length && slot.width >= WORDED_WIDTH
+  const free = slot.width - widthOf([component]) - (hasWord ? WORD_WIDTH : 0)
+  if (free >= TAG_WIDTH) return 'inside'
+  const below = card.height / layout.magnification - slot.y - slot.height
+  if (below < SPACING[layout.density].componentRow) return 'below'
+  return free >= BRIEF_TAG_WIDTH ? 'brief' : undefined
 }
 
 const POWER_SIZE = 24

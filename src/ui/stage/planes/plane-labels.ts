@@ -1,4 +1,5 @@
 import { quorumOf } from '../../../lab/quorum'
+import type { LabState } from '../../../lab/state'
 import type { Rect } from '../../base/rect'
 import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'
@@ -11,6 +12,8 @@ export interface PlaneLabel {
   /** Undefined while the page hides explanations, because lessons ask about what it states. */
   readonly note?: string
   readonly isDown?: boolean
+  /** Whether the plane works, but a member is missing. */
+  readonly isAtRisk?: boolean
 }
 
 export interface PlaneLabels {
@@ -18,7 +21,7 @@ export interface PlaneLabels {
   readonly traffic: PlaneLabel
 }
 
-/** The labels of the two planes. The upper one reports the loss of etcd's quorum. */
+/** The labels of the two planes. The upper one reports its margin, and the loss of etcd's quorum. */
 export const planeLabelsOf = perSession(({ page, lab, api }) =>
   derive<PlaneLabels>([lab, api, spoilersStore(page)], () => {
     const name = 'Control plane'
@@ -34,11 +37,36 @@ export const planeLabelsOf = perSession(({ page, lab, api }) =>
     }
     const quorum = state && !state.isInferred && api.get().state !== 'starting' && quorumOf(state)
     if (!quorum || quorum.alive >= quorum.needed)
-      return { control: { name, note: 'decides' }, traffic }
+      return { control: { name, note: 'decides', ...(quorum && marginOf(state)) }, traffic }
     const note = `etcd: ${quorum.alive} of ${quorum.members}, needs ${quorum.needed}`
     return { control: { name: 'No quorum', note, isDown: true }, traffic }
   }),
 )
+
+const MARGINS = ['stopped', 'one more stops it', 'two more stop it']
+
+/**
+ * Describes how many more failures stop the control plane. etcd needs a majority, and beside an
+ * external etcd, one master is enough. Undefined if no member is missing.
+ */
+function marginOf(state: LabState): PlaneLabel | undefined {
+  const masters = state.machines.filter(({ role }) => role === 'master')
+  const running = masters.filter(({ power }) => power === 'on').length
+  const groups = state.machines.some(({ role }) => role === 'etcd')
+    ? [
+        { name: 'External etcd', ...quorumOf(state) },
+        { name: 'Masters', members: masters.length, alive: running, needed: 1 },
+      ]
+    : [{ name: 'Control plane', ...quorumOf(state) }]
+  const [weakest] = groups
+    .filter(({ alive, members }) => alive < members)
+    .sort((a, b) => a.alive - a.needed - (b.alive - b.needed))
+  if (!weakest) return undefined
+  const { name, alive, members, needed } = weakest
+  const failures = alive - needed + 1
+  const note = `${alive} of ${members} · ${MARGINS[failures] ?? `${failures} more stop it`}`
+  return failures > 0 ? { name, note, isAtRisk: true } : { name, note, isDown: true }
+}
 
 const ONE_LINE = { width: 70, height: 22 }
 

@@ -1,0 +1,56 @@
+// Who leads a component, who led it before, and how long its Lease has left.
+import type { Handover, LabState } from '../../../lab/state'
+import { countdownText, SECOND } from '../../base/time'
+import type { ComponentRef } from './component-catalog'
+import type { ComponentStatus } from './components'
+import { machinesByName } from './lookup'
+
+export interface LeaderMark {
+  readonly type: 'held' | 'expiring' | 'waiting' | 'new' | 'former'
+  readonly text: string
+  /** Replaces `text` on a narrow card. Undefined if the mark is left out there. */
+  readonly brief?: string
+  /** Undefined if the component's status already describes the mark. */
+  readonly sentence?: string
+  /** The remaining part of an expiring Lease. */
+  readonly leftPercent?: number
+  /** The machine of a new leader's predecessor. */
+  readonly from?: string
+}
+
+const NEW_MICROS = 60 * SECOND
+
+/** A handover is marked for a minute, and for as long as the outage that caused it lasts. */
+function isCurrent({ from, to }: Handover, { time, machines }: LabState): boolean {
+  const former = machinesByName(machines).get(from)
+  return !to || (former?.power === 'off' ? former.since : time) < to.at + NEW_MICROS
+}
+
+/** Undefined if the instance holds no Lease, and has no part in a change of leader. */
+export function leaderMark(
+  lab: LabState,
+  { machine, component }: ComponentRef,
+  { state, active, lapsed }: ComponentStatus,
+): LeaderMark | undefined {
+  const expiry = lab.deadlines?.find((one) => one.type === 'leaseExpiry' && one.lease === component)
+  if (expiry?.machine === machine) {
+    const left = Math.max(0, expiry.at - lab.time)
+    const brief = left > 0 ? countdownText(left) : '0 s'
+    const leftPercent = Math.round((100 * left) / (expiry.at - expiry.since))
+    const sentence = 'No standby may take the Lease before it expires.'
+    return { type: 'expiring', text: `Lease ${brief}`, brief, sentence, leftPercent }
+  }
+  if (expiry && state !== 'down')
+    return { type: 'waiting', text: 'waiting', sentence: 'It waits for the Lease.' }
+  const { from, to } =
+    lab.handovers?.find((one) => one.component === component && isCurrent(one, lab)) ?? {}
+  if (to?.machine === machine) {
+    const text = component === 'etcd' ? 'new leader' : 'Lease · new'
+    return { type: 'new', text, brief: 'new', sentence: `It took over from ${from}.`, from }
+  }
+  if (from === machine && (to || state === 'down'))
+    return { type: 'former', text: 'was leader', brief: 'led', sentence: 'It was the leader.' }
+  if (!active) return undefined
+  const isRenewed = lab.isInferred || (state !== 'down' && !lapsed)
+  return isRenewed ? { type: 'held', text: 'Lease' } : { type: 'expiring', text: 'stale Lease' }
+}
