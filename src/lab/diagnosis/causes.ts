@@ -215,7 +215,9 @@ function lostText(figures: LostFigures, first: string): string {
 
 const workloadCauses = {
   podsLost: (figures: LostFigures, when: string) => [
-    `${figures.count} ${figures.isRunning ? 'out of reach' : 'lost'}`,
+    figures.fate === 'unconfirmed'
+      ? `waits for ${names(figures.machines, 'worker')}`
+      : `${figures.count} ${figures.isRunning ? 'out of reach' : 'lost'}`,
     lostText(figures, when),
   ],
   reconciling: ({ controller }: { controller: string }) => [

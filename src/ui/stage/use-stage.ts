@@ -79,7 +79,13 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     const inRows =
       rows && !split && !request?.targets[0]
         ? layOutRows(
-            { ...whole, ...(height < LOW_HEIGHT && folded), rows, first, rowOf },
+            {
+              ...whole,
+              ...((height < LOW_HEIGHT || width < FOLD_WIDTH) && folded),
+              rows,
+              first,
+              rowOf,
+            },
             CARDS_ZOOM_MAX / typeScale,
           )
         : undefined

@@ -6,6 +6,7 @@ const SHORT_MAX = 18
 const IP_ADDRESS = /^[\d.]+$/
 /** The hash of an instance group or scale set, between the pool's name and the instance's. */
 const GROUP_HASH = /-(?=[a-f]*\d)[\da-f]{8,}-/
+const DEFAULT_POOL = /^default-(?=pool)/
 const PROVIDER_PREFIX = /^(gke|gk3|aks)-/
 
 /**
@@ -15,7 +16,7 @@ const PROVIDER_PREFIX = /^(gke|gk3|aks)-/
 export function shortMachineName(name: string): string {
   const host = IP_ADDRESS.test(name) ? name : name.replace(/\..*/, '')
   if (host.length <= SHORT_MAX) return host
-  return host.replace(PROVIDER_PREFIX, '').replace(GROUP_HASH, '…')
+  return host.replace(PROVIDER_PREFIX, '').replace(GROUP_HASH, '…').replace(DEFAULT_POOL, '')
 }
 
 /**

@@ -28,7 +28,7 @@ const NEW_MS = 45_000
 const REPLACEMENT_MS = 180_000
 /** A pod is no longer new once its workload has created another one this much later. */
 const GENERATION_MS = 10_000
-/** If more pods than this are new, and most pods are, a mark would tell none apart. */
+/** If more pods than this are created together, and they are most pods, a mark would tell none apart. */
 const NEW_PODS_MAX = 8
 /** With more pods, marks couldn't be followed. */
 const MARKED_PODS_MAX = 300
@@ -44,6 +44,9 @@ const isOwnedBy = (pod: Pod, kinds: string[]) => kinds.includes(controllerOf(pod
 /** Returns the marks by `namespace/name`. `isLost` is true for a pod on a dead machine. */
 export function marksOf(all: readonly Pod[], nowMs: number, isLost: (pod: Pod) => boolean) {
   const marks: Record<string, PodMark> = {}
+  const [manyMin, births] = [Math.max(NEW_PODS_MAX, all.length / 2), all.map(createdMs)]
+  const isOneOfMany = (bornMs: number) =>
+    births.filter((other) => Math.abs(other - bornMs) < GENERATION_MS).length > manyMin
   for (const pods of groupBy(all, workloadKeyOf).values()) {
     const live = pods.filter((pod) => !pod.metadata.deletionTimestamp && !isLost(pod))
     const newestMs = Math.max(...live.map(createdMs))
@@ -55,7 +58,12 @@ export function marksOf(all: readonly Pod[], nowMs: number, isLost: (pod: Pod) =
       const ageMs = nowMs - (startedAt ? Date.parse(startedAt) : createdMs(pod))
       const isUnseen = !spec.nodeName && !status?.conditions?.length
       if (isUnseen && ageMs < BORN_MS && isOwnedBy(pod, WITH_SOCKETS)) marks[keyOf(pod)] = 'born'
-      else if (ageMs < NEW_MS && newestMs - createdMs(pod) < GENERATION_MS && !isPodTerminal(pod))
+      else if (
+        ageMs < NEW_MS &&
+        newestMs - createdMs(pod) < GENERATION_MS &&
+        !isPodTerminal(pod) &&
+        !isOneOfMany(createdMs(pod))
+      )
         marks[keyOf(pod)] = 'new'
     }
     const successors = new Set(live.filter(({ spec }) => spec.nodeName))
@@ -67,9 +75,6 @@ export function marksOf(all: readonly Pod[], nowMs: number, isLost: (pod: Pod) =
       if (nowMs - createdMs(successor) < REPLACEMENT_MS) marks[keyOf(successor)] = 'new'
     }
   }
-  const fresh = Object.keys(marks).filter((key) => marks[key] === 'new')
-  if (fresh.length > Math.max(NEW_PODS_MAX, all.length / 2))
-    for (const key of fresh) delete marks[key]
   return marks
 }
 

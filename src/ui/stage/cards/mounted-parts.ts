@@ -6,7 +6,6 @@ import { centre, distance, overlaps, type Rect } from '../../base/rect'
 import { usePage } from '../../session/owners/contexts'
 import { runStore } from '../../session/owners/stores'
 import { type StageContextValue, useStageContext } from '../stage-context'
-import type { StageModel } from '../stage-model'
 import { visibleRect } from '../surface/viewport'
 import { useDetailFactor } from '../surface/zoom-level'
 
@@ -41,7 +40,8 @@ interface Part {
 }
 
 /** Returns whether the cluster is small enough to keep all cards mounted. */
-export function mountsAllCards(model: StageModel): boolean {
+export function mountsAllCards({ model, layout }: Omit<StageContextValue, 'views'>): boolean {
+  if (layout.rows) return true
   const { clients, balancers, masters, etcd, workers, services, entryPoints } = model
   const machines = [clients, balancers, masters, etcd, workers].flat().length
   return machines <= MOUNT_ALL_MAX && services.length + entryPoints.length <= MOUNT_ALL_MAX
@@ -57,7 +57,7 @@ export function useMountedParts(): MountedParts {
   const stage = useStageContext()
   const detail = useDetailFactor()
   const parts = useMemo(() => partsOf(stage, detail), [stage, detail])
-  const mountsAll = !!stage.layout.rows || mountsAllCards(stage.model)
+  const mountsAll = mountsAllCards(stage)
   const all = useMemo(() => new Map(parts.map(({ id, detail }) => [id, detail])), [parts])
   const incremental = useIncrementalMount(mountsAll ? undefined : parts)
   const complete = mountsAll || incremental.complete

@@ -32,6 +32,8 @@ const PILL_TEXT_SIZE = 13
 const PILL_SPACING = 40
 /** A narrower card shares its line in a row, and omits the workload's name from its own. */
 const SHARED_WIDTH = 120
+/** In a row, a narrower card has no icon, and only its count of ready endpoints. */
+const ROOMY_WIDTH = 160
 const NO_ENDPOINTS: readonly ServiceEndpoint[] = []
 
 /**
@@ -61,6 +63,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const isDown = useValue(servicesDownOf(session))?.includes(key)
   if (!service) return layout.rows ? <div className="service-pill row-outline" /> : null
   const row = layout.rows?.all.find(({ cards }) => cards.includes(key))
+  const isRoomy = row?.name === name && (rect?.width ?? 0) >= ROOMY_WIDTH
   const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
   const ports = portsText(service)
@@ -84,7 +87,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
       className="service-pill"
       title={`${namespace}/${name} ${service.spec?.clusterIP ?? ''}`}
     >
-      {(!row || row.name === name) && <KindIcon kind="Service" />}
+      {(!row || isRoomy) && <KindIcon kind="Service" />}
       {detailed ? (
         <ServiceDetail service={service} text={text} />
       ) : row ? (
@@ -103,7 +106,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
             )}
           </span>{' '}
           <span className={problem || isDown ? 'pill-problem' : 'text-muted'}>
-            {problem ?? (isDown && ready > 0 ? `down · API: ${text}` : text)}
+            {problem ?? (isDown && ready > 0 ? 'down' : isRoomy || gap ? text : `${ready} ready`)}
           </span>
         </span>
       ) : (

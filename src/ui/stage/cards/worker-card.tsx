@@ -136,7 +136,8 @@ function WorkerCardContent({ facts, detail }: CardProps) {
         ) : (
           machine.zone &&
           tier?.traitLines !== 0 &&
-          layout.lanes.length === 0 && (
+          layout.lanes.length === 0 &&
+          !(layout.rows && hasSlimWorkers) && (
             <span className="ml-auto text-xs text-muted">zone {machine.zone}</span>
           )
         )}

@@ -1,5 +1,7 @@
 // Lays out Machines under a focus: only the rows that it needs, as large as the viewport allows.
+
 import type { Rect } from '../../base/rect'
+import { ADD_WORKER_LINE } from '../layout/add-worker'
 import { bodyHeightFor } from '../layout/cell-grid'
 import { type ComponentSlots, tierSlots } from '../layout/component-slots'
 import { SPLIT_GAP } from '../layout/control-plane'
@@ -194,7 +196,7 @@ function place(input: FocusInput, fit: Fit): StageLayout {
     ...placeTraffic(input, row()),
     tiers: [master.tier, etcd.tier, worker.tier],
     width,
-    height: y + trafficHeight,
+    height: y + (trafficHeight || (input.canAddWorker && plan.hasCards ? ADD_WORKER_LINE : 0)),
     scale,
     density,
     magnification: 1,

@@ -3,7 +3,9 @@ import type { StageLayout } from './stage-layout'
 
 const ATTRIBUTION_WIDTH = 60
 const ADD_WORKER_BESIDE = { width: 30, gap: 8 }
-const ADD_WORKER_BELOW = { width: 96, height: 24 }
+const ADD_WORKER_BELOW = { width: 96, height: 20 }
+/** The height that Add worker needs below the workers, if it also uses the stage's footer. */
+export const ADD_WORKER_LINE = 15
 
 /** Places Add worker beside the last worker, or below it if there is no room. Undefined if absent. */
 export function addWorkerRect(layout: StageLayout, workers: readonly string[]): Rect | undefined {
@@ -17,9 +19,9 @@ export function addWorkerRect(layout: StageLayout, workers: readonly string[]): 
   const below = {
     ...ADD_WORKER_BELOW,
     x: x + width - ADD_WORKER_BELOW.width,
-    y: layout.channelTop - 6,
+    y: layout.channelTop + 2,
   }
   // Without a row below the workers, the stage's corner has React Flow's attribution.
-  const lowest = layout.height - below.height
-  return below.y <= lowest ? below : { ...below, x: below.x - ATTRIBUTION_WIDTH, y: lowest }
+  const isLast = below.y + below.height > layout.height
+  return isLast ? { ...below, x: below.x - ATTRIBUTION_WIDTH } : below
 }

@@ -104,15 +104,25 @@ export function cellRect(grid: CellGrid, slot: number): Rect {
   }
 }
 
-/** Returns the cell grid of a worker card's body for a cell size, with room for a name of `nameEm`. */
-export function workerGrid(body: Rect, size: RowSize, nameEm = 0): CellGrid {
+/** The width of the longest workload's name, and the number of pods for which tiles give up spare height. */
+export interface CellNeeds {
+  readonly nameEm?: number
+  readonly pods?: number
+}
+
+/** Returns the cell grid of a worker card's body for a cell size. */
+export function workerGrid(
+  body: Rect,
+  size: RowSize,
+  { nameEm = 0, pods = 0 }: CellNeeds = {},
+): CellGrid {
   const widthMin = nameEm && nameEm * CELL_METRICS[size].size + BESIDE_NAME[size]
   const widened = (one: SizeRule) => ({ ...one, widthMin: Math.max(one.widthMin, widthMin) })
   const rule = widened(RULES[size])
   if (size === 'large' || size === 'tile') {
     const paired = size === 'tile' ? Math.min(2, maxCells(body, widened(PAIRED_TILE)).columns) : 1
     const grid = cardGrid(body, Math.max(paired, maxCells(body, rule).columns))
-    const spare = body.height / Math.ceil(TILES_MIN / grid.columns) - TILE_ROW_GAP
+    const spare = body.height / Math.ceil(Math.max(TILES_MIN, pods) / grid.columns) - TILE_ROW_GAP
     const height = Math.max(rule.height, Math.floor(Math.min(TILE_HEIGHT_MAX, spare)))
     const rows = Math.floor(body.height / (height + TILE_ROW_GAP))
     return { ...grid, y: body.y + TILE_ROW_GAP, rows, height, gapY: TILE_ROW_GAP }
@@ -245,21 +255,23 @@ export function chooseCellSize(body: Rect, pods: number, sizes = CELL_SIZES): Ro
 }
 
 /**
- * Chooses the cells of the workers. Whole names and tiles for the `present` pods come before the
+ * Chooses the cells of the workers. Whole names, and tiles for a few `present` pods, come before the
  * `reserved` room, which keeps a pod in place when another one arrives.
  */
 export function chooseCells(
   body: Rect,
   { present, reserved, nameEm }: Record<'present' | 'reserved' | 'nameEm', number>,
   sizes: readonly RowSize[],
-): readonly [size: RowSize, nameEm?: number] {
-  const fitting = (count: number, some: readonly RowSize[]) =>
-    some.find((size) => count <= gridCapacity(workerGrid(body, size, nameEm)))
+): readonly [RowSize, CellNeeds?] {
+  const fitting = (pods: number, some: readonly RowSize[]) => {
+    const size = some.find((one) => pods <= gridCapacity(workerGrid(body, one, { nameEm, pods })))
+    return size && ([size, { nameEm, pods }] as const)
+  }
   const tiles = sizes.filter((size) => size === 'large' || size === 'tile')
-  const size =
+  return (
     fitting(reserved, tiles) ??
-    fitting(present, tiles.slice(-1)) ??
+    fitting(Math.max(present, reserved - 1), reserved > TILES_MIN + 1 ? [] : tiles.slice(-1)) ??
     fitting(reserved, sizes) ??
-    fitting(present, sizes)
-  return size ? [size, nameEm] : [chooseCellSize(body, present, sizes)]
+    fitting(present, sizes) ?? [chooseCellSize(body, present, sizes)]
+  )
 }

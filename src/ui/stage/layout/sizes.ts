@@ -80,3 +80,10 @@ export const NOTE_LINE = 16
 export const TRAIT_LINE = 18
 /** The size of the smallest text outside presenter mode, in pixels. */
 export const DEFAULT_TEXT_SIZE = 12
+
+/** Estimates a text's width in pixels, without a canvas. All digits are equally wide. */
+export function estimateWidth(text: string): number {
+  const count = (pattern: RegExp) => [...text].filter((letter) => pattern.test(letter)).length
+  const extra = 0.3 * count(/[mwMW]/) + 0.1 * count(/[A-Z]/) - 0.24 * count(/[fijlrt ,.:']/)
+  return Math.ceil((0.62 * text.length + extra) * DEFAULT_TEXT_SIZE)
+}

@@ -21,7 +21,7 @@ export interface TopRow {
 
 /** The length of the wire from the client to the first load balancer. */
 export const WIRE_LENGTH = 22
-const LABEL_WIDTH_MIN = 136
+const LABEL_WIDTH_MIN = 160
 /** The height of the label on a phone, where it has its own line. */
 const LABEL_LINE = 20
 export const CLIENT_WIDTH = 122

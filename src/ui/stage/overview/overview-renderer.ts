@@ -174,7 +174,7 @@ export class OverviewRenderer {
   #refreshPlaceholder(): void {
     const input = this.#input
     const isIdle = input?.role !== 'ground' && !this.#moving && this.#view.width > 0
-    if (!isIdle || !input || mountsAllCards(input.scene.model)) return
+    if (!isIdle || !input || mountsAllCards(input.scene)) return
     if (!isCurrent(this.#placeholder, input)) this.#paintPlaceholder(input)
     else if (performance.now() - this.#placeholderPaintedAt > PLACEHOLDER_MAX_AGE_MS) {
       this.#placeholder.update(input.scene)

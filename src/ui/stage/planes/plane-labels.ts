@@ -73,7 +73,8 @@ const ONE_LINE = { width: 70, height: 22 }
 /** Returns the room for the traffic plane's label, in its bottom left corner. */
 export function trafficLabelRect(layout: StageLayout): Rect {
   const { traffic, density, width, magnification: m, rows } = layout
-  if (rows) return { ...ONE_LINE, x: traffic.x + 4, y: rows.foot.y }
+  if (rows)
+    return { ...ONE_LINE, x: layout.width - MARGIN - 2 * ONE_LINE.width - 8, y: rows.foot.y }
   const size = density === 'tight' || width < PHONE_WIDTH ? ONE_LINE : PLANE_LABEL
   const y = traffic.y + traffic.height - (size.height + 4) * m
   return { x: MARGIN, y, width: size.width * m, height: size.height * m }

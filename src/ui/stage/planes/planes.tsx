@@ -27,11 +27,11 @@ interface Props {
   readonly labelRect: Rect
 }
 
-function Plane({ id, label: { name, note, isDown }, labelRect }: Props) {
+function Plane({ id, label: { name, note, isDown, isAtRisk }, labelRect }: Props) {
   const { layout } = useStageContext()
   const hasTwoLines = labelRect.height / layout.magnification >= TWO_LINES_HEIGHT
   return (
-    <div data-testid="plane" data-plane={id} data-down={isDown}>
+    <div data-testid="plane" data-plane={id} data-down={isDown} data-at-risk={isAtRisk}>
       <Card rect={layout[id]}>
         <div className="plane" />
       </Card>

@@ -7,14 +7,14 @@ const workers = ['worker-1', 'worker-2', 'worker-3']
 const stage = { clients: [], balancers: [], masters: ['master-1'], workers, masterLines: 0 }
 
 /** Returns a function that places pods, given as one letter each. Capitals are terminating. */
-function allocator(width: number, height: number) {
+function allocator(width: number, height: number, ownerName = 'web') {
   const layout = layOutStage({ ...stage, width, height, zones: new Map(), services: ['web'] })
   const cells = new CellAllocator()
   return (names: readonly string[], revision?: object) => {
     const podsOn = (location: string, index: number) =>
       Array.from(names[index] ?? '', (name) => {
         const metadata = name < 'a' ? { deletionTimestamp: 'now' } : {}
-        return { key: name.toLowerCase(), location, revision, pod: { metadata } }
+        return { key: name.toLowerCase(), location, revision, ownerName, pod: { metadata } }
       })
     const all = workers.map((location, index) => ({ location, pods: podsOn(location, index) }))
     const index = {
@@ -43,4 +43,10 @@ it('closes the gaps that a rollout leaves', () => {
   place(['ABcd'], {})
   const first = place(['ABcd'], {})('ab')
   expect(place(['cd'])('cd')).toEqual(first)
+})
+
+it('keeps tiles on a low worker, and widens them for a long name', () => {
+  expect(allocator(984, 370)(['a', 'b', 'c'])('a')[0]!.height).toBeGreaterThanOrEqual(36)
+  const [cell] = allocator(984, 483, 'recommendationservice')(['a', 'b', 'c'])('a')
+  expect(cell!.width).toBeGreaterThan(200)
 })

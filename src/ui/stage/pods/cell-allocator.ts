@@ -1,9 +1,9 @@
 import { groupBy } from '../../../std/group-by'
 import type { Rect } from '../../base/rect'
-import { widthOf } from '../../base/text-width'
 import type { CellSize } from '../../marks/pod-name'
 import {
   type CellGrid,
+  type CellNeeds,
   cellRect,
   cellSizesFor,
   chooseCellSize,
@@ -18,6 +18,7 @@ import {
 } from '../layout/cell-grid'
 import { tierOf } from '../layout/component-slots'
 import type { FineGrid } from '../layout/fine-grid'
+import { DEFAULT_TEXT_SIZE, estimateWidth } from '../layout/sizes'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
 import type { StageLayout } from '../layout/stage-layout'
@@ -182,8 +183,12 @@ export class CellAllocator {
     const spare = layout.tiers && livePods <= others + 1 ? 0 : 1
     this.#room = steadyRoom(this.#room, Math.max(maxPods, Math.ceil(livePods / others) + spare))
     this.#present = steadyRoom(this.#present, maxPods)
-    const needs = { present: this.#present, reserved: this.#room, nameEm: widthOf(longest, 550) }
-    const [size, nameEm] = body ? chooseCells(body, needs, cellSizesFor(body, layout)) : []
+    const needs = {
+      present: this.#present,
+      reserved: this.#room,
+      nameEm: estimateWidth(longest) / DEFAULT_TEXT_SIZE,
+    }
+    const [size, chosen] = body ? chooseCells(body, needs, cellSizesFor(body, layout)) : []
     return (location) => {
       if (
         location === WAITING
@@ -197,7 +202,7 @@ export class CellAllocator {
       const columnsMax = layout.tiers && podIndex.locations.get(location)?.pods.length
       if (isMaster.has(location))
         return { grid: masterGrid(rect, layout, columnsMax), size: 'small' }
-      return workerPlan(workerBody(layout, location), size ?? 'small', nameEm)
+      return workerPlan(workerBody(layout, location), size ?? 'small', chosen)
     }
   }
 
@@ -271,8 +276,8 @@ const isLasting = ({ pod }: StagePod): boolean =>
 const steadyRoom = (room: number, needed: number): number =>
   2 * needed <= room ? needed : Math.max(room, needed)
 
-function workerPlan(body: Rect, size: RowSize, nameEm?: number): Plan {
-  return { grid: workerGrid(body, size, nameEm), size, body }
+function workerPlan(body: Rect, size: RowSize, needs?: CellNeeds): Plan {
+  return { grid: workerGrid(body, size, needs), size, body }
 }
 
 function sameGrid(a: CellGrid, b: CellGrid): boolean {

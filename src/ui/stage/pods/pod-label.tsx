@@ -172,7 +172,7 @@ function Line({ entry, size, note, timer, use, queue, ...props }: TextProps) {
   const head = queue ? '' : isReady ? parts.head : parts.head.slice(0, RECOGNIZABLE_LENGTH)
   const beside = room - textWidth(`${head}…${parts.tail.slice(1)}`, metrics)
   const fittingQueue = (count: number) =>
-    noteWidth(waitingText(count)) <= beside ? waitingText(count) : String(count)
+    noteWidth(waitingText(count)) <= beside ? waitingText(count) : `${count} wait`
   const end = queue ? fittingQueue(queue) : calmEnd
   const calmWidth = noteWidth(end) <= beside ? noteWidth(end) : 0
   const endWidth = queue ? noteWidth(end) - ICON_GAP : calmWidth

@@ -10,10 +10,11 @@ import { WorkloadMark } from '../../marks/workload-mark'
 import { useValue } from '../../session/sources/hooks'
 import { Card } from '../cards/card'
 import { usePlacedDisks } from '../disks/placed-disks'
+import { estimateWidth } from '../layout/sizes'
 import { useCells, useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { SOCKET_PITCH_MIN, SocketRow } from '../workloads/socket-row'
-import { type Chip, estimateWidth } from '../workloads/workload-chains'
+import type { Chip } from '../workloads/workload-chains'
 import { AutoscalerChip, chipAttributes, MoreButton } from '../workloads/workload-chips'
 import type { PlacedRow } from './row'
 import { freeSpan } from './row-cells'
@@ -66,16 +67,15 @@ export function RowCards() {
                 </Suspense>
               </Card>
             )}
-            {chip?.note && (
+            {(chip?.stuck || chip?.note) && (
               <Card
                 rect={freeSpan(
-                  layout,
                   row,
-                  taken.filter(({ y }) => y === row.label.y),
+                  taken.filter(({ y }) => y === row.pods.y),
                 )}
               >
                 <p className="row-note" data-tone={chip.tone}>
-                  {chip.name}: {chip.note.slice(2)}
+                  {chip.stuck ?? chip.note.slice(2)}
                 </p>
               </Card>
             )}
@@ -99,7 +99,7 @@ const WorkloadLabel = memo(function WorkloadLabel({ chip, row }: { chip: Chip; r
       {...chipAttributes(chip, useHue('workloads', chip.key))}
       className="workload row-label"
     >
-      {tone === 'red' || tone === 'amber' ? (
+      {!hasSockets && (tone === 'red' || tone === 'amber') ? (
         <ToneIcon tone={tone} size={14} />
       ) : (
         <KindIcon kind={kind} />

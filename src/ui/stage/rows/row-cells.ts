@@ -10,7 +10,6 @@ import type { StageLayout } from '../layout/stage-layout'
 import type { Cell } from '../pods/cell-allocator'
 import { type PodIndex, type StagePod, WAITING } from '../pods/pod-index'
 import type { PlacedRow } from './row'
-import { TRUNK_GAP } from './rows-layout'
 
 const PADDING = 5
 const GAP = 3
@@ -19,10 +18,10 @@ const DISK_WIDTH = 24
 const CELL_WIDTH = { min: 20, max: 190 }
 
 /** Undefined unless the location is a worker. */
-function crossing(layout: StageLayout, { label }: PlacedRow, location: string): Rect | undefined {
+function crossing(layout: StageLayout, { pods }: PlacedRow, location: string): Rect | undefined {
   const card = layout.machines.get(location)
   if (card?.y !== layout.workersTop) return undefined
-  return { ...label, x: card.x + PADDING, width: card.width - 2 * PADDING }
+  return { ...pods, x: card.x + PADDING, width: card.width - 2 * PADDING }
 }
 
 const hasClaim = ({ pod }: StagePod) =>
@@ -59,7 +58,6 @@ export class RowCells {
       const rect =
         waiting &&
         freeSpan(
-          layout,
           row,
           cells.map(({ rect }) => rect),
           diskRoom,
@@ -109,15 +107,14 @@ function fill(
 
 /** Returns the widest part of a row that has no pod or disk. Undefined if not even a cube fits. */
 export function freeSpan(
-  { workerGrid, traffic }: StageLayout,
-  { label }: PlacedRow,
+  { pods }: PlacedRow,
   taken: readonly Rect[],
   diskRoom = 0,
 ): Rect | undefined {
   const sorted = taken.toSorted((a, b) => a.x - b.x)
-  const starts = [workerGrid.lefts[0]! + PADDING, ...sorted.map(({ x, width }) => x + width + GAP)]
-  const ends = [...sorted.map(({ x }) => x - GAP - diskRoom), traffic.x - TRUNK_GAP]
-  const spans = starts.map((x, index) => ({ ...label, x, width: ends[index]! - x }))
+  const starts = [pods.x + PADDING, ...sorted.map(({ x, width }) => x + width + GAP)]
+  const ends = [...sorted.map(({ x }) => x - GAP - diskRoom), pods.x + pods.width - PADDING]
+  const spans = starts.map((x, index) => ({ ...pods, x, width: ends[index]! - x }))
   return spans.sort((a, b) => b.width - a.width).find(({ width }) => width >= CELL_WIDTH.min)
 }
 

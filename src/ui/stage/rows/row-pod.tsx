@@ -79,8 +79,10 @@ export function RowPod({ cell: { pods, rect }, timer, rate, queue }: Props) {
   const state = fitting(queue ? [waitingText(queue)] : stateWords(entry, evictedIn, isHidden))
   const { name, generateName } = pod.metadata
   const isRandom = generateName && controllerOf(pod)?.kind !== 'StatefulSet'
-  const suffix = isRandom ? name.slice(-5) : `…${name.slice(name.lastIndexOf('-'))}`
-  const shortName = !pods[1] && fitting(isRandom ? [suffix] : [name, suffix])
+  const suffix = isRandom ? name.slice(-5) : name.slice(name.lastIndexOf('-') + 1)
+  const shortName =
+    !pods[1] &&
+    fitting(isRandom ? [`pod ${suffix}`, suffix] : [name, `pod ${suffix}`, `…${suffix}`])
   const note = state ?? (rate && shortName && fitting([rate]))
   return (
     <>

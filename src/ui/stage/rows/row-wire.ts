@@ -4,20 +4,23 @@ import type { WireEnd } from '../layout/traffic-wires'
 
 /** The distance from a cell's edge to the middle of its cube. */
 const PORT = 11
+/** A pod's calls run beside the wires of the Services. */
+const CALL_SHIFT = 5
 /** Cards that are at most this far apart get a straight wire. */
 const NEIGHBOR_GAP_MAX = 10
 
 /**
- * Routes a wire in the layout of rows. It runs below a row's pods, and changes rows left of the
+ * Routes a wire in the layout of rows. It runs below a row's pods, and changes rows beside the
  * Services. Between two cards of the traffic plane, it runs along their right side.
  */
 export function rowWire(layout: StageLayout, from: WireEnd, to: WireEnd): readonly Point[] {
   if (!from.machine && !to.machine) return sideWire(layout, from.rect, to.rect)
-  const { rows, traffic, workersTop, workerHead } = layout
-  const trunk = traffic.x - (from.machine ? 10 : 4)
+  const { rows, workersTop, workerHead } = layout
+  const trunk = rows!.trunk - (from.machine ? CALL_SHIFT : 0)
   const toTrunk = ({ rect, machine }: WireEnd, isCaller: boolean): Point[] => {
-    if (!machine && rect.x < traffic.x + PORT)
-      return [rect.x, trunk].map((x) => ({ x, y: centre(rect).y }))
+    const side = trunk < rect.x ? rect.x : rect.x + rect.width
+    if (!machine && Math.abs(side - trunk) < 2 * PORT)
+      return [side, trunk].map((x) => ({ x, y: centre(rect).y }))
     const x = isCaller ? rect.x + rect.width - PORT : rect.x + PORT
     const edge =
       rect === machine ? workersTop + workerHead - 1 - rows!.wireDrop : rect.y + rect.height

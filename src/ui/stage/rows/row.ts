@@ -26,8 +26,9 @@ export interface Row {
 }
 
 export interface PlacedRow extends Row {
-  /** The workload's card. The row's pods have the same top and height. */
+  /** The workload's card, and the line of its pods across all workers. */
   readonly label: Rect
+  readonly pods: Rect
   /** The room for its autoscaler's card. Undefined if it has none. */
   readonly autoscaler: Rect | undefined
   /** The room for the namespace's name. Undefined unless the row is the first in one of several. */
@@ -43,6 +44,8 @@ export interface PlacedRows {
   readonly firstMax: number
   /** The distance from a pod to the wire below it. */
   readonly wireDrop: number
+  /** The x coordinate at which wires change rows. */
+  readonly trunk: number
   /** The lines above and below the workloads' cards, for their title and the counts of hidden rows. */
   readonly head: Rect
   readonly foot: Rect

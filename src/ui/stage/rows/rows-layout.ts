@@ -2,9 +2,16 @@
 import type { Rect } from '../../base/rect'
 import { placeControlPlane } from '../layout/control-plane'
 import { balancerKey, VISITORS } from '../layout/service-row'
-import { type Density, MARGIN, NOTE_LINE, PLANE_MARGIN, SLIM_CARD, SPACING } from '../layout/sizes'
+import {
+  type Density,
+  estimateWidth,
+  MARGIN,
+  NOTE_LINE,
+  PLANE_MARGIN,
+  SLIM_CARD,
+  SPACING,
+} from '../layout/sizes'
 import type { StageInput, StageLayout } from '../layout/stage-layout'
-import { estimateWidth } from '../workloads/workload-chains'
 import { isProxyNamespace, type PlacedRow, type PlacedRows, type Row } from './row'
 
 export interface RowsInput extends StageInput, Pick<PlacedRows, 'rowOf'> {
@@ -22,22 +29,29 @@ interface Fit {
   readonly hasComponents: boolean
   /** How many Services of one workload share a line. */
   readonly cardsPerLine: number
+  /** If true, the workers have the whole width, and a row has its pods below its other cards. */
+  readonly isStacked?: boolean
 }
 
 const COLUMN_GAP = 6
 /** The gap between the workers and the Services, in which wires change rows. */
-export const TRUNK_GAP = 20
+const TRUNK_GAP = 20
 const FOOT = 21
 const HEADING = 16
+/** The height of the line that Visitors has above stacked rows. */
+const VISITORS_LINE = 30
 const PITCH_MAX = 46
 /** What a workload's card needs beside its name, for its icon, sockets and padding. */
 const LABEL_SPACING = 76
 const LABEL_WIDTH = { min: 168, max: 330 }
 const CARD_WIDTH = { min: 164, max: 204 }
 const AUTOSCALER_WIDTH = 38
+const BUTTON_WIDTHS = { add: 92, more: 80, dns: 72 }
 /** A worker of this width has its three components in one line. */
 const COMPONENTS_WIDTH = 164
-const MASTERS_PER_LINE_MAX = 5
+const MASTER_WIDTH_MIN = 120
+/** An enlarged stage keeps this width, at which three masters have one line of components. */
+const ENLARGED_WIDTH_MIN = 960
 const LINES_MIN = 3
 /** An audience can't scroll, so presenter mode gives up some of its text size for all rows. */
 const PRESENTER_SHARES = [1, 0.93, 0.86, 0.8, 0.74]
@@ -63,7 +77,9 @@ const COMFORTABLE: Fit = {
  */
 export function layOutRows(input: RowsInput, scaleMax: number): StageLayout | undefined {
   const { presenterScaleMin } = input
-  const larger = [1.4, 1.3, 1.2, 1.1].filter((scale) => scale <= scaleMax)
+  const larger = [1.4, 1.3, 1.2, 1.1].filter(
+    (scale) => scale <= Math.min(scaleMax, input.width / ENLARGED_WIDTH_MIN),
+  )
   const smaller = presenterScaleMin ? PRESENTER_SHARES.map((one) => one * presenterScaleMin) : []
   const bare = { ...TIGHT, scale: smaller.at(-1) ?? 1, pitchMin: 22, hasComponents: false }
   const fits = [
@@ -71,10 +87,17 @@ export function layOutRows(input: RowsInput, scaleMax: number): StageLayout | un
     ...[1, ...smaller].flatMap((scale) => [TIGHT, bare].map((fit) => ({ ...fit, scale }))),
     { ...bare, cardsPerLine: 2 },
   ]
-  const plans = fits
-    .map((fit) => planOf(input, fit))
-    .filter((one) => one.workerWidth >= one.workerWidthMin && one.room >= LINES_MIN * one.pitchMin)
-  const plan = plans.find(({ fitsAll }) => fitsAll) ?? plans.at(-2)
+  const planAll = (some: readonly Fit[]) =>
+    some
+      .map((fit) => planOf(input, fit))
+      .filter(
+        (one) => one.workerWidth >= one.workerWidthMin && one.room >= LINES_MIN * one.pitchMin,
+      )
+  const plans = planAll(fits)
+  const plan =
+    plans.find(({ fitsAll }) => fitsAll) ??
+    plans.at(-2) ??
+    planAll([{ ...bare, isStacked: true }])[0]
   return plan && input.workers.length > 0 ? place(input, plan) : undefined
 }
 
@@ -83,36 +106,53 @@ type Plan = ReturnType<typeof planOf>
 const clamp = (value: number, { min, max }: typeof CARD_WIDTH) =>
   Math.min(max, Math.max(min, value))
 
-function planOf(input: RowsInput, fit: Fit) {
-  const { rows, workers, masters } = input
-  const { scale, density } = fit
-  const { aboveWorkers, head, componentRow } = SPACING[density]
-  const [width, height] = [input.width / scale, input.height / scale]
-  const columns = clamp(masters.length, { min: 1, max: MASTERS_PER_LINE_MAX })
-  const control = placeControlPlane(input, { width, y: 0, m: 1, density }, columns)
-  const lasting = rows.filter(({ isTransient }) => !isTransient)
-  const nameWidths = lasting.map(({ kind, name, hasAutoscaler }) =>
+/** Shares the width among the columns. `left` is that of the first worker. */
+function widthsOf(
+  rows: readonly Row[],
+  { width, workerCount, isStacked }: { width: number; workerCount: number; isStacked: boolean },
+) {
+  const nameWidths = rows.map(({ kind, name, hasAutoscaler }) =>
     kind ? estimateWidth(name) + (hasAutoscaler ? AUTOSCALER_WIDTH : 0) : 0,
   )
-  const labelWidth = clamp(Math.max(...nameWidths) + LABEL_SPACING, LABEL_WIDTH)
-  const shared = width - 2 * MARGIN - labelWidth - TRUNK_GAP - workers.length * COLUMN_GAP
-  const cardWidth = clamp(shared - workers.length * (COMPONENTS_WIDTH + 6), CARD_WIDTH)
-  const workerWidth = (shared - cardWidth) / workers.length
-  const workersTop = control.bottom + aboveWorkers
-  const top = workersTop + head + (fit.hasComponents ? componentRow : 2) + 2
-  const room = height - top - FOOT
+  const inner = width - 2 * MARGIN
+  const labelWidth = Math.min(
+    0.6 * inner,
+    clamp(Math.max(...nameWidths) + LABEL_SPACING, LABEL_WIDTH),
+  )
+  const rest = inner - labelWidth - COLUMN_GAP
+  const spare = rest - TRUNK_GAP - workerCount * (COMPONENTS_WIDTH + 2 * COLUMN_GAP) + COLUMN_GAP
+  const cardWidth = isStacked ? Math.min(rest, CARD_WIDTH.max) : clamp(spare, CARD_WIDTH)
+  const left = isStacked ? MARGIN - 4 : MARGIN + labelWidth + COLUMN_GAP
+  const workersWidth = isStacked ? width - 2 * left : rest - TRUNK_GAP - cardWidth
+  const workerWidth = (workersWidth + COLUMN_GAP) / workerCount - COLUMN_GAP
+  return { width, labelWidth, cardWidth, left, workersWidth, workerWidth }
+}
+
+function planOf(input: RowsInput, fit: Fit) {
+  const { rows, workers, masters } = input
+  const { scale, density, isStacked = false } = fit
+  const { aboveWorkers, head, componentRow } = SPACING[density]
+  const [width, height] = [input.width / scale, input.height / scale]
+  const columns = clamp(masters.length, { min: 1, max: Math.floor(width / MASTER_WIDTH_MIN) })
+  const control = placeControlPlane(input, { width, y: 0, m: 1, density }, columns)
+  const lasting = rows.filter(({ isTransient }) => !isTransient)
+  const workersTop = control.bottom + aboveWorkers + (isStacked ? VISITORS_LINE + FOOT : 0)
+  const top = workersTop + head + (fit.hasComponents ? componentRow : 3) + 2
+  const workersBottom = height - (isStacked ? FOOT + 2 : 0)
+  const room = workersBottom - top - FOOT
   const grouped = lasting.filter(({ namespace }) => namespace && !isProxyNamespace(namespace))
   const firsts = grouped.filter((row, index) => row.namespace !== grouped[index - 1]?.namespace)
   const headed = new Set(firsts.length > 1 ? firsts : [])
-  const linesOf = ({ cards }: Row) => Math.max(1, Math.ceil(cards.length / fit.cardsPerLine))
+  const linesOf = ({ cards }: Row) =>
+    Math.max(1, Math.ceil(cards.length / fit.cardsPerLine)) + Number(isStacked)
   const lines = lasting.reduce((sum, row) => sum + linesOf(row), 0)
   const free = room - headed.size * HEADING
   // A spare line lets a Job or a bare pod appear without moving a row.
   const pitch = clamp(Math.floor(free / (lines + 1)), { min: fit.pitchMin, max: PITCH_MAX })
   const heightOf = (row: Row) =>
     Math.min(room, linesOf(row) * pitch + (headed.has(row) ? HEADING : 0))
-  const widths = { width, labelWidth, cardWidth, workerWidth }
-  const heights = { height, workersTop, top, room, pitch, heightOf }
+  const widths = widthsOf(lasting, { width, workerCount: workers.length, isStacked })
+  const heights = { height, workersTop, workersBottom, top, room, pitch, heightOf }
   return { ...fit, ...widths, ...heights, control, headed, fitsAll: lines * pitch <= free }
 }
 
@@ -140,13 +180,21 @@ function placeRows({ rows, ...input }: RowsInput, plan: Plan) {
     bottom += plan.heightOf(row)
     const label = { ...line, y, width: labelWidth - (row.hasAutoscaler ? AUTOSCALER_WIDTH : 0) }
     const beside = { ...label, x: MARGIN + label.width + 2, width: AUTOSCALER_WIDTH - 2 }
+    const cardsBottom = bottom - (plan.isStacked ? pitch : 0)
+    const pods = {
+      ...line,
+      x: plan.left,
+      y: plan.isStacked ? cardsBottom - gap / 2 : y,
+      width: plan.workersWidth,
+    }
     shown.set(row.id, {
       ...row,
+      pods,
       label,
       heading,
       autoscaler: row.hasAutoscaler ? beside : undefined,
     })
-    const columns = Math.ceil(row.cards.length / Math.floor((bottom - y + 1) / pitch))
+    const columns = Math.ceil(row.cards.length / Math.floor((cardsBottom - y + 1) / pitch))
     const step = (cardWidth + 2) / columns
     row.cards.forEach((key, index) => {
       const x = plan.width - MARGIN - cardWidth + (index % columns) * step
@@ -161,49 +209,64 @@ function placeRows({ rows, ...input }: RowsInput, plan: Plan) {
   return { cards, shown, first, firstMax, wireDrop: gap / 2 }
 }
 
+/** Places what stands around the rows: in their corners or, if they are stacked, in lines of its own. */
+function placeFrame({ width, height, top, labelWidth, cardWidth, control, isStacked }: Plan) {
+  const y = control.bottom + 6
+  const foot = { x: MARGIN, y: height - FOOT, width: labelWidth, height: FOOT - 2 }
+  const dns = { ...foot, x: width - MARGIN - BUTTON_WIDTHS.dns, width: BUTTON_WIDTHS.dns }
+  const { add, more } = BUTTON_WIDTHS
+  if (isStacked) {
+    const line = { ...foot, y: y + VISITORS_LINE, width: width - 2 * MARGIN }
+    return {
+      dns,
+      foot: { ...foot, width: line.width - 2 * dns.width - 10 },
+      moreChips: { ...line, width: more },
+      head: { ...line, x: MARGIN + more + 4, width: line.width - more - add - 8 },
+      addWorker: { ...line, x: width - MARGIN - add, width: add },
+      visitors: { ...line, y, height: VISITORS_LINE - 5 },
+      traffic: { x: 2, y: y - 2, width: width - 2, height: VISITORS_LINE - 1 },
+      trunk: width - MARGIN / 2,
+    }
+  }
+  const x = width - MARGIN - cardWidth
+  return {
+    dns,
+    foot,
+    moreChips: { ...foot, y: y - 3, width: Math.min(more, labelWidth - add - 2) },
+    head: { ...foot, y: top - FOOT },
+    addWorker: { ...foot, x: MARGIN + labelWidth - add, y: y - 3, width: add },
+    visitors: { x, y, width: cardWidth, height: top - y - 4 },
+    traffic: { x: x - 5, y: y - 3, width: cardWidth + 13, height: height - y + 3 },
+    trunk: x - TRUNK_GAP / 2 + 1,
+  }
+}
+
 function place(input: RowsInput, plan: Plan): StageLayout {
-  const { width, height, scale, density, workersTop, top, labelWidth, workerWidth } = plan
+  const { width, height, scale, density, workersTop, top, workerWidth } = plan
   const { bottom: controlBottom, ...control } = plan.control
-  const lefts = input.workers.map(
-    (_, index) => MARGIN + labelWidth + COLUMN_GAP + index * (workerWidth + COLUMN_GAP),
-  )
-  const column = { y: workersTop, width: workerWidth, height: height - workersTop }
+  const lefts = input.workers.map((_, index) => plan.left + index * (workerWidth + COLUMN_GAP))
+  const column = { y: workersTop, width: workerWidth, height: plan.workersBottom - workersTop }
   const workers = input.workers.map((id, index) => [id, { ...column, x: lefts[index]! }] as const)
   const { cards, ...rows } = placeRows(input, plan)
-  const right = { x: width - MARGIN - plan.cardWidth, width: plan.cardWidth }
-  const foot = { x: MARGIN, y: height - FOOT, width: labelWidth, height: FOOT - 2 }
-  if (input.dns) cards.set(input.dns, { ...foot, x: width - MARGIN - 72, width: 72 })
+  const { dns, visitors, traffic, moreChips, ...frame } = placeFrame(plan)
+  if (input.dns) cards.set(input.dns, dns)
   const services = new Map([...cards].filter(([key]) => !key.startsWith(balancerKey(''))))
-  const corner = { ...foot, y: controlBottom + 4 }
-  if (input.hasVisitors) cards.set(VISITORS, { ...right, y: corner.y, height: top - corner.y - 6 })
-  const addWorker = { ...corner, x: MARGIN + labelWidth - 92, width: 92 }
+  if (input.hasVisitors) cards.set(VISITORS, visitors)
   const hasComponents = plan.hasComponents && workerWidth >= COMPONENTS_WIDTH && !input.components
   return {
     ...control,
-    rows: {
-      ...rows,
-      all: input.rows,
-      rowOf: input.rowOf,
-      head: { ...foot, y: top - FOOT },
-      foot,
-      addWorker,
-    },
+    rows: { ...rows, ...frame, all: input.rows, rowOf: input.rowOf },
     width,
     height,
     scale,
     density,
     magnification: 1,
     control: { x: PLANE_MARGIN, y: 0, width: width - 2 * PLANE_MARGIN, height: controlBottom },
-    traffic: {
-      x: right.x - 5,
-      y: corner.y - 2,
-      width: right.width + 13,
-      height: height - corner.y + 2,
-    },
+    traffic,
     machines: new Map([...control.machines, ...workers]),
     components: input.components,
     chips: new Map(),
-    moreChips: { ...corner, width: labelWidth - addWorker.width - 4 },
+    moreChips,
     chipSlots: [],
     waiting: { x: 0, y: workersTop, width: 0, height: 0 },
     hasWaitingReason: false,

@@ -22,8 +22,8 @@ const workload = fc.record({
 const stages = fc.record({
   specs: fc.array(workload, { minLength: 4, maxLength: 30, size: 'max' }),
   workerCount: fc.integer({ min: 1, max: 6 }),
-  width: fc.integer({ min: 1100, max: 1900 }),
-  height: fc.integer({ min: 280, max: 950 }),
+  width: fc.integer({ min: 640, max: 1900 }),
+  height: fc.integer({ min: 330, max: 950 }),
 })
 type Stage = typeof stages extends fc.Arbitrary<infer T> ? T : never
 
@@ -115,8 +115,10 @@ it('overlaps nothing, and reaches every workload, Service and bound pod by pagin
         ...layout.trafficCards.values(),
       ]
       const cells = new RowCells().arrange(pods, layout)
-      expect(overlapping([...cards, ...layout.machines.values()])).toEqual([])
-      expect(overlapping([...cards, ...cells.map(({ rect }) => rect)])).toEqual([])
+      const heads = [...layout.machines.values()].map((one) =>
+        one.y < layout.workersTop ? one : { ...one, height: layout.workerHead },
+      )
+      expect(overlapping([...heads, ...cards, ...cells.map(({ rect }) => rect)])).toEqual([])
       expect(Math.max(...cards.map(({ y, height }) => y + height)) * layout.scale).toBeLessThan(
         stage.height,
       )

@@ -18,7 +18,7 @@ import { type Replicas, replicasOf } from '../../kinds/workloads/sockets'
 import type { ClusterTables } from '../../session/objects/cluster-store'
 import { subjectOf } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'
-import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
+import { DEFAULT_TEXT_SIZE, estimateWidth } from '../layout/sizes'
 import { type ChainOutline, type ChipOutline, SIBLING_GAP } from '../layout/workload-row'
 import { subjectId } from '../surface/surface-geometry'
 
@@ -37,6 +37,8 @@ export interface Chip {
   readonly briefText: string
   /** What both texts add to the counts, such as `, paused`, or ''. */
   readonly note: string
+  /** Why it is stuck, also if a machine causes that. Undefined if it isn't. */
+  readonly stuck?: string | undefined
   /** Undefined for an object that has no state, such as a ConfigMap. */
   readonly tone?: Tone
   readonly progress?: Progress
@@ -198,6 +200,7 @@ function chipOf(object: KubeObject, { kinds, diagnosis }: ChainInput): Chip {
     text: progress ? summary + note : summary,
     briefText: progress ? `${progress.done} of ${progress.desired}${note}` : summary,
     note,
+    stuck,
     tone: hasState ? tone : undefined,
     progress,
     replicas: replicasOf(object, progress),
@@ -239,13 +242,6 @@ const CARD_SPACING = 118
 const AUTOSCALER = { label: 'HPA', width: 370, briefWidth: 122 }
 /** The room for a Deployment's ReplicaSets or a CronJob's Jobs, which come and go. */
 const OWNED_WIDTH = 220
-
-/** Estimates a text's width in pixels, without a canvas. All digits are equally wide. */
-export function estimateWidth(text: string): number {
-  const count = (pattern: RegExp) => [...text].filter((letter) => pattern.test(letter)).length
-  const extra = 0.3 * count(/[mwMW]/) + 0.1 * count(/[A-Z]/) - 0.24 * count(/[fijlrt ,.:']/)
-  return Math.ceil((0.62 * text.length + extra) * DEFAULT_TEXT_SIZE)
-}
 
 /** Both counts get the room of the larger one, so that `99 of 100` is as wide as `100 of 100`. */
 function countsWidth({ done, desired }: Progress): number {

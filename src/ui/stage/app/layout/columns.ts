@@ -21,8 +21,8 @@ const ATTACHMENTS: ColumnSpec = { roles: ['attachment'], width: [132, 240], gutt
 const PLANS: readonly (readonly ColumnSpec[])[] = [
   [ENTRIES, SERVICES, WORKLOADS, ATTACHMENTS],
   [
-    { ...SERVICES, roles: ['entry', 'service'] },
-    { ...WORKLOADS, roles: ['visitors', 'workload'], width: [250, 440] },
+    { ...SERVICES, roles: ['visitors', 'entry', 'service'], width: [144, 200] },
+    { ...WORKLOADS, width: [246, 440] },
     ATTACHMENTS,
   ],
   [
