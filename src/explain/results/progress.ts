@@ -51,13 +51,13 @@ export function progressOf(action: Action, diagnosis: Diagnosis, now: Micros): r
   return [...count, `${isNamed ? '' : leadText(last)} ${longText(last, now)}`.trim()]
 }
 
-function countText({ changes }: Action, workloads: readonly Entry[]): string {
+function countText({ changes, incident }: Action, workloads: readonly Entry[]): string {
   const isRollout = ({ id }: Entry) => isRolloutVerb(changes.get(id)?.verb)
   const [entry] = workloads as [Entry]
   if (workloads.length > 1) {
     const count = workloads.filter(({ state }) => state === 'ok').length
     const state = workloads.some(isRollout) ? 'up to date' : 'ready'
-    return `${count} of ${workloads.length} workloads ${pluralize(count, 'is')} ${state}.`
+    return `${count} of ${workloads.length} ${incident ? 'affected ' : ''}workloads ${pluralize(count, 'is')} ${state}.`
   }
   const { wanted = 0, ready = 0, old, reportedReady } = entry.counts ?? {}
   const name = entry.object?.name

@@ -31,7 +31,7 @@ const MACHINES: readonly (readonly [mark: Mark, meaning: string, needs?: Capabil
   [{ sign: 'power', tone: 'blue', word: 'booting' }, 'powered on, still booting', 'xray'],
   [{ sign: 'torn', tone: 'amber', word: 'cut off' }, 'running but unreachable', 'xray'],
   [
-    { sign: 'alert', tone: 'red', word: 'Off · API says Ready' },
+    { sign: 'alert', tone: 'red', word: 'Off · API still says Ready' },
     "the API doesn't know yet",
     'xray',
   ],

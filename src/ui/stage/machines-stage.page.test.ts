@@ -101,7 +101,9 @@ describe('with three pods', () => {
     await page.advance('5s')
     expect(lostPod().dataset).toMatchObject({ state: 'ready', look: 'off' })
     expect(lostPod().textContent).toContain('API: Ready')
-    expect(page.within(page.machine('worker-2')).text('disagreement')).toBe('Off · API says Ready')
+    expect(page.within(page.machine('worker-2')).text('disagreement')).toBe(
+      'Off · API still says Ready',
+    )
     expect(page.text('heartbeat-label')).toMatch(/^no heartbeat for \d+ s$/)
     expect(heartbeats()).toEqual(['arriving', 'stopped', 'arriving'])
     await page.press('x')

@@ -89,7 +89,7 @@ export function endpointsText(endpoints: readonly ServiceEndpoint[]): string {
   const ready = endpoints.filter((e) => e.ready).length
   const rest = endpoints.filter((e) => !e.ready && !e.terminating).length
   if (endpoints.length === 0) return 'no endpoints'
-  if (ready === 0) return `0 of ${endpoints.length} ready`
+  if (ready === 0) return `0 of ${rest || endpoints.length} ready`
   return rest === 0 ? `${ready} ready` : `${ready} of ${ready + rest} ready`
 }
 

@@ -12,6 +12,7 @@ export function OffBadge({ view }: { readonly view: MachineView }) {
         <span>
           <span className="not-narrow"> · </span>
           <span className="off-source">API</span>
+          {view.ready === 'True' && <span className="wide-only"> still</span>}
           <span className="not-narrow"> says</span> {view.ready === 'True' ? 'Ready' : 'NotReady'}
         </span>
       )}

@@ -75,7 +75,7 @@ export function RowCards() {
                 )}
               >
                 <p className="row-note" data-tone={chip.tone}>
-                  {chip.stuck ?? chip.note.slice(2)}
+                  <KindIcon kind={chip.kind} /> {chip.stuck ?? chip.note.slice(2)}
                 </p>
               </Card>
             )}

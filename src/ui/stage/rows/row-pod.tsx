@@ -29,6 +29,7 @@ function stateWords(entry: StagePod, evictedIn: string | undefined, isHidden: bo
   const { pod, view, mark } = entry
   if (view.state === 'ready')
     return view.restarts ? [formatCount(view.restarts, 'restart'), `↻${view.restarts}`] : []
+  if (view.state === 'running' && mark === 'new' && !view.restarts) return ['not ready yet']
   if (isHidden || (view.state !== 'off' && view.state !== 'unknown'))
     return [view.waitsFor ?? wordOf(entry), wordOf(entry)]
   if (mark === 'replaced') return ['lost, replaced', 'replaced']
@@ -74,7 +75,7 @@ export function RowPod({ cell: { pods, rect }, timer, rate, queue }: Props) {
     fitting([alike < pods.length ? `${alike} of ${pods.length}` : `×${alike}`, `${pods.length}`])
   const hasRevision =
     revision && pods.every((one) => one.revision === revision) && take(REVISION_ROOM)
-  const isCalm = view.state === 'ready' || (view.state === 'creating' && !view.isBlocked)
+  const isCalm = ['ready', 'running', 'creating'].includes(view.state) && !view.isBlocked
   const isNew = !pods[1] && isCalm && !queue && tagOf(entry) === 'new' && take(NEW_ROOM)
   const state = fitting(queue ? [waitingText(queue)] : stateWords(entry, evictedIn, isHidden))
   const { name, generateName } = pod.metadata
