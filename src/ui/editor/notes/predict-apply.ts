@@ -1,0 +1,174 @@
+// Predicts Apply from the page's tables. Even a dry run would reach webhooks and the audit log.
+import { lastApplied, withLastAppliedText } from '../../../api/apply/last-applied'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import {
+  apiVersionOf,
+  controllerOf,
+  type KubeObject,
+  keyOf,
+  type ResourceRef,
+} from '../../../api/object'
+import type { ApplyEffect } from '../../../lab/explanations/apply-effect'
+import { childAt, fieldOf } from '../../../std/plain-object'
+import type { ClusterStore } from '../../session/objects/cluster-store'
+import { accessKeyOf, accessTo, isComplete } from '../../session/objects/kind-access'
+import { customKindFor, groupKindOf, typedKeyOf } from '../../session/objects/object-path'
+import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
+import { ObjectTable } from '../../session/objects/table'
+import type { Session } from '../../session/owners/session'
+import { configEffect } from './config-effect'
+import { applyLocally, editedFields, type FieldPath } from './local-apply'
+import { type Effect, type Update, workloadEffects } from './workload-effects'
+
+const EFFECTS_MAX = 5
+const UNKNOWN: Effect = { text: 'not applied' }
+
+/** Returns each manifest's effects: none if it has no edit, or if the page doesn't list its kind. */
+export async function predictApply(
+  session: Session,
+  manifests: readonly KubeObject[],
+): Promise<readonly (readonly ApplyEffect[])[]> {
+  const tables: ObjectTable[] = Object.values(session.cluster).filter(
+    (part) => part instanceof ObjectTable,
+  )
+  return manifests.map((manifest) => {
+    const ref = customKindFor(manifest) ?? BUILT_IN_RESOURCES.get(manifest.kind ?? '')
+    if (!ref || (session.attachment && ref.kind === 'Secret')) return []
+    const [key, typedKey] = [keyOf(manifest), typedKeyOf(manifest)]
+    const live = tables
+      .map((table) => table.get(key) ?? table.get(typedKey))
+      .find((object) => object && groupKindOf(object) === groupKindOf(manifest))
+    const unknown = [{ path: ['kind'], ...UNKNOWN }]
+    if (!live) return isListed(session.cluster, ref.kind, manifest) ? unknown : []
+    try {
+      return predictUpdate(session, ref, { live, manifest })
+    } catch {
+      // Validation can fail on a half-typed object. The API server would return 500 (rule P12).
+      return unknown
+    }
+  })
+}
+
+function isListed(cluster: ClusterStore, kind: string, object: KubeObject): boolean {
+  const ref = customKindFor(object) ?? BUILT_IN_RESOURCES.get(kind)
+  if (!ref || !cluster.listedKinds.get().includes(accessKeyOf(ref))) return false
+  return isComplete(accessTo(cluster.access.get(), ref), object.metadata.namespace)
+}
+
+function predictUpdate(
+  { cluster, attachment }: Session,
+  ref: ResourceRef,
+  { live, manifest }: { live: KubeObject; manifest: KubeObject },
+): readonly ApplyEffect[] {
+  const text = withLastAppliedText(manifest, undefined)
+  const applied = lastApplied(live)
+  if (semanticEqual(text, applied)) return []
+  if (manifest.apiVersion !== apiVersionOf(ref))
+    return applied ? [{ path: ['kind'], ...UNKNOWN }] : []
+  const { object: next, refusal } = applyLocally(ref, live, text)
+  if (semanticEqual(next, live)) return []
+  const unedited = applied && next ? applyLocally(ref, live, applied).object : applied
+  const fields = editedFields([text, applied, unedited ?? live, next ?? text]).filter(
+    (field) => field.join('.') !== 'metadata.annotations',
+  )
+  if (fields.length === 0) return []
+  const { resourceVersion = live.metadata.resourceVersion } = manifest.metadata
+  const isCertain =
+    resourceVersion === live.metadata.resourceVersion &&
+    !hasAdmission(cluster, /^Mutating/, ref.resource)
+  // A real cluster's version may have other fields and rules.
+  if (refusal && isCertain && !attachment) {
+    const effect = refusalEffect(refusal, fields)
+    return [{ ...effect, path: writtenPart(manifest, effect.path) }]
+  }
+  const isKnown =
+    isCertain &&
+    !refusal &&
+    !customKindFor(live) &&
+    !controllerOf(live) &&
+    !live.metadata.deletionTimestamp &&
+    ['Pod', 'ReplicaSet'].every((kind) => isListed(cluster, kind, live))
+  const effects = next && isKnown ? fieldEffects({ cluster, live, next }, fields) : []
+  return fields
+    .map((field, i) => ({
+      path: writtenPart(manifest, field),
+      ...withCondition(effects[i] ?? UNKNOWN, { cluster, live }, ref),
+    }))
+    .sort((a, b) => Number(a.text === UNKNOWN.text) - Number(b.text === UNKNOWN.text))
+    .slice(0, EFFECTS_MAX)
+}
+
+/** Shortens a path until the manifest has it. */
+function writtenPart(manifest: KubeObject, path: FieldPath): FieldPath {
+  if (path.length === 0) return ['kind']
+  return path.reduce<unknown>(childAt, manifest) === undefined
+    ? writtenPart(manifest, path.slice(0, -1))
+    : path
+}
+
+function refusalEffect(
+  { message = '', details }: NonNullable<ReturnType<typeof applyLocally>['refusal']>,
+  fields: readonly FieldPath[],
+): ApplyEffect {
+  const unknownField = /unknown field "([^"]+)"/.exec(message)?.[1]
+  const blamed = (unknownField ?? details?.causes?.[0]?.field ?? '').replace(/\[(.*?)\]/g, '.$1')
+  const isImmutable = /immutable|may not change|updates to statefulset spec/.test(message)
+  const reason = unknownField ? 'unknown field' : isImmutable ? 'immutable' : 'invalid'
+  const suspects =
+    fields.length === 1 ? fields : fields.filter((field) => field.join('.').startsWith(blamed))
+  const parent = blamed.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step))
+  const path = suspects.length === 1 ? suspects[0]! : parent
+  return { path, text: `will be refused: ${reason}`, detail: message, isRefused: true }
+}
+
+function fieldEffects(update: Update, fields: readonly FieldPath[]): (Effect | undefined)[] {
+  const { kind } = update.live
+  const { rollout, scale } = workloadEffects(update)
+  const effects = fields.map(([top, key = '']): Effect | undefined => {
+    if (top === 'metadata' || key === '') return undefined
+    if (kind === 'ConfigMap' || kind === 'Secret') return configEffect(update, `${key}`)
+    if (kind === 'CronJob' && key === 'jobTemplate') return { text: 'applies to new Jobs only' }
+    if (key === 'replicas') return scale
+    return /^(template|paused|updateStrategy)$/.test(`${key}`) ? rollout : undefined
+  })
+  // Apply also reverts drift, which has no edited line of its own.
+  const index = Math.max(0, effects.findIndex(Boolean))
+  const parts = [
+    effects[index],
+    ...[rollout, scale].filter((one) => !effects.includes(one)),
+  ].filter((one) => one !== undefined)
+  if (parts.length < 2) return effects.with(index, parts[0])
+  const text = parts.map((part) => part.text).join(', ')
+  return effects.with(index, { text, detail: parts.map((part) => part.detail).join(' ') })
+}
+
+/** Whether a webhook or an admission policy may match a resource. Selectors are ignored. */
+function hasAdmission(cluster: Update['cluster'], kinds: RegExp, resource: string): boolean {
+  return cluster.policyObjects.all().some((object) => {
+    if (!kinds.test(object.kind ?? '')) return false
+    const rules = JSON.stringify(fieldOf(object, 'webhooks') ?? fieldOf(object, 'spec') ?? [])
+    return rules.includes(`"${resource}"`) || /"resources":\[[^\]]*"\*/.test(rules)
+  })
+}
+
+/** Qualifies an effect if admission may refuse the update or its new pods. */
+function withCondition(
+  effect: Effect,
+  { cluster, live }: Omit<Update, 'next'>,
+  { resource }: ResourceRef,
+): Effect {
+  if (effect === UNKNOWN) return effect
+  const conditional = { ...effect, text: `${effect.text}, if admitted` }
+  if (hasAdmission(cluster, /^Validating/, resource)) return conditional
+  if (!/adds|replaces/.test(effect.text)) return effect
+  const { namespace = '' } = live.metadata
+  const isHere = ({ metadata }: KubeObject) => metadata.namespace === namespace
+  if (cluster.resourceQuotas.all().some(isHere))
+    return { ...effect, text: `${effect.text}, if the quota allows` }
+  const { labels } = cluster.namespaces.get(namespace)?.metadata ?? {}
+  const isChecked =
+    labels?.['pod-security.kubernetes.io/enforce'] ||
+    cluster.limitRanges.all().some(isHere) ||
+    hasAdmission(cluster, /^(Validating|Mutating)/, 'pods')
+  return isChecked ? conditional : effect
+}
