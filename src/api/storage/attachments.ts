@@ -1,11 +1,8 @@
 // The names under which the attach/detach controller and the kubelet refer to a CSI volume, as in
 // upstream's `pkg/volume/csi`.
 
-import { bytesOf } from '../../std/bytes'
 import type { CSIPersistentVolumeSource } from '../generated/core-v1'
 import type { VolumeAttachment } from '../generated/storage-v1'
-import { bytesToHex } from '../pki/asn1'
-import { sha256Of } from '../pki/signature'
 
 export type CsiVolumeId = Pick<CSIPersistentVolumeSource, 'driver' | 'volumeHandle'>
 
@@ -49,9 +46,4 @@ export function uniqueVolumeName({ driver, volumeHandle }: CsiVolumeId): string 
 export function parseUniqueVolumeName(name: string): CsiVolumeId | undefined {
   const [, driver, volumeHandle] = /^kubernetes\.io\/csi\/([^^]+)\^(.+)$/.exec(name) ?? []
   return driver && volumeHandle ? { driver, volumeHandle } : undefined
-}
-
-/** Returns the name of the VolumeAttachment of a volume and a node. */
-export function attachmentName({ driver, volumeHandle }: CsiVolumeId, node: string): string {
-  return `csi-${bytesToHex(sha256Of(bytesOf(volumeHandle + driver + node)))}`
 }

@@ -1,8 +1,8 @@
 import type { Node, PersistentVolume, Pod } from '../../../api/generated/core-v1'
 import type { VolumeAttachment } from '../../../api/generated/storage-v1'
 import { NODES, PERSISTENTVOLUMES, VOLUMEATTACHMENTS } from '../../../api/resources'
+import { attachmentName } from '../../../api/storage/attachment-name'
 import {
-  attachmentName,
   type DetachWait,
   maxWaitForUnmountSeconds,
   parseUniqueVolumeName,

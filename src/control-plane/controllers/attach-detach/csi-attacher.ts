@@ -1,6 +1,6 @@
 import type { VolumeAttachment } from '../../../api/generated/storage-v1'
 import { VOLUMEATTACHMENTS } from '../../../api/resources'
-import { attachmentName } from '../../../api/storage/attachments'
+import { attachmentName } from '../../../api/storage/attachment-name'
 import type { ApiClient } from '../../../client/api-client'
 import { versionCause } from '../../../client/causes'
 import type { Reflector } from '../../../client/reflector'

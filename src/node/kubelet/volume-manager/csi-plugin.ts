@@ -3,11 +3,8 @@
 import type { CSIPersistentVolumeSource } from '../../../api/generated/core-v1'
 import type { CSIDriver } from '../../../api/generated/storage-v1'
 import { CSIDRIVERS, VOLUMEATTACHMENTS } from '../../../api/resources'
-import {
-  attachmentName,
-  type CsiVolumeId,
-  uniqueVolumeName,
-} from '../../../api/storage/attachments'
+import { attachmentName } from '../../../api/storage/attachment-name'
+import { type CsiVolumeId, uniqueVolumeName } from '../../../api/storage/attachments'
 import type { NodeStageRequest } from '../../../client/csi-node'
 import { isNotFound } from '../../../client/result'
 import { type Task, wait } from '../../../sim/task'
