@@ -172,7 +172,7 @@ it('gives each workload of a large app a row, and leads to those that are out of
   expect(shown()).toEqual(names.slice(0, shown().length))
 
   await page.click('rows-below')
-  expect(page.text('graph')).toContain('part-36: ')
+  expect(page.text('graph')).toContain('image not found')
   expect(shown()).not.toContain('web')
   goTo(page.owner, { kind: 'deployment', key: 'default/web' })
   await page.shows(() => expect(shown()[0]).toBe('web'))

@@ -1,7 +1,6 @@
 // Lays out Machines under a focus: only the rows that it needs, as large as the viewport allows.
 
 import type { Rect } from '../../base/rect'
-import { ADD_WORKER_LINE } from '../layout/add-worker'
 import { bodyHeightFor } from '../layout/cell-grid'
 import { type ComponentSlots, tierSlots } from '../layout/component-slots'
 import { SPLIT_GAP } from '../layout/control-plane'
@@ -48,6 +47,8 @@ const [CARD_WIDTH, CARD_WIDTH_MIN] = [150, 96]
 const COLUMNS_MIN = 3
 const FOLDED_WIDTH = 300
 const EXTRA_MAX = { pods: 84, gap: 14 }
+/** The height that Add worker needs below the workers, if it also uses the stage's footer. */
+const ADD_WORKER_LINE = 15
 const GAPS_MAX = 4
 const NO_RECT: Rect = { x: 0, y: 0, width: 0, height: 0 }
 

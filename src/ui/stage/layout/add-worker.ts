@@ -4,8 +4,6 @@ import type { StageLayout } from './stage-layout'
 const ATTRIBUTION_WIDTH = 60
 const ADD_WORKER_BESIDE = { width: 30, gap: 8 }
 const ADD_WORKER_BELOW = { width: 96, height: 20 }
-/** The height that Add worker needs below the workers, if it also uses the stage's footer. */
-export const ADD_WORKER_LINE = 15
 
 /** Places Add worker beside the last worker, or below it if there is no room. Undefined if absent. */
 export function addWorkerRect(layout: StageLayout, workers: readonly string[]): Rect | undefined {

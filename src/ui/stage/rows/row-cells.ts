@@ -7,9 +7,10 @@ import type { PlacedDisks } from '../layout/disk-row'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
 import type { StageLayout } from '../layout/stage-layout'
-import type { Cell } from '../pods/cell-allocator'
 import { type PodIndex, type StagePod, WAITING } from '../pods/pod-index'
 import type { PlacedRow } from './row'
+
+type Cell = CellItem & { readonly rect: Rect; readonly scale: 1; readonly size: 'row' }
 
 const PADDING = 5
 const GAP = 3
