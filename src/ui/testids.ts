@@ -48,7 +48,8 @@
  * | `apply`, `apply-menu`, `manifest-quote` (in Details), `build-image`, `test-lesson`, `open-as-lesson`, `examples`, `cancel` | buttons of the manifest; `editor` also has `data-mode`: `full`, `plain` (without Monaco) |
  * | `correction` | the button for a "Did you mean …?" |
  * | `tabs`, `tab`, `follow-tab`, `inspector-tab`, `connection-tab`, `new-tab`, `tab-menu` | the side panel's tabs, and the editor's menu; each `tab` has `data-name`, the active tab is `aria-selected` |
- * | `drift` | changes in the cluster that Apply would revert |
+ * | `line-note`, `file-note` | a note beside a line (`data-line`, `data-state`, `data-type`), or in an app's tree |
+ * | `left-object` | an applied object that is no longer in the text |
  * | `messages` | list of outcomes; each item has `data-tone`: `good`, `plain`, `bad`, `note` (stored, not simulated); `outcome` counts them |
  * | `differences`, `diff` | the result of a dry run; lines have `data-line`: `same`, `added`, `removed` |
  * | `delete-preview`, `confirm-delete` | the objects that Delete would remove, and its confirm button |

@@ -71,7 +71,7 @@ it('App shows no false red, drift or unapplied Job, and the list names a foreign
   await page.until(() => page.get('remedies'))
   expect(page.text('remedies')).toContain('No controller for class alb. This cluster has nginx.')
   expect(page.has('visitors')).toBe(true)
-  expect(page.has('drift')).toBe(false)
+  expect(page.has('line-note', { type: 'drift' })).toBe(false)
   expect(page.all('app-wire').map(({ dataset }) => [dataset.to, dataset.broken])).toContainEqual([
     'Secret/registry',
     undefined,

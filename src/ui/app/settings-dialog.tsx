@@ -23,6 +23,11 @@ const THEMES = [
 
 const SWITCHES = [
   { name: 'editorOpen', label: 'Manifest', hint: 'The editor on the left (m)' },
+  {
+    name: 'lineNotes',
+    label: 'Notes in the manifest',
+    hint: 'Lines show their state, and what Apply will do',
+  },
   { name: 'vimKeys', label: 'Vim keys', hint: 'The editor works like Vim' },
   { name: 'singleKeys', label: 'Single-key shortcuts', hint: 'Such as Space to pause' },
   { name: 'timelineOpen', label: 'Timeline', hint: 'The marks beside the clock' },

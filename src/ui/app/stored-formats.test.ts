@@ -65,6 +65,11 @@ it('remembers that Vim keys are on', () => {
   expect(viewStore(pageFixture()).getState().vimKeys).toBe(true)
 })
 
+it('remembers that the notes in the manifest are off', () => {
+  loadLocalStorageOf('line-notes')
+  expect(viewStore(pageFixture()).getState().lineNotes).toBe(false)
+})
+
 it('remembers that Auto is off', () => {
   loadLocalStorageOf('auto')
   expect(viewStore(pageFixture()).getState().isAuto).toBe(false)

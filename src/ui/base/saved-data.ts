@@ -27,6 +27,7 @@ const SAVED = {
   announces: setting(true),
   /** Whether a speed of 1 means Auto. */
   isAuto: setting(true, 'auto'),
+  lineNotes: setting(true),
   vimKeys: setting(false),
   /** Whether a printable key without Ctrl or Cmd can be a shortcut (WCAG 2.1.4). */
   singleKeys: setting(true),

@@ -3,14 +3,11 @@ import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { lazyComponent } from '../base/lazy-component'
 import { kubectl } from '../commands/kubectl'
 import { useCapability } from '../session/capabilities'
-import { useBeat } from '../session/engine/auto-state'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
-import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { panelOrderStore, scriptTabStore } from '../session/view/panel-order'
-import { uiStore } from '../session/view/ui-state'
 import { editorLinkOf } from '../session/work/editor-link'
 import { useHasRemedies } from '../session/work/has-remedies'
 import { awaitedIn, awaitedStore, saveAwaited } from './awaited/awaited'
@@ -21,7 +18,6 @@ import { EditorView } from './editor-view'
 import { isFirstText } from './examples/first'
 import { HintText } from './examples/hint-text'
 import { yamlWorkerStatusStore } from './monaco/checks'
-import { DriftNote } from './notes/drift-note'
 import { useNotes } from './notes/use-notes'
 import { type EditorAction, editorRequestsStore } from './requests'
 import { useApplyFailure } from './run/apply-failure'
@@ -70,7 +66,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const hasCharts = chartsStore.use(({ charts = [] }) => charts.length > 0)
   const { galleryOpen, setGallery, request, enqueue, take } = editorRequestsStore.use()
   const { selected, updateSelection } = useSelection(editor)
-  const objects = useNotes(editor, runs.client)
+  useNotes(editor, runs.client)
   const session = useSession()
   const { cursorLine } = editorLinkOf(session)
   const [isReady, setIsReady] = useState(false)
@@ -136,7 +132,6 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
         <div className="flex-none *:not-first:hidden">
           {awaited && <AwaitedNote key={awaited.tab} awaited={awaited} />}
           <TabWarnings checked={checked || kind !== 'manifest' || editor.current?.plain === true} />
-          {app?.app?.kind !== 'kustomization' && <DriftNote objects={objects} />}
           <ExampleHint />
         </div>
         <EditorView
@@ -159,7 +154,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
       </div>
       <Suspense>
         {isReady && isLinked && !isController && (
-          <GraphLink editor={editor} isInFront={isInFront} />
+          <GraphLink isFirstExample={isFirstExample} editor={editor} isInFront={isInFront} />
         )}
       </Suspense>
       <MessageList
@@ -220,18 +215,14 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
 
 /**
  * Whether the editor shares its drafts with the graph. Details and Explain cover the editor without
- * changing the picture. The first example has no mistakes to mark, and so needs no graph until a beat.
+ * changing the picture. The first example has no mistakes to mark, and so waits for the engine.
  */
 function useIsLinked(isInFront: boolean, isFirstExample: boolean): boolean {
-  const viewers = useValue(editorLinkOf(useSession()).viewers)
-  const hasSelection = uiStore.use((state) => state.selection !== undefined)
   const hasLesson = lessonTabStore.use((state) => state.isOpen)
   const isAboveLesson = panelOrderStore.use(
     ({ order }) => order.indexOf('manifest') > order.indexOf('lesson'),
   )
-  const [hadBeat, setHadBeat] = useState(false)
-  if (useBeat() && !hadBeat) setHadBeat(true)
-  const isNeeded = viewers > 0 || hasSelection || hadBeat || !isFirstExample
+  const isNeeded = useIsEngineLoaded() || !isFirstExample
   return isNeeded && (isInFront || !hasLesson || isAboveLesson)
 }
 

@@ -3,6 +3,7 @@
 import { Suspense, useEffect, useRef, useState } from 'react'
 import { textAt } from '../../lab/explanations/caption'
 import { type ActionReport, endOfLine, fitLine, wordingOf } from '../../lab/explanations/result'
+import type { StepObject } from '../../sim/causes'
 import { lazyComponent } from '../base/lazy-component'
 import { SECOND } from '../base/time'
 import { useNews } from '../commands/news'
@@ -14,12 +15,15 @@ import { type CurrentStatus, statusOf } from '../kinds/cluster/current-status'
 import { reportOf } from '../kinds/cluster/diagnosis'
 import { nodeId } from '../kinds/graph/node-id'
 import { firstPictureTime } from '../session/moments/built-moments'
+import { pathOfReference, subjectOfPath } from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { useLab, useValue } from '../session/sources/hooks'
 import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
 import { announce } from '../session/view/announce'
+import { inspectorTabStore } from '../session/view/inspector-tab'
 import { type Message, Offer } from '../session/view/offer'
+import { showDetails } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { NoticeOffer } from './offers'
 import { useFoundField } from './use-found-field'
@@ -84,7 +88,10 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
       endOfLine,
       ...report.more,
     ])
-    const action = field && { label: 'Show the line', run: field.show }
+    const action = source && {
+      label: 'Show the line',
+      run: field?.show ?? (() => showYaml(session, source.object)),
+    }
     const id = isOpen && tone !== 'bad' ? 'action-progress' : 'result'
     const { subjects } = activityOf(session).captions().findLast(isInput) ?? {}
     return [
@@ -108,6 +115,19 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
     ...list(isCalm ? [] : more),
     caption && offer(caption),
   ]
+}
+
+/** An object that no file has, such as one from the terminal or a chart, opens in Details. */
+async function showYaml(session: Session, object: StepObject): Promise<void> {
+  const { graphOf } = await import('../kinds/graph/source')
+  const live = graphOf(session)
+    .objectOf(nodeId({ ...object, type: object.kind }))
+    .get()
+  inspectorTabStore(session).getState().show('yaml')
+  showDetails(
+    session.page,
+    subjectOfPath(pathOfReference({ ...object, apiVersion: live?.apiVersion })),
+  )
 }
 
 const isInput = ({ source }: ActivityItem) => source === 'you'

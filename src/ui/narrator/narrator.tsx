@@ -5,12 +5,12 @@ import { Button } from '../base/button'
 import { useWindowWidth } from '../base/window-width'
 import { showOnStage } from '../commands/go-to'
 import { NoticeText } from '../commands/notice-line'
+import { Spotlight } from '../marks/spotlight'
 import { usePage } from '../session/owners/contexts'
 import { byUrgency, type Message, offersStore } from '../session/view/offer'
 import { presenterStore } from '../session/view/presenter-mode'
 import { messageListStore } from './message-list-state'
 import { MessageButtons, MessageRow, MessageSign, MessageText } from './message-row'
-import { Spotlight } from './spotlight'
 
 /** Shows the most urgent message, and a button that lists the rest. Its height is fixed. */
 export function Narrator() {

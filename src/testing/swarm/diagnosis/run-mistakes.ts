@@ -4,7 +4,7 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { type KubeObject, keyOf, resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
-import { type Entry, entryOf } from '../../../lab/diagnosis/diagnosis'
+import { type Diagnosis, type Entry, entryOf } from '../../../lab/diagnosis/diagnosis'
 import { newClusterDefaults } from '../../../lab/spec/spec'
 import { type Random, randomStream } from '../../../sim/random'
 import { type Micros, minutes, seconds } from '../../../sim/time'
@@ -40,9 +40,15 @@ function caseOf(name: string, namespace: string, random: Random): Case {
   return { ...planted, title, namespace, isUpdate, mistake }
 }
 
+type StuckListener = (cases: readonly Planted[], diagnosis: Diagnosis) => void
+
 /** Plants the named mistakes, by default all. Throws with every rule that one of them breaks. */
-export function runMistakes(seed: number, names = Object.keys(mistakes)): SeedReport {
-  return new MistakesRun(seed, names).run()
+export function runMistakes(
+  seed: number,
+  names = Object.keys(mistakes),
+  onStuck?: StuckListener,
+): SeedReport {
+  return new MistakesRun(seed, names).run(onStuck)
 }
 
 class MistakesRun {
@@ -61,7 +67,7 @@ class MistakesRun {
     this.#cases = names.map((name, index) => caseOf(name, `m${index}`, this.#random))
   }
 
-  run(): SeedReport {
+  run(onStuck?: StuckListener): SeedReport {
     const c = this.#c
     const updates = this.#cases.filter(({ isUpdate }) => isUpdate)
     c.boot()
@@ -73,6 +79,7 @@ class MistakesRun {
       else c.apply(broken)
     }
     this.#expectStuck()
+    onStuck?.(this.#cases, c.cluster.diagnose())
     this.#restore()
     this.#awaitOk(this.#cases, 'DG2')
     const violations = [...this.#violations.values()]

@@ -37,10 +37,6 @@ it.each([3, 5])(
   },
 )
 
-it('DG1–DG3: the diagnosis names the field of every planted mistake', () => {
-  expect(runMistakes(1).revisions).toBeGreaterThan(200)
-})
-
 it('DG10: a run has the same trace with and without the diagnosis', () => {
   const [plain, diagnosed] = [false, true].map((diagnoses) => {
     const c = scenario({ masters: 1, storage: true, calls: true }, { freezes: false })

@@ -4,6 +4,8 @@ import {
   isCollection,
   isNode,
   isPair,
+  isScalar,
+  isSeq,
   LineCounter,
   type Node,
   parseAllDocuments,
@@ -287,7 +289,7 @@ function descend(
   for (const [index, step] of path.entries()) {
     if (!isCollection(node)) return deepest
     const items: readonly unknown[] = node.items
-    const pair = items.findLast((item) => isPair(item) && String(item.key) === String(step))
+    const pair = findPair(doc, items, String(step))
     if (isPair(pair)) {
       deepest = pair.key as Node
       node = isAlias(pair.value) ? pair.value.resolve(doc) : pair.value
@@ -299,6 +301,19 @@ function descend(
     } else return deepest
   }
   return deepest
+}
+
+/** Finds a key among a map's items, or in the maps that `<<` merges into it. */
+function findPair(doc: Document.Parsed, items: readonly unknown[], key: string): unknown {
+  const own = items.findLast((item) => isPair(item) && String(item.key) === key)
+  const merge = own
+    ? undefined
+    : items.find((item) => isPair(item) && isScalar(item.key) && item.key.source === '<<')
+  if (!isPair(merge)) return own
+  return (isSeq(merge.value) ? merge.value.items : [merge.value])
+    .map((source) => (isAlias(source) ? source.resolve(doc) : source))
+    .map((map) => isCollection(map) && findPair(doc, map.items, key))
+    .find(Boolean)
 }
 
 /** Finds a path in the first list item that has it, for error messages that omit the list index. */

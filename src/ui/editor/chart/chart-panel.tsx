@@ -121,7 +121,12 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
             </pre>
           ) : (
             <Suspense>
-              <RenderedText key={rendered.template} text={rendered.text} isHidden={!isOpen} />
+              <RenderedText
+                key={rendered.template}
+                text={rendered.text}
+                namespace={release?.isUpgrade ? release.namespace : undefined}
+                isHidden={!isOpen}
+              />
             </Suspense>
           ))}
       </div>

@@ -7,6 +7,7 @@ import type { LeftOutFile } from '../../../transfer/app/left-out'
 import { formatCount } from '../../base/words'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { requestEditorAction } from '../editor-commands'
+import { FileNote } from '../notes/file-notes'
 import { directoryOf } from '../tabs/tab-storage'
 import { activeTab, findTab, tabsStore } from '../tabs/tabs'
 import { openChartFile } from './chart-tabs'
@@ -150,6 +151,7 @@ function item({ parent, name, files: candidates }: Entry, current: string): Reac
           </Button>
         )}
         <span className="truncate">{label}</span>
+        <FileNote path={id} />
       </TreeItemContent>
       {children.map((child) => item({ parent: id, name: child, files }, current))}
     </TreeItem>

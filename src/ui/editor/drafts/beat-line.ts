@@ -5,14 +5,6 @@ import { imageFields } from '../../kinds/graph/unpulled'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import type { Draft } from '../../session/work/editor-link'
 
-/** The fields whose lines a draft needs for beats, besides its images. */
-export const BEAT_PATHS = [
-  ['kind'],
-  ['spec', 'replicas'],
-  ['spec', 'template'],
-  ['spec', 'selector'],
-]
-
 type Tables = Pick<ClusterStore, 'pods' | 'replicaSets' | 'jobs' | 'deployments' | 'statefulSets'>
 type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
 

@@ -47,6 +47,12 @@ export function directoryDrafts(session: Session, read: ReadText) {
     if (found.target.kind === 'kustomization') return []
     const others = found.sources.filter(({ path }) => path !== name)
     const own = others.length < found.sources.length ? await read(text, true) : []
-    return [...(await readAll(others.map((source) => source.text))), ...own]
+    await readAll(others.map((source) => source.text))
+    const inFile = (file: string, drafts: readonly Draft[] = []) =>
+      drafts.map((one) => ({ ...one, file }))
+    return [
+      ...others.flatMap((one) => inFile(one.path, draftsCache.get(one.text))),
+      ...inFile(name, own),
+    ]
   }
 }

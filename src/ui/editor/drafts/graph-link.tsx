@@ -1,27 +1,21 @@
-import { type RefObject, useEffect, useMemo } from 'react'
-import { behaviorAnnotation, parseBehavior } from '../../../lab/calls/behavior'
+import { type RefObject, useEffect, useMemo, useState } from 'react'
 import { CorrectionButton } from '../../commands/correction-button'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
-import { behaviorOf } from '../../kinds/graph/behavior-edit'
-import { annotationErrors } from '../../kinds/graph/call-edit'
-import { annotationPath } from '../../kinds/graph/calls'
-import { problemText } from '../../kinds/graph/graph'
 import { idOf } from '../../kinds/graph/node-id'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { graphOf } from '../../kinds/graph/source'
-import { imageProblems, unpulledOf } from '../../kinds/graph/unpulled'
 import { useBeat } from '../../session/engine/auto-state'
 import { reflectOtherKinds } from '../../session/objects/other-kinds'
-import { usePage, useSession } from '../../session/owners/contexts'
+import { useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
 import { useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
-import { hidesExplanations, spoilersOf } from '../../session/teaching/spoilers'
 import { uiStore } from '../../session/view/ui-state'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { chartsStore } from '../chart/charts'
 import { correctionOf } from '../edits/correction'
+import { LiveManifest } from '../notes/live-manifest'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { directoryOf, type Tab } from '../tabs/tab-storage'
 import { activeTab, tabsStore } from '../tabs/tabs'
@@ -32,68 +26,50 @@ import { directoryDrafts } from './directory-drafts'
 import { readDrafts } from './read-drafts'
 
 const DEBOUNCE_MS = 300
-const WARNINGS_MAX = 3
 
 /** The tabs of a chart or an app share their drafts. */
 const subjectOf = (tab: Tab): string => directoryOf(tab) ?? tab.id
 
-/** Publishes the active tab's drafts, and marks their mistakes and the selection in the text. */
+/** Publishes the active tab's drafts, and shows their notes and the selection in the text. */
 export default function GraphLink({
   editor,
   isInFront,
+  isFirstExample,
 }: {
   readonly editor: RefObject<TextEditor | undefined>
   readonly isInFront: boolean
+  readonly isFirstExample: boolean
 }) {
-  const page = usePage()
   const session = useSession()
   const subject = tabsStore.use((state) => subjectOf(activeTab(state)))
   const selection = uiStore.use((state) => state.selection)
-  const graph = useValue(graphOf(session).declared)
   const drafts = useValue(editorLinkOf(session).drafts)
-  const unpulled = useValue(unpulledOf(session))
+  const [readSubject, setReadSubject] = useState<string>()
   const source = useBeat()?.source
   const lit = source && beatLine(source, drafts, session.cluster)
-  useEffect(() => publishDrafts(session, subject), [session, subject])
+  useEffect(() => publishDrafts(session, subject, setReadSubject), [session, subject])
   useEffect(() => {
     const current = editor.current
     if (!current || drafts.length === 0) return
     // A reference counts as broken only once its target's kind is listed.
-    reflectOtherKinds(session)
-    const looseEnds = graph.edges.flatMap(({ problem }) =>
-      problem?.line ? { line: problem.line, message: problemText(problem) } : [],
-    )
-    for (const { object, fieldLines } of drafts) {
-      const line = fieldLines?.[annotationPath(object).join('.')]
-      const [message] = line && !hidesExplanations(spoilersOf(page)) ? annotationErrors(object) : []
-      if (line && message) looseEnds.push({ line, message })
-      for (const { path, message } of imageProblems(object, unpulled)) {
-        const line = fieldLines?.[path.join('.')]
-        if (line) looseEnds.push({ line, message })
-      }
-    }
-    const selected = selection && linesOf(session, selection)
-    current.markLines({
-      looseEnds: [...looseEnds, ...drafts.flatMap(behaviorWarnings)],
-      lit,
-      selected,
-    })
+    if (!isFirstExample) reflectOtherKinds(session)
+    current.markLines({ looseEnds: [], lit, selected: selection && linesOf(session, selection) })
     return () => editor.current?.markLines({ looseEnds: [] })
-  }, [session, editor, graph, drafts, unpulled, selection, lit])
-  const canReveal = isInFront && drafts.length > 0
+  }, [session, editor, drafts, isFirstExample, selection, lit])
+  const hasDrafts = drafts.length > 0
   useEffect(() => {
-    const lines = canReveal && selection && linesOf(session, selection)
-    if (lines) editor.current?.reveal(lines)
-  }, [session, editor, selection, canReveal])
-  return <Corrections />
-}
-
-function behaviorWarnings({ object, fieldLines }: Draft) {
-  const line = fieldLines?.[annotationPath(object, behaviorAnnotation).join('.')]
-  const message = parseBehavior(behaviorOf(object) ?? '')
-    .errors.slice(0, WARNINGS_MAX)
-    .join(' ')
-  return line && message ? [{ line, message, isWarning: true }] : []
+    const lines = hasDrafts && selection && linesOf(session, selection)
+    if (lines) editor.current?.surface?.unfold(lines)
+    if (lines && isInFront) editor.current?.reveal(lines)
+  }, [session, editor, selection, hasDrafts, isInFront])
+  return (
+    <>
+      {editor.current && readSubject === subject && (
+        <LiveManifest editor={editor.current} unit={subject} />
+      )}
+      <Corrections />
+    </>
+  )
 }
 
 /** Publishes the edits for the graph's near matches, and offers the first below the text. */
@@ -124,7 +100,11 @@ function Corrections() {
 }
 
 /** Reads a tab now and shortly after each edit. Returns a function that withdraws its drafts. */
-function publishDrafts(session: Session, subject: string): () => void {
+function publishDrafts(
+  session: Session,
+  subject: string,
+  onRead: (subject?: string) => void,
+): () => void {
   const { page } = session
   const { drafts } = editorLinkOf(session)
   // Apply has its own client, because `locate` refers to the text that a client parsed last.
@@ -146,7 +126,9 @@ function publishDrafts(session: Session, subject: string): () => void {
     const found =
       (await readDirectory(current)) ??
       (textKind(current) === 'manifest' ? await readText(current.text, true) : [])
-    if (isOpen && activeTab(tabsStore(page).getState()).text === current.text) drafts.set(found)
+    if (!isOpen || activeTab(tabsStore(page).getState()).text !== current.text) return
+    drafts.set(found)
+    onRead(subject)
   }
   const enqueue = () => {
     // The schema's chunk can fail to load. The next edit retries it.
@@ -174,6 +156,7 @@ function publishDrafts(session: Session, subject: string): () => void {
     isOpen = false
     for (const unsubscribe of subscriptions) unsubscribe()
     clearTimeout(timer)
+    onRead()
     drafts.set([])
     void reads.then(() => client.close())
   }

@@ -3,7 +3,6 @@
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
 import type { KubeObject } from '../../../api/object'
 import { typeOf } from '../../../explain/references/object-type'
-import { referencesOf } from '../../../explain/references/references'
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import { behaviorAnnotation } from '../../../lab/calls/behavior'
 import { type Fields, fieldOf, isPlainObject } from '../../../std/plain-object'
@@ -15,14 +14,11 @@ import {
   type SchemaNode,
 } from '../../commands/manifest/kubernetes-schema'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
-import { annotationPath, originPaths } from '../../kinds/graph/calls'
 import { idOf } from '../../kinds/graph/node-id'
-import { imageFields } from '../../kinds/graph/unpulled'
 import { customKindFor } from '../../session/objects/object-path'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
 import type { Draft } from '../../session/work/editor-link'
 import { flattenLists, type LocatedObject } from '../run/objects'
-import { BEAT_PATHS } from './beat-line'
 
 interface ReadOptions {
   /** Must not be used for another text until the result has resolved. */
@@ -32,6 +28,8 @@ interface ReadOptions {
   readonly previous?: readonly Draft[]
 }
 
+/** In a text with more fields, the innermost get the lines of their parents. */
+const LOCATED_FIELDS_MAX = 50_000
 const OBJECT_META = { $ref: '#/definitions/io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta' }
 
 /**
@@ -60,14 +58,7 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
   const located = items.map(async (item, index): Promise<Draft[]> => {
     const object = objects[index]
     if (!object) return []
-    const paths = [...referencesOf(object)]
-      .flatMap(({ path, parts = [] }) => [path, ...parts.map((part) => part.path)])
-      .concat(
-        originPaths(object),
-        [annotationPath(object, behaviorAnnotation)],
-        BEAT_PATHS,
-        imageFields(object).map(({ path }) => path),
-      )
+    const paths = pathsIn(item.value, LOCATED_FIELDS_MAX / items.length)
     const [first = item.lines.first, ...lines] = await linesOf(item, [[], ...paths])
     const next = items[index + 1]
     const [end = item.lines.last + 1] =
@@ -84,6 +75,11 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
           ...object,
           metadata: { name, ...scope, ...(labels && { labels }), ...annotations },
         },
+        manifest: {
+          ...item.value,
+          metadata: { ...(item.value.metadata as object), name, ...scope },
+        },
+        text,
         place: { document: item.document, path: item.itemPath },
         lines: { first, last: Math.max(first, end - 1) },
         fieldLines: Object.fromEntries(paths.map((path, at) => [path.join('.'), lines[at]])),
@@ -97,6 +93,19 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
   const words = new Set(lost.length > 0 ? text.split(/[\s"',{}]+/) : [])
   const kept = lost.filter(({ object }) => words.has(object.metadata.name))
   return [...drafts, ...kept.map(({ object }) => ({ object }))]
+}
+
+/** Returns the paths of a value's fields and items, the outer ones first. */
+function pathsIn(value: unknown, countMax: number): readonly LocatedObject['itemPath'][] {
+  const found: (readonly [LocatedObject['itemPath'], unknown])[] = [[[], value]]
+  for (const [path, parent] of found) {
+    const children = Array.isArray(parent)
+      ? parent.entries()
+      : Object.entries(isPlainObject(parent) ? parent : {})
+    for (const [key, child] of children)
+      if (found.length < countMax) found.push([[...path, key], child])
+  }
+  return found.map(([path]) => path)
 }
 
 function isNamespaced(

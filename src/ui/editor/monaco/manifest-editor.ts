@@ -14,6 +14,7 @@ import {
 } from './marks'
 import { existingModel, modelOf, replaceText } from './models'
 import { languageFor, monaco, TEMPLATE } from './monaco'
+import { createNoteSurface } from './note-surface'
 import { pasteRepaired, textAround } from './paste'
 import { monacoThemeName } from './themes'
 
@@ -38,6 +39,7 @@ export const APPEARANCE: monaco.editor.IStandaloneEditorConstructionOptions = {
   wordBasedSuggestions: 'off',
   largeFileOptimizations: true,
   maxTokenizationLineLength: 5000,
+  foldingHighlight: false,
   stickyScroll: { enabled: false },
 }
 
@@ -48,7 +50,7 @@ export function typeOptions(scale: number): monaco.editor.IEditorOptions {
       fontSize: 13,
       lineHeight: 20,
       lineNumbers: 'on',
-      folding: true,
+      showFoldingControls: 'mouseover',
       lineDecorationsWidth: 4,
     }
   }
@@ -57,7 +59,7 @@ export function typeOptions(scale: number): monaco.editor.IEditorOptions {
     fontSize,
     lineHeight,
     lineNumbers: 'off',
-    folding: false,
+    showFoldingControls: 'never',
     lineDecorationsWidth: fontSize,
   }
 }
@@ -101,6 +103,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
   const lineMarks = editor.createDecorationsCollection()
   return {
     plain: false,
+    surface: createNoteSurface(editor),
     show: (next) => shown.switchTo(next),
     ...cursorMethods(editor),
     text: () => editor.getModel()!.getValue(),

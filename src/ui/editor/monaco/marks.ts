@@ -116,11 +116,10 @@ export function lineDecorations({
     range: new monaco.Range(first, 1, last, Number.MAX_SAFE_INTEGER),
     options: { ...options, isWholeLine: true, stickiness: NEVER_GROWS },
   })
-  const marks = looseEnds.map(({ line, message, isWarning }) => {
+  const marks = looseEnds.map(({ line, message }) => {
     // A hover is Markdown, and the message has the user's names.
     const hoverMessage = { value: message.replace(/[!-/:-@[-`{-~]/g, '\\$&') }
-    const className = isWarning ? 'warning-line' : 'loose-end-line'
-    return decorate({ first: line, last: line }, { className, hoverMessage })
+    return decorate({ first: line, last: line }, { className: 'loose-end-line', hoverMessage })
   })
   if (lit) marks.push(decorate({ first: lit, last: lit }, { className: 'beat-line' }))
   return selected

@@ -38,6 +38,7 @@ import { looksTooDeep } from '../../commands/manifest/depth'
 import { loadSchema } from '../../commands/manifest/kubernetes-schema'
 import type { Page } from '../../session/owners/page'
 import type { Tab } from '../tabs/tab-storage'
+import { foldingRanges } from '../text/folding-ranges'
 import { textKind } from '../text/text-kind'
 import { watchWorkerStart } from './checks'
 import { kindSnippets, withMatchingKindsFirst, withoutSource } from './completion'
@@ -129,18 +130,33 @@ function forMonacoYaml(
     // Ignore the definition provider. It would add "Go to Definition" to the context menu, and
     // manifests have no definitions.
     registerDefinitionProvider: () => ({ dispose() {} }),
+    registerFoldingRangeProvider: () => ({ dispose() {} }),
     registerCodeActionProvider: (selector, provider) =>
       monaco.languages.registerCodeActionProvider(selector, withClosestCorrections(provider)),
   }
-  // Don't report missing required fields in an empty tab.
+  // Don't report missing required fields in an empty document, which kubectl ignores.
   const setModelMarkers: typeof monaco.editor.setModelMarkers = (model, owner, markers) =>
     monaco.editor.setModelMarkers(
       model,
       owner,
-      model.getValueLength() === 0 ? [] : markers.map(simplifyMarker),
+      markers
+        .filter((marker) => !isInEmptyDocument(model, marker.startLineNumber))
+        .map(simplifyMarker),
     )
   const editor = { ...monaco.editor, createWebWorker, setModelMarkers }
   return { ...monaco, languages, editor } as unknown as typeof monaco
+}
+
+/** A separator's line belongs to the document after it. */
+function isInEmptyDocument(model: monaco.editor.ITextModel, line: number): boolean {
+  const endsAtSeparator = (start: number, step: number) => {
+    for (let at = start; at >= 1 && at <= model.getLineCount(); at += step) {
+      const text = model.getLineContent(at).replace(/#.*/, '').trim()
+      if (text) return text === '---'
+    }
+    return true
+  }
+  return endsAtSeparator(line, -1) && endsAtSeparator(line + 1, 1)
 }
 
 /**
@@ -176,6 +192,9 @@ async function prepare(page: Page): Promise<void> {
   monaco.languages.setMonarchTokensProvider(TEMPLATE, templateLanguage)
   monaco.languages.setLanguageConfiguration(TEMPLATE, { ...conf, colorizedBracketPairs: [] })
   monaco.languages.onLanguage('javascript', () => void import('./script-language'))
+  monaco.languages.registerFoldingRangeProvider(['yaml', PLAIN_YAML], {
+    provideFoldingRanges: (model) => foldingRanges(model.getLinesContent()),
+  })
   defineThemes(monaco)
   showDescriptions()
   monaco.languages.registerCompletionItemProvider('yaml', kindSnippets)

@@ -23,8 +23,12 @@ function live(current: object, applied: object | undefined): KubeObject {
 it('finds the fields that changed in the cluster since the manifest was applied', () => {
   const manifest = web(3, 'nginx:1.27', '1000m')
   expect(driftOf(manifest, live(web(6, 'nginx:1.28', '1'), manifest))).toEqual([
-    { field: 'replicas', desired: 3, live: 6 },
-    { field: 'image', desired: 'nginx:1.27', live: 'nginx:1.28' },
+    { path: ['spec', 'replicas'], desired: 3, live: 6 },
+    {
+      path: ['spec', 'template', 'spec', 'containers', 0, 'image'],
+      desired: 'nginx:1.27',
+      live: 'nginx:1.28',
+    },
   ])
 })
 

@@ -1,5 +1,6 @@
 import { canonicalQuantity } from '../../../api/machinery/quantity'
 import type { KubeObject } from '../../../api/object'
+import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
 import { fieldOf, isPlainObject } from '../../../std/plain-object'
 import { lastApplied } from '../../kinds/objects/last-applied'
 
@@ -9,7 +10,7 @@ type Scalar = string | number | boolean
  * A field that changed in the cluster after the manifest was applied, and that Apply would revert.
  */
 export interface Drift {
-  readonly field: string
+  readonly path: FieldPath
   readonly desired: Scalar
   readonly live: Scalar
 }
@@ -20,23 +21,28 @@ export interface Drift {
  */
 export function driftOf(manifest: object, live: KubeObject): readonly Drift[] {
   const found: Drift[] = []
-  const compare = (field: string, desired: unknown, applied: unknown, current: unknown) => {
+  const compare = (path: FieldPath, desired: unknown, applied: unknown, current: unknown) => {
     if (isScalar(desired)) {
       const isAsApplied = desired === applied && isScalar(current)
-      if (isAsApplied && !isSame(desired, current)) found.push({ field, desired, live: current })
+      if (isAsApplied && !isSame(desired, current)) found.push({ path, desired, live: current })
     } else if (Array.isArray(desired)) {
       for (const [index, item] of desired.entries()) {
-        compare(field, item, matchingItem(applied, item, index), matchingItem(current, item, index))
+        compare(
+          [...path, index],
+          item,
+          matchingItem(applied, item, index),
+          matchingItem(current, item, index),
+        )
       }
     } else if (isPlainObject(desired)) {
       for (const [name, value] of Object.entries(desired)) {
         // The API server overwrites this deprecated field with `serviceAccountName`.
         if (name === 'serviceAccount' && desired.serviceAccountName) continue
-        compare(name, value, fieldOf(applied, name), fieldOf(current, name))
+        compare([...path, name], value, fieldOf(applied, name), fieldOf(current, name))
       }
     }
   }
-  compare('', manifest, lastApplied(live), live)
+  compare([], manifest, lastApplied(live), live)
   return found
 }
 

@@ -11,13 +11,10 @@ import { manifestNotes } from './manifest-notes'
 const DEBOUNCE_MS = 500
 
 /**
- * Parses the active tab shortly after each edit, underlines the fields that have notes, and returns
- * the manifest's objects. Passes the CRDs of the tab and of the cluster to the editor's schema.
+ * Parses the active tab shortly after each edit, and underlines the fields that aren't simulated.
+ * Passes the CRDs of the tab and of the cluster to the editor's schema.
  */
-export function useNotes(
-  editor: RefObject<TextEditor | undefined>,
-  client: ManifestClient,
-): AnnotatedManifest['objects'] {
+export function useNotes(editor: RefObject<TextEditor | undefined>, client: ManifestClient): void {
   const page = usePage()
   const session = useSession()
   const [objects, setObjects] = useState<AnnotatedManifest['objects']>([])
@@ -66,5 +63,4 @@ export function useNotes(
     () => editorDefinitionsStore(page).setState({ objects: [...definitions, ...objects] }),
     [definitions, objects],
   )
-  return objects
 }

@@ -9,7 +9,7 @@ import { hidesExplanations, spoilersStore } from '../../session/teaching/spoiler
 import { showDetails } from '../../session/view/ui-state'
 import { correctionOf } from '../edits/correction'
 import { activeTab, tabsStore } from '../tabs/tabs'
-import { type FileRange, type Message, needsAttention } from './message'
+import { type FileRange, type Message, needsAttention, UNFOLDED_OBJECTS_MAX } from './message'
 
 interface Props {
   readonly messages: readonly Message[]
@@ -34,7 +34,13 @@ const TONES = { good: 'text-green', plain: 'text-muted', bad: 'text-red', note: 
  * manifest. Plain results fade, unless the pointer or the focus is on them.
  */
 export function MessageList({ messages, onDismiss, onDifferences, ...actions }: Props) {
-  const [open, setOpen] = useState(true)
+  const [choice, setOpen] = useState<boolean>()
+  const applied = messages.filter(({ outcome }) =>
+    /^(created|configured|unchanged)$/.test(outcome ?? ''),
+  )
+  const open =
+    choice ??
+    (applied.length <= UNFOLDED_OBJECTS_MAX || messages.some(({ tone }) => tone === 'bad'))
   const [isHeld, setIsHeld] = useState(false)
   const fades = !needsAttention(messages) && !onDifferences
   const dismiss = useEffectEvent(onDismiss)

@@ -30,3 +30,6 @@ export interface Message extends Pick<FieldProblem, 'typo'> {
 export function needsAttention(messages: readonly Message[]): boolean {
   return messages.some(({ tone }) => tone === 'bad' || tone === 'note')
 }
+
+/** A text with more objects folds at its first Apply, and shows their states in place of a list. */
+export const UNFOLDED_OBJECTS_MAX = 6

@@ -26,12 +26,23 @@ export interface LineMarks {
   readonly looseEnds: readonly {
     readonly line: number
     readonly message: string
-    readonly isWarning?: boolean
   }[]
   /** The line from which the current beat follows. Undefined if there is none. */
   readonly lit?: number | undefined
   /** The lines of the selected card. Undefined if it has none. */
   readonly selected?: LineSpan | undefined
+}
+
+/** The layer above Monaco's text, for notes and the titles of folded objects. */
+export interface NoteSurface {
+  readonly element: HTMLElement
+  /** Puts the element's items on their `data-line`, which refers to `text`. The user may have typed since. */
+  anchor(text: string): void
+  /** Folds the blocks that begin on these lines. */
+  fold(lines: readonly number[]): void
+  unfold(lines: LineSpan): void
+  /** Reports the line under the pointer, or 0. Returns the function that stops this. */
+  onPoint(listener: (line: number) => void): () => void
 }
 
 /**
@@ -41,6 +52,8 @@ export interface LineMarks {
 export interface TextEditor {
   /** Whether this is the textarea fallback, which has no highlighting, completion or markers. */
   readonly plain: boolean
+  /** Undefined for the textarea. */
+  readonly surface?: NoteSurface
   show(tab: Tab): void
   text(): string
   cursor(): Cursor

@@ -8,7 +8,7 @@ import { compareText } from '../../../std/go-text'
 import { groupBy } from '../../../std/group-by'
 import { childAt } from '../../../std/plain-object'
 import type { CallOrigin } from '../../session/owners/features'
-import type { Draft } from '../../session/work/editor-link'
+import { type Draft, lineOf } from '../../session/work/editor-link'
 import { isSystemNamespace } from '../objects/system-namespaces'
 import { callLabel, callLinks, changeOf, type searchCalls, standInsOf } from './calls'
 import type { AppGraph, GraphEdge, GraphNode } from './graph'
@@ -179,13 +179,13 @@ function edgesOf(
   drafts: ReadonlyMap<string, Draft>,
 ): GraphEdge[] {
   let searches = 0
-  const lineOf = ({ id, path }: CallOrigin) => drafts.get(id)?.fieldLines?.[path.join('.')]
+  const originLine = ({ id, path }: CallOrigin) => lineOf(drafts.get(id), path)
   const fromSource = groupBy([...planned.values()], ({ source, relation }) => source.id + relation)
   const callFields = ({ call, origin }: Link, written: Link | undefined) =>
     call && {
       call,
       label: callLabel(call),
-      origin: origin && { ...origin, line: lineOf(origin) },
+      origin: origin && { ...origin, line: originLine(origin) },
       afterApply: changeOf(call, written?.call),
     }
   /** `written` is the same link in the editor's text. Undefined if the text doesn't have it. */
@@ -222,7 +222,8 @@ function edgesOf(
       misspelled: mistake.misspelled,
       nearMatch:
         match || isUnapplied || searches > NEAR_MATCHES_MAX ? undefined : mistake.suggest?.(),
-      line: written?.mistake && lineOf(written.origin ?? { id: from, path: written.mistake.path }),
+      line:
+        written?.mistake && originLine(written.origin ?? { id: from, path: written.mistake.path }),
       subject: { kind: 'graph', key: to } as const,
     }
     return { ...edge, problem }

@@ -1,7 +1,6 @@
 // The calls of stand-in workloads, as links of the graph.
 import type { ConfigMap, Container, Secret } from '../../../api/generated/core-v1'
 import { type KubeObject, splitKey } from '../../../api/object'
-import { typeOf } from '../../../explain/references/object-type'
 import { templateOf } from '../../../explain/references/pod-template'
 import { itemsAt } from '../../../explain/references/reference'
 import { callsAnnotation } from '../../../lab/calls/annotation'
@@ -18,8 +17,6 @@ import { missingObject, missingPart } from './mistakes'
 import { idOf, nodeId, type ObjectName } from './node-id'
 import type { Entry, ObjectIndex } from './object-index'
 
-const SOURCE_FIELDS = ['env', 'envFrom', 'command', 'args', 'volumeMounts'] as const
-
 export function annotationPath(workload: KubeObject, key = callsAnnotation): FieldPath {
   return [...(templateOf(workload)?.path ?? []), 'metadata', 'annotations', key]
 }
@@ -28,20 +25,6 @@ export function annotationPath(workload: KubeObject, key = callsAnnotation): Fie
 export function standInsOf(object: KubeObject | undefined): readonly [Container, FieldPath][] {
   const { spec, path = [] } = (object && templateOf(object)) ?? {}
   return itemsAt(spec?.containers, ...path, 'spec', 'containers').filter(([one]) => isStandIn(one))
-}
-
-/** Returns the fields of an object that can be a call's origin. */
-export function originPaths(object: KubeObject): readonly FieldPath[] {
-  if (typeOf(object) === 'ConfigMap') {
-    return Object.keys((object as ConfigMap).data ?? {}).map((key) => ['data', key])
-  }
-  return standInsOf(object).flatMap(([container, at]) => [
-    annotationPath(object),
-    [...at, 'image'],
-    ...SOURCE_FIELDS.flatMap((field) =>
-      itemsAt<unknown>(container[field], ...at, field).map(([, path]) => path),
-    ),
-  ])
 }
 
 export interface FoundCall {

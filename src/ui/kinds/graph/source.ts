@@ -28,11 +28,11 @@ import { structureOf } from './structure'
 import { hostOf, type ObjectsByUid } from './workloads'
 
 export interface GraphSource {
-  /** The editor always publishes its drafts while this has a subscriber. */
+  /** Subscribing to it lists the kinds that the page doesn't watch otherwise. */
   readonly graph: Derived<AppGraph>
-  /** The same as `graph`, but subscribing to it has no effect on the editor. */
+  /** The same as `graph`, but subscribing to it lists nothing. */
   readonly observed: Derived<AppGraph>
-  /** The graph without observed calls. Subscribing to it has no effect on the editor. */
+  /** The graph without observed calls. Subscribing to it lists nothing. */
   readonly declared: Derived<AppGraph>
   /** The IDs of the nodes that show the objects in focus, and those that the focus names. */
   readonly focused: Derived<{ readonly [set in 'all' | 'named']: readonly string[] }>
@@ -51,7 +51,7 @@ export const graphOf = perSession((session): GraphSource => {
   const { page, cluster } = session
   const view = viewStore(page)
   const showSystem = deriveAsIs([view], () => view.getState().showSystem)
-  const { drafts, cursorLine, viewers } = editorLinkOf(session)
+  const { drafts, cursorLine } = editorLinkOf(session)
   const { nodes: _nodes, events: _events, volumeAttachments: _attachments, ...rest } = cluster
   const tables = Object.values<unknown>(rest).filter(
     (table): table is ObjectTable => table instanceof ObjectTable,
@@ -126,12 +126,7 @@ export const graphOf = perSession((session): GraphSource => {
       },
       subscribe(listener) {
         reflectOtherKinds(session)
-        const unsubscribe = graph.subscribe(listener)
-        viewers.set(viewers.get() + 1)
-        return () => {
-          unsubscribe()
-          viewers.set(viewers.get() - 1)
-        }
+        return graph.subscribe(listener)
       },
     },
     observed: graph,

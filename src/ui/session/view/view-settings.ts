@@ -10,6 +10,7 @@ const NAMES = [
   'tablesOpen',
   'announces',
   'isAuto',
+  'lineNotes',
   'vimKeys',
   'singleKeys',
 ] as const

@@ -13,8 +13,22 @@ export interface Draft {
   readonly lines?: { readonly first: number; readonly last: number } | undefined
   /** The index of its YAML document, and its path in a List. Undefined if `lines` is. */
   readonly place?: { readonly document: number; readonly path: readonly (string | number)[] }
-  /** The lines of the fields that refer to other objects, by their path joined with dots. */
+  /** The lines of its fields, by their path joined with dots. */
   readonly fieldLines?: { readonly [path: string]: number | undefined }
+  /** The object as it is written, with its namespace, and the whole text. Undefined if `lines` is. */
+  readonly manifest?: KubeObject
+  readonly text?: string
+  /** The path of its file in an app. Undefined for a lone tab, and for generated objects. */
+  readonly file?: string | undefined
+}
+
+/** Returns the line of a field, of its nearest parent, or else of the object. Undefined without lines. */
+export function lineOf(
+  draft: Draft | undefined,
+  path: readonly (string | number)[],
+): number | undefined {
+  if (path.length === 0) return draft?.lines?.first
+  return draft?.fieldLines?.[path.join('.')] ?? lineOf(draft, path.slice(0, -1))
 }
 
 /** An edit of the active tab that replaces a misspelled word or selector. */
@@ -29,8 +43,6 @@ export interface Correction {
 export type Incoming = readonly object[] | string
 
 export const editorLinkOf = perSession(() => ({
-  /** The number of subscribers to the graph. Without any, the first example has no drafts. */
-  viewers: new MutableSource(0),
   drafts: new MutableSource<readonly Draft[]>([]),
   corrections: new MutableSource<readonly Correction[]>([]),
   /** The objects that the editor is applying, which may be invalid. */

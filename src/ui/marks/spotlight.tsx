@@ -4,12 +4,17 @@ import type { Subject } from '../session/subject'
  * Outlines subjects on the stage with a CSS rule for their `data-subject`. The rule works in every
  * arrangement and across re-renders, without any support from the stage.
  */
-export function Spotlight({ subjects }: { readonly subjects: readonly Subject[] }) {
+export function Spotlight({
+  subjects,
+  width = 4,
+}: {
+  subjects: readonly Subject[]
+  width?: number
+}) {
   if (subjects.length === 0) return null
   const selectors = subjects.map(
     ({ kind, key }) => `[data-subject="${CSS.escape(`${kind}:${key}`)}"]`,
   )
-  return <style>{`.stage-panel :is(${selectors.join()}) { ${OUTLINE} }`}</style>
+  const outline = `outline: ${width}px solid var(--accent); outline-offset: 1px`
+  return <style>{`.stage-panel :is(${selectors.join()}) { ${outline} }`}</style>
 }
-
-const OUTLINE = 'outline: 4px solid var(--accent); outline-offset: 1px;'

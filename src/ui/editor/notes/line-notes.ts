@@ -1,0 +1,169 @@
+// Decides what the editor notes beside each line: what is, why it isn't, and what Apply will do.
+import { type KubeObject, splitKey } from '../../../api/object'
+import { isAlarm } from '../../../lab/diagnosis/alarms'
+import {
+  type Diagnosis,
+  type Entry,
+  type FieldPath,
+  objectId,
+  type State,
+} from '../../../lab/diagnosis/diagnosis'
+import { longText, problemsOf, shortText } from '../../../lab/diagnosis/text'
+import type { ApplyEffect } from '../../../lab/explanations/apply-effect'
+import { groupBy } from '../../../std/group-by'
+import { fieldOf } from '../../../std/plain-object'
+import { formatCount } from '../../base/words'
+import { entryFor } from '../../kinds/cluster/diagnosis'
+import { type Draft, lineOf } from '../../session/work/editor-link'
+import { driftOf } from './drift'
+
+/** The types of notes. A line shows the first that it has. */
+export const NOTE_TYPES = [
+  'refusal',
+  'mistake',
+  'edit',
+  'cause',
+  'warning',
+  'drift',
+  'state',
+] as const
+
+export interface LineNote {
+  readonly line: number
+  readonly type: (typeof NOTE_TYPES)[number]
+  readonly state: State | 'edited'
+  readonly text: string
+  /** What pointing at the note adds: sentences, Kubernetes' own message, and a command that shows it. */
+  readonly detail?: string | undefined
+  readonly message?: string | undefined
+  readonly command?: string | undefined
+}
+
+/** An object of the text, and what the cluster has of it. */
+export interface NotedObject {
+  readonly draft: Draft
+  /** Undefined if the object doesn't exist, or the page doesn't list its kind. */
+  readonly live?: KubeObject | undefined
+  readonly effects?: readonly ApplyEffect[] | undefined
+  /** The ready endpoints of a Service. Undefined for other kinds, and if they aren't known. */
+  readonly endpoints?: number | undefined
+  /** The completed and the wanted pods of a Job. */
+  readonly completions?: readonly [done: number, wanted: number] | undefined
+}
+
+type FieldNote = Omit<LineNote, 'line'> & { readonly path: FieldPath }
+
+export const isProblem = ({ type, state }: LineNote): boolean =>
+  type === 'refusal' || (state === 'stuck' && type !== 'state')
+
+/** Returns at most one note for each line. `mistakes` are those that the text shows by itself. */
+export function lineNotes(
+  objects: readonly NotedObject[],
+  diagnosis: Diagnosis,
+  mistakes: readonly LineNote[] = [],
+): readonly LineNote[] {
+  const causes = groupBy(problemsOf(diagnosis).filter(isAlarm), ({ source, id }) =>
+    source?.type === 'object' ? objectId(source.object) : source ? '' : id,
+  )
+  const notes = objects.flatMap((noted) => {
+    const { draft, live, effects = [] } = noted
+    const { kind = '', metadata } = draft.object
+    const own = causes.get(
+      objectId({ kind, name: metadata.name, namespace: metadata.namespace ?? '' }),
+    )
+    const entry = entryFor(diagnosis, draft.object)
+    const found = [
+      ...effects.map(effectNote),
+      ...(own ?? []).map((cause) => causeNote(cause, noted)),
+      ...(live && draft.manifest ? driftNotes(draft.manifest, live) : []),
+      ...(entry ? [stateNote(entry, noted)] : []),
+    ]
+    return draft.lines
+      ? found.map(({ path, ...note }) => ({ ...note, line: lineOf(draft, path)! }))
+      : []
+  })
+  const rank = ({ type }: LineNote) => NOTE_TYPES.indexOf(type)
+  const sorted = [...mistakes, ...notes].sort((a, b) => a.line - b.line || rank(a) - rank(b))
+  return [...groupBy(sorted, ({ line }) => line).values()].map(([first, second]) =>
+    // A broken reference that is applied has Kubernetes' message too.
+    first!.type === 'mistake' && second?.type === 'cause' ? { ...second, ...first! } : first!,
+  )
+}
+
+const effectNote = ({ isRefused, ...effect }: ApplyEffect): FieldNote => ({
+  ...effect,
+  type: isRefused ? 'refusal' : 'edit',
+  state: 'edited',
+})
+
+function driftNotes(manifest: object, live: KubeObject): readonly FieldNote[] {
+  return driftOf(manifest, live).map(({ path, desired, live: value }) => ({
+    path,
+    type: 'drift',
+    state: 'edited',
+    text: `the cluster has ${value}`,
+    detail: `This field was changed in the cluster. Apply changes it back to ${desired}.`,
+  }))
+}
+
+/** A note has no countdown, so that it changes only with the diagnosis. */
+const detailOf = (entry: Entry) => longText(entry, Number.POSITIVE_INFINITY)
+
+function kubectlLine(
+  verb: string,
+  { kind, name, namespace }: NonNullable<Entry['object']>,
+): string {
+  const scope = namespace && namespace !== 'default' ? ` -n ${namespace}` : ''
+  return `kubectl ${verb} ${kind.toLowerCase()}/${name}${scope}`
+}
+
+function causeNote(entry: Entry, { draft, live }: NotedObject): FieldNote {
+  const { state, source, message, pod, object } = entry
+  const subject = pod ? { kind: 'Pod', ...splitKey(pod) } : object
+  return {
+    path: source?.type === 'object' ? pathInText(source.field, live, draft.manifest) : ['kind'],
+    type: 'cause',
+    state,
+    text: shortText(entry),
+    detail: detailOf(entry),
+    message,
+    command: subject && kubectlLine('describe', subject),
+  }
+}
+
+/** Finds a live object's named list items in the text, where they can have other positions. */
+function pathInText([key, ...rest]: FieldPath, live: unknown, written: unknown): FieldPath {
+  if (key === undefined) return []
+  const childOf = (parent: unknown, at: string | number): unknown =>
+    Array.isArray(parent) ? parent[at as number] : fieldOf(parent, `${at}`)
+  const name = fieldOf(childOf(live, key), 'name')
+  const isMoved = Array.isArray(written) && name && fieldOf(childOf(written, key), 'name') !== name
+  const found = isMoved ? written.findIndex((item) => fieldOf(item, 'name') === name) : key
+  return [found, ...pathInText(rest, childOf(live, key), childOf(written, found))]
+}
+
+function stateNote(entry: Entry, noted: NotedObject): FieldNote {
+  const field = entry.type === 'service' ? 'selector' : 'replicas'
+  return {
+    path: noted.draft.fieldLines?.[`spec.${field}`] ? ['spec', field] : ['kind'],
+    type: 'state',
+    state: entry.state,
+    text: stateText(entry, noted),
+    detail: detailOf(entry),
+    command: entry.object && kubectlLine('get', entry.object),
+  }
+}
+
+function stateText(entry: Entry, { endpoints, completions }: NotedObject): string {
+  const { state, counts, object, cause } = entry
+  if (state === 'unknown') return 'unknown'
+  if (completions) return `${completions.join(' of ')} done`
+  if (endpoints !== undefined)
+    return endpoints ? formatCount(endpoints, 'endpoint') : 'no endpoints'
+  if (!counts || object?.kind === 'CronJob') return shortText(entry) || 'applied'
+  if (object?.kind === 'Pod' && counts.wanted === 0) return 'done'
+  if (state === 'stuck' && cause?.type === 'podsLost' && counts.lost === 0) return shortText(entry)
+  const { ready, starting, lost } = counts
+  const rest = starting && `${starting} ${state === 'stuck' ? 'not ready' : 'starting'}`
+  return [`${ready} ready`, lost ? `${lost} lost` : rest].filter(Boolean).join(' · ')
+}

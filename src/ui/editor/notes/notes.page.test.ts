@@ -1,0 +1,55 @@
+import { expect, it, vi } from 'vitest'
+import { withoutAddOns } from '../../../lab/spec/spec'
+import { web } from '../../../testing/page/manifests'
+import { renderPage } from '../../../testing/page/page'
+import { setExercise } from '../../session/teaching/spoilers'
+
+const spec = { ...withoutAddOns, masters: 1 }
+const manifest = web(3, 'nginx:1.27')
+
+it('notes the state, an edit and a cause, but nothing stale and nothing in an exercise', async () => {
+  const page = await renderPage({ spec })
+  const shows = (...texts: string[]) =>
+    page.shows(() => expect(page.texts('line-note')).toEqual(texts))
+  await page.apply(manifest)
+  await page.settle()
+  await shows('3 ready', '3 endpoints')
+  const send = vi.spyOn(page.session.engine.transport, 'send')
+  await page.write(web(3, 'ngnix'))
+  await shows('3 ready', 'replaces 3 pods', '3 endpoints')
+  // Even a dry run would reach webhooks and the audit log.
+  expect(send).not.toHaveBeenCalled()
+  await page.apply(web(3, 'ngnix'))
+  await page.advance('30s')
+  await shows('3 ready · 1 not ready', 'image not found', '3 endpoints')
+  expect(page.text('manifest')).toMatch(/kubectl describe pod\/web-/)
+  await page.write(web(3, '[ngnix'))
+  await shows('3 endpoints')
+  expect(page.has('left-object')).toBe(false)
+  await page.write(web(4, 'ngnix'))
+  setExercise(page.owner, 0)
+  await shows()
+})
+
+it('offers to delete an object that left the text, and shows a typed object in Details', async () => {
+  const page = await renderPage({ spec })
+  await page.apply(manifest)
+  await page.settle()
+  await page.shows(() => expect(page.texts('line-note')).toContain('3 endpoints'))
+  await page.write(manifest.split('---')[0]!)
+  await page.shows(() => expect(page.text('left-object')).toContain('Service web left this text'))
+  await page.click(page.role('button', 'Delete it'))
+  await page.until(() =>
+    expect([page.has('service'), page.has('left-object')]).toEqual([false, false]),
+  )
+
+  await page.command({
+    type: 'typeLine',
+    session: 'a',
+    line: 'kubectl create deploy typo --image=ngnix',
+  })
+  await page.click(await page.until(() => page.role('button', 'Show the line')))
+  await page.shows(() =>
+    expect(page.role('tab', 'YAML').getAttribute('aria-selected')).toBe('true'),
+  )
+})
