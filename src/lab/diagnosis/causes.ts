@@ -291,7 +291,7 @@ const schedulingCauses = {
     `No scheduler with the name ${name} has taken the pod.`,
   ],
   tooLittle: (need: { resource: string; requested: string; free: string }) => [
-    `too little ${need.resource}`,
+    `asks too much ${need.resource}`,
     `A pod's request for ${need.resource} is ${need.requested}, but no node has more than ${need.free} left.`,
   ],
   noNodeLabel: ({ label }: { label: string }) => [

@@ -3,7 +3,6 @@
 import { Suspense, useEffect, useRef, useState } from 'react'
 import { textAt } from '../../lab/explanations/caption'
 import { type ActionReport, endOfLine, fitLine, wordingOf } from '../../lab/explanations/result'
-import type { StepObject } from '../../sim/causes'
 import { lazyComponent } from '../base/lazy-component'
 import { SECOND } from '../base/time'
 import { useNews } from '../commands/news'
@@ -26,7 +25,6 @@ import { type Message, Offer } from '../session/view/offer'
 import { showDetails } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { NoticeOffer } from './offers'
-import { useFoundField } from './use-found-field'
 
 /** After this long, a caption or a good result makes way for other messages. */
 const READING_TIME_MS = 5000
@@ -70,9 +68,6 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
   const isFine = report?.tone === 'good' || report?.tone === 'plain'
   const isRead = useIsRead(`${report?.step} ${isFine}`)
   const source = report?.source
-  const field = useFoundField(
-    source && { id: nodeId({ ...source.object, type: source.object.kind }), path: source.field },
-  )
   const offer = (message: Message, key = message.id) => <Offer key={key} {...message} isSilent />
   const list = (texts: readonly string[]) =>
     texts
@@ -88,10 +83,11 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
       endOfLine,
       ...report.more,
     ])
-    const action = source && {
-      label: 'Show the line',
-      run: field?.show ?? (() => showYaml(session, source.object)),
-    }
+    const action = source &&
+      session.page.features.editor && {
+        label: 'Show the line',
+        run: () => showLine(session, source),
+      }
     const id = isOpen && tone !== 'bad' ? 'action-progress' : 'result'
     const { subjects } = activityOf(session).captions().findLast(isInput) ?? {}
     return [
@@ -118,11 +114,12 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
 }
 
 /** An object that no file has, such as one from the terminal or a chart, opens in Details. */
-async function showYaml(session: Session, object: StepObject): Promise<void> {
+async function showLine(session: Session, { object, field }: NonNullable<ActionReport['source']>) {
+  const id = nodeId({ ...object, type: object.kind })
+  const found = await session.page.features.editor?.findOrigin({ id, path: field })
+  if (found) return found.show()
   const { graphOf } = await import('../kinds/graph/source')
-  const live = graphOf(session)
-    .objectOf(nodeId({ ...object, type: object.kind }))
-    .get()
+  const live = graphOf(session).objectOf(id).get()
   inspectorTabStore(session).getState().show('yaml')
   showDetails(
     session.page,

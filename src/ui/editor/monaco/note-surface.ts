@@ -21,7 +21,7 @@ export function createNoteSurface(editor: Editor): NoteSurface {
   /** The lines that the user has edited since `anchor` last got the editor's text, the oldest edit first. */
   let edits: (LineSpan & { readonly shift: number })[] = []
   let isAnchored = false
-  let frame = 0
+  let [frame, cursorLine] = [0, 0]
   /** Undefined if the line was edited. */
   const currentLine = ({ dataset }: HTMLElement) =>
     edits.reduce<number | undefined>(
@@ -34,7 +34,9 @@ export function createNoteSurface(editor: Editor): NoteSurface {
     cancelAnimationFrame(frame)
     frame = requestAnimationFrame(layOut)
   }
-  editor.onDidScrollChange(schedule)
+  editor.onDidScrollChange(
+    (event) => (event.scrollTopChanged || event.scrollLeftChanged) && schedule(),
+  )
   editor.onDidLayoutChange(schedule)
   editor.onDidChangeHiddenAreas(schedule)
   editor.onDidChangeModel(() => {
@@ -68,7 +70,8 @@ export function createNoteSurface(editor: Editor): NoteSurface {
   editor.onDidChangeCursorPosition(({ source, position: { lineNumber } }) => {
     const isOnTitle = element.querySelector(`[data-folded][data-line="${lineNumber}"]`)
     if (source === 'mouse' && isOnTitle) unfold({ first: lineNumber })
-    if (element.querySelector('[data-folded]')) schedule()
+    if (lineNumber !== cursorLine) schedule()
+    cursorLine = lineNumber
   })
   // Monaco would take the focus, and move its cursor.
   for (const type of ['pointerdown', 'mousedown', 'touchstart', 'touchend'])
@@ -129,7 +132,8 @@ function layOutNotes(
     // Notes out of view wait at the edges, where they need no new style as the text scrolls.
     item.style.transform = `translateY(${Math.min(height, Math.max(-font.lineHeight, top))}px)`
     let shown = line
-    while (shown > 1 && topOf(shown - 1) === top) shown -= 1
+    while (top >= -font.lineHeight && top <= height && shown > 1 && topOf(shown - 1) === top)
+      shown -= 1
     if (rank(item) < 0) {
       const isFolded = shown === line && line !== cursorLine && topOf(line + 1) === top
       if (item.toggleAttribute('data-folded', isFolded))

@@ -75,8 +75,9 @@ export function lineNotes(
     const found = [
       ...effects.map(effectNote),
       ...(own ?? []).map((cause) => causeNote(cause, noted)),
-      ...(live && draft.manifest ? driftNotes(draft.manifest, live) : []),
-      ...(entry ? [stateNote(entry, noted)] : []),
+      ...(live && draft.manifest && !entry?.counts?.lost ? driftNotes(draft.manifest, live) : []),
+      // A Service's selector may be right, although another of its lines isn't.
+      ...(entry && (entry.counts || !own) ? [stateNote(entry, noted)] : []),
     ]
     return draft.lines
       ? found.map(({ path, ...note }) => ({ ...note, line: lineOf(draft, path)! }))

@@ -97,10 +97,17 @@ function useFolding(
   const session = useSession()
   const isApplying = useValue(editorLinkOf(session).applying).length > 0
   const broken = notes.filter(isProblem).flatMap(({ line }) => draftAt(drafts, line) ?? [])
+  const showProblem = useEffectEvent(() => {
+    const line = notes.find(isProblem)?.line
+    const isEditing = editorLinkOf(session).cursorLine.get() !== undefined
+    if (line && !isEditing) editor.reveal({ first: line, last: line })
+  })
   const opened = useRef<readonly string[]>([])
   useEffect(() => {
-    for (const { object, lines } of broken)
-      if (!opened.current.includes(idOf(object))) editor.surface?.unfold(lines!)
+    const fresh = broken.filter(({ object }) => !opened.current.includes(idOf(object)))
+    for (const { lines } of fresh) editor.surface?.unfold(lines!)
+    // Monaco unfolds asynchronously.
+    if (fresh[0] && !opened.current[0]) requestAnimationFrame(() => showProblem())
     opened.current = broken.map(({ object }) => idOf(object))
   })
   const fold = useEffectEvent((own: readonly Draft[]) => {
@@ -119,6 +126,7 @@ function useFolding(
   useEffect(() => {
     if (isApplying) fold(drafts.filter(({ lines }) => lines))
   }, [isApplying, drafts])
+  useEffect(() => (isApplying ? () => showProblem() : undefined), [isApplying])
 }
 
 /** Outlines the object under the pointer on the stage. */

@@ -22,7 +22,7 @@ it('predicts in the present and the past, without changing or replaying the run'
   }
   for (const spec of [null, 'x', [1], { template: { spec: { containers: [null] } } }]) {
     const broken = objectsOf(edited).map((object) => ({ ...object, spec }))
-    expect(await predictApply(past, broken)).toMatchObject([[{}], [{}]])
+    expect((await predictApply(past, broken)).map(([first]) => first)).toMatchObject([{}, {}])
   }
   await page.wait()
   expect((await page.session.engine.lab.state()).traceHash).toBe(traceHash)

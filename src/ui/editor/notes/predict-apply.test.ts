@@ -99,6 +99,13 @@ it.each<[string, string, string, object, object, (string | object)?]>([
   ['the autoscaler decides the count', '+0 -0', D, {}, five, 'autoscale deploy/$ --max=3'],
   ['adds 2 pods, if the quota allows', '+1 -0', D, {}, five, 'create quota q --hard=pods=4'],
   ['will be refused: immutable', '+0 -0', D, {}, { 'spec.selector.matchLabels.app': 'x' }],
+  [
+    'will be refused: invalid; not applied',
+    '+0 -0',
+    D,
+    {},
+    { [REPLICAS]: -1, 'spec.selector.matchLabels.app': 'x' },
+  ],
   ['will be refused: unknown field', '+0 -0', D, {}, { 'spec.replica': 1 }],
   ['will be refused: invalid', '+0 -0', D, {}, { [REPLICAS]: 'x' }],
   ['will be refused: immutable', '+0 -0', 'Job', job, image()],

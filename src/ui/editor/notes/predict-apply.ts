@@ -79,7 +79,12 @@ function predictUpdate(
   // A real cluster's version may have other fields and rules.
   if (refusal && isCertain && !attachment) {
     const effect = refusalEffect(refusal, fields)
-    return [{ ...effect, path: writtenPart(manifest, effect.path) }]
+    const others = fields
+      .filter((path) => path !== effect.path)
+      .map((path) => ({ path, ...UNKNOWN }))
+    return [effect, ...others]
+      .slice(0, EFFECTS_MAX)
+      .map((one) => ({ ...one, path: writtenPart(manifest, one.path) }))
   }
   const isKnown =
     isCertain &&
@@ -111,8 +116,15 @@ function refusalEffect(
   fields: readonly FieldPath[],
 ): ApplyEffect {
   const unknownField = /unknown field "([^"]+)"/.exec(message)?.[1]
-  const blamed = (unknownField ?? details?.causes?.[0]?.field ?? '').replace(/\[(.*?)\]/g, '.$1')
-  const isImmutable = /immutable|may not change|updates to statefulset spec/.test(message)
+  const dotted = (field = '') => field.replace(/\[(.*?)\]/g, '.$1')
+  const { causes = [] } = details ?? {}
+  const cause =
+    causes.find(({ field }) => fields.some((one) => one.join('.').startsWith(dotted(field)))) ??
+    causes[0]
+  const blamed = dotted(unknownField ?? cause?.field)
+  const isImmutable = /immutable|may not change|updates to statefulset spec/.test(
+    cause?.message ?? message,
+  )
   const reason = unknownField ? 'unknown field' : isImmutable ? 'immutable' : 'invalid'
   const suspects =
     fields.length === 1 ? fields : fields.filter((field) => field.join('.').startsWith(blamed))

@@ -7,6 +7,7 @@ import { keyOf } from '../../../api/object'
 import { jsonEqual } from '../../../std/json-equal'
 import { diagnosisOf } from '../../kinds/cluster/diagnosis'
 import { viewsOf } from '../../kinds/cluster/views'
+import { expiredJobsOf } from '../../kinds/graph/expired-jobs'
 import { idOf } from '../../kinds/graph/node-id'
 import { graphOf } from '../../kinds/graph/source'
 import { lastApplied } from '../../kinds/objects/last-applied'
@@ -104,14 +105,20 @@ export function useLineNotes(
 ): readonly LineNote[] {
   const session = useSession()
   const objects = useValue(liveObjectsOf(session))
+  // A Job that was removed after its TTL has been applied.
+  const expired = useValue(expiredJobsOf(session))
   const noted = useMemo(
     () =>
       drafts.map((draft): NotedObject => {
         const [live, known] = [objects.get(idOf(draft.object)), predictions.get(idOf(draft.object))]
         const holds = known?.live === live && jsonEqual(known?.draft.manifest, draft.manifest)
-        return { draft, live, effects: holds ? known?.effects : undefined }
+        return {
+          draft,
+          live,
+          effects: holds && !expired.includes(idOf(draft.object)) ? known?.effects : undefined,
+        }
       }),
-    [drafts, objects, predictions],
+    [drafts, objects, predictions, expired],
   )
   return useDerived(() => {
     const diagnosis = notedDiagnosisOf(session)

@@ -37,6 +37,9 @@ export function entryFor(
 /** A card's few words for an entry that is stuck. Undefined for any other. */
 export function stuckText(entry: Entry | undefined): string | undefined {
   if (entry?.state !== 'stuck') return undefined
+  // A caller's card must not read as if it had its callee's mistake.
+  const isCaller = entry.counts && /^(service|deployment|statefulset)\//.test(entry.via ?? '')
+  if (isCaller) return `needs ${entry.via?.split('/').at(-1)}`
   return entry.counts?.old && entry.cause?.type !== 'podsLost' ? 'update stuck' : shortText(entry)
 }
 

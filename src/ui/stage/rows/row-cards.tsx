@@ -75,7 +75,7 @@ export function RowCards() {
                 )}
               >
                 <p className="row-note" data-tone={chip.tone}>
-                  <KindIcon kind={chip.kind} /> {chip.stuck ?? chip.note.slice(2)}
+                  ← {chip.stuck ?? chip.note.slice(2)}
                 </p>
               </Card>
             )}
