@@ -1,6 +1,6 @@
 import type { Job } from '../../../api/generated/batch-v1'
 import { keyOf } from '../../../api/object'
-import type { Session } from '../../session/owners/session'
+import { perSession } from '../../session/owners/stores'
 import { type Derived, derive } from '../../session/sources/derive'
 import { editorLinkOf } from '../../session/work/editor-link'
 import { idOf } from './node-id'
@@ -9,7 +9,7 @@ import { idOf } from './node-id'
  * Derives the IDs of the editor's Jobs that ran, and that `ttlSecondsAfterFinished` then removed. Their
  * events show that they ran, also after a reload.
  */
-export function expiredJobsOf(session: Session): Derived<readonly string[]> {
+export const expiredJobsOf = perSession((session): Derived<readonly string[]> => {
   const { drafts } = editorLinkOf(session)
   const { jobs, events } = session.cluster
   const hasRun = ({ metadata }: Job) =>
@@ -24,4 +24,4 @@ export function expiredJobsOf(session: Session): Derived<readonly string[]> {
       .filter((job) => !jobs.get(keyOf(job)) && (before.includes(idOf(job)) || hasRun(job)))
       .map(idOf),
   )
-}
+})
