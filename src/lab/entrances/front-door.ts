@@ -1,13 +1,15 @@
 // Guesses which Service an app's users open, and which paths their browsers then call.
+
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import { serviceSelects } from '../../api/machinery/service-selector'
+import { toolNames, wordsIn } from '../calls/products'
 import { isOtherProtocol } from '../calls/protocol-ports'
 import { hasToolName } from './side-tools'
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 
-const TOOL_SCORE = -4
+export const TOOL_SCORE = -4
 /** Low enough that an exposed gRPC Service ranks below a site that isn't exposed. */
 export const GRPC_SCORE = -7
 
@@ -19,12 +21,8 @@ export const isGrpcPort = (port: ServicePort | undefined): boolean =>
 
 /** What a word in a Service's name adds to its rank. The first group that has one of its words counts. */
 const NAME_SCORES: readonly (readonly [ReadonlySet<string>, number])[] = [
-  [
-    words(`admin adminer alertmanager debug exporter flower grafana jaeger kafdrop kafka kibana
-    mailhog management metrics mongo monitoring pgadmin pgadmin4 phpmyadmin prometheus
-    rabbitmq redis swagger zipkin`),
-    TOOL_SCORE,
-  ],
+  [words('admin debug exporter management metrics monitoring'), TOOL_SCORE],
+  [new Set([...toolNames, ...wordsIn('backOffice')]), TOOL_SCORE],
   [words('client front frontend site storefront ui web webapp webui website www'), 2],
   [words('edge gateway nginx proxy'), 1],
   [words('api back backend dashboard express internal report result results stats worker'), -1],

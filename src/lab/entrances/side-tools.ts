@@ -1,23 +1,15 @@
 // Recognizes monitoring and admin tools, which run beside an app without being part of it.
+import { toolNames, wordsIn } from '../calls/products'
 import { matchesImage, shortRepository } from '../calls/stand-in-images'
 
-/** Names of products, and of kinds of tools, that no part of an app has. */
-const toolNames = `adminer akhq alertmanager cadvisor cloudbeaver fluent-bit fluentd grafana jaeger
-  kafdrop kafka-ui kiali kibana kube-state-metrics kubernetes-dashboard load-gen load-generator
-  load-test loadgen loadgenerator loadtest locust mailhog mailpit mongo-express mongoexpress
-  opentelemetry-collector otel-collector otelcol pgadmin pgadmin4 pgweb phpmyadmin prometheus promtail
-  pushgateway redis-commander redisinsight swagger-ui zipkin`.split(/\s+/)
 /** An app may have an exporter of its own, such as `pdf-exporter`. */
-const exporter =
-  '(blackbox|elasticsearch|jmx|kafka|memcached|metrics|mongo(db)?|mysqld?|nginx|node|postgres(ql)?|rabbitmq|redis|statsd)-exporter'
+const exporter = `(${wordsIn('exporters').join('|')})-exporter`
 const toolPattern = `(^|-)(${[...toolNames, exporter].join('|')})`
 /** The tool must end the name, because `prometheus-demo-api` is an app. */
 const toolName = new RegExp(
   `${toolPattern}(-(agent|collector|contrib|deployment|headless|master|operator|query|server|service|svc|ui|worker))*$`,
 )
-const toolImages = `grafana/alloy grafana/grafana* grafana/k6 grafana/loki grafana/tempo
-  jaegertracing/all-in-one mher/flower openzipkin/zipkin* prom/* prometheuscommunity/*
-  quay.io/prometheus/* quay.io/prometheuscommunity/*`.split(/\s+/)
+const toolImages = wordsIn('toolImages')
 
 export const hasToolName = (name: string): boolean => toolName.test(name)
 

@@ -3,6 +3,7 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { isImageReference } from '../../api/machinery/image-reference'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
+import { wordsIn } from '../../lab/calls/products'
 import { registryTrouble } from '../../lab/commands/registries'
 import { editDistance } from '../../std/closest-word'
 import { formatCommandLine } from '../../std/command-line'
@@ -23,8 +24,7 @@ import {
 const privateError =
   /pull access denied|access to the resource is denied|no such host|connection refused/
 
-const popularImages =
-  'alpine busybox httpd mariadb mongo mysql nginx postgres python redis ubuntu'.split(' ')
+const popularImages = wordsIn('popular')
 
 /** Whether an image, such as `ngnix:1.27`, is one letter away from a popular one. */
 const isTypo = (image: string): boolean =>

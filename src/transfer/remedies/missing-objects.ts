@@ -1,7 +1,9 @@
 // The objects that an app's README creates by hand: Secrets, claims and the like.
+
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, PodSpec } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
+import { products, splitWords } from '../../lab/calls/products'
 import { editDistance } from '../../std/closest-word'
 import { groupBy } from '../../std/group-by'
 import { configReferences } from '../copy/config-references'
@@ -20,11 +22,11 @@ const placeholder = 'placeholder'
 const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
 
 /** The variable without which a database doesn't start, for a Secret whose keys no manifest names. */
-const requiredVariables: readonly (readonly [image: RegExp, name: string])[] = [
-  [/(^|\/)(postgres|postgresql|postgis)(:|$)/, 'POSTGRES_PASSWORD'],
-  [/(^|\/)mysql(:|$)/, 'MYSQL_ROOT_PASSWORD'],
-  [/(^|\/)mariadb(:|$)/, 'MARIADB_ROOT_PASSWORD'],
-]
+const requiredVariables = products
+  .flatMap(({ requires = {} }) => Object.entries(requires))
+  .map(
+    ([name, images]) => [new RegExp(`(^|/)(${splitWords(images).join('|')})(:|$)`), name] as const,
+  )
 
 export function missingObjectObstacles(app: App): readonly Obstacle[] {
   return [...configObstacles(app), ...claimObstacles(app), ...admissionObstacles(app)]

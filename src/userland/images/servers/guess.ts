@@ -1,3 +1,4 @@
+import { wordsIn } from '../../../lab/calls/products'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
@@ -15,11 +16,7 @@ const startMillis = 200
 const commonPorts = [80, 3000, 4000, 5000, 8000, 8080, 9000]
 
 const heavyStartCpuMillis = 2_000
-const heavyNames: ReadonlySet<string> = new Set(
-  `activemq cassandra clickhouse elasticsearch flink gradle java jboss jdk jenkins jetty jre kafka
-  keycloak liberty mariadb mongodb mssql mvn mysql nexus3 openjdk opensearch percona postgis
-  postgresql solr spring springboot timescaledb tomcat tomee wildfly zookeeper`.split(/\s+/),
-)
+const heavyNames: ReadonlySet<string> = new Set(wordsIn('slowStart'))
 
 /** Guesses from the command, the image's name and the variables whether a program starts slowly. */
 function isJavaOrDatabase({ args: [command = ''], variables }: Process, image: string): boolean {
