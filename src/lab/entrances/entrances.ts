@@ -1,7 +1,9 @@
 // Finds where visitors can enter a cluster, for the Visitors card and for What if?.
+
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Service } from '../../api/generated/core-v1'
 import type { Ingress } from '../../api/generated/networking-v1'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import { keyOf, splitKey } from '../../api/object'
 import { otherUrlsMax } from '../commands/commands'
 import { isSystemNamespace } from '../spec/system-namespaces'
@@ -14,6 +16,7 @@ import {
   namedHosts,
   nameScore,
   proxiedPathsOf,
+  TOOL_SCORE,
   webPortOf,
 } from './front-door'
 
@@ -106,13 +109,11 @@ const scoreOf = (service = '') => nameScore(splitKey(service).name)
 function entryPointEntrances(tables: EntranceTables, isRanked: boolean): readonly Entrance[] {
   return tables.entryPoints
     .filter(({ address, urls }) => address !== '' && urls.length > 0)
-    .map(({ kind, namespace, name, path, urls, serviceByUrl }) => {
+    .map(({ kind, namespace, name, path, urls, serviceByUrl, secureHosts }) => {
       const key = `${namespace}/${name}`
-      const tls = kind === 'Ingress' ? tables.ingresses.get(key)?.spec?.tls : undefined
       const withScheme = (url: string) => {
         const [host = '', ...rest] = url.split('/')
-        // Plain HTTP to a host with a certificate would only get a redirect.
-        const isSecure = tls?.some(({ hosts }) => hosts?.includes(host))
+        const isSecure = secureHosts?.includes(host)
         return `${isSecure ? 'https' : 'http'}://${host}/${rest.join('/')}`
       }
       const rank = (url: string) =>
@@ -135,6 +136,28 @@ const HOME_SCORE = 3
 /** What an entrance adds to its `nameScore`. The fractions break ties between names. */
 const ENTRANCE_SCORES = { exposed: 3.5, homeRule: 1.5, otherRule: 0.5, called: -0.25 }
 
+/** Below every other Service that a browser could open. */
+const PEER_SCORE = GRPC_SCORE - 1
+
+/** Counts the signs of a Service through which pods find each other. */
+const peerSigns = ({ spec }: Service): number =>
+  Number(spec?.clusterIP === 'None') + Number(spec?.publishNotReadyAddresses === true)
+
+/** Whether the pods behind a Service have another one, which suits their clients better. */
+function isForPeers(service: Service, { services, pods }: AppTables): boolean {
+  if (peerSigns(service) === 0) return false
+  const own = pods.all().filter(({ metadata }) => serviceSelects(service, metadata))
+  return services
+    .all()
+    .filter((other) => peerSigns(other) < peerSigns(service) && isWebService(other))
+    .filter(
+      (other) =>
+        scoreOf(keyOf(other)) > TOOL_SCORE ||
+        webPortOf(other)?.targetPort === webPortOf(service)?.targetPort,
+    )
+    .some((other) => own.some(({ metadata }) => serviceSelects(other, metadata)))
+}
+
 /** Sorts entrances by how likely they are the front door. The app's author exposed it, and named it so. */
 function rankEntrances(
   entrances: readonly Entrance[],
@@ -144,6 +167,7 @@ function rankEntrances(
   const rank = ({ id, from, urls, service: key = '' }: Entrance) => {
     const service = tables.services.get(key)
     if (service && id.startsWith('Service') && !isWebService(service)) return -Number.MAX_VALUE
+    if (service && from === 'outside' && isForPeers(service, tables)) return PEER_SCORE
     const isHomePage = /\/\/[^/]*\/$/.test(urls[0] ?? '')
     const { exposed, homeRule, otherRule, called } = ENTRANCE_SCORES
     const ruleScore = id.startsWith('Service') ? 0 : isHomePage ? homeRule : otherRule

@@ -30,6 +30,19 @@ describe('entryPointsOf', () => {
     expect(open!.urls).toEqual(['192.168.0.21/web', '192.168.0.21/api', '192.168.0.21'])
   })
 
+  it('needs HTTPS below a wildcard certificate, and on an HTTPS listener', () => {
+    const spec = { tls: [{ hosts: ['*.a.io'] }], rules: [{ host: 'b.a.io' }] }
+    const listeners = ['HTTP', 'HTTPS'].map((name) => ({ name, protocol: name, hostname: 'c.io' }))
+    const conditions = [{ type: 'Accepted', status: 'True' }]
+    const parents = [{ parentRef: { name: 'site', sectionName: 'HTTPS' }, conditions }]
+    const found = entryPointsOf({
+      ingresses: [{ metadata, spec } as unknown as Ingress],
+      gateways: [{ metadata, spec: { listeners } } as unknown as Gateway],
+      routes: [{ metadata, spec: {}, status: { parents } } as unknown as HTTPRoute],
+    })
+    expect(found.map(({ secureHosts }) => secureHosts)).toEqual([['c.io'], ['b.a.io']])
+  })
+
   it('lists the backends of the routes that a Gateway accepts', () => {
     const yes = (type: string) => ({ type, status: 'True' })
     const gateway = {

@@ -24,6 +24,8 @@ export interface EntryPoint {
   readonly urls: readonly string[]
   /** The backend Service of each of `urls`, as `namespace/name`. */
   readonly serviceByUrl: { readonly [url: string]: string | undefined }
+  /** The hosts on which plain HTTP gets only a redirect, or no response. */
+  readonly secureHosts?: readonly string[]
 }
 
 export interface EntryBackend {
@@ -53,8 +55,9 @@ export function entryPointsOf({
   gateways,
   routes,
 }: EntryObjects): readonly EntryPoint[] {
+  const secureHosts = ingresses.flatMap(secureHostsOf)
   const entryPoints = [
-    ...ingresses.map(ingressEntryPoint),
+    ...ingresses.map((ingress) => ({ ...ingressEntryPoint(ingress), secureHosts })),
     ...gateways.map((gateway) => gatewayEntryPoint(gateway, routes)),
   ]
   return entryPoints.sort((a, b) => compareText(a.name, b.name) || compareText(a.path, b.path))
@@ -74,7 +77,23 @@ type Rule = readonly [url: string, service: string | undefined]
 
 function urlsOf(rules: readonly Rule[]): Pick<EntryPoint, 'urls' | 'serviceByUrl'> {
   const urls = [...new Set(rules.map(([url]) => url))]
-  return { urls, serviceByUrl: Object.fromEntries(rules.toReversed()) }
+  return {
+    urls,
+    serviceByUrl: Object.fromEntries(rules.filter(([, service]) => service).reverse()),
+  }
+}
+
+/**
+ * With any `tls` entry, ingress-nginx gives a certificate to each host of the rules, listed or not.
+ * That host then redirects to HTTPS, also for the paths of other Ingresses.
+ */
+function secureHostsOf(ingress: Ingress): readonly string[] {
+  const { metadata, spec } = ingress
+  const isForced =
+    metadata.annotations?.['nginx.ingress.kubernetes.io/force-ssl-redirect'] === 'true'
+  if (!isForced && !spec?.tls?.length) return []
+  const [address = ''] = isForced ? ingressAddresses(ingress) : []
+  return (spec?.rules ?? []).flatMap(({ host }) => urlOf(host, address))
 }
 
 function ingressEntryPoint(object: Ingress): EntryPoint {
@@ -104,6 +123,7 @@ function gatewayEntryPoint(object: Gateway, routes: EntryObjects['routes']): Ent
   const backends = new Map<string, boolean>()
   const rules: Rule[] = []
   const ruleOwners: string[] = []
+  const secureHosts: string[] = []
   for (const route of routes) {
     const parents = (route.status?.parents ?? []).filter(
       ({ parentRef }) =>
@@ -115,7 +135,16 @@ function gatewayEntryPoint(object: Gateway, routes: EntryObjects['routes']): Ent
       )
     if (!holds('Accepted')) continue
     ruleOwners.push(`${route.kind} ${keyOf(route)}`)
-    rules.push(...routeRules(route as HTTPRoute, address))
+    const listeners = (object.spec?.listeners ?? []).filter(({ name, port }) =>
+      parents.some(
+        ({ parentRef: to }) => (to.sectionName ?? name) === name && (to.port ?? port) === port,
+      ),
+    )
+    const hosts = route.spec.hostnames ?? [listeners[0]?.hostname ?? '']
+    const protocols = listeners.map(({ protocol }) => protocol)
+    if (protocols.includes('HTTPS') && !protocols.includes('HTTP'))
+      secureHosts.push(...hosts.flatMap((host) => urlOf(host, address)))
+    rules.push(...routeRules(route as HTTPRoute, hosts, address))
     for (const service of routeServices(route)) {
       backends.set(service, backends.get(service) || (isProgrammed && holds('ResolvedRefs')))
     }
@@ -128,12 +157,17 @@ function gatewayEntryPoint(object: Gateway, routes: EntryObjects['routes']): Ent
     address,
     backends: [...backends].map(([service, open]) => ({ service, open })),
     ruleOwners,
+    secureHosts,
     ...urlsOf(rules),
   }
 }
 
-function routeRules({ metadata, spec }: HTTPRoute, address: string): readonly Rule[] {
-  return (spec.hostnames ?? ['']).flatMap((host) =>
+function routeRules(
+  { metadata, spec }: HTTPRoute,
+  hosts: readonly string[],
+  address: string,
+): readonly Rule[] {
+  return hosts.flatMap((host) =>
     (spec.rules ?? [{}]).flatMap(({ matches = [{}], backendRefs: [backend] = [] }) => {
       const service = backend && `${backend.namespace ?? metadata.namespace}/${backend.name}`
       const urls = matches.flatMap(({ path }) => urlOf(host, address, path?.value))

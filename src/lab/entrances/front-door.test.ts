@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Deployment } from '../../api/generated/apps-v1'
-import type { Service } from '../../api/generated/core-v1'
+import type { Pod, Service } from '../../api/generated/core-v1'
 import { findEntrances } from './entrances'
 import { namedHosts, nameScore, proxiedPaths } from './front-door'
 
@@ -37,20 +37,24 @@ it("finds the hosts in Deployments' variables, except a Deployment's own name", 
 })
 
 it.each([
-  ['web-grpc', {}],
-  ['web', { appProtocol: 'grpc' }],
-  ['web', { name: 'tcp-grpc' }],
-])('the exposed Service %s with the port %j ranks below a site', (name, port) => {
-  const service = (name: string, port: object) =>
+  ['web-grpc', { nodePort: 30_000 }, {}],
+  ['web', { nodePort: 30_000, appProtocol: 'grpc' }, {}],
+  ['web', { nodePort: 30_000, name: 'tcp-grpc' }, {}],
+  ['web', {}, { clusterIP: 'None' }],
+  ['web', {}, { publishNotReadyAddresses: true }],
+])('the Service %s with the port %j and %j ranks below a site', (name, port, spec) => {
+  const labels = { app: 'shop' }
+  const pod = { metadata: { namespace: 'default', labels } } as unknown as Pod
+  const service = (name: string, port: object, spec = {}) =>
     ({
       metadata: { namespace: 'default', name },
-      spec: { ports: [{ port: 3333, ...port }] },
+      spec: { ...spec, selector: labels, ports: [{ port: 3333, ...port }] },
     }) as unknown as Service
-  const all = [service(name, { ...port, nodePort: 30_000 }), service('public-api', {})]
+  const all = [service(name, port, spec), service('public-api', {})]
   const get = (key: string) => all.find(({ metadata }) => key === `default/${metadata.name}`)
   const none = { all: () => [], get: () => undefined }
-  const rest = { deployments: none, ingresses: none, pods: none, configMaps: none, entryPoints: [] }
-  const tables = { ...rest, services: { all: () => all, get } }
+  const rest = { deployments: none, ingresses: none, configMaps: none, entryPoints: [] }
+  const tables = { ...rest, pods: { ...none, all: () => [pod] }, services: { all: () => all, get } }
   const [first] = findEntrances(tables, { nodeHost: 'any-worker', isRanked: true })
   expect(first?.key).toBe('default/public-api')
 })

@@ -85,7 +85,7 @@ export async function surveyApp(
   if (workloads.every(({ use }) => use === 'unused')) {
     const status = `They get the status ${successes[0]?.status} before that.`
     return {
-      refusal: `Visits to ${visit.url} reach no pod of the app. ${status} Choose another address.`,
+      refusal: `Visits to ${visit.url} reach no pod of the app. ${status} Choose another address in the Visitors menu or with --url. A redirect may need https://.`,
     }
   }
   return {
