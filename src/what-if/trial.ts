@@ -18,6 +18,12 @@ export interface Installation {
   readonly past: RunHistory
   /** One sentence for each object that the cluster refused, or whose kind it lacks. */
   readonly refused: readonly string[]
+  /** The placeholders whose originals might run pods or route traffic. A subchart has no kind. */
+  readonly inactive: readonly {
+    readonly kind?: string
+    readonly title: string
+    readonly detail: string
+  }[]
   /** The remedies that ran, and the obstacles that remain, in sentences. */
   readonly notes: readonly string[]
 }

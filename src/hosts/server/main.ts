@@ -37,7 +37,8 @@ const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=UR
        ${command('what-if')} PATH… [--url URL] [--only ID] [--max-outage 10s] [--no-fixes] [--json]
          try every failure on an app's files, folder, archive, kustomization or chart; - reads
          standard input; also takes Helm's --set and --values (-f), and the cluster flags of
-         serve; exits with 1 if an experiment is worse than --max-outage
+         serve; exits with 1 if an experiment is worse than --max-outage, which accepts an
+         operator's inactive objects with --ignore-kind KIND
        ${command('replay')} FILE
          replay a saved run, and check that its trace is the same
        ${command('lesson')} test FILE… [--seeds 3] [--seed 1] [--pause 3m] [--quick] [--verbose]

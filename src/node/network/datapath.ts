@@ -13,7 +13,7 @@ import {
   withTrace,
 } from '../../userland/net/network'
 import type { HttpOutcome, PodPort } from '../../userland/net/pod-port'
-import { resolveStandIn, standInAddress } from '../../userland/net/stand-in-sites'
+import { anyPortAddress, resolveStandIn, standInAddress } from '../../userland/net/stand-in-sites'
 import { Conntrack } from './conntrack'
 import type { DatapathOptions } from './datapath-options'
 import { forwardingFault } from './forwarding'
@@ -357,7 +357,7 @@ export class Datapath implements Process, MachineHttp {
     if (port === 53 && publicNameServers.has(ip)) {
       return queryNameServer(this.#env, translated, (name) => this.#resolvePublicName(name))
     }
-    if (ip === standInAddress) return queryStandIn(this.#env, translated)
+    if (ip === standInAddress || ip === anyPortAddress) return queryStandIn(this.#env, translated)
     const { fileServer } = this.#options
     if (ip === siteFileServer && fileServer) {
       return queryFileServer(this.#env, translated, fileServer)

@@ -5,7 +5,7 @@ import { Future } from '../../sim/task'
 import { type Micros, micros } from '../../sim/time'
 import { type HttpResponse, type PortService, transportOf } from '../../userland/net/network'
 import { nfsPort } from '../../userland/net/nfs'
-import { serveStandIn } from '../../userland/net/stand-in-sites'
+import { anyPortAddress, serveStandIn } from '../../userland/net/stand-in-sites'
 import type { Packet, Reply } from './packet'
 import { dropPacket, refused } from './replies'
 import { answerSiteDns, type NameLookup } from './site-dns'
@@ -32,12 +32,17 @@ export function queryFileServer(
   return delayedReply(env, accepted, 'nfs.site')
 }
 
-export function queryStandIn(env: ProcessEnv, { port, payload, trace }: Packet): Future<Reply> {
+export function queryStandIn(env: ProcessEnv, { ip, port, payload, trace }: Packet): Future<Reply> {
   const { http } = payload
-  const isOpen = (port === 80 || port === 443) && transportOf(payload) === 'tcp'
+  const acceptsAll = ip === anyPortAddress
+  const isOpen = (acceptsAll || port === 80 || port === 443) && transportOf(payload) === 'tcp'
   trace?.add({ type: 'server', machine: 'internet', port, ...(isOpen ? {} : { fault: 'refused' }) })
   if (!isOpen) return Future.resolved(refused)
-  return delayedReply(env, http ? serveStandIn(http) : accepted, 'http.standIn')
+  return delayedReply(
+    env,
+    http ? serveStandIn(acceptsAll ? { ...http, path: '/' } : http) : accepted,
+    'http.standIn',
+  )
 }
 
 function delayedReply(

@@ -82,7 +82,7 @@ export function leftOutFiles(
     const isVariant =
       addedCount < objectsIn(path).length / 2 && candidates.some((one) => one.path === path)
     if (isInside && addedCount > 0 && !(isPlain && isVariant)) {
-      if (!isPlain) return ["isn't listed in the kustomization", true]
+      if (!isPlain) return ["isn't listed in the kustomization"]
       return [
         isVendored(path, root) ? 'is below vendor or .github' : 'belongs to another app',
         true,

@@ -17,6 +17,7 @@ import {
 import { fileServer, storageDriverOf } from '../../lab/spec/storage-driver'
 import { groupBy } from '../../std/group-by'
 import { isPlainObject } from '../../std/plain-object'
+import { isMisspelledObject } from './missing-objects'
 import {
   type App,
   createLine,
@@ -90,7 +91,9 @@ function classObstacle(app: App, name: string, claims: readonly Claim[]): Obstac
     id: `StorageClass ${name}`,
     title: `StorageClass ${name} doesn't exist.`,
     detail: `No volume is created for ${names}. The new class uses this cluster's disks.`,
-    remedy: { label: 'Create class', lines: [createLine(storageClass)] },
+    remedy: isMisspelledObject(app, 'StorageClass', name)
+      ? undefined
+      : { label: 'Create class', lines: [createLine(storageClass)] },
   }
 }
 

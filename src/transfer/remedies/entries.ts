@@ -3,6 +3,7 @@ import type { Service } from '../../api/generated/core-v1'
 import type { Gateway, GatewayClass } from '../../api/generated/gateway-v1'
 import type { Ingress, IngressClass } from '../../api/generated/networking-v1'
 import { groupBy } from '../../std/group-by'
+import { isMisspelledObject } from './missing-objects'
 import {
   type App,
   createLine,
@@ -80,7 +81,9 @@ function ingressObstacles(app: App): readonly Obstacle[] {
       id: `IngressClass ${name}`,
       title: `${problem} This cluster has ${builtInName}.`,
       detail: `Ingress ${namesOf(ingresses)} gets no address. ingress-nginx can serve it, but another controller's annotations have no effect.`,
-      remedy: { label: 'Serve with nginx', lines },
+      remedy: isMisspelledObject(app, 'IngressClass', name)
+        ? undefined
+        : { label: 'Serve with nginx', lines },
     }
   })
 }
@@ -123,7 +126,9 @@ function gatewayObstacles(app: App): readonly Obstacle[] {
       id: `GatewayClass ${name}`,
       title: `No controller for class ${name}. This cluster has ${builtIn}.`,
       detail: `Gateway ${namesOf(gateways)} gets no address. The built-in controller can serve it, but another controller's annotations and policies have no effect.`,
-      remedy: { label: 'Serve the class', lines },
+      remedy: isMisspelledObject(app, 'GatewayClass', name)
+        ? undefined
+        : { label: 'Serve the class', lines },
     }
   })
 }

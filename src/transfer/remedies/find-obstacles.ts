@@ -1,15 +1,19 @@
 // Finds what keeps an app that was written for another cluster from running in this one.
 import { claimObstacles } from './claims'
 import { entryObstacles } from './entries'
+import { hostObstacles } from './hosts'
 import { imageObstacles } from './images'
 import { inputObstacles } from './inputs'
 import { missingObjectObstacles } from './missing-objects'
 import { mountObstacles } from './mounts'
 import { nodeObstacles } from './nodes'
 import { App, type AppState, type Obstacle } from './obstacle'
+import { inactiveObstacles } from './placeholders'
 import { refusalObstacles } from './refusals'
+import { emptySubchartObstacles, subchartObstacles } from './subcharts'
 
 const rules = [
+  subchartObstacles,
   inputObstacles,
   refusalObstacles,
   missingObjectObstacles,
@@ -18,6 +22,9 @@ const rules = [
   nodeObstacles,
   mountObstacles,
   entryObstacles,
+  hostObstacles,
+  emptySubchartObstacles,
+  inactiveObstacles,
 ]
 
 /** Returns the present obstacles. Those without a remedy come last. */

@@ -4,16 +4,21 @@ import { joinPath } from '../../std/go-path'
 import { baseName, samplesOf } from '../app/paths'
 import { valueFor } from './missing-objects'
 import { type App, applyRemedy, helmCommands, listNames, type Obstacle } from './obstacle'
+import { missingSubcharts } from './subcharts'
 
 const missingFile = /loading KV pairs: .* lstat \/(?:root|home\/[^/]+)\/(.+): no such file/
 const chartFailure = /execution error at \(([^/]+)\/([^:]+):(\d+):\d+\): (.*)/
 const schemaFailure = /following chart\(s\):\s+(\S+):((?:\s+- at .*)+)/
 /** Matches a line of a sample that leaves a password empty. Both sed and JavaScript read it. */
 const emptySecret = /(PASS|SECRET|KEY|TOKEN)[A-Z_]*=$/m
+/** Matches the guard in `(.Values.a | default dict).b`. */
+const emptyDefault = /\s*\|\s*default\s+(dict|\(\s*dict\s*\))\s*|\s+(?=\)\.)/g
+/** Matches `index .Values.a "b"`. */
+const lookup = /\b(?:index|get) \(?([$.\w]+)\)?((?:\s+"\w+")+)/g
 
 /** Whether the rules need `AppState.files` for these errors. */
 export const needsFiles = (errors: string): boolean =>
-  missingFile.test(errors) || chartFailure.test(errors)
+  missingFile.test(errors) || chartFailure.test(errors) || missingSubcharts.test(errors)
 
 type Files = ReadonlyMap<string, string>
 
@@ -82,9 +87,15 @@ function requiredKeys(errors: string, files: Files): readonly string[] {
   )
   const [call] = calls.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score)
   // A packed subchart's templates aren't among the files.
-  const key = call
+  const argument = call
     ? argumentOf(call, message)
     : /(?:\.Values\.)?(\w+(?:\.\w+)+) is required/.exec(message)?.[1]
+  // With `dig` or a variable, only the message has the whole path.
+  const paths = message.replaceAll('.Values.', '').match(/\w+(\.\w+)+/g) ?? []
+  const field = call?.action.match(/\$\w+(\.[\w.]+)/)?.[1]
+  const isMeant = (path: string) =>
+    argument ? path.startsWith(`${argument}.`) : field && path.endsWith(field)
+  const key = paths.find(isMeant) ?? argument
   if (!key) return []
   const subcharts = [...template.matchAll(/charts\/([^/]+)/g)].map(([, name]) => name)
   return [key.startsWith('global.') ? key : [...subcharts, key].join('.')]
@@ -92,7 +103,10 @@ function requiredKeys(errors: string, files: Files): readonly string[] {
 
 /** Undefined unless the argument is a field of `.Values`, directly or through `with`. */
 function argumentOf({ action, before }: { action: string; before: string }, message: string) {
-  const [head = '', tail = ''] = action.split(`"${message}"`)
+  const [head = '', tail = ''] = action
+    .replace(emptyDefault, '')
+    .replace(lookup, (_, map, keys) => map + keys.replace(/\s+"(\w+)"/g, '.$1'))
+    .split(`"${message}"`)
   const fieldsIn = (text: string) => text.replace(/"[^"]*"|\)/g, '').match(/[$\w]*(\.\w+)+/g) ?? []
   const field =
     (/^\s*[|)]/.test(tail) ? undefined : fieldsIn(tail)[0]) ?? fieldsIn(head).at(-1) ?? ''

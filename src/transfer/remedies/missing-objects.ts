@@ -128,8 +128,10 @@ function claimObstacles(app: App): readonly Obstacle[] {
 }
 
 /** Whether a name differs from an existing one by one letter. A placeholder would hide that mistake. */
-function isMisspelled(name: string, names: readonly string[]): boolean {
-  return names.some((other) => editDistance(name, other) === 1 && !/\d/.test(name + other))
+export function isMisspelled(name: string, names: readonly string[]): boolean {
+  // Siblings differ by a number or a last letter, as `db-1` and `db-2`, or `app-a` and `app-b`.
+  const stem = (text: string) => text.replace(/\d|-[a-z]$/g, '')
+  return names.some((other) => editDistance(name, other) === 1 && stem(name) !== stem(other))
 }
 
 export const valueFor = (key: string): string => (/port$/i.test(key) ? '8080' : placeholder)
@@ -144,13 +146,19 @@ function guessedKeys(spec: PodSpec, name: string): readonly string[] {
 
 /** Finds the objects without which admission refuses a workload's pods. */
 function admissionObstacles(app: App): readonly Obstacle[] {
+  const lacks = (kind: string, name: string, namespace?: string) => {
+    const names = app
+      .all(kind)
+      .flatMap(({ metadata }) => (metadata.namespace === namespace ? metadata.name : []))
+    return !names.includes(name) && !isMisspelled(name, names)
+  }
   const needs = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job']
     .flatMap((kind) => app.own<Deployment>(kind))
     .flatMap(({ metadata: { name: user, namespace = '' }, spec }) => {
       const { serviceAccountName: account, priorityClassName: priority } = spec.template.spec ?? {}
       const lacksAccount =
-        account && account !== 'default' && !app.find('ServiceAccount', `${namespace}/${account}`)
-      const lacksPriority = priority && !app.find('PriorityClass', priority)
+        account && account !== 'default' && lacks('ServiceAccount', account, namespace)
+      const lacksPriority = priority && lacks('PriorityClass', priority)
       return [
         ...(lacksAccount
           ? [{ kind: 'ServiceAccount', name: account, flags: ['-n', namespace], user }]
@@ -173,4 +181,9 @@ function admissionObstacles(app: App): readonly Obstacle[] {
       }
     },
   )
+}
+
+/** Whether no object of a cluster-scoped kind has the name, but one nearly does. */
+export function isMisspelledObject(app: App, kind: string, name: string): boolean {
+  return !app.find(kind, name) && isMisspelled(name, app.all(kind).map(keyOf))
 }

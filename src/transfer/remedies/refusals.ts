@@ -3,7 +3,9 @@ import type { CustomResourceDefinition } from '../../api/generated/apiextensions
 import { API_GROUPS } from '../../api/machinery/discovery'
 import { formatCount } from '../../lab/explanations/words'
 import { groupBy } from '../../std/group-by'
+import { isMisspelled, isMisspelledObject } from './missing-objects'
 import { type App, applyRemedy, helmCommands, kubectl, listNames, type Obstacle } from './obstacle'
+import { definitionLines, type RefusedKind } from './placeholders'
 
 const missingNamespace = /namespaces "([a-z0-9-]+)" not found/g
 const missingKind = /no matches for kind "(\w+)" in version "([\w.-]+)\/(\w+)"/g
@@ -14,7 +16,7 @@ export function refusalObstacles(app: App): readonly Obstacle[] {
   const { line = '', errors = '' } = app.state.lastApply ?? {}
   const namespaces = [
     ...new Set([...errors.matchAll(missingNamespace)].map(([, name = '']) => name)),
-  ]
+  ].filter((name) => !isMisspelledObject(app, 'Namespace', name))
   const kinds = [...errors.matchAll(missingKind)].map(([, kind = '', group = '', version]) => {
     return { kind, group, apiVersion: `${group}/${version}` }
   })
@@ -26,24 +28,49 @@ export function refusalObstacles(app: App): readonly Obstacle[] {
         spec.versions.some(({ name, served }) => served && `${spec.group}/${name}` === apiVersion),
     )
   const late = kinds.filter(isDefined).map(({ kind }) => kind)
+  const custom = kinds.filter((kind) => isOperatorKind(kind, definitions))
   const byVersion = groupBy(
-    kinds.filter((kind) => !isDefined(kind)),
+    kinds.filter((kind) => !isDefined(kind) && !custom.includes(kind)),
     ({ apiVersion }) => apiVersion,
   )
   return [
     ...(namespaces.length > 0 ? [namespaceObstacle(app, namespaces, line)] : []),
     ...(late.length > 0 ? [lateKindObstacle(late, line)] : []),
-    ...(/unable to build kubernetes object.*no matches for kind/.test(errors)
+    ...(custom.length > 0 ? [operatorObstacle(custom, line)] : []),
+    ...(custom.length === 0 && /unable to build kubernetes object.*no matches for kind/.test(errors)
       ? [chartObstacle(line)]
       : []),
     ...[...byVersion.values()].flatMap(missingKindObstacle),
   ]
 }
 
-interface RefusedKind {
-  readonly kind: string
-  readonly group: string
-  readonly apiVersion: string
+/** False for a wrong kind or version of a known group, and for a built-in kind in a wrong group. */
+function isOperatorKind(
+  { kind, group }: RefusedKind,
+  definitions: readonly CustomResourceDefinition[],
+): boolean {
+  const isKnown = API_GROUPS.some(({ name, versions }) => {
+    const hasKind = versions.some(({ resources }) => resources.some((one) => one.kind === kind))
+    return (
+      name === group || isMisspelled(group, [name]) || (hasKind && /\.k8s(\.\w+)?$/.test(group))
+    )
+  })
+  const isDefined = definitions.some(
+    (one) =>
+      one.spec.group === group &&
+      (one.spec.names.kind === kind || isMisspelled(kind, [one.spec.names.kind])),
+  )
+  return group.includes('.') && !isKnown && !isDefined
+}
+
+function operatorObstacle(kinds: readonly RefusedKind[], line: string): Obstacle {
+  const names = kinds.map(({ kind }) => kind)
+  return {
+    id: `operators ${names}`,
+    title: `No operator here provides ${listNames(kinds.map(({ group }) => group))}.`,
+    detail: `A placeholder CRD stores the objects of ${listNames(names)}, but they stay inactive.`,
+    remedy: applyRemedy('Create placeholder', line, definitionLines(kinds)),
+  }
 }
 
 function namespaceObstacle(app: App, names: readonly string[], line: string): Obstacle {
@@ -105,7 +132,7 @@ function missingKindObstacle(refused: readonly RefusedKind[]): readonly Obstacle
   return [
     {
       id,
-      title: `No operator here provides ${group}.`,
+      title: `No operator here provides ${kinds} in ${apiVersion}.`,
       detail: `${lost}. What the operator would create won't run.`,
     },
   ]

@@ -136,6 +136,7 @@ describe('an app that was written for other clusters', () => {
       'No node has the label kubernetes.io/hostname=k3d-agent-0.',
       'No node has the label tier=back.',
       'No node has the label tier=front.',
+      'No operator here provides cert-manager.io.',
       'No provider assigns addresses to load balancers.',
       'No public registry has the image notes-web:1.0.',
       'Pods on several nodes want the disk of absent.',
@@ -156,10 +157,7 @@ describe('an app that was written for other clusters', () => {
     expect(pods).toHaveLength(13)
     expect(
       findObstacles(appStateOf(lab, lastApply)).map(({ title, remedy }) => [title, remedy]),
-    ).toEqual([
-      ['No operator here provides cert-manager.io.', undefined],
-      ['Kubernetes no longer has extensions/v1beta1.', undefined],
-    ])
+    ).toEqual([['Kubernetes no longer has extensions/v1beta1.', undefined]])
 
     lab.advance(seconds(70))
     const balancer = lab.get(SERVICES, 'shop/web')?.status?.loadBalancer?.ingress?.[0]?.ip
@@ -207,6 +205,24 @@ describe('a mistake that fails on every cluster', () => {
     ['notes:1.0', 'pull access denied', 1],
   ])('is told apart from a local image: %s', (image, message, count) => {
     expect(titlesFor([pod({ image }, { reason: 'ErrImagePull', message })])).toHaveLength(count)
+  })
+
+  it.each([
+    ['db', 0],
+    ['db.defualt.svc', 0],
+    ['db.shared.svc', 1],
+  ])("is told apart from another namespace's host: %s", (host, count) => {
+    const env = [{ name: 'DB_URL', value: `postgres://${host}` }]
+    expect(titlesFor([pod({ env })])).toHaveLength(count)
+  })
+
+  it.each([
+    ['s3-raeder', 0],
+    ['s3-writer', 1],
+  ])('is told apart from an absent ServiceAccount: %s', (serviceAccountName, count) => {
+    const metadata = { name: 's3-reader', namespace: 'default' }
+    const job = { kind: 'Job', metadata, spec: { template: { spec: { serviceAccountName } } } }
+    expect(titlesFor([{ kind: 'ServiceAccount', metadata }, job])).toHaveLength(count)
   })
 
   it('gets no command that has a control character', () => {

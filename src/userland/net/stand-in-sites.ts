@@ -3,10 +3,13 @@
 import type { Certificate } from '../../api/pki/certificate'
 import { subjectFor } from '../../api/pki/name'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
+import { standInHost } from '../../lab/calls/call'
 import type { HttpRequest, HttpResponse } from './network'
 
 /** The address of every stand-in, from a block that RFC 5737 reserves for documentation. */
 export const standInAddress = '198.51.100.80'
+/** The address of `standInHost`. */
+export const anyPortAddress = '198.51.100.81'
 
 const hosts: readonly string[] = [
   ...['example.com', 'example.net', 'example.org', 'google.com'].flatMap((name) => [
@@ -20,7 +23,7 @@ const hosts: readonly string[] = [
 
 /** Undefined if the host has no stand-in. */
 export const resolveStandIn = (host: string): string | undefined =>
-  hosts.includes(host) ? standInAddress : undefined
+  hosts.includes(host) ? standInAddress : host === standInHost ? anyPortAddress : undefined
 
 /** Undefined until the first HTTPS request. */
 let certificate: Certificate | undefined

@@ -3,11 +3,14 @@ import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2
 import { isReady } from '../../api/machinery/conditions'
 import { keyOf } from '../../api/object'
 import type { Cluster } from '../../cluster/cluster'
-import { pluralize } from '../../lab/explanations/words'
+import { formatList, pluralize } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { fieldOf } from '../../std/plain-object'
 import { isReservation } from '../../transfer/copy/reservations'
-import { listNames } from '../../transfer/remedies/obstacle'
+import { outsideHosts } from '../../transfer/remedies/hosts'
+import { App, listNames } from '../../transfer/remedies/obstacle'
+import { inactiveObstacles, isPassive } from '../../transfer/remedies/placeholders'
+import { emptySubchartObstacles } from '../../transfer/remedies/subcharts'
 import type { TestedWorkload, Untested } from '../report'
 import { type AppObjects, workloadIdOf } from './app-objects'
 import { diagnosisText } from './cause-text'
@@ -22,7 +25,7 @@ export function findUntested(
     const { kind, metadata } = live
     const isJob = kind === 'Job' || kind === 'CronJob'
     const hasPods = isJob || kind === 'Pod' || fieldOf(fieldOf(live, 'spec'), 'template')
-    if (!hasPods || isReservation(live)) continue
+    if (!hasPods || isReservation(live) || isPassive(live)) continue
     const id = `${metadata.namespace}/${kind}/${metadata.name}`
     if (isJob) reasons.set(id, '')
     else if (isSystemNamespace(metadata.namespace)) reasons.set(id, `is in ${metadata.namespace}`)
@@ -62,8 +65,14 @@ export function findGaps(
     const spec = (autoscaler?.object as HorizontalPodAutoscaler | undefined)?.spec
     return spec && (spec.minReplicas ?? 1) === 1 && pods.length > 1
   })
+  const app = new App({ spec: cluster.spec, objects: cluster.objects(), crashLog: () => undefined })
+  const hosts = outsideHosts(app)
   return [
     machinesOffText(cluster),
+    hosts.length > 0 && `Outside the app, so not tested and assumed to work: ${formatList(hosts)}.`,
+    ...[...emptySubchartObstacles(app), ...inactiveObstacles(app)].map(
+      ({ title, detail }) => `${title} ${detail}`,
+    ),
     down.length > 0 &&
       `Down before any fault, and not checked: the ${pluralize(down.length, 'Service')} ${listNames(down)}.`,
     ...tested.map(

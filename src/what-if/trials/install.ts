@@ -6,8 +6,10 @@ import { PODS } from '../../api/resources'
 import { textOf } from '../../std/bytes'
 import { findObstacles } from '../../transfer/remedies/find-obstacles'
 import { FixAll, pollMicros } from '../../transfer/remedies/fix-all'
-import { type AppState, hasCrashed, type LastApply } from '../../transfer/remedies/obstacle'
+import { App, type AppState, hasCrashed, type LastApply } from '../../transfer/remedies/obstacle'
+import { inactiveObstacles } from '../../transfer/remedies/placeholders'
 import { describeRefused } from '../../transfer/remedies/refused-objects'
+import { emptySubchartObstacles } from '../../transfer/remedies/subcharts'
 import type { AppFiles, Installation, NoReport } from '../trial'
 import { historyOf, runLine, type TrialHost } from './host'
 
@@ -25,10 +27,13 @@ export async function installApp(
     if (result?.ok === false) return { refusal: `${result.error}.` }
   }
   let lastApply = { line, errors: await errorsOf(host, line) }
+  // A placeholder can break a chart, whose own message then explains more than the last error.
+  const demands = new Set<string>()
   const plan = new FixAll()
   const notes: string[] = []
   while (!readError.test(lastApply.errors)) {
     const state = { ...(await appStateOf(host, lastApply)), files: texts }
+    for (const one of lastApply.errors.match(/^.*execution error.*/gm) ?? []) demands.add(one)
     const next = plan.next(state, host.cluster.sim.now)
     if (!next) break
     for (const { title, detail, remedy } of next) {
@@ -46,11 +51,19 @@ export async function installApp(
     const advice = /execution error|\.Values|schema\(s\)/.test(errors)
       ? ['Pass the values with --set or --values.']
       : []
-    return { refusal: ["The app can't be applied.", ...notes, errors, ...advice].join('\n') }
+    return {
+      refusal: ["The app can't be applied.", ...notes, ...demands.add(errors), ...advice].join(
+        '\n',
+      ),
+    }
   }
-  const remaining = findObstacles(await appStateOf(host, lastApply)).map(({ title }) => title)
+  const app = new App(await appStateOf(host, lastApply))
+  const inactive = [...inactiveObstacles(app), ...emptySubchartObstacles(app)].filter(
+    ({ isMinor }) => !isMinor,
+  )
+  const remaining = findObstacles(app.state).map(({ title }) => title)
   const refused = describeRefused(errors)
-  return { past: await historyOf(host), refused, notes: [...notes, ...remaining] }
+  return { past: await historyOf(host), refused, inactive, notes: [...notes, ...remaining] }
 }
 
 async function errorsOf(host: TrialHost, line: string): Promise<string> {

@@ -36,6 +36,8 @@ async function run(line: string) {
   return { code, ...output }
 }
 
+const custom = (apiVersion: string, kind: string) =>
+  `\n---\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: db}\n`
 const web = tier('web', { service: 'type: NodePort,' })
 
 it('applies remedies, reads UTF-16, and exits with 1 for a longer outage than allowed', async () => {
@@ -98,12 +100,36 @@ it.each([
 it.each([
   ['a file was left out', tier('api').replaceAll('kind', 'Kind'), 'api.yaml'],
   ['an object was refused', tier('api', { replicas: -1 }), 'Deployment'],
+  ['a built-in kind is misspelled', custom('apps/v1', 'Deploymnt'), 'Deploymnt db was refused'],
+  ['a Rollout is inactive', custom('argoproj.io/v1alpha1', 'Rollout'), '--ignore-kind Rollout'],
 ])("doesn't pass the gate if %s", async (_, text, name) => {
   write({ 'k8s/web.yaml': web, 'k8s/api.yaml': text })
-  expect(await run('k8s --max-outage 1h')).toMatchObject({
+  expect(await run('k8s --max-outage 1h --ignore-kind Deploymnt')).toMatchObject({
     code: 2,
     error: expect.stringContaining(name),
   })
+})
+
+it('tests a chart without its operators, hosts and dependencies, and names them', async () => {
+  const hosts = ['db-rw', 'pg.shared.svc', 'pg.example.com']
+  write({
+    'shop/Chart.yaml': `{apiVersion: v2, name: shop, version: 1.0.0,
+      dependencies: [{name: redis, alias: cache, version: 2.x.x, condition: cache.enabled}]}`,
+    'shop/values.yaml': 'cache: {enabled: false}',
+    'shop/templates/all.yaml': `# {{ required "Set it" (.Values.license | default dict).id }}
+${tier('web', {
+  container: `env: [${hosts.map((host, at) => `{name: DB${at}_URL, value: "postgres://${host}"}`)}],`,
+  pod: 'initContainers: [{name: wait, image: busybox, command: [sh, -c, "until nc -z db-rw 5432; do sleep 1; done"]}],',
+})}`,
+    'shop/templates/db.yaml':
+      custom('postgresql.cnpg.io/v1', 'Cluster') + custom('monitoring.coreos.com/v1', 'PodMonitor'),
+  })
+  const line = 'shop --only delete-pod --max-outage 1h --ignore-kind cluster'
+  const { code, log, error } = await run(line)
+  expect([code, error]).toEqual([0, ''])
+  expect(log).toMatch(/assumed to work: db-rw, pg, and pg.example.com.*PodMonitor db is inactive/s)
+  expect(log).not.toContain('Apply with kubectl')
+  expect((await run(`${line} --set cache.enabled=true`)).error).toContain('cache is enabled')
 })
 
 it.each(['app.yaml --only fire', 'app.yaml --max-outage soon', '--json'])('refuses %s', (line) =>

@@ -21,6 +21,7 @@ const flags = {
   url: { type: 'string' },
   only: { type: 'string', multiple: true },
   'max-outage': { type: 'string' },
+  'ignore-kind': { type: 'string', multiple: true },
   'no-fixes': { type: 'boolean' },
   json: { type: 'boolean' },
 } as const
@@ -60,6 +61,7 @@ export async function whatIfCommand(
     const installed = await install(pool, app, spec)
     notes.push(...installed.notes)
     checkWhole(installed.refused)
+    if (outageMax !== undefined) checkActive(installed, (values['ignore-kind'] ?? []) as string[])
     showProgress('Sending visitors')
     result = await runReport(pool, {
       spec,
@@ -101,6 +103,19 @@ async function install(pool: Pool, app: AppFiles, spec: ClusterSpec): Promise<In
   const installed = await installing
   if ('refusal' in installed) throw new OpenError(installed.refusal)
   return installed
+}
+
+/** Throws if a placeholder may hide pods or routes, unless `--ignore-kind` names its kind. */
+function checkActive({ inactive }: Installation, ignored: readonly string[]): void {
+  const kinds = ignored.flatMap((value) => value.toLowerCase().split(','))
+  const lines = inactive
+    .filter(({ kind }) => !kind || !kinds.includes(kind.toLowerCase()))
+    .map(
+      ({ kind, title, detail }) =>
+        `${title} ${kind ? `To test the rest, pass --ignore-kind ${kind}.` : detail}`,
+    )
+  if (lines.length > 0)
+    throw new OpenError(['With --max-outage, the whole app must run.', ...lines].join('\n'))
 }
 
 /** A terminal gets one line that changes. If `logs`, any other standard error gets every line. */

@@ -112,7 +112,7 @@ it('reads an archive, and names its links', () => {
   expect(() => read('chart.zip')).toThrow('Its db.yaml is a link')
 })
 
-it('installs a chart with its flags, placeholders, and without an unknown kind', async () => {
+it('installs a chart with its flags, and placeholders for values and kinds', async () => {
   write({
     ...chart,
     'prod.yaml': 'b: x',
@@ -131,13 +131,12 @@ it('installs a chart with its flags, placeholders, and without an unknown kind',
   })
   expect(await install('chart', { set: ['a=x; y'], values: ['prod.yaml'] })).toMatchInlineSnapshot(`
     [
-      "Monitor m was refused: no matches for kind "Monitor" in version "example.com/v1".",
       "The chart requires a value for host. Helm installs nothing without it. The placeholder is a made-up value. Remedy: Set placeholder.",
       "The chart requires a value for key. Helm installs nothing without it. The placeholder is a made-up value. Remedy: Set placeholder.",
       "The chart requires a value for db.password. Helm installs nothing without it. The placeholder is a made-up value. Remedy: Set placeholder.",
       "The chart requires a value for token. Helm installs nothing without it. The placeholder is a made-up value. Remedy: Set placeholder.",
-      "Helm refuses a chart with an unknown kind. kubectl can apply the other objects. That creates no release, and runs all hooks at once. Remedy: Apply with kubectl.",
-      "No operator here provides example.com.",
+      "No operator here provides example.com. A placeholder CRD stores the objects of Monitor, but they stay inactive. Remedy: Create placeholder.",
+      "Monitor m is inactive.",
     ]
   `)
 })
@@ -164,7 +163,6 @@ secretGenerator: [{name: a, envs: [.env], files: [keys/a.pem]}]`,
   const lines = [...read('k').leftOut, ...(await install('k'))]
   expect(lines.map((line) => line.replace(path.basename(cwd), 'top'))).toMatchInlineSnapshot(`
     [
-      "forgotten.yaml was left out, because it isn't listed in the kustomization.",
       "The file top/k/.env doesn't exist. A generator of the kustomization reads it. The new file has the sample's values. Remedy: Copy .env.sample.",
       "The file top/k/keys/a.pem doesn't exist. A generator of the kustomization reads it. The new file is empty. Remedy: Create empty file.",
     ]

@@ -1,17 +1,12 @@
 // Converts between API objects, their API paths and the page's subjects.
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
+import { pluralOf } from '../../../api/machinery/plural'
 import { type KubeObject, keyOf, type ResourceRef, resourcePath } from '../../../api/object'
 import { builtInKinds } from '../../../explain/references/object-type'
 import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
 import type { Subject } from '../subject'
 
-/** The resource name of a kind, as in API paths: `deployments`, `networkpolicies`, `ingresses`. */
-export function pluralOf(kind: string): string {
-  const name = kind.toLowerCase()
-  if (name === 'endpoints') return name
-  if (/(?:s|x|ch|sh)$/.test(name)) return `${name}es`
-  return /[^aeiou]y$/.test(name) ? `${name.slice(0, -1)}ies` : `${name}s`
-}
+export { pluralOf }
 
 const kindByPlural = new Map(builtInKinds.map((kind) => [pluralOf(kind), kind]))
 
