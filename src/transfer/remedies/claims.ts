@@ -6,7 +6,7 @@ import type {
   Service,
 } from '../../api/generated/core-v1'
 import type { StorageClass } from '../../api/generated/storage-v1'
-import { keyOf } from '../../api/object'
+import { controllerOf, keyOf } from '../../api/object'
 import {
   capacityBytes,
   claimKeysOf,
@@ -26,6 +26,7 @@ import {
   type Obstacle,
   patchLine,
   replacePodLines,
+  workloadOf,
 } from './obstacle'
 
 type Claim = PersistentVolumeClaim
@@ -50,6 +51,7 @@ export function claimObstacles(app: App): readonly Obstacle[] {
       .filter((claim) => !lacksClass(claim))
       .flatMap((claim) => unboundObstacle(app, claim, directories)),
     ...claims.flatMap((claim) => foreignVolumeObstacle(app, claim, directories)),
+    ...inlineShareObstacles(app, directories),
   ]
 }
 
@@ -149,7 +151,7 @@ function unboundObstacle(app: App, claim: Claim, directories: string[]): readonl
 }
 
 /** Returns the storage system of a volume that can't be mounted here. Undefined if it can. */
-function foreignSourceOf(app: App, { spec }: PersistentVolume): string | undefined {
+function foreignSourceOf(app: App, { spec }: Pick<PersistentVolume, 'spec'>): string | undefined {
   if (spec.hostPath || spec.local) return undefined
   if (spec.nfs) {
     const { server } = spec.nfs
@@ -185,4 +187,37 @@ function foreignVolumeObstacle(app: App, claim: Claim, directories: string[]): r
       remedy: lines ? { label: 'Replace volume', lines } : undefined,
     },
   ]
+}
+
+/** Finds the workloads whose own spec names another site's NFS server. */
+function inlineShareObstacles(app: App, directories: string[]): readonly Obstacle[] {
+  const paths = new Map<string, string | undefined>()
+  const byOwner = groupBy(app.waitingPods(), (pod) => controllerOf(pod)?.uid)
+  return [...byOwner].flatMap(([uid, pods]) => {
+    const [pod] = pods as [Pod]
+    const workload = workloadOf(pod)
+    if (!/^(Deployment|StatefulSet|DaemonSet)$/.test(workload.kind)) return []
+    const volumes = (pod.spec.volumes ?? []).flatMap(({ name, nfs }) => {
+      if (!nfs || !foreignSourceOf(app, { spec: { nfs } })) return []
+      const share = `${nfs.server}:${nfs.path}`
+      paths.set(share, paths.get(share) ?? directories.shift())
+      return { name, nfs: { server: fileServer.ip, path: paths.get(share) } }
+    })
+    if (volumes.length === 0) return []
+    const patch = JSON.stringify({ spec: { template: { spec: { volumes } } } })
+    const flags = ['-n', pod.metadata.namespace ?? '']
+    const lines = [
+      kubectl('patch', workload.kind.toLowerCase(), workload.name, ...flags, '-p', patch),
+      // The old pods would block the rollout, or keep a disk attached to their node.
+      ...(workload.kind === 'Deployment'
+        ? [kubectl('delete', 'replicaset', controllerOf(pod)?.name ?? '', ...flags)]
+        : replacePodLines(pods)),
+    ]
+    return {
+      id: `shares ${uid}`,
+      title: `${workload.name} needs another NFS server for ${listNames(volumes.map(({ name }) => name))}.`,
+      detail: `It can't be mounted here. ${onFileServer}`,
+      remedy: volumes.every(({ nfs }) => nfs.path) ? { label: 'Replace server', lines } : undefined,
+    }
+  })
 }

@@ -6,7 +6,7 @@ import { imageObstacles } from './images'
 import { inputObstacles } from './inputs'
 import { missingObjectObstacles } from './missing-objects'
 import { mountObstacles } from './mounts'
-import { nodeObstacles } from './nodes'
+import { deviceObstacles, nodeObstacles } from './nodes'
 import { App, type AppState, type Obstacle } from './obstacle'
 import { inactiveObstacles } from './placeholders'
 import { refusalObstacles } from './refusals'
@@ -20,6 +20,7 @@ const rules = [
   imageObstacles,
   claimObstacles,
   nodeObstacles,
+  deviceObstacles,
   mountObstacles,
   entryObstacles,
   hostObstacles,

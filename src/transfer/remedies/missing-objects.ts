@@ -29,7 +29,12 @@ const requiredVariables = products
   )
 
 export function missingObjectObstacles(app: App): readonly Obstacle[] {
-  return [...configObstacles(app), ...claimObstacles(app), ...admissionObstacles(app)]
+  return [
+    ...configObstacles(app),
+    ...claimObstacles(app),
+    ...admissionObstacles(app),
+    ...runtimeObstacles(app),
+  ]
 }
 
 function configObstacles(app: App): readonly Obstacle[] {
@@ -186,4 +191,21 @@ function admissionObstacles(app: App): readonly Obstacle[] {
 /** Whether no object of a cluster-scoped kind has the name, but one nearly does. */
 export function isMisspelledObject(app: App, kind: string, name: string): boolean {
   return !app.find(kind, name) && isMisspelled(name, app.all(kind).map(keyOf))
+}
+
+function runtimeObstacles(app: App): readonly Obstacle[] {
+  const kind = 'RuntimeClass'
+  const names = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job']
+    .flatMap((one) => app.own<Deployment>(one))
+    .flatMap(({ spec }) => spec.template.spec?.runtimeClassName || [])
+    .filter((name) => !app.find(kind, name) && !isMisspelledObject(app, kind, name))
+  return [...new Set(names)].map((name) => {
+    const object = { apiVersion: 'node.k8s.io/v1', kind, metadata: { name }, handler: 'runc' }
+    return {
+      id: `${kind} ${name}`,
+      title: `${kind} ${name} doesn't exist.`,
+      detail: 'The API server refuses the pods that name it. The new one uses runc.',
+      remedy: { label: 'Create class', lines: [createLine(object)] },
+    }
+  })
 }

@@ -10,11 +10,36 @@ import { matchesNodeAffinity, matchesNodeSelector } from '../../api/machinery/no
 import type { Labels } from '../../api/machinery/selectors'
 import { claimKeysOf } from '../../api/storage/claims'
 import { groupBy } from '../../std/group-by'
-import { type App, kubectl, listWorkloads, type Obstacle } from './obstacle'
+import { type App, kubectl, listWorkloads, type Obstacle, patchLine } from './obstacle'
 
 const hostname = 'kubernetes.io/hostname'
 /** The labels that describe the machine itself. The kubelet resets them. */
 const machineLabel = /^(beta\.)?kubernetes\.io\/(os|arch)$/
+const devicesPerWorker = 8
+
+/** Finds the extended resources that a device plugin would advertise, such as `nvidia.com/gpu`. */
+export function deviceObstacles(app: App): readonly Obstacle[] {
+  const names = app
+    .waitingPods()
+    .flatMap(({ spec }) =>
+      spec.containers.flatMap((one) => Object.keys(one.resources?.limits ?? {})),
+    )
+    .filter((name) => name.includes('/'))
+    .filter((name) => !app.all<Node>('Node').some(({ status }) => status?.capacity?.[name]))
+  return [...new Set(names)].map((name) => {
+    const amount = { [name]: `${devicesPerWorker}` }
+    const patch = { status: { capacity: amount, allocatable: amount } }
+    const lines = app
+      .workers()
+      .map((node) => `${patchLine('node', node, patch)} --subresource=status`)
+    return {
+      id: `device ${name}`,
+      title: `No node has the resource ${name}.`,
+      detail: `Pods that request it stay Pending. Each worker can advertise ${devicesPerWorker}, but real nodes may have fewer.`,
+      remedy: { label: 'Advertise resource', lines },
+    }
+  })
+}
 
 export function nodeObstacles(app: App): readonly Obstacle[] {
   const nodes = app.all<Node>('Node')

@@ -118,8 +118,10 @@ it('tests a chart without its operators, hosts and dependencies, and names them'
     'shop/values.yaml': 'cache: {enabled: false}',
     'shop/templates/all.yaml': `# {{ required "Set it" (.Values.license | default dict).id }}
 ${tier('web', {
-  container: `env: [${hosts.map((host, at) => `{name: DB${at}_URL, value: "postgres://${host}"}`)}],`,
-  pod: 'initContainers: [{name: wait, image: busybox, command: [sh, -c, "until nc -z db-rw 5432; do sleep 1; done"]}],',
+  container: `resources: {limits: {nvidia.com/gpu: 1}}, volumeMounts: [{name: a, mountPath: /a}],
+        env: [${hosts.map((host, at) => `{name: DB${at}_URL, value: "postgres://${host}"}`)}],`,
+  pod: `runtimeClassName: nvidia, volumes: [{name: a, nfs: {server: nas.lan, path: /a}}],
+        initContainers: [{name: wait, image: busybox, command: [sh, -c, "until nc -z db-rw 5432; do sleep 1; done"]}],`,
 })}`,
     'shop/templates/db.yaml':
       custom('postgresql.cnpg.io/v1', 'Cluster') + custom('monitoring.coreos.com/v1', 'PodMonitor'),
