@@ -6,7 +6,7 @@ import type { NamedFile } from '../files/open-files'
 import type { Progress } from './opening'
 
 export interface FileSet {
-  /** The directory that holds the files. Never empty. */
+  /** The directory that holds the files, except for a kustomization's bases. Never empty. */
   readonly root: string
   readonly sizes: ReadonlyMap<string, number>
   /** The links inside archives, which have no contents. */

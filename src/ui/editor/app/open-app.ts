@@ -10,7 +10,7 @@ import {
   leftOutFiles,
 } from '../../../transfer/app/left-out'
 import { OpenError } from '../../../transfer/app/limits'
-import { isYamlOrJson } from '../../../transfer/app/paths'
+import { commonDirectory, isYamlOrJson } from '../../../transfer/app/paths'
 import { formatCount } from '../../base/words'
 import { supports } from '../../session/capabilities'
 import type { Page } from '../../session/owners/page'
@@ -37,22 +37,32 @@ export async function openApp(
   files: readonly NamedFile[],
   progress: Progress,
 ): Promise<boolean> {
-  const { page } = session
   const hasArchive = files.some(isArchive)
   const isLoose = !hasArchive && files.every(({ name }) => !name.includes('/'))
   if (isLoose && (files.length === 1 || files.some(isBuildOrScript))) return false
   const set = await listFileSet(files, progress)
+  return openFileSet(session, set, { progress, isLoose, needsApp: hasArchive })
+}
+
+/** Like `openApp`, for files that are already listed. `isLoose` means that they have no folder. */
+export async function openFileSet(
+  session: Session,
+  set: FileSet,
+  { progress, isLoose, needsApp }: { progress: Progress; isLoose?: boolean; needsApp: boolean },
+): Promise<boolean> {
+  const { page } = session
   const { root, sizes } = set
   const classes = await classify(set, progress)
   const listing = { root, sizes, classes }
   const candidates = findCandidates(root, [...sizes.keys()], classes)
   const [first] = candidates
-  if (!first && hasArchive) throw new OpenError(describeMissingApp(listing))
+  if (!first && needsApp) throw new OpenError(describeMissingApp(listing))
   if (!first || (isLoose && candidates.every((one) => one.files.length === 1))) return false
   const chosen = candidates.length > 1 ? await progress.ask({ root, candidates }) : first
   checkChosen(listing, chosen)
   progress.begin('Copying the files…')
-  const directory = homeDirectoryOf(root, chosen, await set.read(chosen.files))
+  const top = commonDirectory([`${root}/`, ...chosen.files])
+  const directory = homeDirectoryOf(top, chosen, await set.read(chosen.files))
   const leftOut = leftOutFiles(listing, chosen, candidates)
   const opened = supports(session, 'terminal')
     ? await copyToHome(session, directory, { leftOut, signal: progress.signal })

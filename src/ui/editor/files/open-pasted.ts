@@ -1,4 +1,5 @@
-// Opens pasted manifests in tabs.
+// Opens pasted manifests in tabs, and the app of a pasted repository's URL.
+
 import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
 import { repairPasted } from '../../commands/manifest/pasted'
 import { notifyDone } from '../../commands/undo-history'
@@ -8,6 +9,7 @@ import { notify } from '../../session/view/ui-state'
 import { notifyTabLimit } from '../editor-commands'
 import { activeTab, isEdited, tabsStore } from '../tabs/tabs'
 import { fileNameOf } from '../text/pasted-name'
+import { parseRepositoryUrl } from './github'
 import { FILE_BYTES_MAX } from './limits'
 
 /** Returns why a text can't be opened as a manifest. Undefined if it can. */
@@ -20,6 +22,8 @@ export function pasteRefusal(text: string): string | undefined {
 
 /** Opens a manifest in a new tab, and applies nothing. The focus stays, so that Ctrl+Z closes the tab. */
 export async function openPasted(page: Page, pasted: string): Promise<void> {
+  const repository = parseRepositoryUrl(pasted)
+  if (repository) return (await import('./open-repository')).openRepository(page.shown, repository)
   const refusal = pasteRefusal(pasted)
   if (refusal) return notify(page, refusal, 'bad')
   const { text, repairs } = repairPasted(pasted)

@@ -34,7 +34,7 @@ export default function OpenUrlDialog() {
       <form className="grid gap-5 text-sm" onSubmit={submit}>
         <TextField
           label="URL"
-          hint="a file or an archive on k8s.io/examples, GitHub or another site"
+          hint="a GitHub repository or folder, or a file or an archive on any site"
           value={url}
           error={error}
           autoFocus

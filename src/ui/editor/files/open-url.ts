@@ -1,4 +1,5 @@
 // Opens files by URL. Whatever they hold is only shown: a lesson or a run doesn't start.
+
 import { toByteArray } from '../../../std/bytes'
 import { decodeText } from '../../../std/decode-text'
 import { archiveEnding } from '../../../transfer/app/archive'
@@ -10,7 +11,9 @@ import { openApp } from '../app/open-app'
 import type { Progress } from '../app/opening'
 import { withProgress } from '../app/progress'
 import { openInEditor } from '../editor-commands'
+import { parseRepositoryUrl } from './github'
 import { FILE_BYTES_MAX, FILES_MAX } from './limits'
+import { openRepository } from './open-repository'
 import { toNamedFile } from './read-drop'
 
 /** Returns the URLs of `#open=URL&open=URL`. Each is either percent-encoded as a whole, or as it is. */
@@ -29,7 +32,11 @@ function percentDecoded(text: string): string {
 
 export async function openLink(session: Session, hash: string): Promise<void> {
   const urls = parseOpenLink(hash)
+  const [repository] = urls.flatMap((url) => parseRepositoryUrl(url) ?? [])
+  if (repository && urls.length === 1)
+    return openRepository(session, repository, { isLinked: true })
   await withProgress(session.page, 'the link', async (progress) => {
+    if (repository) throw new OpenError('It has a repository among other URLs. Link to it alone.')
     if (urls.length > FILES_MAX)
       throw new OpenError(`It has more than ${FILES_MAX} files. Link to an archive.`)
     const files: File[] = []
@@ -49,6 +56,8 @@ export async function openUrl(
   url: string,
   signal: AbortSignal,
 ): Promise<string | undefined> {
+  const repository = parseRepositoryUrl(url)
+  if (repository) return void openRepository(session, repository)
   const file = await download(session, { url, signal, isEntered: true })
   if (signal.aborted) return undefined
   if (typeof file === 'string') return file

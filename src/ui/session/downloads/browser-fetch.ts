@@ -19,18 +19,26 @@ export function announcedMirrors(): readonly DownloadMirror[] {
 
 const networkFailure = (message: string): DownloadFailure => ({ reason: 'network', message })
 
+export interface FetchOptions {
+  readonly bytesMax?: number | undefined
+  /** Only for fixed hosts whose redirects the author of a link can't choose. */
+  readonly followsRedirects?: boolean
+  /** Isn't called for a mirrored URL. */
+  readonly onHeaders?: (headers: Headers) => void
+}
+
 /** Fetches a routed URL within the limits on size and time. Never rejects. */
 export async function browserFetch(
   { url, isMirrored }: DownloadRoute,
   signal: AbortSignal,
-  bytesMax = fetchLimitOf(url.href),
+  options: FetchOptions = {},
 ): Promise<DownloadResult> {
   const timeout = AbortSignal.timeout(downloadTimeoutMs)
   const either = anySignal([signal, timeout])
   try {
     return await (isMirrored
       ? fetchThroughServer(url, either)
-      : fetchFromSite(url, either, bytesMax))
+      : fetchFromSite(url, either, options))
   } catch {
     if (timeout.aborted) return timedOut
     if (isMirrored)
@@ -52,18 +60,19 @@ async function fetchThroughServer(url: URL, signal: AbortSignal): Promise<Downlo
 async function fetchFromSite(
   url: URL,
   signal: AbortSignal,
-  bytesMax: number,
+  { bytesMax = fetchLimitOf(url.href), followsRedirects, onHeaders }: FetchOptions,
 ): Promise<DownloadResult> {
-  // A page can't check a redirect's target before the browser follows it, so it follows none.
+  // A page can't check a redirect's target before the browser follows it, so the default is manual.
   const response = await fetch(url, {
     credentials: 'omit',
     referrerPolicy: 'no-referrer',
-    redirect: 'manual',
+    redirect: followsRedirects ? 'follow' : 'manual',
     signal,
   })
   if (response.type === 'opaqueredirect') {
     return networkFailure("The URL redirects, and the page doesn't follow redirects.")
   }
+  onHeaders?.(response.headers)
   const reader = response.body?.getReader()
   let body = ''
   for (let part = await reader?.read(); part?.value; part = await reader?.read()) {

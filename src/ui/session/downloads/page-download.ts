@@ -45,10 +45,10 @@ export async function downloadInPage(
   const route = routeDownload(download.url, announcedMirrors())
   if ('reason' in route) return route
   const site = new URL(download.url).host
-  if (!(await obtainConsent(session, download, route))) {
+  if (!(await obtainConsent(session, download, [route]))) {
     return { reason: 'denied', message: `The download from ${site} wasn't allowed.` }
   }
-  const result = await browserFetch(route, download.signal, download.bytesMax)
+  const result = await browserFetch(route, download.signal, { bytesMax: download.bytesMax })
   if (!('reason' in result) || result.reason === 'size') return result
   const question = { kind: 'file', url: download.url, reason: result.message } as const
   const file = await askUnlessQuiet(session, download, question)
@@ -57,10 +57,11 @@ export async function downloadInPage(
     : readSuppliedFile(file, download.bytesMax ?? fetchLimitOf(download.url))
 }
 
-async function obtainConsent(
+/** Asks once for the download's site, and names the hosts of all `routes`. */
+export async function obtainConsent(
   session: Session,
   download: PageDownload,
-  route: DownloadRoute,
+  routes: readonly DownloadRoute[],
 ): Promise<boolean> {
   const { page } = session
   const { url, isEntered = false, isLinked = false } = download
@@ -69,7 +70,8 @@ async function obtainConsent(
   const isUserInitiated = isEntered || (hasTyped && !isLinked)
   const isRemembered = allowedSites().includes(site) || unsavedSites(page).has(site)
   if (isRemembered && (isUserInitiated || confirmedSites.has(site))) return true
-  const server = route.isMirrored ? undefined : route.url.host
+  const hosts = routes.flatMap((route) => (route.isMirrored ? [] : route.url.host))
+  const server = hosts.length > 1 ? `${site} (${hosts.join(', ')})` : hosts[0]
   const question = { kind: 'consent', url, site, server, isUserInitiated, isLinked } as const
   if (!(await askUnlessQuiet(session, download, question))) return false
   confirmedSites.add(site)

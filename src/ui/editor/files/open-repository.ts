@@ -1,0 +1,113 @@
+// Opens the app in a GitHub repository, and offers its zip if a download fails.
+import { routeDownload } from '../../../hosts/engine/download/route'
+import { toByteArray } from '../../../std/bytes'
+import { classifyFile } from '../../../transfer/app/classify'
+import { checkEntries, checkReadSizes } from '../../../transfer/app/limits'
+import { baseName, isBelow, isKustomization } from '../../../transfer/app/paths'
+import { anySignal } from '../../base/any-signal'
+import { announcedMirrors } from '../../session/downloads/browser-fetch'
+import { obtainConsent } from '../../session/downloads/page-download'
+import { ask } from '../../session/downloads/prompts'
+import type { Session } from '../../session/owners/session'
+import type { FileSet } from '../app/file-set'
+import { openApp, openFileSet } from '../app/open-app'
+import type { Progress } from '../app/opening'
+import { withProgress } from '../app/progress'
+import {
+  API_ORIGIN,
+  encodePath,
+  fetchFromGitHub,
+  GitHubError,
+  listRepository,
+  RAW_ORIGIN,
+  type Repository,
+  type RepositoryListing,
+} from './github'
+
+const DOWNLOADS_MAX = 2000
+const PARALLEL_DOWNLOADS = 6
+const LINK_MODE = '120000'
+
+export async function openRepository(
+  session: Session,
+  repository: Repository,
+  { isLinked = false } = {},
+): Promise<void> {
+  const { url, name, parts } = repository
+  const routes = [`${API_ORIGIN}/repos/${name}`, `${RAW_ORIGIN}/${name}`]
+    .map((prefix) => routeDownload(prefix, announcedMirrors()))
+    .filter((route) => 'url' in route)
+  const request = { url, signal: session.ended, isLinked, isEntered: !isLinked }
+  if (!(await obtainConsent(session, request, routes))) return
+  await withProgress(session.page, name, async (own) => {
+    const signal = anySignal([own.signal, session.ended])
+    const progress = { ...own, signal }
+    let listing: RepositoryListing | undefined
+    try {
+      listing = await listRepository(repository, signal)
+      const set = await narrowToFolder(fileSetOf(name, listing, progress), listing.folder)
+      await openFileSet(session, set, { progress, needsApp: true })
+    } catch (error) {
+      if (!(error instanceof GitHubError)) throw error
+      const url = `https://github.com/${name}/archive/${encodePath(listing?.ref ?? parts[0]!)}.zip`
+      const hint =
+        !listing && parts.length > 1 ? ' If the link fails, use Download ZIP on GitHub.' : ''
+      const zip = await ask(
+        session.page,
+        { kind: 'file', url, reason: error.message + hint },
+        signal,
+      )
+      if (typeof zip !== 'boolean')
+        await openApp(session, [new File([zip as Blob], `${baseName(name)}.zip`)], progress)
+    }
+  })
+}
+
+function fileSetOf(name: string, { ref, entries }: RepositoryListing, progress: Progress): FileSet {
+  checkEntries(entries.length)
+  const root = baseName(name)
+  const files = entries.filter(({ type }) => type === 'blob')
+  const sizes = new Map(files.map(({ path, size = 0 }) => [`${root}/${path}`, size]))
+  const links = files.flatMap(({ path, mode }) => (mode === LINK_MODE ? `${root}/${path}` : []))
+  const contents = new Map<string, Uint8Array>()
+  const download = async (path: string) => {
+    const url = `${RAW_ORIGIN}/${name}/${encodePath(ref + path.slice(root.length))}`
+    const body = await fetchFromGitHub(url, progress.signal)
+    if (body === undefined) throw new GitHubError(`GitHub no longer has ${path}.`)
+    contents.set(path, toByteArray(body))
+  }
+  const read = async (wanted: readonly string[]) => {
+    const paths = wanted.filter((path) => !contents.has(path) && !links.includes(path))
+    checkReadSizes(paths.map((path) => sizes.get(path)!))
+    if (contents.size + paths.length > DOWNLOADS_MAX)
+      throw new GitHubError(
+        `There are more than ${DOWNLOADS_MAX} files to read. Use a smaller folder's URL, or the zip.`,
+      )
+    for (let done = 0; done < paths.length; done += PARALLEL_DOWNLOADS) {
+      await progress.report(done / paths.length)
+      await Promise.all(paths.slice(done, done + PARALLEL_DOWNLOADS).map(download))
+    }
+    return contents
+  }
+  return { root, sizes, links, read }
+}
+
+/** Keeps a folder's files, and those that its kustomizations use, such as `../base`. */
+async function narrowToFolder(set: FileSet, folder: string): Promise<FileSet> {
+  if (folder === '') return set
+  const root = `${set.root}/${folder}`
+  const all = [...set.sizes.keys()]
+  const kept = new Set(all.filter((path) => isBelow(path, root)))
+  if (kept.size === 0) throw new GitHubError(`The folder ${folder} doesn't exist. Check the URL.`)
+  await set.read([...kept].filter(isKustomization))
+  // A Set's iterator also visits what the loop adds.
+  for (const path of kept) {
+    const content = isKustomization(path) && (await set.read([path])).get(path)
+    const found = content && classifyFile(path, content)
+    if (!found || !('resources' in found)) continue
+    const bases = found.resources.filter((base) => !isBelow(base, root))
+    for (const one of all)
+      if (found.mentions.includes(one) || bases.some((base) => isBelow(one, base))) kept.add(one)
+  }
+  return { ...set, root, sizes: new Map([...set.sizes].filter(([path]) => kept.has(path))) }
+}
