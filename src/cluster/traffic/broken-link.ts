@@ -6,7 +6,7 @@ import { keyOf, splitKey } from '../../api/object'
 import { faultCause, specCause, versionCause } from '../../client/causes'
 import { workloadNameOf } from '../../lab/explanations/pod-names'
 import { hopText, policiesText, shortName } from '../../lab/traffic/hop-text'
-import { failedHopsOf, type Hop, hopsOfCall, type PolicyHop } from '../../lab/traffic/hops'
+import { brokenHopOf, type Hop, hopsOfCall, type PolicyHop } from '../../lab/traffic/hops'
 import { serviceOfName } from '../../node/network/service-names'
 import { type Cause, unknownCause } from '../../sim/causes'
 import type { Simulation } from '../../sim/simulation'
@@ -21,7 +21,7 @@ export interface BrokenLink {
 
 /** Returns the hop at which a request first failed, with the hops of its call, that one included. */
 function failureOf(hops: readonly Hop[]) {
-  const failed = failedHopsOf(hops).find(({ type }) => type !== 'certificate')
+  const failed = brokenHopOf(hops)
   const own = failed ? [...hopsOfCall(hops, hops.indexOf(failed)), failed] : []
   return { failed, own, call: own.find((hop) => hop.type === 'call') }
 }

@@ -80,7 +80,7 @@ export function diagnose(
   objects: DiagnosisObjects,
 ): TrafficResponse {
   const { hops = [], status } = response
-  const index = hops.findIndex((hop) => 'fault' in hop)
+  const index = hops.findIndex((hop) => 'fault' in hop && hop.type !== 'certificate')
   const target = parseUrl(url)
   if (index < 0 || !target || (status > 0 && status < 500)) return response
   const before = hopsOfCall(hops, index)

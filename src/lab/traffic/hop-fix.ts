@@ -19,7 +19,7 @@ export function suggestFix(hops: readonly Hop[], status: number): string | undef
   // A failure that a proxy recovered from by retrying needs no fix.
   const failedHop = isSuccess(status)
     ? failedHops.find(({ type }) => type === 'certificate')
-    : failedHops[0]
+    : failedHops.find(({ type }) => type !== 'certificate' || (status === 0 && !failedHops[1]))
   if (!failedHop) return isSuccess(status) ? undefined : fixForResponse(hops)
   const isViaService = hopsOfCall(hops, hops.indexOf(failedHop)).some(
     ({ type }) => type === 'service',

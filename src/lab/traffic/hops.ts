@@ -30,6 +30,10 @@ export function failedHopsOf(hops: readonly Hop[]): readonly Hop[] {
   return error ? [...faults, error] : faults
 }
 
+/** Returns the hop at which a request broke. Visitors accept any certificate. Undefined if none did. */
+export const brokenHopOf = (hops: readonly Hop[]): Hop | undefined =>
+  failedHopsOf(hops).find(({ type }) => type !== 'certificate')
+
 /** Returns the positions of the `CallHop`s whose calls include the hop at `index`, outermost first. */
 export function callsAround(hops: readonly Hop[], index: number): readonly number[] {
   return hops.flatMap((hop, at) =>

@@ -5,7 +5,7 @@ import { splitKey } from '../../api/object'
 import type { TrafficResponse } from '../../lab/commands/commands'
 import { balancerAddresses } from '../../lab/entrances/addresses'
 import { hopText } from '../../lab/traffic/hop-text'
-import { failedHopsOf, type Hop, hopsOfCall } from '../../lab/traffic/hops'
+import { brokenHopOf, type Hop, hopsOfCall } from '../../lab/traffic/hops'
 import { type Micros, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import type { TestedWorkload, WorkloadId } from '../report'
@@ -70,7 +70,7 @@ export class FailureLog {
 
   /** Describes a failure that no pod's state explains. Its workload is the last one that it reached. */
   #describe({ hops = [], error, status }: TrafficResponse): Failure {
-    const failed = failedHopsOf(hops).find(({ type }) => type !== 'certificate')
+    const failed = brokenHopOf(hops)
     const path = failed ? [...hopsOfCall(hops, hops.indexOf(failed)), failed] : hops
     const workload = path
       .map((hop) => ('pod' in hop ? this.#pods.find(hop.pod)?.workload : undefined))
@@ -86,7 +86,7 @@ export class FailureLog {
   #locate(response: TrafficResponse): Failure {
     const pods = this.#pods
     const { hops = [] } = response
-    const failed = failedHopsOf(hops).find(({ type }) => type !== 'certificate')
+    const failed = brokenHopOf(hops)
     if (!failed || !('fault' in failed)) return this.#describe(response)
     const named = this.#namedPod(hopsOfCall(hops, hops.indexOf(failed)))
     if (named) {

@@ -11,7 +11,7 @@ import { findEntrances, isOpen, originOf, otherUrlsOf } from '../../lab/entrance
 import { entryPointsOf } from '../../lab/entrances/entry-points'
 import { formatList } from '../../lab/explanations/words'
 import { hopText } from '../../lab/traffic/hop-text'
-import { failedHopsOf, hopsOfCall } from '../../lab/traffic/hops'
+import { brokenHopOf, hopsOfCall } from '../../lab/traffic/hops'
 import { millis, minutes, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import { App, kubectl, listNames } from '../../transfer/remedies/obstacle'
@@ -165,7 +165,7 @@ async function explainFailure(
   const { cluster, lab } = host
   const { traffic: [stream] = [] } = await lab.state()
   const { hops = [], mend, error } = stream?.lastFailure?.response ?? failure ?? {}
-  const [hop] = failedHopsOf(hops)
+  const hop = brokenHopOf(hops)
   const app = new App({ spec: cluster.spec, objects: cluster.objects(), crashLog: () => undefined })
   const waiting = new Map(app.waitingPods().map((pod) => [workloadIdOf(pod), pod]))
   const names = new Set(new AppObjects(cluster.objects()).appPods().map(workloadIdOf).map(nameOf))
