@@ -87,11 +87,16 @@ export interface Experiment {
   readonly isRepeat?: boolean
   /** Set if the control plane stops, so that nothing heals. */
   readonly losesQuorum?: boolean
+  /** Where the scheduler is steered to put the new pod. Undefined if it isn't steered. */
+  readonly placement?: 'another worker' | 'the same worker'
+  /** The same experiment with the other placement. Undefined unless that can do harm too. */
+  readonly alternative?: Experiment
 }
 
 /** The property of a workload that let a fault do harm. */
 export type Flaw =
   | 'lost data'
+  | 'guessed loss'
   | 'shared directory'
   | 'no controller'
   | 'one pod'
@@ -104,6 +109,8 @@ export type Flaw =
   | 'stops first'
   | 'strict budget'
   | 'stuck rollout'
+  | 'unready endpoints'
+  | 'no recovery'
   | 'dependent'
   | 'other'
 
@@ -182,6 +189,8 @@ export interface Row {
   readonly outcome?: Outcome | undefined
   /** Why the experiment has no outcome. */
   readonly error?: string | undefined
+  /** The placement with the milder outcome. Undefined if only one was tried. */
+  readonly milder?: Measurement
 }
 
 export interface Measurement {
@@ -228,6 +237,8 @@ export interface Report {
   readonly gaps: readonly string[]
   readonly notes: readonly string[]
 }
+
+export const placementsOf = (row: Row): readonly Row[] => (row.milder ? [row, row.milder] : [row])
 
 export const nameOf = (id: WorkloadId): string => id.slice(id.lastIndexOf('/') + 1)
 

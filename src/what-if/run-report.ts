@@ -6,6 +6,7 @@ import { groupBy } from '../std/group-by'
 import { jsonEqual } from '../std/json-equal'
 import { listNames } from '../transfer/remedies/obstacle'
 import { measureFixes } from './fixes/measure-fixes'
+import { measureRow } from './measure-row'
 import { type Pool, TrialError } from './pool'
 import { type Experiment, type ExperimentKind, isNamed, type Report, type Row } from './report'
 import type { Shortcut } from './shortcut'
@@ -74,7 +75,7 @@ export async function runReport(pool: Pool, options: ReportOptions): Promise<Rep
     onChange?.(report)
   }
   const setRow = (row: Row) => {
-    const rows = report.rows.map((old) => (old.experiment === row.experiment ? row : old))
+    const rows = report.rows.map((old) => (old.experiment.id === row.experiment.id ? row : old))
     update({ rows, weakSpots: findWeakSpots(rows, workloads) })
   }
   update({})
@@ -83,10 +84,15 @@ export async function runReport(pool: Pool, options: ReportOptions): Promise<Rep
   const queue = new Set(short ? [short, ...chosen] : chosen)
   await Promise.all(
     [...queue].map((experiment) =>
-      pool.run({ type: 'measure', spec, past: start, visit, workloads, stores, experiment }).then(
-        (outcome) => setRow({ experiment, outcome }),
-        ({ message }: TrialError) => setRow({ experiment, error: message }),
-      ),
+      measureRow(pool, {
+        type: 'measure',
+        spec,
+        past: start,
+        visit,
+        workloads,
+        stores,
+        experiment,
+      }).then(setRow, ({ message }: TrialError) => setRow({ experiment, error: message })),
     ),
   )
   if (!options.skipsFixes && !pool.isClosed) {

@@ -1,9 +1,18 @@
 // Groups the findings of all experiments into weak spots, and ranks them.
 import { groupBy } from '../std/group-by'
-import type { Evidence, Experiment, Finding, Flaw, Row, TestedWorkload, WeakSpot } from './report'
+import {
+  type Evidence,
+  type Experiment,
+  type Finding,
+  type Flaw,
+  placementsOf,
+  type Row,
+  type TestedWorkload,
+  type WeakSpot,
+} from './report'
 
 /** These flaws of a workload are one weak spot, because a fix of one uncovers the next. */
-const servingFlaws: readonly Flaw[] = [
+export const servingFlaws: readonly Flaw[] = [
   'one pod',
   'one node',
   'one zone',
@@ -34,6 +43,7 @@ export const needsRepair = ({ kind, losesQuorum = false }: Experiment): boolean 
 function compareEvidence(a: Evidence, b: Evidence): number {
   return (
     Number(needsRepair(a.experiment)) - Number(needsRepair(b.experiment)) ||
+    Number(a.flaw === 'early stop') - Number(b.flaw === 'early stop') ||
     severityOf(b) - severityOf(a) ||
     a.experiment.machines.length - b.experiment.machines.length
   )
@@ -41,6 +51,7 @@ function compareEvidence(a: Evidence, b: Evidence): number {
 
 export function evidenceIn(rows: readonly Row[]): readonly Evidence[] {
   return rows
+    .flatMap(placementsOf)
     .flatMap(
       ({ experiment, outcome }) =>
         outcome?.findings.map((finding) => ({ ...finding, experiment, outcome })) ?? [],
@@ -60,7 +71,7 @@ export function findWeakSpots(
     },
   )
   const isMinor = ({ workload, evidence }: WeakSpot) =>
-    Number(workload.isMinor && evidence[0].harm !== 'data')
+    Number(workload.isMinor && (evidence[0].harm !== 'data' || evidence[0].flaw === 'guessed loss'))
   return spots.sort(
     (a, b) => isMinor(a) - isMinor(b) || severityOf(b.evidence[0]) - severityOf(a.evidence[0]),
   )

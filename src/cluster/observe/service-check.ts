@@ -32,12 +32,13 @@ export function isServiceUp(sim: Simulation, spec: ClusterSpec, service: Service
   )
 }
 
-/** Returns the names of a Service's pods that are ready and powered, but don't listen. */
-export function refusingPodsOf(sim: Simulation, spec: ClusterSpec, service: Service): string[] {
-  return slicesOf(sim, spec, service).flatMap(({ endpoints, ports }) =>
-    (endpoints ?? []).flatMap((endpoint) => {
-      const pod = ports?.length && isReady(endpoint) && runningPod(sim, endpoint)
-      return pod && !listensOn(pod, ports) ? pod.name : []
+/** Returns the ready endpoints at which no pod listens. */
+export function closedEndpoints(sim: Simulation, slices: readonly EndpointSlice[]): Endpoint[] {
+  return slices.flatMap(({ endpoints, ports }) =>
+    (endpoints ?? []).filter((endpoint) => {
+      if (!ports?.length || !isReady(endpoint)) return false
+      const pod = runningPod(sim, endpoint)
+      return !pod || !listensOn(pod, ports)
     }),
   )
 }
@@ -49,7 +50,11 @@ const listensOn = (pod: PodPort, ports: EndpointSlice['ports']) =>
       pod.listens(port, 'tcp') || (protocol === 'UDP' && pod.listens(port, 'udp')),
   )
 
-function slicesOf(sim: Simulation, spec: ClusterSpec, service: Service): readonly EndpointSlice[] {
+export function slicesOf(
+  sim: Simulation,
+  spec: ClusterSpec,
+  service: Service,
+): readonly EndpointSlice[] {
   const member = newestMember(sim, spec)
   // Nodes keep their rules while no etcd member runs.
   if (!member)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { suggestFix } from './hop-fix'
-import type { RuleHop } from './hops'
+import type { Hop, RuleHop } from './hops'
 
 it('suggests describing an ignored route, with its namespace', () => {
   const hop: RuleHop = {
@@ -16,4 +16,10 @@ it('suggests describing an ignored route, with its namespace', () => {
   expect(suggestFix([hop], 404)).toBe(
     'To see its conditions, run “kubectl describe httproute tea -n shop”.',
   )
+})
+
+it("doesn't blame a certificate for a later failure", () => {
+  const certificate = { type: 'certificate', fault: 'no secret' } as unknown as Hop
+  const server = { type: 'server', machine: 'worker-1', port: 80, fault: 'refused' } as Hop
+  expect(suggestFix([certificate, server], 502)).toBe(suggestFix([server], 502))
 })

@@ -89,17 +89,6 @@ it('gives no check mark to a crashed experiment, an empty worker, or unread data
   expect(gapsIn(report)).toEqual(['1 experiment had no result.'])
 })
 
-it('warns of a missing preStop hook, unless a weak spot already covers it', () => {
-  const gapsWith = (container: object, only: Row) => {
-    const object = { spec: { template: { spec: { containers: [container] } } } }
-    const web = { ...workloads[0], kind: 'Deployment', use: 'required', ports: [], object }
-    return gapsIn({ ...reportOf([only]), workloads: [web as unknown as TestedWorkload] })
-  }
-  expect(gapsWith({}, row('a'))).toEqual([expect.stringContaining('web may drop requests')])
-  expect(gapsWith({}, row('a', { flaw: 'early stop' }))).toEqual([])
-  expect(gapsWith({ lifecycle: { preStop: { sleep: { seconds: 5 } } } }, row('a'))).toEqual([])
-})
-
 it('keeps messages as text in Markdown and in JSON', () => {
   const note = 'x | <img>\n[y](z) ~~a~~ `@name #1 \u009b\u202e.'
   const report = reportOf([row('a')], [note])

@@ -1,4 +1,5 @@
 import { Play, RotateCcw, Undo2 } from 'lucide-react'
+import { placementsOf } from '../../what-if/report'
 import { outcomeText } from '../../what-if/text/spot-text'
 import { Button } from '../base/button'
 import { CloseButton } from '../base/close-button'
@@ -6,7 +7,7 @@ import { useRun } from '../session/owners/contexts'
 import { useLab } from '../session/sources/hooks'
 import { openDialog } from '../session/view/ui-state'
 import { reportStore } from './report-state'
-import { endWatch, playFault } from './watch'
+import { endWatch, playFault, watchIdOf } from './watch'
 
 const SENTENCES_MAX = 2
 
@@ -14,7 +15,9 @@ const SENTENCES_MAX = 2
 export default function WatchBar({ id }: { readonly id: string }) {
   const run = useRun((run) => run)
   const report = reportStore.use((state) => state.report)
-  const row = report?.rows.find(({ experiment }) => experiment.id === id)
+  const row = report?.rows
+    .flatMap(placementsOf)
+    .find(({ experiment }) => watchIdOf(experiment) === id)
   const since = report?.start.time ?? 0
   const hasBegun = useLab((state) => (state?.time ?? 0) > since, [since])
   return (

@@ -1,5 +1,5 @@
 // Shows an experiment's run on the stage. It has the measured start and fault, but visits never thin out.
-import type { Report, Row } from '../../what-if/report'
+import type { Experiment, Report, Row } from '../../what-if/report'
 import { FAST_SPEED } from '../commands/clock'
 import type { Run } from '../session/owners/run'
 import { timeOf } from '../session/owners/session'
@@ -11,12 +11,15 @@ import { whatIfStore } from '../session/work/what-if'
 /** A longer outage plays at `FAST_SPEED`. */
 const SHORT_OUTAGE_SECONDS = 60
 
+/** The placements of an experiment share its id. */
+export const watchIdOf = ({ id, placement }: Experiment): string => `${id} ${placement}`
+
 /** Shows the cluster, paused, just before the experiment's fault. False if the replay was cancelled. */
 export async function watch(run: Run, { start }: Report, { experiment }: Row): Promise<boolean> {
   openDialog(run.page, undefined)
   storyStore(run.page).getState().close()
   const isShown = await showHistory(run, start)
-  if (isShown) whatIfStore(run).setState({ watchedId: experiment.id })
+  if (isShown) whatIfStore(run).setState({ watchedId: watchIdOf(experiment) })
   return isShown
 }
 

@@ -3,6 +3,7 @@
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { formatCommandLine } from '../../std/command-line'
 import { createLine, kubectl } from '../../transfer/remedies/obstacle'
+import { measureRow } from '../measure-row'
 import { type Pool, TrialError } from '../pool'
 import type {
   Change,
@@ -93,12 +94,17 @@ function ignoreTrialError(error: unknown): void {
 const isClearlyWorse = (a: Finding, b: Finding) =>
   severityOf(a) > severityOf(b) * clearRatio + clearSeconds
 
+/** Whether any deletion of a pod has this finding, whatever the failure. */
+const isIncidental = ({ flaw, harm }: Finding) =>
+  flaw === 'guessed loss' || (flaw === 'early stop' && harm === 'closed')
+
 /** Whether the workload's worst harm is clearly smaller, and no new one is as bad. */
 function helps({ key, evidence: [worst] }: WeakSpot, after: Outcome): boolean {
   if (worst.harm === 'data' && after.unreadData.includes(worst.workload)) return false
   const otherKeys = worst.outcome.findings.map(spotKeyOf).filter((one) => one !== key)
   return after.findings
     .filter((one) => one.workload === worst.workload && !otherKeys.includes(spotKeyOf(one)))
+    .filter((one) => one.flaw === worst.flaw || !isIncidental(one))
     .every((one) => one.harm !== 'blocked' && isClearlyWorse(worst, one))
 }
 
@@ -117,10 +123,15 @@ async function measureTogether(
     only?.survey ?? (await pool.run({ type: 'survey', spec, past: report.start, visit, lines }))
   if ('refusal' in survey || survey.untested.length > report.untested.length) return {}
   const before = evidenceIn(report.rows)
+  const telling = weakSpots.flatMap(({ evidence }) =>
+    evidence.filter(
+      (one, at) => at === 0 || !isIncidental(one) || one.experiment.kind === 'rollout',
+    ),
+  )
   const isChanged = (id: string) => changes.some(({ workload }) => workload === id)
   const matters = (id: string, kind: ExperimentKind) =>
     changes.some((one) => one.workload === id && risks[one.kind]?.includes(kind)) ||
-    (isChanged(id) && before.some((one) => one.workload === id && one.experiment.kind === kind))
+    (isChanged(id) && telling.some((one) => one.workload === id && one.experiment.kind === kind))
   const countOf = (kind: ExperimentKind) =>
     report.rows.filter(({ experiment }) => experiment.kind === kind).length
   const chosen = survey.experiments
@@ -131,9 +142,9 @@ async function measureTogether(
   const { start: past, workloads, stores } = survey
   const rows = await Promise.all(
     chosen.map(async (experiment) => {
-      if (experiment.id === only?.experiment.id) return only
+      if (experiment.id === only?.experiment.id && !experiment.alternative) return only
       const trial = { type: 'measure', spec, past, visit, workloads, stores, experiment } as const
-      return { experiment, outcome: await pool.run(trial) }
+      return measureRow(pool, trial)
     }),
   )
   const found = findWeakSpots(rows, workloads).filter(({ workload }) => isChanged(workload.id))

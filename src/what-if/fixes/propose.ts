@@ -4,6 +4,7 @@ import type { PodSpec } from '../../api/generated/core-v1'
 import { shortRepository } from '../../lab/calls/stand-in-images'
 import { dataDirectoryOf, isDataStore, type Store } from '../databases'
 import type { Change, ChangeKind, Flaw, TestedWorkload, WeakSpot } from '../report'
+import { findDataOnEmptyDir } from '../trials/data/empty-dir'
 import { containerAt } from './changes'
 
 const specOf = ({ object }: TestedWorkload) => (object as Deployment | undefined)?.spec
@@ -14,9 +15,9 @@ function templateOf(workload: TestedWorkload): PodSpec | undefined {
   return rollsOut ? specOf(workload)?.template.spec : undefined
 }
 
-/** Whether visits need a workload whose pods get SIGTERM as soon as they are deleted. */
-export function lacksPreStop(workload: TestedWorkload): boolean {
-  const pod = workload.use === 'required' && templateOf(workload)
+/** Whether a workload gets requests that matter, and its pods get SIGTERM as soon as they are deleted. */
+function lacksPreStop(workload: TestedWorkload): boolean {
+  const pod = !workload.isMinor && workload.ports.length > 0 && templateOf(workload)
   return !!pod && !containerAt(pod, workload.ports[0]).lifecycle?.preStop
 }
 
@@ -44,6 +45,7 @@ export function keepsState(workload: TestedWorkload): boolean {
     isDataStore(pod, workload.ports) ||
     (pod.volumes ?? []).some((one) => one.persistentVolumeClaim ?? one.hostPath) ||
     mounts.some(({ name, mountPath }) => isScratch(name) && dataPath.test(mountPath)) ||
+    findDataOnEmptyDir(pod) !== undefined ||
     settings.some(({ name, value }) => embeddedDatabase.test(`${name}=${value}`))
   )
 }
@@ -138,6 +140,9 @@ export function proposeChanges(spot: WeakSpot, stores: readonly Store[]): readon
 }
 
 const adviceByFlaw: { readonly [flaw in Flaw]?: string } = {
+  'guessed loss':
+    'If the program needs these files, replace the emptyDir with a PersistentVolumeClaim.',
+  'unready endpoints': 'Give clients a Service without publishNotReadyAddresses.',
   'no controller': 'Run it in a Deployment or a StatefulSet.',
   'one pod': 'Run a second replica on another worker, if the program allows that.',
   'one node':
@@ -149,7 +154,8 @@ const adviceByFlaw: { readonly [flaw in Flaw]?: string } = {
   'early stop': 'Let it serve for a few more seconds, as with a preStop sleep.',
   'stops first': 'If two versions can run together, use a rolling update with maxUnavailable: 0.',
   'strict budget': 'The budget must allow one pod to be unavailable.',
-  'stuck rollout': "If the new pod needs the old one's disk or place, let the old one stop first.",
+  'stuck rollout':
+    "If the new pod needs the old one's disk or place, let the old one stop first, as the strategy Recreate does.",
   'shared directory':
     'The strategy Recreate prevents that in a rollout of one pod. A StatefulSet gives each pod its own volume.',
   dependent: "Check that its probes and its start don't depend on other workloads.",

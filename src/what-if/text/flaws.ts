@@ -5,6 +5,7 @@ import type { Flaw, TestedWorkload } from '../report'
 /** The verb and the rest of a predicate. */
 const predicates: { readonly [flaw in Flaw]: readonly [string, string] } = {
   'lost data': ['loses', 'its data'],
+  'guessed loss': ['seems', 'to keep data on an emptyDir'],
   'shared directory': ['starts', 'two servers on one data directory'],
   'no controller': ['has', 'no controller'],
   'one pod': ['has', 'one pod'],
@@ -17,6 +18,8 @@ const predicates: { readonly [flaw in Flaw]: readonly [string, string] } = {
   'stops first': ['stops', 'before its new version is ready'],
   'strict budget': ['has', 'a disruption budget that blocks a drain'],
   'stuck rollout': ['has', 'a rollout that can get stuck'],
+  'unready endpoints': ['gets', "requests at pods that aren't ready"],
+  'no recovery': ['can', 'keep failing visits after a fault'],
   dependent: ['goes', 'down when other pods do'],
   other: ['fails', 'requests'],
 }

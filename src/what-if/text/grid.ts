@@ -49,7 +49,9 @@ function cellOf(row: Row, report: Report): Cell {
   const cell = (state: Cell['state'], text: string) => ({ row, state, text })
   if (!outcome)
     return !error && phase === 'experiments' ? cell('waiting', '…') : cell('unknown', 'no result')
-  const spots = weakSpots.filter(({ evidence }) => evidence.some((one) => one.outcome === outcome))
+  const spots = weakSpots.filter(({ evidence }) =>
+    evidence.some((one) => one.experiment.id === experiment.id),
+  )
   const numbers = spots.map((spot) => weakSpots.indexOf(spot) + 1)
   if (spots[0])
     return { ...cell(spots.some(isSerious) ? 'fails' : 'suffers', numbers.join(', ')), numbers }

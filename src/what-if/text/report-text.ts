@@ -1,10 +1,10 @@
 // The first and the last lines of a report.
 import { visitTimeoutSeconds } from '../../lab/commands/commands'
 import { formatCount, formatList } from '../../lab/explanations/words'
-import { keepsState, lacksPreStop } from '../fixes/propose'
+import { keepsState } from '../fixes/propose'
 import { nameOf, type Report, type TestedWorkload, type Untested, type WeakSpot } from '../report'
-import { longOutageSeconds, spotKeyOf } from '../weak-spots'
-import { lengthText, titleOf } from './spot-text'
+import { longOutageSeconds } from '../weak-spots'
+import { lengthText, outcomeText, titleOf } from './spot-text'
 
 const namesOf = (workloads: readonly TestedWorkload[]) =>
   formatList([...new Set(workloads.map(({ name }) => name))])
@@ -46,15 +46,6 @@ export const uncheckedIn = ({ workloads, stores }: Report): readonly TestedWorkl
     return store ? !store.record : keepsState(one)
   })
 
-/** Returns the workloads that may only have been lucky: no visit came just as a pod stopped. */
-const luckyIn = ({ workloads, weakSpots, stores }: Report): readonly TestedWorkload[] =>
-  workloads.filter(
-    (one) =>
-      lacksPreStop(one) &&
-      !stores.some(({ workload }) => workload === one.id) &&
-      !weakSpots.some(({ key }) => key === spotKeyOf({ workload: one.id, flaw: 'early stop' })),
-  )
-
 /** Returns a sentence for everything that the weak spots don't cover. */
 export function gapsIn(report: Report): readonly string[] {
   const { rows, phase, stores, gaps } = report
@@ -62,15 +53,18 @@ export function gapsIn(report: Report): readonly string[] {
     ({ id, reason }) => `the ${id.split('/')[1]} ${nameOf(id)}${reason && `, which ${reason}`}`,
   )
   const stateful = uncheckedIn(report).filter(
-    ({ id }) => !stores.some((one) => one.workload === id),
+    ({ id }) =>
+      !stores.some((one) => one.workload === id) &&
+      !report.weakSpots.some(
+        ({ workload, evidence }) => workload.id === id && evidence[0].flaw === 'guessed loss',
+      ),
   )
   const unknownCount = phase === 'experiments' ? 0 : rows.filter(({ outcome }) => !outcome).length
-  const lucky = phase === 'experiments' ? [] : luckyIn(report)
   const unexplained = rows.find(
     ({ outcome }) =>
       outcome?.common[0] &&
-      outcome.findings.every(({ harm }) => harm === 'data') &&
-      (!outcome.finished || outcome.outageSeconds > 2 * longOutageSeconds),
+      outcome.findings.every(({ harm }) => harm === 'data' || harm === 'closed') &&
+      (!outcome.finished || !outcome.recovered || outcome.outageSeconds > 2 * longOutageSeconds),
   )
   return [
     untested.length > 0 && `Not tested: ${untested.join('; ')}.`,
@@ -79,10 +73,8 @@ export function gapsIn(report: Report): readonly string[] {
     ...stores.map(({ note }) => note),
     stateful.length > 0 &&
       `${namesOf(stateful)} may keep data in memory or files. Whether a new pod has it wasn't checked.`,
-    lucky.length > 0 &&
-      `Without a preStop hook, ${namesOf(lucky)} may drop requests when a pod stops. That is so brief that a report can miss it.`,
-    unexplained &&
-      `Something else fails if ${unexplained.experiment.title}. ${unexplained.outcome?.common.join(' ')}`,
+    unexplained?.outcome &&
+      `Something else fails if ${unexplained.experiment.title}. ${outcomeText({ ...unexplained, outcome: unexplained.outcome })} ${unexplained.outcome.common.join(' ')}`,
   ].flatMap((text) => text || [])
 }
 
@@ -123,7 +115,7 @@ export function appendixOf({ rows, notes, visit, workloads }: Report) {
     {
       title: 'Method and guesses',
       lines: [
-        `Visitors request ${formatList([url, ...otherUrls])}${from === 'internet' ? '' : ' from inside the cluster'}, up to twice a second, and wait for ${visitTimeoutSeconds} s. Services are checked every second. A shorter gap can be missed.`,
+        `Visitors request ${formatList([url, ...otherUrls])}${from === 'internet' ? '' : ' from inside the cluster'}, up to twice a second, and wait for ${visitTimeoutSeconds} s. Services are checked every second, and their pods whenever a node's rules change.`,
         standIns.length > 0 &&
           `Stand-ins replace ${namesOf(standIns)}. Real programs may start more slowly, crash, retry, fail to reconnect, or keep data of their own.`,
         ...new Set(workloads.map(({ guess }) => guess)),

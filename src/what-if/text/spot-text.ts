@@ -13,7 +13,14 @@ import {
   type Report,
   type WeakSpot,
 } from '../report'
-import { evidenceIn, longOutageSeconds, needsRepair, severityOf, spotKeyOf } from '../weak-spots'
+import {
+  evidenceIn,
+  longOutageSeconds,
+  needsRepair,
+  servingFlaws,
+  severityOf,
+  spotKeyOf,
+} from '../weak-spots'
 import { flawsText } from './flaws'
 
 export const lengthText = (count: number): string => durationText(seconds(count))
@@ -23,6 +30,7 @@ export const isSerious = ({ evidence: [worst] }: WeakSpot): boolean =>
 
 export function titleOf({ workload, evidence }: WeakSpot, { workloads }: Report): string {
   const flaws = [...new Set(evidence.map(({ flaw }) => flaw))]
+    .sort((a, b) => servingFlaws.indexOf(a) - servingFlaws.indexOf(b))
     .filter((flaw, at) => at === 0 || flaw !== 'early stop')
     .slice(0, 2)
   return `${labelOf(workload, workloads)} ${evidence[0].loss?.title ?? flawsText(flaws, workload)}`
@@ -30,12 +38,13 @@ export function titleOf({ workload, evidence }: WeakSpot, { workloads }: Report)
 
 function harmText({ flaw, harm, seconds, isLasting, loss, experiment }: Evidence): string {
   if (loss?.isLeftBehind) return 'its data is left behind'
+  if (flaw === 'guessed loss') return 'the files there are deleted'
   if (harm === 'data') return flaw === 'lost data' ? 'its data is lost' : 'two servers at once'
   if (harm === 'blocked') return `the ${experiment.kind} doesn't finish`
   const state = { down: 'down', errors: 'some visits fail', closed: 'a pod refuses connections' }[
     harm
   ]
-  if (!isLasting) return `${state} for ${lengthText(seconds)}`
+  if (!isLasting) return `${state} for ${seconds > 0 ? lengthText(seconds) : 'a moment'}`
   if (needsRepair(experiment)) return `${state} until a repair`
   const minutes = Math.round(seconds / 60)
   return minutes > 0 ? `${state} for ${minutes} min or more` : `${state} in the end`

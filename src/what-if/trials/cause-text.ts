@@ -88,6 +88,8 @@ export function guessesOf(
   const isGuessed = isTimed && guessesStart(workload, pods)
   return [
     guess,
+    own.some(({ flaw }) => flaw === 'guessed loss') &&
+      `That ${name} needs the files on its emptyDir is a guess.`,
     isGuessed && `The start time of ${name} is a guess, because only a stand-in runs.`,
   ].flatMap((text) => text || [])
 }

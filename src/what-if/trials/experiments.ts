@@ -10,6 +10,7 @@ import { containerAt } from '../fixes/changes'
 import { type Experiment, labelOf, type TestedWorkload, type WorkloadId } from '../report'
 import type { Survey } from '../trial'
 import { shellName } from './host'
+import { withBadPlacement } from './placement'
 
 /** An upgrade of a larger cluster is tried on this many workers, the likely worst ones. */
 const upgradedWorkersMax = 6
@@ -32,7 +33,7 @@ const upgradeLines = (node: string) => [
 
 /** Returns all experiments, the likely worst of each kind first. */
 export function planExperiments(
-  workloads: readonly TestedWorkload[],
+  { workloads, stores }: Pick<Survey, 'workloads' | 'stores'>,
   state: LabState,
   spec: ClusterSpec,
 ): readonly Experiment[] {
@@ -90,7 +91,11 @@ export function planExperiments(
       ...outage(`drain/${id}`, `${id} is drained`, [id]),
       commands: typed(drainLine(id)),
     })),
-    ...own.flatMap((workload) => experimentsOn(workload, labelOf(workload, own))),
+    ...own.flatMap((workload) =>
+      experimentsOn(workload, labelOf(workload, own)).map((one) =>
+        withBadPlacement(one, workload, { workers, stores }),
+      ),
+    ),
     quorum.length > 0 &&
       outage('leader', `etcd's leader, ${quorum[0]}, loses power`, quorum.slice(0, 1)),
     quorum.length > 1 &&
@@ -103,7 +108,7 @@ export function planExperiments(
  * as many of those pods as possible, and as little else. Undefined if no such experiment hits one.
  */
 export function sameFailure(
-  { kind, losesQuorum }: Experiment,
+  { kind, losesQuorum, placement }: Experiment,
   id: WorkloadId,
   { experiments, workloads }: Survey,
 ): Experiment | undefined {
@@ -112,6 +117,7 @@ export function sameFailure(
     .filter(
       (one) => one.kind === kind && one.losesQuorum === losesQuorum && one.workloads.includes(id),
     )
+    .map((one) => (placement === 'the same worker' && one.alternative) || one)
     .sort((a, b) => riskOn(own, a.machines) - riskOn(own, b.machines))
     .at(-1)
 }

@@ -1,5 +1,6 @@
 // Finds where each failed visit broke, from its hops and the state of the pods at that time.
 import type { Service } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { serviceSelects } from '../../api/machinery/service-selector'
 import { splitKey } from '../../api/object'
 import type { TrafficResponse } from '../../lab/commands/commands'
@@ -16,8 +17,9 @@ import type { PodHistory, PodRecord } from './pod-history'
 /**
  * How visits failed at a workload. `no pod`: none of its pods served. `dead pod`: a request went to a pod
  * on a machine without power. `starting` and `stopping`: it went to a pod that didn't listen.
+ * `unready`: it went to a pod that wasn't ready, because of `publishNotReadyAddresses`.
  */
-type Symptom = 'no pod' | 'dead pod' | 'starting' | 'stopping'
+type Symptom = 'no pod' | 'dead pod' | 'starting' | 'stopping' | 'unready'
 
 /** Has a symptom, or else a sentence. The workload is undefined if the visit reached no pod. */
 interface Failure {
@@ -64,8 +66,26 @@ export class FailureLog {
   /** `at` is the time from the fault to the beginning of the visit. */
   add(response: TrafficResponse, at: Micros): void {
     const isStale = at - this.#outages.troubleAt > lagMax
-    const found = isStale ? this.#describe(response) : this.#locate(response)
+    const found =
+      this.#findUnready(response) ?? (isStale ? this.#describe(response) : this.#locate(response))
     this.#all.push({ ...found, at })
+  }
+
+  /** Undefined unless the request went to an unready pod, although another one served. */
+  #findUnready({ hops = [] }: TrafficResponse): Failure | undefined {
+    const failed = brokenHopOf(hops)
+    if (!failed) return undefined
+    const own = hopsOfCall(hops, hops.indexOf(failed))
+    const service = this.#calledService(own)
+    if (!service?.spec.publishNotReadyAddresses || this.#namedPod(own)) return undefined
+    const pods = this.#pods
+    const behind = this.#podsOf(service)
+    const server = failed.type === 'server' && pods.find(failed.pod)
+    const unready = behind.find(
+      (one) => !one.isGone && !isReady(one.pod) && (server ? one === server : pods.isDead(one)),
+    )
+    const hasOther = behind.some((one) => pods.isServing(one))
+    return unready && hasOther ? { workload: unready.workload, symptom: 'unready' } : undefined
   }
 
   /** Describes a failure that no pod's state explains. Its workload is the last one that it reached. */
@@ -103,7 +123,7 @@ export class FailureLog {
     const server = failed.type === 'server' ? failed.pod : undefined
     const target = dead ?? pods.find(server) ?? pods.find(choices.at(-1)?.chosen)
     if (isWaiting && !dead && !target?.deletion) return this.#describe(response)
-    const symptom = target && this.#symptomAt(target)
+    const symptom = target && this.#symptomAt(target, failed)
     if (target && symptom) return { workload: target.workload, symptom }
 
     // No Service chose this address, so it came from DNS.
@@ -148,10 +168,15 @@ export class FailureLog {
     return old.length > 1 ? record : undefined
   }
 
-  #symptomAt(record: PodRecord): Symptom | undefined {
+  #symptomAt(record: PodRecord, failed: Hop): Symptom | undefined {
     if (this.#pods.isDead(record)) return 'dead pod'
     if (record.deletion) return 'stopping'
-    return record.createdAt === undefined ? undefined : 'starting'
+    if (record.createdAt === undefined) return undefined
+    if (failed.type === 'server' && record.readyAt !== undefined) return 'starting'
+    // A StatefulSet uses a name again, so the request went to the pod that had it before.
+    const { name } = record.pod.metadata
+    const earlier = this.#pods.of(record.workload).filter(({ isGone }) => isGone)
+    return earlier.some(({ pod }) => pod.metadata.name === name) ? 'stopping' : undefined
   }
 
   #serviceOf(failed: Hop, own: readonly Hop[]): Service | undefined {
@@ -161,10 +186,17 @@ export class FailureLog {
       // MetalLB stops announcing the address of a Service without endpoints.
       return objects.services.all().find((one) => balancerAddresses(one).includes(failed.address))
     }
+    return this.#calledService(own)
+  }
+
+  #calledService(own: readonly Hop[]): Service | undefined {
+    const objects = this.#objects
     const named = own.findLast((hop) => hop.type === 'service' || hop.type === 'rule')?.service
     if (named) return objects.services.get(named)
     const call = own.findLast((hop) => hop.type === 'call')
-    return call && objects.serviceAt(call.host, splitKey(call.pod).namespace)
+    if (call) return objects.serviceAt(call.host, splitKey(call.pod).namespace)
+    const lookup = own.find((hop) => hop.type === 'name')
+    return lookup && objects.serviceAt(lookup.name, 'default')
   }
 }
 

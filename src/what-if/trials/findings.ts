@@ -16,6 +16,7 @@ import {
 } from '../report'
 import { flawsText } from '../text/flaws'
 import { commonText, diagnosisText, downText, guessesOf, startText, stopText } from './cause-text'
+import { findDataOnEmptyDir } from './data/empty-dir'
 import type { FailureGroup } from './failures'
 import type { OutageLog } from './outages'
 import type { PodHistory, PodRecord } from './pod-history'
@@ -24,6 +25,7 @@ import { periodSeconds } from './visits'
 interface Facts {
   readonly experiment: Experiment
   readonly workloads: readonly TestedWorkload[]
+  readonly stores: readonly Store[]
   readonly pods: PodHistory
   readonly diagnosis: Diagnosis
   readonly failures: readonly FailureGroup[]
@@ -55,7 +57,23 @@ export function explainOutcome(
   const isCommon = ({ workload, symptom }: FailureGroup) =>
     !workloads.some(({ id }) => id === workload) ||
     (symptom === 'dead pod' && !outages.byWorkload.has(workload ?? ''))
-  const common = new Set(failures.filter(isCommon).map(commonText))
+  const isExplained = findings.some(
+    ({ workload, isLasting }) =>
+      isLasting && workloads.some(({ id, use }) => id === workload && use === 'required'),
+  )
+  // Without a quorum, no app recovers.
+  const lasting =
+    isExplained || experiment.losesQuorum
+      ? undefined
+      : failures.find((group) => lasts(group, facts))
+  if (lasting) {
+    const finding = lastingFinding(lasting, facts)
+    findings.push(finding)
+    sentences.push(finding.cause)
+  }
+  if (experiment.placement && findings.length > 0)
+    sentences.push(`The experiment made the scheduler prefer ${experiment.placement}.`)
+  const common = new Set(failures.filter((one) => one !== lasting && isCommon(one)).map(commonText))
   if (Object.keys(outages.deadEndpoints).some((id) => !outages.byWorkload.has(id)))
     common.add(commonText({ symptom: 'dead pod' }))
   if (!facts.finished && !findings.some(({ harm }) => harm === 'blocked'))
@@ -65,6 +83,22 @@ export function explainOutcome(
   const cause = [...sentences, ...common].join(' ') || survivalText(experiment)
   const guesses = workloads.flatMap((workload) => guessesOf(workload, findings, pods))
   return { findings, common: [...common], cause, guesses: [...new Set(guesses)] }
+}
+
+const lasts = ({ times }: FailureGroup, { isCalm, pods }: Facts) =>
+  !isCalm && pods.elapsed - Math.max(...times) <= seconds(2 * recoverySeconds)
+
+/** Reports visits that still fail for no known flaw, at the workload that they need. */
+function lastingFinding(group: FailureGroup, { workloads, diagnosis }: Facts): Finding {
+  const { id = '' } =
+    workloads.find((one) => one.id === group.workload) ??
+    workloads.find(({ use }) => use === 'required') ??
+    {}
+  const own =
+    group.symptom && id === group.workload ? 'Requests to its pods still fail.' : commonText(group)
+  const cause = `${own} ${diagnosisText(diagnosis, group.workload ?? id)}`.trim()
+  const harm = { harm: 'errors', seconds: periodSeconds(group.times), isLasting: true } as const
+  return { ...harm, workload: id, flaw: 'no recovery', cause }
 }
 
 export function lossFinding(loss: DataLoss, stores: readonly Store[]): Finding {
@@ -80,12 +114,26 @@ function findingsOf(workload: TestedWorkload, facts: Facts): readonly Finding[] 
   const { id } = workload
   const groups = facts.failures.filter((group) => group.workload === id)
   const outage = outageFinding(workload, groups, facts)
-  const earlySeconds = facts.outages.earlyEndpoints[id] ?? 0
+  const earlySeconds = facts.outages.earlyStarts.get(id)?.size ?? 0
+  const hasFailed = (wanted: string) => groups.some(({ symptom }) => symptom === wanted)
+  const stopsEarly = facts.outages.earlyStops.has(id) && !outage && !workload.isMinor
   const cause = 'A new pod starts on the same volume while the old one still runs.'
   const all: (OwnFinding | false | undefined)[] = [
     facts.shared.has(id) && { flaw: 'shared directory', harm: 'data', seconds: 0, cause },
+    emptyDirFinding(workload, facts),
     outage,
-    earlySeconds > 0 && { ...startFinding(workload, earlySeconds, facts.pods), harm: 'closed' },
+    stopsEarly &&
+      !hasFailed('stopping') && {
+        flaw: 'early stop',
+        harm: 'closed',
+        seconds: 0,
+        cause: stopText(workload),
+      },
+    earlySeconds > 0 &&
+      !hasFailed('starting') && {
+        ...startFinding(workload, earlySeconds, facts.pods),
+        harm: 'closed',
+      },
     // The pod of a workload that is down also stops. That adds nothing.
     ...groups
       .filter(({ symptom }) => !outage || symptom !== 'stopping')
@@ -93,6 +141,21 @@ function findingsOf(workload: TestedWorkload, facts: Facts): readonly Finding[] 
     !facts.finished && blockFinding(workload, facts),
   ]
   return all.flatMap((finding) => (finding ? { workload: id, ...finding } : []))
+}
+
+/** A store has a record instead, unless it is a cache or may be replicated. */
+function emptyDirFinding({ id }: TestedWorkload, { stores, pods }: Facts): OwnFinding | undefined {
+  if (
+    stores.some(
+      ({ workload, role, container }) => workload === id && (container || role === 'cache'),
+    )
+  )
+    return undefined
+  const deleted = pods.of(id).find(({ deletion }) => deletion)
+  const path = deleted && findDataOnEmptyDir(deleted.pod.spec)
+  if (!path) return undefined
+  const cause = `${path} is on an emptyDir, which is deleted with its pod. That it holds data is a guess from its name.`
+  return { flaw: 'guessed loss', harm: 'data', seconds: 0, cause }
 }
 
 const probeFlawOf = ({ id }: TestedWorkload, pods: PodHistory): Flaw =>
@@ -122,9 +185,15 @@ function outageFinding(
         pod !== 'old' && outages.wasDown(id, outage.times.at(-1) ?? 0, seconds(recoverySeconds)),
     )
     const cause = 'The fault spares a pod of it, but that pod crashes or fails its probe.'
-    return follows ? undefined : { ...harm, flaw: 'dependent', cause }
+    return follows && (!isLasting || outages.down.length > 1)
+      ? undefined
+      : { ...harm, flaw: 'dependent', cause }
   }
-  const flaw = outageFlaw(workload, outage?.pod === 'new', facts)
+  const flaw = outageFlaw(
+    workload,
+    outage?.pod === 'new' && outages.earlyStarts.has(workload.id),
+    facts,
+  )
   const isEarly = flaw === 'no probe' || flaw === 'early probe'
   return {
     ...harm,
@@ -155,13 +224,18 @@ function outageFlaw(workload: TestedWorkload, hadNewPod: boolean, facts: Facts):
 
 function errorsFinding(
   workload: TestedWorkload,
-  { symptom, text, times }: FailureGroup,
-  { pods, isCalm }: Facts,
+  group: FailureGroup,
+  facts: Facts,
 ): OwnFinding | undefined {
-  const isLasting = !isCalm && pods.elapsed - Math.max(...times) <= seconds(2 * recoverySeconds)
+  const { symptom, text, times } = group
+  const isLasting = lasts(group, facts)
   const harm = { harm: 'errors', seconds: periodSeconds(times) } as const
   if (symptom === 'stopping') return { ...harm, flaw: 'early stop', cause: stopText(workload) }
-  if (symptom === 'starting') return startFinding(workload, harm.seconds, pods)
+  if (symptom === 'starting') return startFinding(workload, harm.seconds, facts.pods)
+  if (symptom === 'unready') {
+    const cause = 'Its Service has publishNotReadyAddresses, so dead and starting pods stay in it.'
+    return { ...harm, isLasting, flaw: 'unready endpoints', cause }
+  }
   return text ? { ...harm, isLasting, flaw: 'other', cause: text } : undefined
 }
 

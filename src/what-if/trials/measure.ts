@@ -70,6 +70,7 @@ export async function measure(host: TrialHost, options: MeasureOptions): Promise
   const { findings, cause, ...explanation } = explainOutcome({
     experiment,
     workloads,
+    stores,
     pods,
     diagnosis: cluster.diagnose(),
     outages,

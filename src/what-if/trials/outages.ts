@@ -1,12 +1,15 @@
+import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { serviceSelects } from '../../api/machinery/service-selector'
 import type { Cluster } from '../../cluster/cluster'
-import { refusingPodsOf } from '../../cluster/observe/service-check'
+import { closedEndpoints, slicesOf } from '../../cluster/observe/service-check'
+import { serviceRulesOf } from '../../cluster/traffic/request-observer'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { type Micros, seconds } from '../../sim/time'
 import type { TestedWorkload, WorkloadId } from '../report'
 import type { AppObjects } from './app-objects'
-import type { PodHistory } from './pod-history'
+import type { PodHistory, PodRecord } from './pod-history'
 
 interface Outage {
   /** The time of each failed check, from the fault. */
@@ -20,6 +23,8 @@ interface Outage {
 
 /** A pod that has been ready for this long has served. */
 const newPodAge = seconds(45)
+/** A node that syncs its rules later than this after a deletion was off or cut off. */
+const syncLagMax = seconds(3)
 
 /** Checks every Service of the app, and the pods of each workload without one. It only observes. */
 export class OutageLog {
@@ -30,8 +35,10 @@ export class OutageLog {
   readonly byWorkload = new Map<WorkloadId, Outage>()
   readonly servicesDown: { [service: string]: number } = {}
   readonly deadEndpoints: { [workload: WorkloadId]: number } = {}
-  /** The seconds for which a new pod was in a Service without listening, where no visit shows that. */
-  readonly earlyEndpoints: { [workload: WorkloadId]: number } = {}
+  /** Each whole second, from the fault, in which a new pod was ready without listening. */
+  readonly earlyStarts = new Map<WorkloadId, Set<number>>()
+  /** The workloads of which a pod closed its port while a node's rules still led to it. */
+  readonly earlyStops = new Set<WorkloadId>()
   /** The workloads that failed the latest check. */
   down: readonly TestedWorkload[] = []
   /** When a pod of the app or of the cluster last changed, or a check had a new result. */
@@ -48,6 +55,7 @@ export class OutageLog {
     this.#objects = objects
     this.#pods = pods
     this.workloads = workloads
+    this.#watchRules()
   }
 
   /** Must be called once in each virtual second. */
@@ -56,11 +64,11 @@ export class OutageLog {
     const keys = new Set(this.workloads.flatMap(({ services }) => services))
     const failing = [...keys].filter((key) => {
       const service = this.#objects.services.get(key)
+      if (service) this.#checkStarts(slicesOf(this.#cluster.sim, this.#cluster.spec, service))
       return service && !this.#cluster.isServiceUp(service)
     })
     for (const key of failing) this.servicesDown[key] = (this.servicesDown[key] ?? 0) + 1
     this.down = this.workloads.filter((workload) => this.#checkWorkload(workload, failing))
-    for (const one of this.workloads) if (one.use !== 'required') this.#checkNewPods(one)
     const watched = pods.all.filter(
       ({ workload, pod, isGone }) =>
         !isGone &&
@@ -80,14 +88,42 @@ export class OutageLog {
     return this.byWorkload.get(id)?.times.some((time) => Math.abs(time - at) <= margin) ?? false
   }
 
-  #checkNewPods({ id, namespace, services }: TestedWorkload): void {
-    const { sim, spec } = this.#cluster
-    const isRefusing = services
-      .flatMap((key) => this.#objects.services.get(key) ?? [])
-      .flatMap((service) => refusingPodsOf(sim, spec, service))
-      .map((name) => this.#pods.find(`${namespace}/${name}`))
-      .some((one) => one?.workload === id && one.createdAt !== undefined && !one.deletion)
-    if (isRefusing) this.earlyEndpoints[id] = (this.earlyEndpoints[id] ?? 0) + 1
+  /** A gap begins or ends when kube-proxy syncs, so a check at that instant finds even the shortest. */
+  #watchRules(): void {
+    const { sim } = this.#cluster
+    const read = (id: string, key: string) => serviceRulesOf(sim.machine(id))?.slices(key) ?? []
+    const rules = new Map<string, readonly EndpointSlice[]>()
+    for (const key of this.workloads.flatMap(({ services }) => services))
+      for (const { id } of sim.machines) rules.set(`${id} ${key}`, read(id, key))
+    sim.causes.subscribe(({ verb, machine, object }) => {
+      if (verb !== 'syncRules') return
+      const key = `${object?.namespace}/${object?.name}`
+      const before = rules.get(`${machine} ${key}`)
+      if (!before) return
+      for (const { workload, deletion } of this.#closedPods(before))
+        if (deletion && this.#pods.elapsed - deletion.at < syncLagMax) this.earlyStops.add(workload)
+      const after = read(machine, key)
+      rules.set(`${machine} ${key}`, after)
+      this.#checkStarts(after)
+    })
+  }
+
+  #closedPods(slices: readonly EndpointSlice[]): readonly PodRecord[] {
+    const pods = this.#pods
+    return closedEndpoints(this.#cluster.sim, slices).flatMap(({ targetRef }) =>
+      pods.all.filter((one) => one.pod.metadata.uid === targetRef?.uid && !pods.isDead(one)),
+    )
+  }
+
+  #checkStarts(slices: readonly EndpointSlice[]): void {
+    const pods = this.#pods
+    for (const one of this.#closedPods(slices)) {
+      const hasCrashed = containerStatusesOf(one.pod).some(({ restartCount }) => restartCount > 0)
+      const isNew = one.createdAt !== undefined && !hasCrashed
+      if (!isNew || !pods.isServing(one)) continue
+      const times = this.earlyStarts.get(one.workload) ?? new Set()
+      this.earlyStarts.set(one.workload, times.add(Math.ceil(pods.elapsed / seconds(1))))
+    }
   }
 
   /** Returns whether it is down. A pod without a controller is down even if its Service has others. */

@@ -95,7 +95,7 @@ export async function surveyApp(
     stores,
     untested: findUntested(cluster, objects, workloads),
     gaps: findGaps(cluster, objects, workloads),
-    experiments: planExperiments(workloads, state, cluster.spec),
+    experiments: planExperiments({ workloads, stores }, state, cluster.spec),
     replayedPods,
   }
 }
