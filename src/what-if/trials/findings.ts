@@ -116,7 +116,9 @@ function findingsOf(workload: TestedWorkload, facts: Facts): readonly Finding[] 
   const outage = outageFinding(workload, groups, facts)
   const earlySeconds = facts.outages.earlyStarts.get(id)?.size ?? 0
   const hasFailed = (wanted: string) => groups.some(({ symptom }) => symptom === wanted)
-  const stopsEarly = facts.outages.earlyStops.has(id) && !outage && !workload.isMinor
+  // A pod's stop adds nothing to an outage, and delaying it would endanger a shared directory.
+  const stopMatters = !outage && !facts.shared.has(id)
+  const stopsEarly = facts.outages.earlyStops.has(id) && stopMatters && !workload.isMinor
   const cause = 'A new pod starts on the same volume while the old one still runs.'
   const all: (OwnFinding | false | undefined)[] = [
     facts.shared.has(id) && { flaw: 'shared directory', harm: 'data', seconds: 0, cause },
@@ -134,9 +136,8 @@ function findingsOf(workload: TestedWorkload, facts: Facts): readonly Finding[] 
         ...startFinding(workload, earlySeconds, facts.pods),
         harm: 'closed',
       },
-    // The pod of a workload that is down also stops. That adds nothing.
     ...groups
-      .filter(({ symptom }) => !outage || symptom !== 'stopping')
+      .filter(({ symptom }) => stopMatters || symptom !== 'stopping')
       .map((group) => errorsFinding(workload, group, facts)),
     !facts.finished && blockFinding(workload, facts),
   ]
