@@ -81,6 +81,3 @@ export interface Call {
   readonly target: CallTarget
   readonly source: CallSource
 }
-
-/** A simulated host outside the cluster that accepts connections on every port. */
-export const standInHost = 'stand-in.kubarium.example'

@@ -328,3 +328,6 @@ export interface RelayHop extends HopBase {
   readonly tlsError?: string | undefined
   readonly fault: 'no answer'
 }
+
+/** A simulated host outside the cluster that accepts connections on every port. */
+export const standInHost = 'stand-in.kubarium.example'

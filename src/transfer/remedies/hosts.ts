@@ -1,9 +1,10 @@
 // The hosts that an operator, another namespace or the outside would provide to an app.
 import type { Container, Pod, Service } from '../../api/generated/core-v1'
 import { type ServiceHost, serviceSuffix } from '../../api/machinery/service-host'
-import { type Call, standInHost } from '../../lab/calls/call'
+import type { Call } from '../../lab/calls/call'
 import { findCalls } from '../../lab/calls/find-calls'
 import { ServiceIndex } from '../../lab/calls/service-index'
+import { standInHost } from '../../lab/traffic/hops'
 import { groupBy } from '../../std/group-by'
 import { allContainersOf } from '../copy/pod-spec'
 import { isMisspelled } from './missing-objects'

@@ -22,11 +22,11 @@ const placeholder = 'placeholder'
 const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
 
 /** The variable without which a database doesn't start, for a Secret whose keys no manifest names. */
-const requiredVariables = products
-  .flatMap(({ requires = {} }) => Object.entries(requires))
-  .map(
-    ([name, images]) => [new RegExp(`(^|/)(${splitWords(images).join('|')})(:|$)`), name] as const,
-  )
+const requiredVariables = new Map(
+  products
+    .flatMap(({ requires = {} }) => Object.entries(requires))
+    .flatMap(([name, images]) => splitWords(images).map((image) => [image, name])),
+)
 
 export function missingObjectObstacles(app: App): readonly Obstacle[] {
   return [
@@ -144,9 +144,7 @@ export const valueFor = (key: string): string => (/port$/i.test(key) ? '8080' : 
 function guessedKeys(spec: PodSpec, name: string): readonly string[] {
   return allContainersOf(spec)
     .filter(({ envFrom = [] }) => envFrom.some(({ secretRef }) => secretRef?.name === name))
-    .flatMap(
-      ({ image = '' }) => requiredVariables.find(([pattern]) => pattern.test(image))?.[1] ?? [],
-    )
+    .flatMap(({ image = '' }) => requiredVariables.get(image.replace(/^.*\/|[:@].*/g, '')) ?? [])
 }
 
 /** Finds the objects without which admission refuses a workload's pods. */

@@ -66,7 +66,7 @@ it('remembers that Vim keys are on', () => {
 })
 
 it('remembers that the notes in the manifest are off', () => {
-  loadLocalStorageOf('line-notes')
+  loadLocalStorageOf('notes')
   expect(viewStore(pageFixture()).getState().lineNotes).toBe(false)
 })
 

@@ -3,7 +3,7 @@
 import type { Certificate } from '../../api/pki/certificate'
 import { subjectFor } from '../../api/pki/name'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
-import { standInHost } from '../../lab/calls/call'
+import { standInHost } from '../../lab/traffic/hops'
 import type { HttpRequest, HttpResponse } from './network'
 
 /** The address of every stand-in, from a block that RFC 5737 reserves for documentation. */

@@ -50,7 +50,9 @@ export default function RenderedText({ text, isHidden, namespace }: Props) {
   return (
     <div className="relative min-h-0 flex-1" hidden={isHidden}>
       <div ref={container} translate="no" className="editor-text absolute inset-0" />
-      {surface && namespace && <RenderedNotes {...{ surface, text, namespace }} />}
+      {surface && namespace && (
+        <RenderedNotes surface={surface} text={text} namespace={namespace} />
+      )}
       {text.trim() === '' && (
         <p className="absolute inset-0 bg-surface px-3 py-2 text-xs text-muted">
           Nothing is rendered with these values.

@@ -44,7 +44,14 @@ export function LiveManifest({ editor, unit }: Props) {
   const text = drafts.find((draft) => draft.text)?.text ?? ''
   return (
     <>
-      <NoteList {...{ surface, text, notes, drafts, corrections }} />
+      {/* The first correction has its button below the text. */}
+      <NoteList
+        surface={surface}
+        text={text}
+        notes={notes}
+        drafts={drafts}
+        corrections={corrections.slice(1)}
+      />
       <LeftObjects unit={unit} predictions={predictions} />
       {surface && <PointedObject surface={surface} drafts={drafts} />}
     </>
