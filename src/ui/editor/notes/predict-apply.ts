@@ -10,15 +10,15 @@ import {
 } from '../../../api/object'
 import type { ApplyEffect } from '../../../lab/explanations/apply-effect'
 import { childAt, fieldOf } from '../../../std/plain-object'
+import { configEffect } from '../../kinds/workloads/config-effect'
+import { type Effect, type Update, workloadEffects } from '../../kinds/workloads/workload-effects'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import { accessKeyOf, accessTo, isComplete } from '../../session/objects/kind-access'
 import { customKindFor, groupKindOf, typedKeyOf } from '../../session/objects/object-path'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
 import { ObjectTable } from '../../session/objects/table'
 import type { Session } from '../../session/owners/session'
-import { configEffect } from './config-effect'
 import { applyLocally, editedFields, type FieldPath } from './local-apply'
-import { type Effect, type Update, workloadEffects } from './workload-effects'
 
 const EFFECTS_MAX = 5
 const UNKNOWN: Effect = { text: 'not applied' }

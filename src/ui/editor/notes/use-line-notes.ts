@@ -6,6 +6,7 @@ import { usesSelector } from '../../../api/machinery/service-selector'
 import { keyOf } from '../../../api/object'
 import { jsonEqual } from '../../../std/json-equal'
 import { diagnosisOf } from '../../kinds/cluster/diagnosis'
+import { lazyKinds } from '../../kinds/cluster/lazy-kinds'
 import { viewsOf } from '../../kinds/cluster/views'
 import { expiredJobsOf } from '../../kinds/graph/expired-jobs'
 import { idOf } from '../../kinds/graph/node-id'
@@ -93,9 +94,8 @@ function countsOf(session: Session, { live }: NotedObject): Partial<NotedObject>
     return { endpoints: all.filter(({ ready }) => ready).length }
   }
   const job = live?.kind === 'Job' && session.cluster.jobs.get(keyOf(live))
-  if (!job) return {}
-  const { completions = job.spec.parallelism ?? 1 } = job.spec
-  return { completions: [job.status?.succeeded ?? 0, completions] }
+  const progress = job && lazyKinds.get()?.kindOf(job).progress?.(job)
+  return progress ? { completions: [progress.done, progress.desired] } : {}
 }
 
 export function useLineNotes(
@@ -122,7 +122,7 @@ export function useLineNotes(
   )
   return useDerived(() => {
     const diagnosis = notedDiagnosisOf(session)
-    return derive([diagnosis, viewsOf(session).endpoints, session.cluster.jobs], () => {
+    return derive([diagnosis, viewsOf(session).endpoints, session.cluster.jobs, lazyKinds], () => {
       const all = noted.map((one) => ({ ...one, ...countsOf(session, one) }))
       return diagnosis.get() ? lineNotes(all, diagnosis.get()!, mistakes) : []
     })
