@@ -50,7 +50,7 @@ it('shows who decides, until the user chooses 1×', async () => {
   expect(page.time - before).toBeLessThan(seconds(10))
 })
 
-it('applies a large manifest whole, and then shows one beat for each decision', async () => {
+it("shows the beats of a large manifest's first workload", async () => {
   await page.write(manifestOf('a', 'b', 'c', 'd', 'e'))
   await page.user.click(page.get('apply'))
   const labels = new Set<string>()
@@ -59,9 +59,9 @@ it('applies a large manifest whole, and then shows one beat for each decision', 
     await page.wait(250)
   }
   expect([...labels].slice(2, 5)).toEqual([
-    'Deployment controller created 5 ReplicaSets',
-    'ReplicaSet controller created 5 pods',
-    'Scheduler chose a node for each of 5 pods',
+    'Deployment controller created a ReplicaSet',
+    'ReplicaSet controller wanted 1 pod and saw 0: created 1 pod',
+    expect.stringMatching(/^Scheduler chose worker-\d for the pod$/),
   ])
 })
 
