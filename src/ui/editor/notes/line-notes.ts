@@ -161,6 +161,7 @@ function stateText(entry: Entry, { endpoints, completions }: NotedObject): strin
   if (completions) return `${completions.join(' of ')} done`
   if (endpoints !== undefined)
     return endpoints ? formatCount(endpoints, 'endpoint') : 'no endpoints'
+  if (!counts && entry.via?.includes('/')) return `needs ${entry.via.split('/').at(-1)}`
   if (!counts || object?.kind === 'CronJob') return shortText(entry) || 'applied'
   if (object?.kind === 'Pod' && counts.wanted === 0) return 'done'
   if (state === 'stuck' && cause?.type === 'podsLost' && counts.lost === 0) return shortText(entry)

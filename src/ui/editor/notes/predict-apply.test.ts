@@ -60,6 +60,9 @@ async function predict(manifest: KubeObject) {
   const { traceHash } = c.state
   const [effects] = await predictApply(session, [JSON.parse(JSON.stringify(manifest))])
   expect(c.state.traceHash).toBe(traceHash)
+  const attached = Object.create(session, { attachment: { value: {} } })
+  if (manifest.kind !== 'Secret' && !effects?.[0]?.isRefused)
+    expect(await predictApply(attached, [JSON.parse(JSON.stringify(manifest))])).toEqual([effects])
   return effects!
 }
 
