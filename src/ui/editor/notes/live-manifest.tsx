@@ -1,4 +1,4 @@
-// The active tab's answers from the cluster: its notes, its folded objects, and those that have left it.
+// The active tab's notes, its folded objects, and the objects that were removed from its text.
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { behaviorAnnotation, parseBehavior } from '../../../lab/calls/behavior'
 import { behaviorOf } from '../../kinds/graph/behavior-edit'

@@ -1,4 +1,4 @@
-// Who leads a component, who led it before, and how long its Lease has left.
+// Marks the current and the former leader of a component, and the time left on its Lease.
 import type { Handover, LabState } from '../../../lab/state'
 import { countdownText, SECOND } from '../../base/time'
 import type { ComponentRef } from './component-catalog'

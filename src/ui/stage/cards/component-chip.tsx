@@ -22,7 +22,7 @@ import { leaderMark } from '../../kinds/machine/leader-mark'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useLab } from '../../session/sources/hooks'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
-import { tagPlace, tierOf, WORDED_WIDTH } from '../layout/component-slots'
+import { tagPosition, tierOf, WORDED_WIDTH } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { positionOf } from '../surface/placement'
@@ -82,7 +82,11 @@ export function ComponentChip({ machine, id, status, rect, hasCrown }: Props) {
       <span className="component-name">{label}</span>
       <span className="sr-only"> on {machine}</span>
       {isMarked && !(hasWord && mark?.type === 'held') && (
-        <LeaderTag id={id} mark={mark} place={tagPlace(layout, { machine, component: id }, rect)} />
+        <LeaderTag
+          id={id}
+          mark={mark}
+          place={tagPosition(layout, { machine, component: id }, rect)}
+        />
       )}
       {hasWord && <StateWord machine={machine} id={id} status={status} isBrief={hasTwoLines} />}
       {notice && <TriangleAlert aria-hidden className="component-notice" />}

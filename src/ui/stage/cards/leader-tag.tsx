@@ -2,14 +2,14 @@ import { type CSSProperties, useLayoutEffect, useRef } from 'react'
 import { type ComponentId, componentSubject } from '../../kinds/machine/component-catalog'
 import type { LeaderMark } from '../../kinds/machine/leader-mark'
 import { useSession } from '../../session/owners/contexts'
-import type { TagPlace } from '../layout/component-slots'
+import type { TagPosition } from '../layout/component-slots'
 import { prefersReducedMotion } from '../surface/reduced-motion'
 import { subjectId } from '../surface/surface-geometry'
 
 interface Props {
   readonly id: ComponentId
   readonly mark: LeaderMark | undefined
-  readonly place: TagPlace | undefined
+  readonly place: TagPosition | undefined
 }
 
 /** The tag on a component's chip. A Lease travels from its last holder to the new one. */

@@ -113,18 +113,18 @@ function slotsOf(
 }
 
 /** Where a chip has its leader's tag: after its name, below the chip, or shortened after its name. */
-export type TagPlace = 'inside' | 'below' | 'brief'
+export type TagPosition = 'inside' | 'below' | 'brief'
 
 const TAG_WIDTH = 70
 const BRIEF_TAG_WIDTH = 22
 const WORD_WIDTH = 60
 
 /** Undefined if the chip has no room for a tag. `slot` is undefined for a chip in a line of text. */
-export function tagPlace(
+export function tagPosition(
   layout: StageLayout,
   { machine, component }: ComponentRef,
   slot?: Rect,
-): TagPlace | undefined {
+): TagPosition | undefined {
   const card = layout.machines.get(machine)
   if (!slot || !card) return 'brief'
   const hasWord = tierOf(layout, machine)?.named.length && slot.width >= WORDED_WIDTH

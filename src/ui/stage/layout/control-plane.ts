@@ -75,7 +75,7 @@ export function placeControlPlane(
   return { ...top, controlLabel, machines, curtain, masterHead, bottom }
 }
 
-/** Places the card of hosted or folded masters: below the top row, or above rows at its end. */
+/** Places the card of hosted or folded masters: below the top row, or at its end in the layout of rows. */
 function placeCurtain(input: StageInput, { width, m, density }: RowGeometry, top: TopRow): Rect {
   const { line, wireRow } = SPACING[density]
   const isBrief = 'rows' in input

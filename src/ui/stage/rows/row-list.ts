@@ -128,7 +128,7 @@ export function rowsSource(session: Session, views: StageViews): Derived<readonl
       const workloads = [...new Set([...own, ...hosts.get()])]
       const isLasting = (id: string) =>
         (own.includes(id) || isProxy(id)) && LASTING_KINDS.test(id.split(' ')[0]!)
-      const hadPlace = (id: string) => before.some((row) => row.id === id && !row.isTransient)
+      const wasLasting = (id: string) => before.some((row) => row.id === id && !row.isTransient)
       const plannedWith = (role: string) =>
         withRole(role).flatMap(({ id }) => planned.get(id) ?? [])
       const keys = plannedWith('service').map(keyOf)
@@ -143,7 +143,7 @@ export function rowsSource(session: Session, views: StageViews): Derived<readonl
       ])
       return listRows({
         workloads,
-        transient: workloads.filter((id) => !isLasting(id) && !hadPlace(id)),
+        transient: workloads.filter((id) => !isLasting(id) && !wasLasting(id)),
         services,
         entries: [...(model.cloudBalancers ?? []).map(balancerKey), ...paths],
         selections,
