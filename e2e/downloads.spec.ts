@@ -180,7 +180,10 @@ test('downloads need consent, and no link, run file or lesson contacts another o
   await test.step('Settings revokes a site', async () => {
     await choose(page, 'page-menu-toggle', 'settings')
     await press('Remove k8s.io')
+    await expect(dialog('Settings')).toBeFocused()
     await page.keyboard.press('Escape')
+    await expect(dialog('Settings')).toBeHidden()
+    await expect(screen).toBeHidden()
     await page.keyboard.press('Backquote')
     await type(page, 'curl https://k8s.io/examples/tea.yaml')
     await expect(dialog('Download from k8s.io?')).toBeVisible()
