@@ -130,3 +130,6 @@ export function formatAccessModes(modes: readonly string[] = []): string {
     .flatMap(([mode, short]) => (modes.includes(mode) ? short : []))
     .join(',')
 }
+
+/** Matches the provisioners and classes whose volumes are directories or disks of one Node. */
+export const localProvisioner = /local|hostpath|topolvm|lvm/i

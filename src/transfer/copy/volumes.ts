@@ -4,7 +4,7 @@ import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/gen
 import type { StorageClass } from '../../api/generated/storage-v1'
 import { parseQuantity, quantityValue } from '../../api/machinery/quantity'
 import { type KubeObject, keyOf } from '../../api/object'
-import { noProvisioner, storageAnnotations } from '../../api/storage/claims'
+import { localProvisioner, noProvisioner, storageAnnotations } from '../../api/storage/claims'
 import type { ExistingDisk } from '../../lab/commands/stand-ins'
 import { zoneOfNode } from '../../lab/spec/listed-nodes'
 import type { ClusterSpec, ListedNode } from '../../lab/spec/spec'
@@ -29,9 +29,6 @@ export interface CopiedClaim {
   /** Undefined if the claim is unbound, or its volume needs no disk. */
   readonly disk?: ExistingDisk | undefined
 }
-
-/** Matches the provisioners whose volumes are directories or disks of one Node. */
-const localProvisioner = /local|hostpath|topolvm|lvm/i
 
 export function fitStorageClass(real: StorageClass, { spec, notes }: VolumeContext): KubeObject {
   const { parameters: _, mountOptions: __, ...manifest } = cleanManifest(real) as StorageClass

@@ -1,4 +1,5 @@
 // The claims and volumes that need another cluster's storage.
+
 import type {
   PersistentVolume,
   PersistentVolumeClaim,
@@ -11,13 +12,16 @@ import {
   capacityBytes,
   claimKeysOf,
   classNameOf,
+  localProvisioner,
   noProvisioner,
   requestedBytes,
+  storageAnnotations,
 } from '../../api/storage/claims'
 import { fileServer, storageDriverOf } from '../../lab/spec/storage-driver'
 import { groupBy } from '../../std/group-by'
 import { isPlainObject } from '../../std/plain-object'
 import { isMisspelledObject } from './missing-objects'
+import { ssh } from './mounts'
 import {
   type App,
   createLine,
@@ -80,11 +84,12 @@ const fitsDisk = (app: App, claim: Claim): boolean =>
   app.state.spec.storage && !sharedModeOf(claim) && !claim.spec.volumeName && !claim.spec.selector
 
 function classObstacle(app: App, name: string, claims: readonly Claim[]): Obstacle {
+  const isLocal = localProvisioner.test(name)
   const storageClass = {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'StorageClass',
     metadata: { name },
-    provisioner: storageDriverOf(app.state.spec).name,
+    provisioner: isLocal ? 'kubarium.io/local' : storageDriverOf(app.state.spec).name,
     volumeBindingMode: 'WaitForFirstConsumer',
     allowVolumeExpansion: true,
   }
@@ -92,7 +97,7 @@ function classObstacle(app: App, name: string, claims: readonly Claim[]): Obstac
   return {
     id: `StorageClass ${name}`,
     title: `StorageClass ${name} doesn't exist.`,
-    detail: `No volume is created for ${names}. The new class uses this cluster's disks.`,
+    detail: `No volume is created for ${names}. ${isLocal ? 'As its name suggests, the new class keeps each volume on one worker.' : "The new class uses this cluster's disks."}`,
     remedy: isMisspelledObject(app, 'StorageClass', name)
       ? undefined
       : { label: 'Create class', lines: [createLine(storageClass)] },
@@ -108,15 +113,17 @@ function freeDirectories(app: App): string[] {
   return fileServer.directories.filter((path) => !volumes.some(({ nfs }) => nfs?.path === path))
 }
 
-function volumeLine(claim: Claim, path: string): string {
+const shareAt = (path: string) => ({ nfs: { server: fileServer.ip, path } })
+
+function volumeLine(claim: Claim, source: PersistentVolume['spec']): string {
   const { namespace, name, uid } = claim.metadata
-  const { accessModes, resources, volumeName = `nfs-${uid}` } = claim.spec
+  const { accessModes, resources, volumeName = `${source.nfs ? 'nfs' : 'pvc'}-${uid}` } = claim.spec
   const spec = {
     storageClassName: classNameOf(claim),
     accessModes,
     capacity: resources?.requests,
     claimRef: { namespace, name, uid },
-    nfs: { server: fileServer.ip, path },
+    ...source,
   }
   return createLine({
     apiVersion: 'v1',
@@ -126,12 +133,43 @@ function volumeLine(claim: Claim, path: string): string {
   })
 }
 
+/** Does a local provisioner's work, once the scheduler has chosen a Node for the claim's pod. */
+function localObstacle(claim: Claim): readonly Obstacle[] {
+  const { name, uid, annotations } = claim.metadata
+  const node = annotations?.[storageAnnotations.selectedNode]
+  if (!node) return []
+  // Not the hostname label, which another remedy may change.
+  const onNode = { key: 'kubarium.io/node', operator: 'In', values: [node] } as const
+  const path = `/opt/local-volumes/${uid}`
+  const line = volumeLine(claim, {
+    hostPath: { path, type: 'DirectoryOrCreate' },
+    nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [onNode] }] } },
+  })
+  return [
+    {
+      id: `claim ${uid}`,
+      title: `No provisioner here creates the local volume of ${name}.`,
+      detail: `A directory on ${node} can be that volume. Its pod can then run only there.`,
+      remedy: {
+        label: 'Create local volume',
+        lines: [
+          ssh(node, ['mkdir', '-p', '-m', '777', path]),
+          kubectl('label', 'node', node, `${onNode.key}=${node}`, '--overwrite'),
+          line,
+        ],
+      },
+    },
+  ]
+}
+
 function unboundObstacle(app: App, claim: Claim, directories: string[]): readonly Obstacle[] {
   const { name } = claim.metadata
-  const { provisioner = noProvisioner } =
+  const { provisioner = noProvisioner, volumeBindingMode } =
     app.find<StorageClass>('StorageClass', classNameOf(claim)) ?? {}
   const isOurs = app.state.spec.storage && provisioner === storageDriverOf(app.state.spec).name
   if (isOurs && fitsDisk(app, claim)) return []
+  const isLocal = localProvisioner.test(provisioner) && volumeBindingMode === 'WaitForFirstConsumer'
+  if (isLocal && fitsDisk(app, claim)) return localObstacle(claim)
   const mode = sharedModeOf(claim)
   const title =
     !isOurs && provisioner !== noProvisioner
@@ -145,7 +183,9 @@ function unboundObstacle(app: App, claim: Claim, directories: string[]): readonl
       id: `claim ${claim.metadata.uid}`,
       title,
       detail: `The claim ${name} stays Pending. ${path ? onFileServer : 'Create a PersistentVolume for it.'}`,
-      remedy: path ? { label: 'Create NFS volume', lines: [volumeLine(claim, path)] } : undefined,
+      remedy: path
+        ? { label: 'Create NFS volume', lines: [volumeLine(claim, shareAt(path))] }
+        : undefined,
     },
   ]
 }
@@ -176,7 +216,7 @@ function foreignVolumeObstacle(app: App, claim: Claim, directories: string[]): r
   const lines = path && [
     kubectl('delete', 'pv', name, '--wait=false'),
     patchLine('pv', volume, { metadata: { finalizers: null } }),
-    volumeLine(claim, path),
+    volumeLine(claim, shareAt(path)),
     ...replacePodLines(users),
   ]
   return [

@@ -1,5 +1,8 @@
 // The hosts that an operator, another namespace or the outside would provide to an app.
+
 import type { Container, Pod, Service } from '../../api/generated/core-v1'
+import type { HTTPRoute } from '../../api/generated/gateway-v1'
+import type { Ingress } from '../../api/generated/networking-v1'
 import { type ServiceHost, serviceSuffix } from '../../api/machinery/service-host'
 import type { Call } from '../../lab/calls/call'
 import { findCalls } from '../../lab/calls/find-calls'
@@ -40,10 +43,23 @@ export function outsideHosts(app: App): readonly string[] {
     .map(({ metadata: { name }, spec: { externalName = standInHost } }) =>
       externalName === standInHost ? name : `${name} (${externalName})`,
     )
+  const ownHosts = [
+    ...app
+      .own<Ingress>('Ingress')
+      .flatMap(({ spec }) => spec.rules ?? [])
+      .map(({ host }) => host),
+    ...app.own<HTTPRoute>('HTTPRoute').flatMap(({ spec }) => spec.hostnames ?? []),
+  ]
   const hosts = samplePods(app).flatMap((pod) =>
     pod.spec.containers
       .flatMap((container) => callsOf(app, pod, container))
       .filter(({ target }) => target.type === 'not simulated')
+      // Many programs are configured with their own public address.
+      .filter(({ host, port = 443 }) => {
+        const isNamedAfterIt =
+          host.startsWith(`${workloadOf(pod).name}.`) && [80, 443].includes(port)
+        return !isNamedAfterIt && !ownHosts.includes(host)
+      })
       .filter(({ host }) => !index.resolve(host, pod.metadata.namespace ?? '')?.service)
       .map(({ host, source }) =>
         'from' in source && source.from?.kind === 'Secret' ? `the host in ${host}` : host,

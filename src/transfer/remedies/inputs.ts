@@ -96,9 +96,17 @@ function requiredKeys(errors: string, files: Files): readonly string[] {
   const isMeant = (path: string) =>
     argument ? path.startsWith(`${argument}.`) : field && path.endsWith(field)
   const key = paths.find(isMeant) ?? argument
-  if (!key) return []
+  const keys = key ? [key] : demandedKeys(message)
   const subcharts = [...template.matchAll(/charts\/([^/]+)/g)].map(([, name]) => name)
-  return [key.startsWith('global.') ? key : [...subcharts, key].join('.')]
+  return keys.map((one) => (one.startsWith('global.') ? one : [...subcharts, one].join('.')))
+}
+
+/** Reads the message of a `fail`, such as `a.user and a.password must be set, or …`. */
+function demandedKeys(message: string): readonly string[] {
+  const [, subject = ''] =
+    /^(.*?) (?:must be (?:set|provided|specified)|are required)\b/.exec(message) ?? []
+  const [firstChoice = ''] = subject.replaceAll('.Values.', '').split(/ or |, but | when /)
+  return firstChoice.match(/[a-z]\w*(\.\w+)+/g) ?? []
 }
 
 /** Undefined unless the argument is a field of `.Values`, directly or through `with`. */

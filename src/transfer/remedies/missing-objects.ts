@@ -67,7 +67,7 @@ function configObstacles(app: App): readonly Obstacle[] {
     return {
       id,
       title: `${kind} ${name} doesn't exist.`,
-      detail: `The pods of ${users} can't start without it. The placeholder ${content}.`,
+      detail: `The pods of ${users} can't start without it. The placeholder ${content}. Any host that the real one names isn't called.`,
       remedy: {
         label: 'Create placeholder',
         lines: [kubectl('create', ...type, name, '-n', namespace, ...values)],

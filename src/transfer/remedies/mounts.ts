@@ -34,7 +34,7 @@ export function mountObstacles(app: App): readonly Obstacle[] {
   ]
 }
 
-const ssh = (node: string, ...commands: readonly (readonly string[])[]): string =>
+export const ssh = (node: string, ...commands: readonly (readonly string[])[]): string =>
   formatCommandLine([
     'ssh',
     node,

@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { isReady } from '../../api/machinery/conditions'
-import { DEPLOYMENTS, GATEWAYS, INGRESSES, PODS, SERVICES } from '../../api/resources'
+import {
+  DEPLOYMENTS,
+  GATEWAYS,
+  INGRESSES,
+  PERSISTENTVOLUMES,
+  PODS,
+  SERVICES,
+} from '../../api/resources'
 import { defaultSpec } from '../../lab/spec/spec'
 import { seconds } from '../../sim/time'
 import { appStateOf, fixAll } from '../../testing/fixtures/fix-all'
@@ -78,6 +85,8 @@ const foreignApp = [
   ),
   claim('media', '', 'ReadWriteMany'),
   deployment('media', using('media'), 2),
+  claim('notes', 'storageClassName: local-path'),
+  deployment('notes', using('notes')),
   claim('uploads'),
   deployment('uploads', `${spread}, ${using('uploads')}`),
   volume('ebs', 'awsElasticBlockStore: {volumeID: vol-1}'),
@@ -138,12 +147,14 @@ describe('an app that was written for other clusters', () => {
       'No node has the label tier=front.',
       'No operator here provides cert-manager.io.',
       'No provider assigns addresses to load balancers.',
+      'No provisioner here creates the local volume of notes.',
       'No public registry has the image notes-web:1.0.',
       'Pods on several nodes want the disk of absent.',
       "Secret db doesn't exist.",
       'Secret empty has no token.',
       "ServiceAccount aws doesn't exist.",
       "StorageClass gp3 doesn't exist.",
+      "StorageClass local-path doesn't exist.",
       "The claim absent doesn't exist.",
       'The disk of db has the directory lost+found.',
       "The disks here don't offer ReadWriteMany.",
@@ -154,7 +165,11 @@ describe('an app that was written for other clusters', () => {
     ])
     const pods = lab.list(PODS, 'shop').filter(({ metadata }) => !metadata.deletionTimestamp)
     expect(pods.filter((pod) => !isReady(pod)).map(({ metadata }) => metadata.name)).toEqual([])
-    expect(pods).toHaveLength(13)
+    expect(pods).toHaveLength(14)
+    const local = lab.list(PERSISTENTVOLUMES).find(({ spec }) => spec.claimRef?.name === 'notes')
+    expect(
+      local?.spec.nodeAffinity?.required?.nodeSelectorTerms[0]?.matchExpressions?.[0]?.values,
+    ).toEqual([pods.find(({ metadata }) => metadata.labels?.app === 'notes')?.spec.nodeName])
     expect(
       findObstacles(appStateOf(lab, lastApply)).map(({ title, remedy }) => [title, remedy]),
     ).toEqual([['Kubernetes no longer has extensions/v1beta1.', undefined]])

@@ -127,7 +127,8 @@ it('installs a chart with its flags, and placeholders for values and kinds', asy
   a: {{ required "a" .Values.a }}{{ required "b" .Values.b }}
   key: {{ include "key" . }}
   password: {{ with .Values.db }}{{ required "Set it" .password }}{{ end }}
-  token: {{ required (printf "%s needs it" .Chart.Name) $.Values.token }}`,
+  token: {{ required (printf "%s needs it" .Chart.Name) $.Values.token }}
+{{ if not .Values.db.name }}{{ fail "db.name must be set, or db.secret must name one" }}{{ end }}`,
   })
   expect(await install('chart', { set: ['a=x; y'], values: ['prod.yaml'] })).toMatchInlineSnapshot(`
     [
@@ -135,6 +136,7 @@ it('installs a chart with its flags, and placeholders for values and kinds', asy
       "The chart requires a value for key. Helm installs nothing without it. The placeholder is a made-up value. Remedy: Set placeholder.",
       "The chart requires a value for db.password. Helm installs nothing without it. The placeholder is a made-up value. Remedy: Set placeholder.",
       "The chart requires a value for token. Helm installs nothing without it. The placeholder is a made-up value. Remedy: Set placeholder.",
+      "The chart requires a value for db.name. Helm installs nothing without it. The placeholder is a made-up value. Remedy: Set placeholder.",
       "No operator here provides example.com. A placeholder CRD stores the objects of Monitor, but they stay inactive. Remedy: Create placeholder.",
       "Monitor m is inactive.",
     ]
