@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
 import { reportJson } from '../../hosts/server/what-if/json'
+import { adviceFor, proposeChanges } from '../../what-if/fixes/propose'
 import type { Finding, Report, Row, TestedWorkload } from '../../what-if/report'
 import { gridOf } from '../../what-if/text/grid'
 import { reportMarkdown } from '../../what-if/text/markdown'
-import { gapsIn, headline } from '../../what-if/text/report-text'
+import { gapsIn, headline, remainingText } from '../../what-if/text/report-text'
 import { spotText } from '../../what-if/text/spot-text'
 import { findWeakSpots } from '../../what-if/weak-spots'
 
@@ -97,4 +98,20 @@ it('keeps messages as text in Markdown and in JSON', () => {
   )
   expect(reportJson(report)).toContain('\\u009b\\u202e')
   expect(JSON.parse(reportJson(report)).notes).toEqual([note])
+})
+
+it('offers no second coordinator, and states what a second replica assumes', () => {
+  const object = { spec: { template: { spec: { containers: [{ name: 'c' }] } } } }
+  const report = reportOf([row('a', {})])
+  const spotOf = (name: string) => {
+    const own = { name, kind: 'Deployment', object, manifest: { object, manager: 'helm' } }
+    const workload = { ...own, isStandIn: true, pods: [{}], ports: [], services: [name] }
+    const spot = { ...report.weakSpots[0]!, workload: workload as never }
+    return { ...spot, fix: { changes: proposeChanges(spot, []) } as never }
+  }
+  expect(proposeChanges(spotOf('sql-coordinator'), [])).toEqual([])
+  expect(adviceFor(spotOf('web'), [])).toContain("Use the chart's value for replicas")
+  expect(remainingText({ ...report, weakSpots: [spotOf('web')], remaining: [] })).toBe(
+    "With the fix, none remains. That assumes that web can run as two copies, which wasn't checked.",
+  )
 })

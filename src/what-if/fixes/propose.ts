@@ -30,6 +30,9 @@ const statefulImages =
   loki mailhog metabase n8n nextcloud pgadmin4 phpmyadmin prometheus registry sonarqube strapi vault
   zipkin all-in-one`.split(/\s+/)
 
+/** Matches the names of roles that one process usually has alone. */
+const singleRole = /-(coordinator|master|primary|leader|scheduler|beat|cron)$/
+
 /** Whether two pods of a workload would have different data, or would share files. */
 export function keepsState(workload: TestedWorkload): boolean {
   const pod = templateOf(workload)
@@ -60,6 +63,8 @@ function insteadOfReplicas(workload: TestedWorkload, store: Store | undefined): 
   if (keepsState(workload) || (workload.isMinor && workload.use === 'unused'))
     return 'It may keep state of its own. More replicas help only if the program can share or replicate that.'
   if ((specOf(workload)?.replicas ?? 1) > pods.length) return 'Get its other pods to start.'
+  if (pods.length === 1 && singleRole.test(`-${workload.name}`))
+    return 'By its name, it has a role that only one copy may have. More replicas help only if the program elects a leader.'
   return services.length === 0
     ? 'It has no Service. If two copies can share its work, run two replicas.'
     : undefined
@@ -167,6 +172,20 @@ const cautions: { readonly [kind in ChangeKind]?: string } = {
   surge: 'Two versions then run together.',
 }
 
+const templateChanges: readonly ChangeKind[] = [
+  'spread',
+  'zone spread',
+  'probe',
+  'pre-stop',
+  'toleration',
+  'volume',
+]
+
+/** Whether a weak spot's fix runs two copies of a program that has run alone. */
+export const addsSecondCopy = ({ workload, fix }: WeakSpot): boolean =>
+  workload.pods.length === 1 &&
+  !!fix?.changes.some(({ kind }) => kind === 'replicas' || kind === 'min replicas')
+
 /** Returns what would be needed beyond a weak spot's fix, or in place of one. None of it is measured. */
 export function adviceFor(spot: WeakSpot, stores: readonly Store[]): string {
   const { workload, fix, evidence } = spot
@@ -178,14 +197,21 @@ export function adviceFor(spot: WeakSpot, stores: readonly Store[]): string {
   if (!fix) return loss?.advice ?? instead ?? adviceByFlaw[flaw] ?? ''
   const kinds = fix.changes.map(({ kind }) => kind)
   const losesData = evidence.some(({ outcome }) => outcome.lostData.includes(workload.id))
-  const grows = kinds.includes('replicas') || kinds.includes('min replicas')
+  const isFromChart = workload.manifest?.manager === 'helm'
+  const replacesPods = kinds.some((kind) => templateChanges.includes(kind))
   return [
     instead,
     ...kinds.map((kind) => cautions[kind]),
-    grows &&
-      workload.pods.length === 1 &&
+    isFromChart &&
+      (addsSecondCopy(spot)
+        ? "Use the chart's value for replicas, which may configure more. A product's chart without one is meant for one pod."
+        : 'Make the change in the chart or its values.'),
+    addsSecondCopy(spot) &&
       'First check that two copies can run together. Local sessions or files, timers, or a schema reset at start or stop can prevent that.',
-    !store && keepsState(workload) && 'Applying it replaces the pods, and their own files.',
+    !store &&
+      replacesPods &&
+      keepsState(workload) &&
+      'Applying it replaces the pods, and their own files.',
     losesData && !loss && 'A new pod can start without the data, so back that up first.',
     store &&
       kinds.includes('no surge') &&

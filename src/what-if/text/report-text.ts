@@ -1,7 +1,7 @@
 // The first and the last lines of a report.
 import { visitTimeoutSeconds } from '../../lab/commands/commands'
 import { formatCount, formatList } from '../../lab/explanations/words'
-import { keepsState } from '../fixes/propose'
+import { addsSecondCopy, keepsState } from '../fixes/propose'
 import { nameOf, type Report, type TestedWorkload, type Untested, type WeakSpot } from '../report'
 import { longOutageSeconds } from '../weak-spots'
 import { lengthText, outcomeText, titleOf } from './spot-text'
@@ -22,12 +22,16 @@ export function remainingText(report: Report): string {
   if (count === 0 || phase !== 'done') return ''
   if (!remaining) return "The fixes couldn't be measured together."
   const fixes = ['the fix', 'both fixes'][count - 1] ?? `all ${count} fixes`
-  if (remaining.length === 0) return `With ${fixes}, none remains.`
+  const doubled = weakSpots.filter((spot) => spot.workload.isStandIn && addsSecondCopy(spot))
+  const condition = doubled[0]
+    ? ` That assumes that ${namesOf(doubled.map(({ workload }) => workload))} can run as two copies, which wasn't checked.`
+    : ''
+  if (remaining.length === 0) return `With ${fixes}, none remains.${condition}`
   const flawsOf = (key: string) =>
     weakSpots.find((one) => one.key === key)?.evidence.map(({ flaw }) => flaw)
   const isNew = ({ key, evidence }: WeakSpot) => !flawsOf(key)?.includes(evidence[0].flaw)
   const titles = remaining.map((spot) => titleOf(spot, report) + (isNew(spot) ? ' (new)' : ''))
-  return `With ${fixes}, ${titles.length} ${titles.length === 1 ? 'remains' : 'remain'}: ${titles.join('; ')}.`
+  return `With ${fixes}, ${titles.length} ${titles.length === 1 ? 'remains' : 'remain'}: ${titles.join('; ')}.${condition}`
 }
 
 /** Also has the workloads that no experiment hit. */

@@ -50,7 +50,12 @@ function harmText({ flaw, harm, seconds, isLasting, loss, experiment }: Evidence
   return minutes > 0 ? `${state} for ${minutes} min or more` : `${state} in the end`
 }
 
-const effectText = (one: Evidence) => `If ${one.experiment.title}: ${harmText(one)}`
+function effectText(evidence: Evidence): string {
+  const { title, placement } = evidence.experiment
+  const dependsOnPlace = evidence.flaw === 'shared directory' || evidence.flaw === 'stuck rollout'
+  const place = placement && dependsOnPlace ? `, and the scheduler prefers ${placement}` : ''
+  return `If ${title}${place}: ${harmText(evidence)}`
+}
 
 /** Says what the workload went through in the same failure, with its fix. */
 function afterText({ key, workload, evidence: [worst] }: WeakSpot, { after }: Fix): string {

@@ -55,7 +55,10 @@ export function downText(
   const old = all.filter(({ createdAt }) => createdAt === undefined)
   const added = all.filter(({ createdAt, deletion }) => createdAt !== undefined && !deletion)
   const [first] = added
-  const cause = diagnosisText(diagnosis, workload.id)
+  const needsVolume = first?.pod.status?.conditions?.some(({ message }) =>
+    message?.includes("PersistentVolume's node affinity"),
+  )
+  const cause = `${diagnosisText(diagnosis, workload.id)}${needsVolume ? " Its volume can't move." : ''}`
   if (!first) return cause
   const hasRecovered = added.some(({ pod }) => isReady(pod))
   if (!old.some((record) => pods.isDead(record)))

@@ -1,4 +1,5 @@
 // Finds the parts of an app that the experiments can't test as they are meant to run.
+import type { DaemonSet, Deployment } from '../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import { isReady } from '../../api/machinery/conditions'
 import { keyOf } from '../../api/object'
@@ -46,6 +47,14 @@ export function machinesOffText({ sim }: Cluster): string {
   return names.length > 0 ? `${listNames(names)} ${pluralize(names.length, 'is')} already off.` : ''
 }
 
+const namesOf = (workloads: readonly TestedWorkload[]) =>
+  listNames(workloads.map(({ name }) => name))
+
+const declaresPort = (object: TestedWorkload['object']) =>
+  (object as Deployment | undefined)?.spec.template?.spec?.containers.some(
+    ({ ports }) => ports?.[0],
+  )
+
 /** Returns sentences. */
 export function findGaps(
   cluster: Cluster,
@@ -65,6 +74,13 @@ export function findGaps(
     const spec = (autoscaler?.object as HorizontalPodAutoscaler | undefined)?.spec
     return spec && (spec.minReplicas ?? 1) === 1 && pods.length > 1
   })
+  const unreachable = tested.filter(
+    ({ services, use, object }) =>
+      services.length === 0 && use === 'unused' && declaresPort(object),
+  )
+  const manual = tested.filter(
+    ({ object }) => (object as DaemonSet | undefined)?.spec.updateStrategy?.type === 'OnDelete',
+  )
   const app = new App({ spec: cluster.spec, objects: cluster.objects(), crashLog: () => undefined })
   const hosts = outsideHosts(app)
   return [
@@ -80,7 +96,10 @@ export function findGaps(
         unready.has(id) &&
         `Before any fault, a pod of ${name} isn't ready. ${diagnosisText(diagnosis, id)}`,
     ),
+    unreachable.length > 0 &&
+      `No working Service leads to the ports of ${namesOf(unreachable)}. No request to them was checked, only that pods are ready.`,
+    manual.length > 0 && `With the strategy OnDelete, ${namesOf(manual)} had no rollout to test.`,
     shrinking.length > 0 &&
-      `An autoscaler may shrink ${listNames(shrinking.map(({ name }) => name))} to one pod, which wasn't tested.`,
+      `An autoscaler may shrink ${namesOf(shrinking)} to one pod, which wasn't tested.`,
   ].flatMap((text) => text || [])
 }
