@@ -110,7 +110,7 @@ it('offers no second coordinator, and states what a second replica assumes', () 
     return { ...spot, fix: { changes: proposeChanges(spot, []) } as never }
   }
   expect(proposeChanges(spotOf('sql-coordinator'), [])).toEqual([])
-  expect(adviceFor(spotOf('web'), [])).toContain("Use the chart's value for replicas")
+  expect(adviceFor(spotOf('web'), [])).toContain('set them in its values')
   expect(remainingText({ ...report, weakSpots: [spotOf('web')], remaining: [] })).toBe(
     "With the fix, none remains. That assumes that web can run as two copies, which wasn't checked.",
   )

@@ -49,6 +49,7 @@ export function outsideHosts(app: App): readonly string[] {
       .flatMap(({ spec }) => spec.rules ?? [])
       .map(({ host }) => host),
     ...app.own<HTTPRoute>('HTTPRoute').flatMap(({ spec }) => spec.hostnames ?? []),
+    ...app.own('IngressRoute').flatMap((route) => JSON.stringify(route).split('`')),
   ]
   const hosts = samplePods(app).flatMap((pod) =>
     pod.spec.containers

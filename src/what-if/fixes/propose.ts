@@ -56,6 +56,8 @@ export function keepsState(workload: TestedWorkload): boolean {
 /** Says what a workload needs instead of more replicas. Undefined if more replicas are possible. */
 function insteadOfReplicas(workload: TestedWorkload, store: Store | undefined): string | undefined {
   const { kind, services, pods } = workload
+  if (store && kind === 'StatefulSet')
+    return 'To stay up, it needs replication. More replicas give that only if it is configured as a cluster, as some charts and operators do.'
   if (store)
     return `A second replica would be a separate ${store.role === 'cache' ? 'server' : store.role}. To stay up, it needs replication, as from an operator or a managed service.`
   if (!templateOf(workload)) return 'Run several pods of it, in a Deployment.'
@@ -204,7 +206,7 @@ export function adviceFor(spot: WeakSpot, stores: readonly Store[]): string {
     ...kinds.map((kind) => cautions[kind]),
     isFromChart &&
       (addsSecondCopy(spot)
-        ? "Use the chart's value for replicas, which may configure more. A product's chart without one is meant for one pod."
+        ? 'Read what the chart says about replicas, and set them in its values. Many products need one pod, or shared storage first.'
         : 'Make the change in the chart or its values.'),
     addsSecondCopy(spot) &&
       'First check that two copies can run together. Local sessions or files, timers, or a schema reset at start or stop can prevent that.',

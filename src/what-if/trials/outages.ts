@@ -1,3 +1,4 @@
+import type { Pod } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
@@ -120,7 +121,9 @@ export class OutageLog {
     for (const one of this.#closedPods(slices)) {
       const hasCrashed = containerStatusesOf(one.pod).some(({ restartCount }) => restartCount > 0)
       const isNew = one.createdAt !== undefined && !hasCrashed
-      if (!isNew || !pods.isServing(one)) continue
+      const [mainPort] = this.workloads.find(({ id }) => id === one.workload)?.ports ?? []
+      // How much later a program opens its other ports is only a guess.
+      if (!isNew || !pods.isServing(one) || probesPort(one.pod, mainPort)) continue
       const times = this.earlyStarts.get(one.workload) ?? new Set()
       this.earlyStarts.set(one.workload, times.add(Math.ceil(pods.elapsed / seconds(1))))
     }
@@ -153,4 +156,11 @@ export class OutageLog {
     this.byWorkload.set(id, outage)
     return true
   }
+}
+
+function probesPort({ spec }: Pod, wanted: number | undefined): boolean {
+  return spec.containers.some(({ readinessProbe: probe, ports = [] }) => {
+    const { port } = probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc ?? {}
+    return port && (ports.find(({ name }) => name === port)?.containerPort ?? port) === wanted
+  })
 }

@@ -159,7 +159,7 @@ function chooseVisit(objects: AppObjects, wanted: Visit | string | undefined): V
 
 async function explainFailure(
   host: TrialHost,
-  { url, otherUrls = [] }: Visit,
+  { from, url, otherUrls = [] }: Visit,
   failure: TrafficResponse | undefined,
 ): Promise<string> {
   const { cluster, lab } = host
@@ -170,6 +170,10 @@ async function explainFailure(
   const waiting = new Map(app.waitingPods().map((pod) => [workloadIdOf(pod), pod]))
   const names = new Set(new AppObjects(cluster.objects()).appPods().map(workloadIdOf).map(nameOf))
   const call = hop && hopsOfCall(hops, hops.indexOf(hop)).find((one) => one.type === 'call')
+  const advice =
+    hop?.type === 'policy' && !call && from !== 'internet'
+      ? 'The policy may be right, because these visitors pass no ingress controller. To test the rest, leave it out.'
+      : mend
   const diagnosis = cluster.diagnose()
   const pods: string[] = []
   for (const [id, pod] of [...waiting].slice(0, 3)) {
@@ -184,7 +188,7 @@ async function explainFailure(
     call && `The call from ${splitKey(call.pod).name} to ${call.host} fails.`,
     machinesOffText(cluster),
     hop ? hopText(hop) : error,
-    ...(pods.length > 0 ? pods : [mend]),
+    ...(pods.length > 0 ? pods : [advice]),
     call &&
       `If the real app works without that call, say so with the annotation ${callsAnnotation}.`,
   ]
