@@ -27,7 +27,10 @@ export function createStories({ sim, spec }: Cluster): Stories {
 }
 
 /** Creates the reader of a cluster's cause record that paces the clock. It reads from now on. */
-export function createAuto(cluster: Cluster, diagnose: AutoSources['diagnose']): Auto {
+export function createAuto(
+  cluster: Cluster,
+  { diagnose, commandCount }: Pick<AutoSources, 'diagnose' | 'commandCount'>,
+): Auto {
   const { sim, spec } = cluster
   /** The latest report, by diagnosis and time, because each slice reads it four times. */
   let reportCache: readonly [Diagnosis, number, ActionReport | undefined] | undefined
@@ -35,6 +38,7 @@ export function createAuto(cluster: Cluster, diagnose: AutoSources['diagnose']):
     topology: topologyOf(spec),
     now: () => sim.now,
     diagnose,
+    commandCount,
     report() {
       const diagnosis = diagnose()
       if (reportCache?.[0] !== diagnosis || reportCache[1] !== sim.now)

@@ -8,11 +8,13 @@ import type { CauseStep } from '../../sim/causes'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { BeatQueue, type BeatSources, burstWindow, changedPodsMax } from './beat-queue'
 import { nextStop, type Pace, planPace, type Wait, waitMin } from './plan'
+import { goalSkipEnd } from './step-goal'
 import { blockingWaits, componentTimers, diagnosedWaits, type Timer, type Timers } from './timers'
 import { type Action, UserActions } from './user-actions'
 
 /** A goal without a timer is skipped toward slowly at first. The lessons' bot allows ten minutes. */
-const goalLimits = [seconds(30), minutes(10)]
+const slowSkip = seconds(30)
+const goalLimits = [slowSkip, minutes(10)]
 
 /** Deferred beats also wait for the controllers to act on the last object. */
 const lastSyncs = millis(100)
@@ -31,6 +33,8 @@ export interface AutoSources extends Omit<BeatSources, 'actions'> {
   report(): ActionReport | undefined
   /** The latest step of a lesson that has begun in the run. Undefined if there is none. */
   step(): StepStatus | undefined
+  /** The number of the user's commands that are running, and don't wait for input. */
+  commandCount(): number
 }
 
 type TimedWait = Wait & { readonly action: Action }
@@ -51,7 +55,7 @@ type Phase = Readonly<
   /** Real time. `action` is the user's latest, and `sinceMs` the start of the next skip's lead. */
   | { type: 'play'; action: Action; sinceMs: number; requested: Requested }
   | { type: 'hold'; heldAt: Micros; untilMs: number; sinceMs: number; requested: Requested }
-  | { type: 'skip'; action: Action; wait: Wait; speed: number }
+  | { type: 'skip'; action: Action; wait: Wait; speed: number; commandCount: number }
 >
 type PhaseOf<T> = Extract<Phase, { type: T }>
 
@@ -68,6 +72,8 @@ export class Auto {
   #goal: { readonly beganAt: Micros; readonly since: Micros } | undefined
   /** The open action's line, and the wall time until which it holds the clock. */
   #line = { wording: '', untilMs: 0 }
+  /** The start of the step in which Auto has skipped since the user's latest input. */
+  #skippedInStep: Micros | undefined
   #state: AutoState = {}
 
   constructor(sources: AutoSources) {
@@ -88,7 +94,9 @@ export class Auto {
   get stopTime(): Micros {
     const skip = this.#phase.type === 'skip' ? this.#phase : undefined
     const endsSkip = skip && (this.#beats.pending.length > 0 || !this.#hasOpenGoal())
-    if (endsSkip) return this.#sources.now()
+    // The page types a script's next line, and the clock must not race meanwhile.
+    const hasCommandEnded = skip?.commandCount && this.#sources.commandCount() < skip.commandCount
+    if (endsSkip || hasCommandEnded) return this.#sources.now()
     const stop = nextStop(this.#beats.pending)
     if (stop !== undefined) return Math.max(stop, this.#deferredUntil)
     return skip?.wait.until ?? Number.POSITIVE_INFINITY
@@ -112,6 +120,7 @@ export class Auto {
     const phase = this.#phase
     this.#phase = phase.type === 'standBy' ? { ...phase, requested } : this.#play(wallMs, requested)
     this.#line.untilMs = 0
+    this.#skippedInStep = undefined
     if (request.type === 'interrupt') return
     for (const { action } of this.#waits()) action.isWatched = request.type === 'watch'
     const step = this.#step()
@@ -214,7 +223,10 @@ export class Auto {
   #beginSkip(pace: Extract<Pace, { type: 'skip' }>, from: Micros): Tempo {
     const { type, until, action } = pace.wait as TimedWait
     action.skips.set(type, [...otherSkips(action, type, until), until])
-    this.#phase = { ...pace, action: this.#actions.latest }
+    const step = this.#step()
+    const commandCount = step ? this.#sources.commandCount() : 0
+    this.#phase = { ...pace, action: this.#actions.latest, commandCount }
+    this.#skippedInStep = step?.beganAt
     this.#publish({ wait: { ...this.#describe(pace.wait), state: 'skipping', from } })
     return { speed: pace.speed, untilMs: Number.POSITIVE_INFINITY }
   }
@@ -242,7 +254,11 @@ export class Auto {
       quietMs: wallMs - sinceMs,
       skipsWaits: this.#options.skipsWaits,
       request: isRequested ? 'wait' : this.#goal && 'goal',
-      step: step && { beganAt: step.beganAt, hasOpenGoal },
+      step: step && {
+        beganAt: step.beganAt,
+        hasOpenGoal,
+        hasSkipped: this.#skippedInStep === step.beganAt,
+      },
     })
   }
 
@@ -257,15 +273,28 @@ export class Auto {
     return !step || (step.doneAt === undefined && step.goals.some(({ holds }) => !holds))
   }
 
+  /** Returns the limits of the skips toward the open step's goals. A first, short one is slower. */
+  #goalEnds(): readonly Micros[] {
+    const [step, goal] = [this.#step(), this.#goal]
+    if (goal) return goalLimits.map((limit) => goal.since + limit)
+    if (!step) return []
+    const actedAt = this.#actions.latest.time ?? 0
+    const end = goalSkipEnd({
+      step,
+      actedAt,
+      changedAt: Math.max(this.#sources.report()?.actedAt ?? 0, this.#actions.commandedAt),
+      isCommandRunning: this.#sources.commandCount() > 0,
+      awaitsLearner: this.#options.awaitsLearner === true,
+    })
+    return end === undefined ? [] : [actedAt + slowSkip, end]
+  }
+
   /** Most timers have no recorded cause until they expire, so they count for the latest action. */
   #waits(): readonly TimedWait[] {
     const action = this.#actions.latest
     const { masters } = this.#sources.topology
     const diagnosis = this.#sources.diagnose()
-    const since = this.#goal?.since
-    const goals = (since === undefined ? [] : goalLimits).map(
-      (limit) => ({ type: 'goal', until: (since ?? 0) + limit }) as const,
-    )
+    const goals = this.#goalEnds().map((until) => ({ type: 'goal', until }) as const)
     const blocking = blockingWaits(this.#sources.report(), action, this.#sources.now())
     const timers = [
       ...diagnosedWaits(diagnosis),

@@ -8,6 +8,8 @@ export const holdMs = 700
 const repeatHoldMs = 500
 /** How long the situation is shown before its wait is skipped. */
 export const leadMs = 3000
+/** A lesson step's later skips are brisker, because the learner already knows that the clock jumps. */
+const later = { leadMs: 300, speedFactor: 2 }
 const skipMs = 4000
 const skipSpeedMin = 10
 /** The end of a wait for a goal is unknown, so the stage must still be able to show what happens. */
@@ -45,7 +47,9 @@ export interface PaceFacts {
   /** What the user has asked to skip: the next wait, or all up to the goals of the lesson's step. */
   readonly request?: 'wait' | 'goal' | undefined
   /** The open step of a lesson. Undefined outside a lesson. */
-  readonly step?: { readonly beganAt: Micros; readonly hasOpenGoal: boolean } | undefined
+  readonly step?:
+    | { readonly beganAt: Micros; readonly hasOpenGoal: boolean; readonly hasSkipped?: boolean }
+    | undefined
 }
 
 export type Pace =
@@ -75,10 +79,10 @@ export function planPace(facts: PaceFacts): Pace {
   const wait = nextWait(facts)
   if (!wait) return { type: 'play' }
   if (!request && !isSkippedUnasked(wait, facts)) return { type: 'play', wait }
-  if (request !== 'wait' && quietMs < leadMs) {
-    return { type: 'play', wait, skipsInMs: leadMs - quietMs }
-  }
-  const speed = Math.max(skipSpeedMin, Math.round((wait.until - now) / (skipMs * 1000)))
+  const skipsInMs = (step?.hasSkipped ? later.leadMs : leadMs) - quietMs
+  if (request !== 'wait' && skipsInMs > 0) return { type: 'play', wait, skipsInMs }
+  const factor = step?.hasSkipped ? later.speedFactor : 1
+  const speed = factor * Math.max(skipSpeedMin, Math.round((wait.until - now) / (skipMs * 1000)))
   const speedMax =
     wait.type === 'goal' ? goalSpeedMax : wait.isOpenEnded ? openEndedSpeedMax : speed
   return { type: 'skip', wait, speed: Math.min(speed, speedMax) }
@@ -89,7 +93,8 @@ export function planPace(facts: PaceFacts): Pace {
  * one that it only offers, so that an old crash loop doesn't keep it from skipping to an eviction.
  */
 function nextWait(facts: PaceFacts): Wait | undefined {
-  const rank = (wait: Wait) => (wait.type === 'goal' ? 2 : isSkippable(wait, facts) ? 0 : 1)
+  const goalRank = facts.request === 'goal' ? 3 : 1
+  const rank = (wait: Wait) => (wait.type === 'goal' ? goalRank : isSkippable(wait, facts) ? 0 : 2)
   let next: Wait | undefined
   for (const wait of facts.waits) {
     if (wait.until - facts.now < waitMin) continue
@@ -102,8 +107,8 @@ function nextWait(facts: PaceFacts): Wait | undefined {
 function isSkippable(wait: Wait, { step }: PaceFacts): boolean {
   const { type, isBlocking, actionTime = 0, skipCount } = wait
   if (!isBlocking && !step) return false
-  const series = isBlocking && type !== 'backOff' && type !== 'rescale' ? 'finite' : 'endless'
-  return actionTime > (step?.beganAt ?? 0) && skipCount < skipsMax[series]
+  const hasEnd = type === 'goal' || (isBlocking && type !== 'backOff' && type !== 'rescale')
+  return actionTime > (step?.beganAt ?? 0) && skipCount < skipsMax[hasEnd ? 'finite' : 'endless']
 }
 
 function isSkippedUnasked(wait: Wait, facts: PaceFacts): boolean {

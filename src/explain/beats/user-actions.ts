@@ -8,6 +8,7 @@ import type { WaitType } from '../../lab/explanations/auto'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { type CauseStep, stepsMax } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
+import { fieldOf } from '../../std/plain-object'
 import { changedFields } from '../stories/write-clauses'
 import type { PodStage } from './decisions'
 
@@ -76,6 +77,8 @@ export class UserActions {
   readonly #actions: (Action | undefined)[] = []
   readonly #pods = new Map<string, PodProgress>()
   readonly #waits = new Map<string, PodWait>()
+  /** The time of the user's latest lab command, such as a change of the visitors. */
+  commandedAt: Micros = 0
   #latest = this.#earlier
   #lastWriteTime = Number.NEGATIVE_INFINITY
 
@@ -92,6 +95,8 @@ export class UserActions {
     const action = this.#actionOf(step)
     this.#actions[step.id % stepsMax] = action
     const write = writeOf(step)
+    const isLabCommand = step.actor === 'user' && fieldOf(step.detail, 'type') === step.verb
+    if (isLabCommand) this.commandedAt = step.time
     if (write && step.actor === 'user') {
       action.size += declaredSize(write)
       action.writtenAt = step.time

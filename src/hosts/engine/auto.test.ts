@@ -283,6 +283,24 @@ it("skips toward the goals of a lesson's step, and no further", async () => {
   expect(await skips()).toEqual(['skip podEviction'])
 })
 
+it('skips toward a goal that no timer names, once the learner has done their part', async () => {
+  const run = await new Watched().start(web)
+  const options = {
+    type: 'configure',
+    holdsBeats: true,
+    skipsWaits: 'always',
+    isInLesson: true,
+  } as const
+  run.engine.pace({ ...options, awaitsLearner: true })
+  const goals = ['lab.stepSeconds >= 120']
+  await run.perform({ type: 'beginStep', step: 0, goals, mistakes: [], choices: [] })
+  await run.perform({ type: 'stopTraffic' })
+  expect((await run.watch(10)).shown).toEqual([])
+  run.engine.pace(options)
+  expect((await run.watch(15)).shown).toContain('skip goal')
+  expect(run.engine.cluster.stepStatuses?.[0]?.doneAt).toBeDefined()
+})
+
 const backgrounds = {
   'a crash loop': 'kubectl create deploy bad --image=busybox -- false',
   'a CronJob of every minute':

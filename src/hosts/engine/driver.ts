@@ -1,6 +1,7 @@
 import { Cluster } from '../../cluster/cluster'
 import type { Extras } from '../../cluster/extras'
 import { ApiProbe } from '../../cluster/observe/api-probe'
+import type { Auto, AutoSources } from '../../explain/beats/auto'
 import type { Stories } from '../../explain/stories/stories'
 import type { AutoRequest } from '../../lab/explanations/auto'
 import type { Action } from '../../lab/runs/run'
@@ -42,7 +43,7 @@ export class Driver {
   readonly captions = new CaptionFeed(() => this.#extras?.createNarration(this.cluster))
   /** For each API request without a response yet, the callback that fails it if the driver stops. */
   readonly pendingRequests = new Set<() => void>()
-  /** Runs the simulation while moments are recorded. Undefined at other times. */
+  /** Runs the simulation while moments or a learner's waits are recorded. Undefined at other times. */
   recorder: (Pick<PacedSimulation, 'runUntil'> & { flush(): void }) | undefined
   readonly #options: EngineOptions
   readonly #clock: AutoPacer
@@ -178,8 +179,13 @@ export class Driver {
   #startAuto(): void {
     const canStart = this.#activity !== 'booting' && this.#activity !== 'replaying'
     if (canStart && this.#clock.isAwaited && this.#extras) {
-      this.#clock.start(this.#extras.createAuto(this.cluster, () => this.#diagnoses.read(true)))
+      this.#clock.start(this.createAuto(() => this.#diagnoses.read(true)))
     }
+  }
+
+  createAuto(diagnose: AutoSources['diagnose']): Auto {
+    const commandCount = () => this.journal.runningCommands().length
+    return this.extras.createAuto(this.cluster, { diagnose, commandCount })
   }
 
   /** Publishes the state and the captions without waiting for their interval. */

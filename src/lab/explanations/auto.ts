@@ -62,6 +62,8 @@ export interface AutoOptions {
   readonly skipsWaits: 'always' | 'onRequest' | 'never'
   /** True while a lesson is open. Its steps stay in the run after it has closed. */
   readonly isInLesson?: boolean
+  /** True if time alone can't finish the lesson's step. */
+  readonly awaitsLearner?: boolean
   /** If true, the clock stands still, although it isn't paused. */
   readonly isAsleep?: boolean
 }

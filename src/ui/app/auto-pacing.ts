@@ -1,20 +1,21 @@
 // Configures Auto from what the user is doing, and reports their input to it.
 
 import type { AutoOptions } from '../../lab/explanations/auto'
+import { pacingOf } from '../../lessons/play/pacing'
 import { jsonEqual } from '../../std/json-equal'
 import { openOverlays } from '../base/open-overlays'
 import { small } from '../base/window-width'
 import { autoOf, autoStore, userInputStore } from '../session/engine/auto-state'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import type { Session } from '../session/owners/session'
-import { lessonStore } from '../session/teaching/open-lesson'
+import { lessonStore, stepOf } from '../session/teaching/open-lesson'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
 import { isOnlyDemo } from '../welcome/demo-removal'
 import { isPanelShown, openPanelsOf, workTab } from './panels'
 
-/** The user counts as typing for this long after a key in the editor. */
+/** The user counts as typing for this long after a key in the editor or the terminal. */
 const TYPING_MS = 10_000
 
 /** `optionsOf` reads its stores from here, so that each of them is subscribed to. */
@@ -35,7 +36,8 @@ const sourcesOf = (session: Session) => ({
 
 function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): AutoOptions {
   const { panels, applying, auto, bridge, input, lesson, spoilers, view, overlays, small } = sources
-  const isInLesson = lesson.getState().open !== undefined
+  const openLesson = lesson.getState().open
+  const isInLesson = openLesson !== undefined
   const hasClient = bridge.getState().isActive === true
   const open = panels.get()
   if (document.hidden && !hasClient && !open.includes('terminal') && isOnlyDemo(session)) {
@@ -49,7 +51,9 @@ function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): Aut
     performance.now() - input.getState().typedAtMs < TYPING_MS ||
     document.hidden ||
     overlays.getState() > 0 ||
-    open.some((panel) => panel !== workTab(open) && isPanelShown(session.page, panel, open))
+    (isInLesson
+      ? open.includes('follow')
+      : open.some((panel) => panel !== workTab(open) && isPanelShown(session.page, panel, open)))
   const isCovered = small.matches() && !isInLesson && open.some((panel) => panel !== 'terminal')
   // On a phone, the editor uncovers the stage only when its Apply has succeeded.
   const defersBeats = isCovered && applying.get().length > 0
@@ -58,7 +62,11 @@ function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): Aut
     holdsBeats: hasStage && !hasClient && !open.includes('follow'),
     defersBeats,
     skipsWaits: isBusy ? 'onRequest' : 'always',
-    isInLesson,
+    ...(openLesson &&
+      pacingOf(stepOf(openLesson), openLesson.status, {
+        isBusy,
+        hasScriptsLeft: openLesson.hasScriptsLeft,
+      })),
   }
 }
 

@@ -36,7 +36,7 @@ export function arrangeStep(open: OpenLesson): void {
   else raisePanel(page, 'lesson')
   const shell = shellStore(session).getState()
   if (needsTerminal && !shell.isOpen) shell.showWithoutFocus(findIdleShell(session))
-  // An open terminal would take room from the stage, and keep Auto from skipping a wait.
+  // An open terminal would take room from the stage.
   const moves = movesOf(stepOf(open).instructions)
   if (moves.length > 0 && moves.every(isGesture)) shell.hide()
 }

@@ -1,7 +1,9 @@
 import { FastForward } from 'lucide-react'
 import { useSyncExternalStore } from 'react'
 import { gesturesOf } from '../../lessons/format/moves'
+import { awaitsCommand } from '../../lessons/play/pacing'
 import { Button } from '../base/button'
+import { autoStore } from '../session/engine/auto-state'
 import { usePage, useRun } from '../session/owners/contexts'
 import { type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesson'
 import { ADD_WORKER, usePointAt } from '../session/view/bubble-state'
@@ -46,17 +48,14 @@ function WaitLine({ open }: Pick<Props, 'open'>) {
   const addsWorker =
     gesturesOf(stepOf(open))[0]?.text === 'lab addWorker' && phaseOf(open) === 'doing'
   usePointAt(ADD_WORKER, addsWorker && firstActionAt === undefined ? 'Press here' : undefined)
-  // Time can't meet a goal about a command that the user has yet to run.
-  const awaitsCommand = stepOf(open).goals.some(
-    ({ check }, index) => check.includes('ran(') && !status.goals[index]?.holds,
-  )
-  const actedAt = firstRunAt ?? (awaitsCommand ? undefined : firstActionAt)
+  const actedAt = firstRunAt ?? (awaitsCommand(stepOf(open), status) ? undefined : firstActionAt)
   const isRewind = useRun((run) => run.isRewind)
   const wait = useSyncExternalStore(session.lab.subscribe, () => {
     const lab = session.lab.get()
     return lab && waitOf(lab, status, actedAt)
   })
-  if (wait === undefined) return null
+  const isAuto = autoStore.use(({ isOn }) => isOn)
+  if (wait === undefined || (wait === 'slow' && isAuto)) return null
   if (wait === 'paused') {
     return (
       <p className="lesson-wait">

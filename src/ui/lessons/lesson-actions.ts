@@ -1,6 +1,6 @@
 // What the user can do within the open step. `opening.ts` moves between steps and lessons.
 import type { Move, Script, Text } from '../../lessons/format/lesson'
-import { filesOf, solutionMoves } from '../../lessons/format/moves'
+import { filesOf, isGesture, movesOf, solutionMoves } from '../../lessons/format/moves'
 import { revisionOf } from '../../lessons/format/revision'
 import { storyControlStore } from '../commands/story'
 import { isFastForwarding } from '../session/engine/clock-mode'
@@ -70,6 +70,10 @@ async function runMoves(page: Page, moves: readonly Move[]): Promise<void> {
 export function runScript(page: Page, script: Script, section: Text): Promise<void> {
   const files = filesOf(section).filter(({ line }) => line < script.line)
   const latest = new Map(files.map((file) => [file.name, file]))
+  const hasScriptsLeft = movesOf(section).some(
+    (move) => move.type === 'script' && move.line > script.line && !isGesture(move),
+  )
+  updateOpenLesson(page, { hasScriptsLeft })
   return runMoves(page, [...latest.values(), script])
 }
 

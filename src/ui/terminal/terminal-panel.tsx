@@ -9,6 +9,7 @@ import { IconButton } from '../base/icon-button'
 import { execLine } from '../commands/shell/shell-connection'
 import { shellKeyboardsStore } from '../commands/shell/shell-keyboard'
 import { type ShellTab, shellStore } from '../commands/shell/shell-state'
+import { userInputStore } from '../session/engine/auto-state'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'
 import { spoilersStore } from '../session/teaching/spoilers'
@@ -161,6 +162,10 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
       className="flex min-h-0 flex-1 flex-col"
       hidden={!isCurrent}
       data-testid={isCurrent ? 'terminal-screen' : undefined}
+      onKeyDownCapture={({ key }) => {
+        const typedAtMs = key === 'Enter' ? Number.NEGATIVE_INFINITY : performance.now()
+        userInputStore(session.page).setState({ typedAtMs })
+      }}
     >
       <div ref={box} translate="no" className="shell-screen min-h-0 flex-1 bg-stage font-mono" />
       {endMessage !== undefined && (

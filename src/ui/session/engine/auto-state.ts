@@ -1,5 +1,7 @@
 // The page's side of Auto: whether it applies, and what the engine is holding or skipping.
+
 import type { AutoState, Beat } from '../../../lab/explanations/auto'
+import { allowsAuto } from '../../../lessons/play/pacing'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'
 import { computedStore, pageStore } from '../owners/stores'
@@ -8,20 +10,20 @@ import { lessonStore } from '../teaching/open-lesson'
 import { hidesExplanations, spoilersStore } from '../teaching/spoilers'
 import { viewStore } from '../view/view-settings'
 
-/** Exams and challenges keep their clock. */
+/** Exams, challenges and exercises keep their clock. */
 export function hasAuto(page: Page): boolean {
   const { lesson } = lessonStore(page).getState().open ?? {}
-  return !lesson?.exam && !lesson?.isChallenge
+  return (!lesson || allowsAuto(lesson)) && !spoilersStore(page).getState().isExercise
 }
 
 /** Whether a speed of 1 means Auto. */
-export const autoStore = computedStore([viewStore, lessonStore], (page) => ({
+export const autoStore = computedStore([viewStore, lessonStore, spoilersStore], (page) => ({
   isOn: viewStore(page).getState().isAuto && hasAuto(page),
 }))
 
-/** What the editor and the clock's controls report about the user's input. */
+/** What the editor, the terminal and the clock's controls report about the user's input. */
 export const userInputStore = pageStore(() => ({
-  /** The wall time of the latest key in the editor, unless a click has followed it. */
+  /** The wall time of the latest typed key, unless a click or a command has followed it. */
   typedAtMs: Number.NEGATIVE_INFINITY,
   isPointerOnPause: false,
 }))

@@ -28,6 +28,8 @@ export interface StepView {
   readonly isSolutionShown: boolean
   /** The lines of the file blocks that have opened as tabs, which the user may have edited since. */
   readonly openedFiles: readonly number[]
+  /** Whether the script that the user ran last is followed by another. */
+  readonly hasScriptsLeft?: boolean
 }
 
 export const newStepView: StepView = {
@@ -35,6 +37,7 @@ export const newStepView: StepView = {
   hintsShown: 0,
   isSolutionShown: false,
   openedFiles: [],
+  hasScriptsLeft: false,
 }
 
 export interface OpenLesson extends StepView {
