@@ -1,11 +1,12 @@
 import { parseDuration } from '../../lab/commands/duration'
 import type { BotEvent } from '../../lessons/bot/plays'
-import { testLesson } from '../../lessons/bot/test-lesson'
+import { type BotOptions, testLesson } from '../../lessons/bot/test-lesson'
 import { plainText } from '../../lessons/format/plain-text'
 import { type Micros, minutes } from '../../sim/time'
 import { startBotCluster } from './bot-cluster'
 import { type FlagValues, parseArguments, parseIntegerFlag, UsageError } from './command-line'
 import { readDescriptions } from './descriptions'
+import { playAsLearner } from './learner-plays'
 import { formatProblem, printable, readLessonFile, showProgress } from './lesson-files'
 
 const seedsMax = 100
@@ -15,6 +16,7 @@ const testFlags = {
   seeds: { type: 'string' },
   seed: { type: 'string' },
   pause: { type: 'string', default: '0s' },
+  learner: { type: 'boolean' },
   quick: { type: 'boolean' },
   verbose: { type: 'boolean' },
 } as const
@@ -65,7 +67,7 @@ export async function testLessonFiles(args: readonly string[], cwd: string): Pro
   for (const { file, text } of lessons) {
     const started = performance.now()
     const playedSeeds = new Set<number>()
-    const problems = await testLesson(text, {
+    const options: BotOptions = {
       startCluster: startBotCluster,
       seeds,
       pause,
@@ -74,7 +76,8 @@ export async function testLessonFiles(args: readonly string[], cwd: string): Pro
         if (event.type === 'play') playedSeeds.add(event.seed)
         reportEvent(file, event, values.verbose === true)
       },
-    })
+    }
+    const problems = await (values.learner ? playAsLearner : testLesson)(text, options)
     showProgress('')
     for (const problem of problems) console.log(formatProblem(file, problem))
     if (problems.length > 0) process.exitCode = 1

@@ -41,9 +41,10 @@ const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=UR
          operator's inactive objects with --ignore-kind KIND
        ${command('replay')} FILE
          replay a saved run, and check that its trace is the same
-       ${command('lesson')} test FILE… [--seeds 3] [--seed 1] [--pause 3m] [--quick] [--verbose]
+       ${command('lesson')} test FILE… [--seeds 3] [--seed 1] [--pause 3m] [--quick] [--learner] [--verbose]
          play lessons right and wrong, and list their problems; --pause idles between steps,
-         and --quick doesn't wait ten minutes after each mistake
+         --quick doesn't wait ten minutes after each mistake, and --learner plays only the
+         solutions, and prints how long each step keeps a learner waiting
        ${command('lesson')} check LESSON RESULT… [--csv]
          verify students' results by replay; LESSON is a file or a built-in lesson's id
        --help, --version`

@@ -1,4 +1,5 @@
 // The plays that test a lesson with one seed. Each needs a new cluster.
+import type { AutoOptions } from '../../lab/explanations/auto'
 import type { LabChannel } from '../../lab/lab'
 import type { StepStatus } from '../../lab/lessons/lesson-step'
 import { type Micros, seconds } from '../../sim/time'
@@ -6,6 +7,7 @@ import type { CheckedItem, Lesson, Mistake, Problem, Step } from '../format/less
 import { mistakeMoves, solutionMoves } from '../format/moves'
 import { shownNames } from '../format/show'
 import type { PlayedCommand } from '../play/commands'
+import { allowsAuto, pacingOf } from '../play/pacing'
 import { idle, playToStep } from '../play/play-to-step'
 import { send } from '../play/send'
 import { originOf, playStart } from '../play/start'
@@ -47,14 +49,27 @@ export type BotEvent =
       readonly type: 'stepDone'
       readonly step: Step
       readonly durationSeconds: number
+      /** The wall time under Auto from the first move to the step's end. Undefined if not measured. */
+      readonly waitSeconds?: number | undefined
       readonly rightChoices: readonly CheckedItem[]
     }
+
+export type StepPacing = (status: StepStatus) => AutoOptions
+
+/** Measures the wall time that a play would take in the page. */
+export interface LearnerClock {
+  readonly wallMs: number
+  /** Puts the open step under Auto. Undefined stops the clock. */
+  follow(pacing: StepPacing | undefined): void
+}
 
 /** What the plays of one seed share. */
 export interface PlayContext {
   readonly lesson: Lesson
   readonly seed: number
   readonly pause: Micros
+  /** The clock of the play's cluster. Undefined unless the bot plays as a learner. */
+  readonly clock?: LearnerClock | undefined
   /** Whether a mistake's play ends soon after its message, instead of after ten minutes. */
   readonly isQuick: boolean
   readonly onEvent: (event: BotEvent) => void
@@ -98,29 +113,52 @@ const commandListener =
   (command: PlayedCommand): void =>
     onEvent({ type: 'command', command })
 
+/** Returns the function that stops the clock, and returns the seconds until the step was done. */
+function timeStep(clock: LearnerClock, step: Step): () => number {
+  const startMs = clock.wallMs
+  let doneMs: number | undefined
+  clock.follow((status) => {
+    if (status.doneAt !== undefined) doneMs ??= clock.wallMs
+    return { holdsBeats: true, ...pacingOf(step, status, { isBusy: false }) }
+  })
+  return () => {
+    clock.follow(undefined)
+    return Math.round(((doneMs ?? clock.wallMs) - startMs) / 1000)
+  }
+}
+
 /** Plays the solutions of all steps that share a `Start`, up to one that stays unfinished. */
 function solutionsPlay(firstStep: number, solution: number): Play {
   const name = solution === 0 ? 'solutions' : `solution ${solution + 1}`
   const run: Play['run'] = async (lab, context) => {
     const { lesson, seed, earlierChoices } = context
+    const clock = solution === 0 && allowsAuto(lesson) ? context.clock : undefined
     const onCommand = commandListener(context)
     const failure = await playStart(lab, originOf(lesson, firstStep).start, onCommand)
     if (failure) return [failure]
     const problems: Problem[] = []
     for (const [index, step] of lesson.steps.entries()) {
       if (originOf(lesson, index).firstStep !== firstStep) continue
-      if (index > firstStep) await idle(lab, context.pause)
+      if (index > firstStep || clock) await idle(lab, context.pause)
       const shown = shownNames(step).map(({ target }) => matchCheck(target))
       await send(lab, { type: 'beginStep', ...checksOf(step, index), shown })
       const beforeMoves = await waitForStep(lab, readingTime)
       const atStart = checkStart(step, beforeMoves)
+      const stopTiming = clock && timeStep(clock, step)
       const commands = await playMoves(lab, solutionMoves(step, solution), onCommand)
       const status = await waitForStep(lab)
+      const waitSeconds = stopTiming?.()
       problems.push(...atStart, ...checkSolution(step, { status, commands }, beforeMoves))
       const duration = durationSeconds(status)
       if (duration === undefined) break
       const right = rightChoices(step, status)
-      context.onEvent({ type: 'stepDone', step, durationSeconds: duration, rightChoices: right })
+      context.onEvent({
+        type: 'stepDone',
+        step,
+        durationSeconds: duration,
+        waitSeconds,
+        rightChoices: right,
+      })
       if (atStart.length > 0) continue
       context.openSteps.add(index)
       problems.push(

@@ -10,12 +10,14 @@ import { parseVariant } from '../format/parse-variant'
 import { PlayError } from '../play/send'
 import { originOf, specForStart } from '../play/start'
 import { chooseSeeds } from './choose-seeds'
-import { type BotEvent, type Play, type PlayContext, planPlays } from './plays'
+import { type BotEvent, type LearnerClock, type Play, type PlayContext, planPlays } from './plays'
 import { coveringRounds, fullRound, withFirstSolutionsOnly } from './rounds'
 import { checkMistakeMoves, type EarlierChoice } from './rules'
 
 export interface BotCluster {
   readonly lab: LabChannel
+  /** If set, the first solutions are played under Auto, and `pause` also precedes the first step. */
+  readonly clock?: LearnerClock
   /** Stops the cluster, which makes its pending commands fail. */
   close(): void
 }
@@ -101,7 +103,9 @@ async function runPlay(
   const { start } = originOf(context.lesson, play.step)
   const spec = specForStart(start, context.seed)
   try {
-    return await withCluster(spec, options, (lab) => play.run(lab, context))
+    return await withCluster(spec, options, ({ lab, clock }) =>
+      play.run(lab, { ...context, clock }),
+    )
   } catch (error) {
     if (!(error instanceof PlayError)) throw error
     const line = context.lesson.steps[play.step]?.line ?? start.line
@@ -109,7 +113,7 @@ async function runPlay(
   }
 }
 
-async function readEtcdLeader(lab: LabChannel): Promise<string | undefined> {
+async function readEtcdLeader({ lab }: BotCluster): Promise<string | undefined> {
   await lab.whenReady()
   return (await lab.state()).etcd.find(({ role }) => role === 'leader')?.machine
 }
@@ -117,14 +121,14 @@ async function readEtcdLeader(lab: LabChannel): Promise<string | undefined> {
 async function withCluster<T>(
   spec: ClusterSpec,
   { startCluster, signal }: BotOptions,
-  use: (lab: LabChannel) => Promise<T>,
+  use: (cluster: BotCluster) => Promise<T>,
 ): Promise<T> {
   signal?.throwIfAborted()
   const cluster = startCluster(spec)
   const close = (): void => cluster.close()
   signal?.addEventListener('abort', close)
   try {
-    return await use(cluster.lab)
+    return await use(cluster)
   } catch (error) {
     signal?.throwIfAborted()
     throw error

@@ -19,6 +19,8 @@ import { writeEntry } from './record-revision'
 const shardCount = 4
 /** In CI, one lesson in this many gets the plays beyond its first solutions. */
 const fullPlayInterval = 5
+/** How long a step may keep a learner waiting under Auto, on the bot's fake wall clock. */
+const waitSecondsMax = 30
 const lessonTimeoutMs = 300_000
 
 const hashOfText = (text: string): string =>
@@ -38,11 +40,14 @@ export function testLessons(lessons: readonly LessonCase[], seed: number): void 
 async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
   const { path, text, playsOnlyFirstSolutions = false } = lesson
   const letterByLine = new Map<number, string>()
+  const longWaits: string[] = []
   let playCount = 0
   const onEvent = (event: BotEvent) => {
     if (event.type === 'play') playCount++
     if (event.type !== 'stepDone') return
-    const { prediction, line } = event.step
+    const { prediction, line, title } = event.step
+    if ((event.waitSeconds ?? 0) > waitSecondsMax)
+      longWaits.push(`${title}: ${event.waitSeconds} s`)
     const right = prediction?.choices.indexOf(event.rightChoices[0]!)
     letterByLine.set(line, right === undefined ? '-' : choiceLetter(right))
   }
@@ -58,6 +63,8 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
   expect(lines, `To reproduce: npx vitest run src/testing/courses -t ${path}`).toEqual([])
   expect(playCount).toBeGreaterThan(0)
   const id = loadedLessons.find((loaded) => loaded.path === path)?.id
+  // The player paces a story by its own speeds.
+  if (id && !path.includes('/stories/')) expect(longWaits).toEqual([])
   if (id && !playsOnlyFirstSolutions && process.env.KUBARIUM_RECORD === '1') {
     writeEntry('src/testing/courses/played-texts.json', path, hashOfText(text))
   }

@@ -1,4 +1,5 @@
 import { Engine } from '../../hosts/engine/engine'
+import { FakeWallClock } from '../../hosts/server/fake-wall-clock'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { type BotOptions, testLesson } from '../../lessons/bot/test-lesson'
 import type { Problem } from '../../lessons/format/lesson'
@@ -22,7 +23,7 @@ export async function playLesson(
       if (commands[0]?.type === 'beginStep') onStepBegin?.(session)
       return command(commands)
     }
-    return { lab: session, close: () => session.close() }
+    return { lab: session, clock: new FakeWallClock(session.driver), close: () => session.close() }
   }
   const problems = await testLesson(text, { startCluster, seeds: [1], isQuick: true, ...options })
   return [...failures, ...problems]
