@@ -62,7 +62,7 @@ async function solveLesson(page: Page): Promise<{ unfinished: string; result: st
   const unfinished = await saveResult(page, 'Forged')
   await typeInTerminal(page, 'kubectl delete configmap old')
   await finishStep()
-  await page.getByTestId('lesson-end').getByRole('button', { name: 'Save result' }).click()
+  await page.getByTestId('lesson').getByRole('button', { name: 'Save result' }).click()
   await expect(page.getByTestId('result-preview')).toContainText('3 of 3 steps done')
   return { unfinished, result: await saveResult(page, studentName) }
 }

@@ -24,7 +24,7 @@ export function createEditor(page: Page): Editor {
     leftOutFiles: () => chartsStore(page.run).getState().latest?.leftOut ?? [],
     writeFile: (name, text) => writeFileTab(page, name, text),
     saveChartTabs: () => saveChartTabs(page.shown),
-    provideFile: (name, text) => provideFile(page, name, text),
+    provideFile: (name, text, cursor) => provideFile(page, name, text, cursor),
     withdrawFile: (name, text) => withdrawFile(page, name, text),
     showFile: (name) => showFile(page, name),
     putFirst: (names, active) => putFirst(page, names, active),

@@ -1,6 +1,8 @@
 // Opens a lesson's file blocks as editor tabs. The terminal writes tabs to disk before each command.
+
 import type { Lesson, LessonFile } from '../../lessons/format/lesson'
 import { filesOf, stepFiles } from '../../lessons/format/moves'
+import { changesBetween } from '../../std/diff'
 import { readTabFiles } from '../commands/shell/tab-files'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
@@ -23,7 +25,8 @@ export function openFile(page: Page, { name, text, line }: LessonFile): boolean 
   const { openedFiles, lesson } = open
   const hasTab = page.editor.files().some((tab) => tab.name === name)
   if (hasTab && openedFiles.includes(line)) return true
-  if (!page.editor.provideFile(name, text)) {
+  const before = allFiles(lesson).findLast((file) => file.name === name && file.line < line)
+  if (!page.editor.provideFile(name, text, { line: editedLine(before?.text ?? text, text) })) {
     notify(page, `Too many tabs are open. Close one of them to open ${name}.`, 'bad')
     return false
   }
@@ -31,6 +34,15 @@ export function openFile(page: Page, { name, text, line }: LessonFile): boolean 
   const others = openedFiles.filter((other) => !versions.includes(other))
   updateOpenLesson(page, { openedFiles: [...others, line] })
   return true
+}
+
+/**
+ * Returns the first line of the last edit, or 1 without one. An edit further up may only repeat what
+ * an earlier step did by a command, such as scaling.
+ */
+function editedLine(before: string, after: string): number {
+  const edits = changesBetween(before.split('\n'), after.split('\n'))
+  return (edits.at(-1)?.second[0] ?? 0) + 1
 }
 
 /** Opens the first version of each file that the step shows so far. */

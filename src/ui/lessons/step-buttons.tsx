@@ -4,6 +4,7 @@ import { Button } from '../base/button'
 import { usePage } from '../session/owners/contexts'
 import { hasSolution, type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesson'
 import { coursePositionOf, openNextLesson } from './courses'
+import { SaveResultButton } from './homework/homework-controls'
 import { answerQuestion, showHint, showSolution } from './lesson-actions'
 import { showAllLessons } from './menu-entries'
 import { nextStep, retryStep } from './opening'
@@ -53,6 +54,7 @@ export function StepButtons({ open }: Props) {
       >
         Retry
       </Button>
+      {phase === 'done' && stepOf(open) === open.lesson.steps.at(-1) && <SaveResultButton />}
       <NextButton open={open} />
     </div>
   )

@@ -55,3 +55,14 @@ it('shows the command of a gesture only once the step is done', async () => {
   await page.shows(() => expect(page.text('lesson-command')).toBe('lab powerOff worker-1'))
   expect(page.get('lesson-outcome').dataset.right).toBe('true')
 })
+
+it("opens a file's new version at its edit", async () => {
+  const page = await renderPage({ hash: '#lesson=desired-state&step=4' })
+  await page.shows(() => expect(page.get('lesson').dataset.phase).toBe('question'))
+  const lines: number[] = []
+  tabsStore(page.owner).subscribe(({ tabs }) =>
+    lines.push(...tabs.map(({ cursor }) => cursor.line)),
+  )
+  await page.click(page.all('lesson-choice')[0]!)
+  expect(lines).toContain(17)
+})

@@ -8,7 +8,7 @@ import { usePage } from '../session/owners/contexts'
 import { type OpenLesson, stepOf } from '../session/teaching/open-lesson'
 import { storyStore } from '../session/teaching/story-state'
 import { coursePositionOf } from './courses'
-import { EvictionNote, SaveResultButton } from './homework/homework-controls'
+import { EvictionNote } from './homework/homework-controls'
 import { InlineText, LessonText, Listing } from './lesson-text'
 import { Revealed } from './revealed'
 import { findLongestStory, useStepActions } from './step-story'
@@ -128,7 +128,6 @@ function LessonEnd({ open: { source, lesson } }: Props) {
         </b>{' '}
         {next && <span className="text-muted">Next: {next.title}</span>}
       </p>
-      <SaveResultButton />
     </div>
   )
 }

@@ -1,5 +1,5 @@
 // Changes a workload's replicas, or a bound of its autoscaler.
-import type { Count } from '../../kinds/workloads/counts'
+import { askedCountsStore, type Count, countKey } from '../../kinds/workloads/counts'
 import { subjectOf } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'
 import { perSession, sessionStore } from '../../session/owners/stores'
@@ -47,7 +47,7 @@ export function replicasCount(session: Session, workload: Workload): Count {
  */
 export function stepCount(session: Session, count: Count, { step = 1, waitMs = 0 }): void {
   const bursts = burstsOf(session)
-  const key = `${count.object.metadata.uid} ${count.field}`
+  const key = countKey(count)
   const last = bursts.get(key)
   const isLatest = last?.notice === undoHistoryStore(session).getState().done?.notice
   const continues =
@@ -57,8 +57,12 @@ export function stepCount(session: Session, count: Count, { step = 1, waitMs = 0
   if (wanted < (count.min ?? 0) || wanted > (count.max ?? wanted)) return
   bursts.set(key, Object.assign(burst, { wanted, endedMs: undefined }))
   showPending(session, burst)
+  askedCountsStore(session).setState({ [key]: wanted })
   if (burst.isSending) return
-  const start = async () => (await send(session, burst)) || bursts.delete(key)
+  const start = async () => {
+    if (!(await send(session, burst))) bursts.delete(key)
+    askedCountsStore(session).setState({ [key]: undefined })
+  }
   clearTimeout(burst.timer)
   if (waitMs > 0) burst.timer = setTimeout(start, waitMs)
   else void start()

@@ -84,6 +84,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
   })
   editor.onDidChangeCursorSelection(onSelect)
   manageTabFocusMode(editor)
+  keepCursorInView(editor)
   editor.onDidChangeModel(() => fitLanguage(editor))
   editor.onDidChangeModelLanguage(() => fitLanguage(editor))
   const shown = new ShownTab(editor, tab)
@@ -167,6 +168,17 @@ function fitLanguage(editor: Editor): void {
   })
 }
 
+/** Scrolls if the editor shrinks over the cursor's line, as when the terminal opens. */
+function keepCursorInView(editor: Editor): void {
+  let heightBefore = editor.getLayoutInfo().height
+  editor.onDidLayoutChange(({ height }) => {
+    const line = editor.getPosition()?.lineNumber ?? 1
+    const bottom = editor.getBottomForLineNumber(line) - editor.getScrollTop()
+    if (height > 0 && bottom > height && bottom <= heightBefore) editor.revealLineInCenter(line)
+    heightBefore = height
+  })
+}
+
 function fitLineNumbers(editor: Editor): void {
   const digits = String(editor.getModel()!.getLineCount()).length
   editor.updateOptions({ lineNumbersMinChars: Math.max(4, digits + 1) })
@@ -206,7 +218,7 @@ class ShownTab {
       const { line, column, scrollTop } = next.cursor
       editor.setPosition(model.validatePosition({ lineNumber: line, column }))
       editor.setScrollTop(scrollTop)
-      editor.revealPosition({ lineNumber: line, column })
+      editor.revealPositionInCenterIfOutsideViewport({ lineNumber: line, column })
     }
   }
 

@@ -14,8 +14,8 @@ const STARTER_NAME = 'web.yaml'
  * Makes `text` the content of the tab `name`, without showing the editor. If that tab holds the
  * user's own text, it is renamed first. Returns false if there is no room for another tab.
  */
-export function provideFile(page: Page, name: string, text: string): boolean {
-  const { open, close, link, rename } = tabsStore(page).getState()
+export function provideFile(page: Page, name: string, text: string, { line = 1 } = {}): boolean {
+  const { open, close, link, rename, edit } = tabsStore(page).getState()
   const existing = findTab(page, name)
   if (existing?.text === text) {
     // A chart's tab is saved only to an existing file, which a new cluster may not have.
@@ -26,8 +26,9 @@ export function provideFile(page: Page, name: string, text: string): boolean {
   const placeholder = findPlaceholder(page)
   if (!open(name, text, '')) return false
   if (placeholder && placeholder !== existing) close(placeholder.id)
-  if (!existing) return true
   const provided = tabsStore(page).getState().active
+  edit(provided, { cursor: { line, column: 1, scrollTop: 0 } })
+  if (!existing) return true
   if (hasUserContent(existing)) {
     rename(existing.id, `my-${name}`)
     const renamed = tabsStore(page)

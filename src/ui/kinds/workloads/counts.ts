@@ -1,8 +1,10 @@
 // The numbers with which a user scales a workload.
+
 import type { Deployment } from '../../../api/generated/apps-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import type { ClusterTables } from '../../session/objects/cluster-store'
 import { partsOfPath, pathOfSubject } from '../../session/objects/object-path'
+import { sessionStore } from '../../session/owners/stores'
 import type { Subject } from '../../session/subject'
 
 /** A field in the spec of a workload or its autoscaler, with the values that the API accepts. */
@@ -13,6 +15,11 @@ export interface Count {
   readonly min?: number
   readonly max?: number
 }
+
+export const countKey = ({ object, field }: Count): string => `${object.metadata.uid} ${field}`
+
+/** The values that the user has asked for, and that are on their way to the API, by `countKey`. */
+export const askedCountsStore = sessionStore<Record<string, number | undefined>>(() => ({}))
 
 export function countTables(cluster: ClusterTables) {
   return {

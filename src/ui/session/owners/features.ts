@@ -37,7 +37,7 @@ export interface Editor {
   saveChartTabs(): Promise<unknown> | undefined
 
   /** Puts a lesson's file in a tab. Returns false if there is no room for another tab. */
-  provideFile(name: string, text: string): boolean
+  provideFile(name: string, text: string, cursor?: { readonly line: number }): boolean
   withdrawFile(name: string, text: string): void
   showFile(name: string): void
   /** Puts a lesson's tabs first, and selects the tab `active`. False if there is no such tab. */

@@ -1,5 +1,6 @@
 // The small controls of one item: the one under the pointer, else the focused or selected
 // one. They aren't inside the item, because a button may not contain buttons.
+import { askedCountsStore, countKey } from '../../kinds/workloads/counts'
 import './controls.css'
 import { ZoomIn } from 'lucide-react'
 import { type RefObject, useEffect, useState } from 'react'
@@ -88,6 +89,7 @@ function Controls({ frame, geometry, subject }: Props & { readonly subject: Subj
   // A pod can get another cell while the geometry stays the same.
   useAll(session.cluster.pods)
   const counts = useCounts(subject)
+  const asked = askedCountsStore.use()
   const id = subjectId(subject)
   const rect = geometry.rects().has(id) && geometry.rectOf(subject)
   const isOnCard = frame.current?.querySelector(`[data-stepper="${CSS.escape(id)}"]`)
@@ -105,7 +107,7 @@ function Controls({ frame, geometry, subject }: Props & { readonly subject: Subj
       {subject.kind === 'pod' && <PodControls subject={subject} />}
       {counts.map((count) => (
         <Stepper key={count.field} subject={subject} count={count}>
-          {FIELD_WORDS[count.field]} <b>{count.value}</b>
+          {FIELD_WORDS[count.field]} <b>{asked[countKey(count)] ?? count.value}</b>
         </Stepper>
       ))}
     </div>
