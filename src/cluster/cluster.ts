@@ -33,6 +33,8 @@ import { isSystemNamespace } from '../lab/spec/system-namespaces'
 import type { ApiHealth, LabState } from '../lab/state'
 import { PublicAddresses } from '../node/network/public-addresses'
 import { RouteTable } from '../node/network/route-table'
+import { parseImageName } from '../node/runtime/images/image-name'
+import { resolveImage } from '../node/runtime/images/registry'
 import { UserImages } from '../node/runtime/images/user-images'
 import type { Machine } from '../sim/machine'
 import { Simulation, type SimulationOptions } from '../sim/simulation'
@@ -367,6 +369,12 @@ export class Cluster {
   /** What works at this instant, what doesn't, and why. It only observes, and needs the extras. */
   diagnose(onlyId?: string): Diagnosis {
     return this.#createDiagnoser().diagnose(onlyId)
+  }
+
+  /** An image of the public registries. Undefined if they have none of that name. */
+  publicImage(name: string) {
+    const found = resolveImage(parseImageName(name), () => this.#machineDeps.extras().userland)
+    return found.ok ? found.manifest.image : undefined
   }
 
   /** Like `diagnose`, but only for a display: it is reused while nothing has happened. */

@@ -21,7 +21,7 @@ export interface Schedule {
   next(time: Micros): Micros | undefined
 }
 
-const descriptors: { readonly [name: string]: string } = {
+export const cronDescriptors: { readonly [name: string]: string } = {
   '@yearly': '0 0 1 1 *',
   '@annually': '0 0 1 1 *',
   '@monthly': '0 0 1 * *',
@@ -43,7 +43,7 @@ export function parseSchedule(text: string, zone: TimeZone = UTC): Schedule | st
       ? `failed to parse duration ${text}: ${interval}`
       : intervalSchedule(interval)
   }
-  const expansion = Object.hasOwn(descriptors, text) ? descriptors[text] : undefined
+  const expansion = Object.hasOwn(cronDescriptors, text) ? cronDescriptors[text] : undefined
   if (text.startsWith('@') && expansion === undefined) return `unrecognized descriptor: ${text}`
   const fields = parseCronFields(expansion ?? text)
   if (typeof fields === 'string') return fields

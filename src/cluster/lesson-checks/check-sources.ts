@@ -10,7 +10,9 @@ import type { CheckSources } from '../../lab/lesson-checks/functions'
 import { parseGetArguments } from '../../lab/lesson-checks/get-arguments'
 import type { History } from '../../lab/lesson-checks/history'
 import { labValue, type ReplayableState } from '../../lab/lesson-checks/lab-value'
+import { type FindImage, meaningOf } from '../../lab/lesson-checks/meaning'
 import type { QueryName } from '../../lab/lesson-checks/queries'
+import { listDifferences } from '../../lab/lesson-checks/settings'
 import { type ClusterSpec, podNetworkOf } from '../../lab/spec/spec'
 import { groupBy } from '../../std/group-by'
 import { lazy } from '../../std/lazy'
@@ -19,7 +21,7 @@ import { newestMember } from '../etcd-members'
 import { policiesAllow } from './admission-policies'
 import { findAuditRule } from './audit-rule'
 import { listChanges } from './changes'
-import { evaluateConnection } from './connection'
+import { connectsLike, evaluateConnection } from './connection'
 import { guardedObjects, listDamage } from './damage'
 import type { EtcdReader } from './etcd-reader'
 import { decodeFile, describeCertificate, type FileHosts, findFile, readVariable } from './files'
@@ -41,8 +43,14 @@ export interface StepStart {
   readonly histories: Map<string, History>
 }
 
+export interface SourceCluster extends FileHosts {
+  readonly spec: ClusterSpec
+  readonly publicImage: FindImage
+  diagnose(onlyId: string): Diagnosis
+}
+
 interface SourceOptions {
-  readonly cluster: FileHosts & { readonly spec: ClusterSpec; diagnose(): Diagnosis }
+  readonly cluster: SourceCluster
   readonly etcd: EtcdReader
   readonly commands: CommandLog
   /** Undefined outside a step. */
@@ -134,7 +142,7 @@ export class ClusterSources implements CheckSources {
       case 'printenv':
         return readVariable(cluster.sim, workloads(first), second)
       case 'diagnosis':
-        return describeEntry(cluster.diagnose(), first)
+        return describeEntry(cluster.diagnose(first), first)
       case 'can':
         return cached((list) => isAllowed(first, list))
       case 'newRights':
@@ -145,6 +153,30 @@ export class ClusterSources implements CheckSources {
         const request = { from: first, to: second, port, podCidr: podNetworkOf(cluster.spec) }
         return cached((list) => evaluateConnection(request, list, meter))
       }
+      case 'connectsLike':
+        return cached((list) =>
+          withJson(second, (specs) =>
+            connectsLike(
+              { namespace: first, specs, podCidr: podNetworkOf(cluster.spec) },
+              list,
+              meter,
+            ),
+          ),
+        )
+      case 'differences':
+        return cached((list) => {
+          const target = parseGetArguments(first)
+          const atStart = getObjects({ ...target, ignoresNotFound: true }, old) ?? undefined
+          return withJson(second, (model) =>
+            listDifferences(atStart, getObjects(target, list), model),
+          )
+        })
+      case 'meaning':
+        return cached(() =>
+          withJson(second, (value) =>
+            meaningOf(first, value, (image) => cluster.publicImage(image)),
+          ),
+        )
       case 'policiesAllow':
         return cached((list) => policiesAllow(first, list))
       case 'auditRule':
@@ -185,6 +217,16 @@ export class ClusterSources implements CheckSources {
       for (const history of histories) history.sample()
     }
     this.#revision = member?.revision ?? 0
+  }
+}
+
+/** No schema has validated an author's value, so a wrong shape fails the check, and not the engine. */
+function withJson(json: string, compute: (value: never) => unknown): unknown {
+  try {
+    return compute(JSON.parse(json) as never)
+  } catch (error) {
+    if (error instanceof TypeError) fail('the second argument has the wrong shape')
+    throw error
   }
 }
 

@@ -1,10 +1,16 @@
-// Answers a check's `connection` with the evaluator that the nodes use for NetworkPolicies.
+// Answers a check's `connection` and `connectsLike` with the nodes' evaluator of NetworkPolicies.
 import type { Meter } from '../../api/cel/meter'
 import { fail } from '../../api/cel/values'
 import type { ContainerPort } from '../../api/generated/core-v1'
 import type { NetworkPolicy } from '../../api/generated/networking-v1'
 import { addressAt, isInRange, parseRange } from '../../api/machinery/address-range'
 import { containersOf } from '../../api/machinery/pod-containers'
+import {
+  type Labels,
+  matchesLabels,
+  type Requirements,
+  selectorMatches,
+} from '../../api/machinery/selectors'
 import { parsePeer, parsePort } from '../../lab/lesson-checks/queries'
 import {
   type Direction,
@@ -44,9 +50,7 @@ export function evaluateConnection(
 ): 'allowed' | 'denied' | 'mixed' {
   const policies = objectsOf<NetworkPolicy>('networkpolicies -A', list).map(policyOf)
   const rules = policies.flatMap(({ ingress = [], egress = [] }) => [...ingress, ...egress])
-  const labels = new Map(
-    objectsOf('ns', list).map(({ metadata }) => [metadata.name, metadata.labels]),
-  )
+  const labels = namespaceLabels(list)
   const labelsOf = (name: string) => labels.get(name) ?? { 'kubernetes.io/metadata.name': name }
   const addresses = sampleAddresses(request.podCidr, rules)
   const size = policies.length + rules.flatMap(({ peers, ports }) => [peers, ports].flat()).length
@@ -77,6 +81,85 @@ export function evaluateConnection(
   return cases.flat(2).includes(false) ? 'mixed' : 'allowed'
 }
 
+/**
+ * Whether a namespace's policies allow the same connections as those with `specs` would. Tries the
+ * present workloads, pods with their labels elsewhere, strangers, and addresses outside the cluster.
+ */
+export function connectsLike(
+  model: { namespace: string; specs: readonly NetworkPolicy['spec'][]; podCidr: string },
+  list: ListKeys,
+  meter: Meter,
+): boolean {
+  const { namespace, specs, podCidr } = model
+  const wanted = specs.map((spec) => policyOf({ metadata: { namespace }, spec } as NetworkPolicy))
+  const actual = objectsOf<NetworkPolicy>(`networkpolicies -n ${namespace}`, list).map(policyOf)
+  const rules = [...wanted, ...actual].flatMap(({ ingress = [], egress = [] }) => [
+    ...ingress,
+    ...egress,
+  ])
+  const named = rules.flatMap(({ peers = [] }) => peers)
+  const running = endsOf('pods -A', [''], list)
+  const podLabels = withStrangers(
+    running.map(({ pod }) => pod?.labels ?? {}),
+    [...wanted, ...actual].map((one) => one.podSelector).concat(named.map(({ pods = [] }) => pods)),
+  )
+  const namespaces = withStrangers(
+    [...namespaceLabels(list).values()],
+    named.map(({ namespaces = [] }) => namespaces),
+  )
+  const byName = new Map(
+    namespaces.map((labels, at) => [labels['kubernetes.io/metadata.name'] ?? `#${at}`, labels]),
+  )
+  const podsIn = (namespace: string) => podLabels.map((labels) => ({ namespace, name: '', labels }))
+  const peers = [
+    ...sampleAddresses('0.0.0.0/0', rules).map((ip) => ({ ip })),
+    ...[...byName.keys()].flatMap(podsIn).map((pod) => ({ ip: podCidr.split('/')[0]!, pod })),
+  ]
+  const portNames = rules.flatMap(({ ports = [] }) => ports).map(({ port }) => port)
+  const ports = running
+    .flatMap(({ ports = [] }) => ports)
+    .filter(({ name }) => name && portNames.includes(name))
+  const destinations = samplePorts(undefined, { addresses: [], ports }, rules)
+  // Pods that the same policies select get the same verdicts.
+  const subjects = distinct(podsIn(namespace), ({ labels }) =>
+    [...wanted, ...actual].map(({ podSelector }) => matchesLabels(podSelector, labels)),
+  )
+  meter.charge(subjects.length * peers.length * destinations.length)
+  const agreeOn = (connection: Parameters<typeof evaluatePolicies>[2]) =>
+    (['ingress', 'egress'] as const).every((direction) => {
+      const [a, b] = [wanted, actual].map((policies) =>
+        evaluatePolicies(policies, direction, connection, (name) => byName.get(name) ?? {}),
+      )
+      return (!a || !!a.allowedBy) === (!b || !!b.allowedBy)
+    })
+  return subjects.every((subject) =>
+    peers.every((peer) =>
+      destinations.every((destination) => agreeOn({ subject, peer, destination })),
+    ),
+  )
+}
+
+/** Adds an empty set of labels, and one for each value of a selector that no present set has. */
+function withStrangers(present: readonly Labels[], selectors: readonly Requirements[]): Labels[] {
+  const named = selectors.flatMap((terms) => {
+    const first = Object.fromEntries(terms.map(({ key, values }) => [key, values[0] ?? '']))
+    return terms.flatMap(({ key, values }) => [
+      first,
+      ...values.map((one) => ({ ...first, [key]: one })),
+    ])
+  })
+  const isAbsent = (labels: Labels) =>
+    !present.some((one) => selectorMatches({ matchLabels: labels }, one))
+  return distinct([...present, {}, ...named.filter(isAbsent)])
+}
+
+const distinct = <T>(items: readonly T[], keyOf = (item: T): unknown => item): T[] => [
+  ...new Map(items.map((item) => [JSON.stringify(keyOf(item)), item])).values(),
+]
+
+const namespaceLabels = (list: ListKeys) =>
+  new Map(objectsOf('ns', list).map(({ metadata }) => [metadata.name, metadata.labels ?? {}]))
+
 /** Returns the distinct ends that an argument stands for. */
 function endsOf(text: string, addresses: readonly string[], list: ListKeys): readonly End[] {
   const peer = parsePeer(text)
@@ -90,7 +173,7 @@ function endsOf(text: string, addresses: readonly string[], list: ListKeys): rea
     }),
   )
   if (ends.every((end) => end.addresses.length === 0)) fail(`"${text}" has no pod with an address`)
-  return [...new Map(ends.map((end) => [JSON.stringify(end), end])).values()]
+  return distinct(ends)
 }
 
 /** Returns one address from each part into which the rules' IP blocks divide the pod network. */

@@ -12,6 +12,7 @@ import type {
 import { extractPod } from '../../api/kinds/admission/plugins/pod-security/pod-security'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import type { GetArguments } from '../../lab/lesson-checks/get-arguments'
+import { meaningOf } from '../../lab/lesson-checks/meaning'
 import { groupBy } from '../../std/group-by'
 import { compare } from './changes'
 import { listObjects, nameOf, type ObjectName, objectsOf } from './get-objects'
@@ -157,8 +158,7 @@ function compareWorkloads(before: Description, after: Description): Aspects {
   }
 }
 
-const shortImage = ({ image = '' }: Container): string =>
-  image.replace(/^(docker\.io\/)?(library\/)?|:latest$/g, '')
+const shortImage = ({ image = '' }: Container): string => meaningOf('image', image)
 
 /** Returns the rules that tie a pod to some nodes, or admit it to tainted ones. */
 const placementOf = (spec: PodSpec): unknown[] =>

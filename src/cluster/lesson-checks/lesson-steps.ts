@@ -1,27 +1,22 @@
 import type { CommandLog } from '../../cli/workstation/command-log'
 import { registryPrefix } from '../../control-plane/apiserver/storage/keys'
-import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { compileCheck, statusOf } from '../../lab/lesson-checks/compile-check'
 import { ExamProgress } from '../../lab/lesson-checks/exam-progress'
 import type { ReplayableState } from '../../lab/lesson-checks/lab-value'
 import { StepProgress } from '../../lab/lesson-checks/step-progress'
 import type { StepChecks, StepStatus } from '../../lab/lessons/lesson-step'
-import type { ClusterSpec } from '../../lab/spec/spec'
 import type { MachineState } from '../../lab/state'
 import { type Micros, seconds } from '../../sim/time'
 import { MachineStateCache } from '../observe/machine-state-cache'
 import { Readiness } from '../observe/readiness'
-import { ClusterSources, type StepStart } from './check-sources'
+import { ClusterSources, type SourceCluster, type StepStart } from './check-sources'
 import { EtcdReader } from './etcd-reader'
-import type { FileHosts } from './files'
 import { formatValue } from './format-value'
 import { recordMachines } from './machine-damage'
 
 /** The part of a `Cluster` that checks read. */
-interface CheckedCluster extends FileHosts {
-  readonly spec: ClusterSpec
+interface CheckedCluster extends SourceCluster {
   readonly commandLog: CommandLog
-  diagnose(): Diagnosis
   stateWith(machines: readonly MachineState[], settled: boolean): ReplayableState
 }
 

@@ -1,5 +1,5 @@
 // The functions that a lesson's checks have in addition to those of Kubernetes' CEL.
-import { fromJson } from '../../api/cel/json-values'
+import { fromJson, toJson } from '../../api/cel/json-values'
 import { define, type Overload, READS_STRING } from '../../api/cel/library/overload'
 import type { Meter } from '../../api/cel/meter'
 import { type Boxed, boxBytes, fail, type Value } from '../../api/cel/values'
@@ -37,7 +37,13 @@ export function sourceFunctions(sources: CheckSources): readonly Overload[] {
       overloads.map((params) =>
         define(
           `${name}(${params}) ${result}` as '_(T) T',
-          (args, meter) => sources.query(name as QueryName, args.map(String), meter),
+          (args, meter) => {
+            const types = params.split(', ')
+            const texts = args.map((arg, at) =>
+              types[at] === 'dyn' ? JSON.stringify(toJson(arg, meter)) : String(arg),
+            )
+            return sources.query(name as QueryName, texts, meter)
+          },
           lookUpCosts,
         ),
       ),

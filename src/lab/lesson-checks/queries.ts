@@ -6,7 +6,7 @@ import { isPort } from '../../std/ports'
 import { type GetArguments, parseFlags, parseGetArguments } from './get-arguments'
 
 export interface Query {
-  /** The parameter types of each overload. */
+  /** The parameter types of each overload. A `dyn` argument is passed on as JSON. */
   readonly overloads: readonly string[]
   readonly result: string
   /** A parser for each argument, which throws an `ErrorValue` if the argument is malformed. */
@@ -60,6 +60,9 @@ const declarations = {
     result: 'string',
     parsers: [parsePeer, parsePeer, parsePort],
   },
+  connectsLike: { overloads: ['string, dyn'], result: 'bool' },
+  differences: { ...ofObjects, overloads: ['string, dyn'], result: 'list<dyn>' },
+  meaning: { overloads: ['string, dyn'], result: 'string' },
   policiesAllow: { overloads: ['string'], result: 'bool' },
   auditRule: {
     overloads: ['string, string'],
