@@ -1,5 +1,6 @@
 // Writes the CEL that compares a field with a recorded value.
-import { isPlainObject } from '../../std/plain-object'
+import { meaningType } from '../../lab/lesson-checks/meaning'
+import { isPlainObject, omitUndefined } from '../../std/plain-object'
 
 /** A backtick would end the check in the lesson's Markdown. */
 export const celString = (text: string): string =>
@@ -7,6 +8,10 @@ export const celString = (text: string): string =>
 
 export function celLiteral(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(celLiteral).join(', ')}]`
+  if (isPlainObject(value)) {
+    const entries = Object.entries(omitUndefined(value))
+    return `{${entries.map((entry) => entry.map(celLiteral).join(': ')).join(', ')}}`
+  }
   return typeof value === 'string' ? celString(value) : String(value)
 }
 
@@ -15,13 +20,16 @@ export const select = (field: string): string =>
 
 /** The lists whose items the learner may name freely. */
 export const freelyNamed = /^((initC|c)ontainers|ports|volumes|volumeMounts)$/
-/** The objects whose meaning changes with any further field, such as a NetworkPolicy's `spec`. */
-const closedObject = /^(spec|ingress|egress|from|to|matchLabels|\w*[sS]elector)$/
+/** The objects whose meaning changes with any further field. */
+const closedObject = /^\w*[sS]elector$/
 
-/** A check that `expression`, the value of `field`, includes `value`. Lists may have any order. */
-export function celMatch(expression: string, value: unknown, field: string): string {
+/** A check that `expression`, the value at `path`, includes `value`. Lists may have any order. */
+export function celMatch(expression: string, value: unknown, path: readonly string[]): string {
+  const [field = '', parent = ''] = path.toReversed()
+  const type = field === 'exec' ? 'command' : meaningType(value, field, parent)
+  if (type) return `meaning('${type}', ${expression}) == meaning('${type}', ${celLiteral(value)})`
   if (Array.isArray(value) && field !== 'command' && field !== 'args') {
-    const items = value.map((item) => `${expression}.exists(x, ${celMatch('x', item, field)})`)
+    const items = value.map((item) => `${expression}.exists(x, ${celMatch('x', item, path)})`)
     // Admission adds tolerations to a pod.
     if (field === 'tolerations') return items.join(' && ')
     return [`${expression}.size() == ${value.length}`, ...items].join(' && ')
@@ -31,9 +39,8 @@ export function celMatch(expression: string, value: unknown, field: string): str
   if (!isPlainObject(value)) return `${expression} == ${celLiteral(value)}`
   const tests = Object.entries(value)
     .filter(([key, inner]) => inner !== undefined && !(key === 'name' && freelyNamed.test(field)))
-    .map(([key, inner]) => celMatch(expression + select(key), inner, key === 'spec' ? '' : key))
+    .filter(([key, inner]) => !(key === 'operator' && inner === 'Equal'))
+    .map(([key, inner]) => celMatch(expression + select(key), inner, [field, key]))
   if (closedObject.test(field)) tests.push(`${expression}.size() == ${tests.length}`)
-  else if (field === 'ports' && 'port' in value && !('endPort' in value))
-    tests.push(`!has(${expression}.endPort)`)
   return tests.join(' && ') || `${expression} != null`
 }

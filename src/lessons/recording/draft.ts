@@ -9,6 +9,7 @@ import { playStart } from '../play/start'
 import { playMoves, readingTime, readStatus, waitForStep } from '../play/step'
 import { celString } from './cel-text'
 import { proposeGoals } from './goals'
+import { guardGoals } from './guard-goals'
 import { journalEntries, quoteCommand } from './journal-commands'
 import { type Goal, type Mark, presetOf, type Snapshot } from './recording'
 import { type DraftMove, type Script, scriptsOf, settleCommand } from './scripts'
@@ -32,8 +33,11 @@ export async function draftLesson(lab: LabChannel, marks: readonly Mark[]): Prom
   const [start, ...steps] = scriptsOf(entries, marks).map((script, index) => {
     const after = marks[index]!
     const goals = proposeGoals({ before: marks[index - 1] ?? asNew(after), after })
-    if (index > 0)
-      return withinLimits(guardEarlierSteps({ ...script, goals }, marks.slice(0, index), after))
+    if (index > 0) {
+      const guards = goals.length > 0 ? guardGoals({ before: marks[index - 1]!, after }) : []
+      const step = { ...script, goals: [...goals, ...guards] }
+      return withinLimits(guardEarlierSteps(step, marks.slice(0, index), after))
+    }
     // `newRights()` is empty here, because the `Start` is checked only after its commands.
     return {
       ...withinLimits({ ...script, goals: goals.filter(({ title, focus }) => title ?? focus) }),
@@ -70,15 +74,16 @@ function guardEarlierSteps(step: DraftStep, earlier: readonly Mark[], end: Mark)
   return { ...step, goals, warnings }
 }
 
-/** If a step has too many goals, those for single fields are the first to go. */
+/** If a step has too many goals, the guards go first, then those for single fields. */
 function withinLimits(step: DraftStep): DraftStep {
   const all = [...new Map(step.goals.map((goal) => [goal.check, goal])).values()]
+  const rank = (goal: Goal) => (goal.isGuard ? 2 : Number('field' in goal))
   const kept = all
     .filter(({ sentence, check }) => sentence.length + check.length <= checkLengthMax)
-    .sort((a, b) => Number('field' in a) - Number('field' in b))
+    .sort((a, b) => rank(a) - rank(b))
     .slice(0, stepChecksMax)
   const lost = all
-    .filter((goal) => !kept.includes(goal))
+    .filter((goal) => !kept.includes(goal) && !goal.isGuard)
     .slice(0, 1)
     .map(
       ({ sentence }) =>
@@ -179,7 +184,8 @@ async function rehearseStep(
   const played = await playMoves(lab, [...step.givenFiles, ...step.moves].map(toMove))
   const atEnd = step.goals.length > 0 ? (await waitForStep(lab)).goals : []
   const goals = step.goals.filter(
-    (_, index) => atEnd[index]?.holds && !atStart.some(({ goals }) => goals[index]?.holds),
+    ({ isGuard }, index) =>
+      atEnd[index]?.holds && (isGuard || !atStart.some(({ goals }) => goals[index]?.holds)),
   )
   const inherited = step.goals
     .filter((goal, index) => goal.isInherited && atEnd[index]?.holds && !goals.includes(goal))
@@ -191,7 +197,7 @@ async function rehearseStep(
   ]
   return {
     ...step,
-    goals: goals.length > 0 ? [...goals, ...inherited] : commandGoals(played),
+    goals: goals.some(({ isGuard }) => !isGuard) ? [...goals, ...inherited] : commandGoals(played),
     warnings,
   }
 }

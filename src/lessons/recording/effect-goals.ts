@@ -1,6 +1,7 @@
-// Proposes goals for what Services, configuration and RBAC do, however the learner writes them.
+// Proposes goals for what Services, policies, configuration and RBAC do, however the learner writes them.
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Secret, Service } from '../../api/generated/core-v1'
+import type { NetworkPolicy } from '../../api/generated/networking-v1'
 import type { PolicyRule, Role, RoleBinding } from '../../api/generated/rbac-v1'
 import { serviceSelects } from '../../api/machinery/service-selector'
 import type { KubeObject } from '../../api/object'
@@ -26,9 +27,23 @@ export function effectOf(object: KubeObject, difference: Difference): Effect | u
   const [old, now] = [difference.before, difference.after].map((snapshot) => {
     const own = find(snapshot, idOf(object))
     if (own?.kind === 'Service') return serviceEffect(own as Service, snapshot)
+    if (own?.kind === 'NetworkPolicy') return policyEffect(own, snapshot)
     return /^(Cluster)?Role$/.test(own?.kind ?? '') ? roleEffect(own as Role) : undefined
   })
   return old?.check === now?.check ? undefined : now
+}
+
+/** Policies add up, so the goal is about all those of the namespace. */
+function policyEffect({ metadata: { namespace } }: KubeObject, { objects }: Snapshot): Effect {
+  const specs = objects
+    .filter(({ kind, metadata }) => kind === 'NetworkPolicy' && metadata.namespace === namespace)
+    .map((policy) => (policy as NetworkPolicy).spec)
+  return {
+    sentence: `The NetworkPolicies in ${namespace} allow the required connections, and no others`,
+    check: `connectsLike('${namespace}', ${celLiteral(specs)})`,
+    unchecked: 'how the rules are written. Give their pods and ports in the task',
+    replaces: /^spec/,
+  }
 }
 
 function serviceEffect(service: Service, snapshot: Snapshot): Effect | undefined {

@@ -1,9 +1,10 @@
 // Proposes a goal for each field that the teacher has written in a new object, or changed in an old one.
-import type { PodSpec } from '../../api/generated/core-v1'
+import type { Container, PodSpec } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
+import { meaningType } from '../../lab/lesson-checks/meaning'
 import { jsonEqual } from '../../std/json-equal'
 import { fieldOf, isPlainObject } from '../../std/plain-object'
-import { celMatch, celString, freelyNamed, select } from './cel-text'
+import { celLiteral, celMatch, celString, freelyNamed, select } from './cel-text'
 
 /** A field's name, or a list's item with this `id` in the field `by`. Without `by`, any item. */
 type Segment = string | { readonly by: string | undefined; readonly id: string }
@@ -65,8 +66,25 @@ export function fieldGoals(
     .filter((change) => before || !isGenerated(change, after))
     .map((change) => {
       const goal = goalOf(change, celString(args), after.kind === 'Secret')
-      return { ...goal, check: mountCheck(change.path, written, celString(args)) ?? goal.check }
+      const check = mountCheck(change.path, written, celString(args)) ?? goal.check
+      return { ...goal, check, ...commandGoal(change.path, after, celString(args)) }
     })
+}
+
+/** Joins a container's `command` and `args` in one goal. Undefined for any other field. */
+function commandGoal(path: readonly Segment[], object: KubeObject, target: string) {
+  const names = path.map(nameOf)
+  if (!/ontainers\.[^.]+\.(command|args)$/.test(names.join('.'))) return undefined
+  const containers = names.slice(0, -2).reduce<unknown>(fieldOf, object) as Container[]
+  const { image, command, args } = containers.find(({ name }) => name === names.at(-2))!
+  const [line, model] = [[command ?? [], args ?? []].flat().join(' '), { image, command, args }]
+  if (line === '' || line.length > matchLengthMax) return undefined
+  const test = (x: string) => `meaning('command', ${x}) == meaning('command', ${celLiteral(model)})`
+  const isShown = line.length <= valueLengthMax && !line.includes('\n')
+  return {
+    predicate: isShown ? `runs ${command ? '' : 'with the arguments '}${line}` : 'has its command',
+    check: checkAt(`get(${target})`, path.slice(0, -1), test),
+  }
 }
 
 /** Ties a mount to the source of its volume, whose name is free. Undefined for any other field. */
@@ -83,11 +101,11 @@ function mountCheck(path: readonly Segment[], written: KubeObject, args: string)
   const volume = pod.volumes?.find((one) => one.name === name)
   const field = path[at + 2]
   if (!volume || (field && !(nameOf(field) in mount))) return undefined
-  const source = `get(${args}).${podPath.join('.')}.volumes.exists(v, v.name == x.name && ${celMatch('v', volume, 'volumes')})`
+  const source = `get(${args}).${podPath.join('.')}.volumes.exists(v, v.name == x.name && ${celMatch('v', volume, ['volumes'])})`
   return checkAt(
     `get(${args})`,
     path.slice(0, at + 2),
-    (x) => `${celMatch(x, mount, '')} && ${source}`,
+    (x) => `${celMatch(x, mount, [])} && ${source}`,
   )
 }
 
@@ -95,6 +113,7 @@ function mountCheck(path: readonly Segment[], written: KubeObject, args: string)
 function isGenerated({ path, after }: Change, { kind = '', metadata }: KubeObject): boolean {
   if (path.includes('metadata'))
     return after === metadata.name || (kind === 'Service' && path[1] === 'labels')
+  if (path.at(-1) === 'restartPolicy' && path.at(-2) === 'spec') return kind.endsWith('Job')
   return path[1] === 'selector' && /^Deployment$|Set$/.test(kind)
 }
 
@@ -103,8 +122,8 @@ function changesOf(change: Change, kind: string | undefined): readonly Change[] 
   const [last, field] = [path.at(-1), nameOf(path.at(-1))]
   const isUnwritten = written === undefined && (before === undefined || assignedField.test(field))
   if (jsonEqual(before, after) || isUnwritten) return []
-  // In a NetworkPolicy, a missing field means as much as a present one.
-  if (kind === 'NetworkPolicy' && field === 'spec') return [{ ...change, written: after }]
+  if (kind === 'NetworkPolicy' && field === 'spec') return []
+  if (field === 'exec' || meaningType(after, field, '')) return [change]
   const isItem = typeof last === 'object'
   const by = Array.isArray(after ?? before) ? itemKeys.get(field) : undefined
   const isDivided = isItem ? after : dividedField.test(field) || (before && after)
@@ -157,7 +176,11 @@ function goalOf(change: Change, args: string, isSecret: boolean): FieldGoal {
     .replace(/^spec\.(jobTemplate\.spec\.)?(template\.spec\.)?(containers\.[^.]+\.)?/, '')
   const exists = checkAt(`get(${args})`, path)
   const match = checkAt(`get(${args})`, path, (found) =>
-    celMatch(found, value, nameOf(path.findLast((one) => typeof one === 'string'))),
+    celMatch(
+      found,
+      value,
+      path.filter((one) => typeof one === 'string'),
+    ),
   )
   const text =
     typeof value === 'string'

@@ -15,6 +15,8 @@ export interface Snapshot {
   readonly objects: readonly KubeObject[]
   /** The user's objects without defaults. Undefined in a mark that an earlier version stored. */
   readonly manifests?: readonly KubeObject[]
+  /** The ids of the diagnosis' entries that are `ok`. Undefined in an earlier version's mark. */
+  readonly healthy?: readonly string[]
   readonly pods: readonly PodSummary[]
   readonly machines: readonly Pick<MachineState, 'id' | 'role' | 'power' | 'links' | 'since'>[]
   readonly traffic: readonly TrafficState['recent'][]
@@ -40,6 +42,8 @@ export interface Goal {
   readonly isLasting?: boolean
   /** Whether an earlier step has reached it, and this step must not undo it. */
   readonly isInherited?: boolean
+  /** Whether it may hold at the step's start, so that it can't be the only goal. */
+  readonly isGuard?: boolean
 }
 
 export interface PodSummary {
@@ -65,14 +69,16 @@ const clusterKinds = ['Node', 'Deployment', 'DaemonSet', 'Service', 'ConfigMap']
 /** Lets the cluster settle, so that the effects of a step don't fall into the next, and marks it. */
 export async function markRun(lab: LabChannel): Promise<Mark> {
   await lab.command([{ type: 'settle', within: settleTimeout }])
-  const [run, { machines, traffic = [] }, own, written, others, pods] = await Promise.all([
-    lab.run(),
-    lab.state(),
-    lab.inspect({ kind: 'userObjects' }),
-    lab.inspect({ kind: 'recording' }),
-    lab.objects(clusterKinds),
-    lab.objects(['Pod']) as Promise<readonly Pod[]>,
-  ])
+  const [run, { machines, traffic = [] }, own, written, others, pods, diagnosis] =
+    await Promise.all([
+      lab.run(),
+      lab.state(),
+      lab.inspect({ kind: 'userObjects' }),
+      lab.inspect({ kind: 'recording' }),
+      lab.objects(clusterKinds),
+      lab.objects(['Pod']) as Promise<readonly Pod[]>,
+      lab.diagnosis(),
+    ])
   const live = own?.kind === 'userObjects' ? own.objects.map(({ live }) => live) : []
   const manifests = written?.kind === 'recording' ? written.manifests : []
   const objects = [...live, ...others.filter((object) => !controllerOf(object))]
@@ -86,6 +92,7 @@ export async function markRun(lab: LabChannel): Promise<Mark> {
     })),
     // These kinds have no defaults to remove, and may be large.
     manifests: manifests.filter(({ kind }) => kind !== 'Secret' && kind !== 'ConfigMap'),
+    healthy: diagnosis.entries.filter(({ state }) => state === 'ok').map(({ id }) => id),
     pods: pods.filter(({ metadata }) => !metadata.deletionTimestamp).map(summarizePod),
     machines: machines.map(({ id, role, power, links, since }) => ({
       id,

@@ -73,7 +73,7 @@ export class Teacher {
     this.marks.push(await markRun(this.lab))
   }
 
-  /** The marks pass through JSON, as in a reload. */
+  /** The marks pass through JSON, as in a reload. `goals` omits the guards. */
   async finish() {
     await this.mark()
     const recorded = await draftLesson(this.lab, JSON.parse(JSON.stringify(this.marks)))
@@ -81,7 +81,9 @@ export class Teacher {
     const draft = await rehearse(lab, recorded).finally(() => lab.close())
     return {
       draft,
-      goals: draft.steps.map(({ goals }) => goals.map(({ sentence }) => sentence)),
+      goals: draft.steps.map(({ goals }) =>
+        goals.flatMap((goal) => (goal.isGuard ? [] : goal.sentence)),
+      ),
       warnings: [draft.start, ...draft.steps].flatMap(({ warnings }) => warnings),
     }
   }

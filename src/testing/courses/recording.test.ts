@@ -165,9 +165,8 @@ it('records an edit of a generated file, a patch, a taint, a crash and a restart
       'worker-2 has the taint team set to a',
       'worker-2 has the taint team with the effect NoSchedule',
       'Job edited exists',
-      'Job edited has restartPolicy set to Never',
       'Job edited uses the image busybox',
-      'Job edited has command set to [true]',
+      'Job edited runs true',
       'Job edited is complete',
     ],
     ['worker-3 has restarted', 'A network link is cut or slow'],
@@ -224,7 +223,10 @@ it('judges results: wrong answers fail, and other right ones pass', async () => 
   const { draft, warnings } = await teacher.finish()
   expect(warnings).toEqual([])
   const play = (...scripts: string[]) => openGoals(writeDraft(draft), scripts)
-  const service = 'The ClusterIP Service shop leads to the pods of shop on port 80'
+  const service = [
+    'The ClusterIP Service shop leads to the pods of shop on port 80',
+    'Service shop is healthy',
+  ]
   const greeting = 'The running pods of shop have the current GREETING from shop-config'
   expect(
     await play(
@@ -232,7 +234,7 @@ it('judges results: wrong answers fail, and other right ones pass', async () => 
       `${restart}\nkubectl rollout status deploy shop\n${patch}`,
       probe('{exec: {command: ["true"]}}'),
     ),
-  ).toEqual([[service], [greeting], [expect.stringContaining('readinessProbe')]])
+  ).toEqual([service, [greeting], [expect.stringContaining('readinessProbe')]])
   expect(
     await play(
       'kubectl create service clusterip shop --tcp=80',
@@ -247,9 +249,13 @@ it('judges results: wrong answers fail, and other right ones pass', async () => 
       `kubectl apply -f - <<END\n${stale}END`,
     ),
   ).toEqual([
-    [service],
+    service,
     [],
-    [`Still true: ${greeting}`, 'Still true: ConfigMap shop-config has the key GREETING set to hi'],
+    [
+      'The other objects are intact',
+      `Still true: ${greeting}`,
+      'Still true: ConfigMap shop-config has the key GREETING set to hi',
+    ],
   ])
 })
 
@@ -296,6 +302,57 @@ it("ties a mount to its volume's source, whatever the volume's name", async () =
   expect(await openGoals(lesson, [create('e', `${volume('v')}, {name: e, emptyDir: {}}`)])).toEqual(
     [['Pod a has the mount /data']],
   )
+})
+
+it('compares by meaning, and refuses extra settings, extra objects and damage', async () => {
+  const create = (api: string, kind: string, name: string, spec: string) =>
+    `echo '{apiVersion: ${api}, kind: ${kind}, metadata: {name: ${name}}, spec: {${spec}}}' | kubectl create -f -`
+  const cron = (name: string, spec: string, container: string, pod = '') =>
+    create(
+      'batch/v1',
+      'CronJob',
+      name,
+      `schedule: "0 0 * * *", ${spec} jobTemplate: {spec: {template: {spec: {restartPolicy: Never, ${pod} containers: [{name: c, image: busybox, ${container}}]}}}}`,
+    )
+  const mount = (more: string) =>
+    cron('b', '', `volumeMounts: [{name: v, mountPath: /v, ${more}}]`, 'volumes: [{name: v}],')
+  const policy = (name: string, rule: string) =>
+    create('networking.k8s.io/v1', 'NetworkPolicy', name, `podSelector: {}, ingress: [{${rule}}]`)
+  const allow = (selector: string) => policy('p', `from: [{podSelector: {${selector}}}]`)
+  const quota = (name: string, size: string) => `kubectl create quota ${name} --hard=memory=${size}`
+  const fromWeb = allow('matchLabels: {app: web}')
+  const teacher = newTeacher()
+  await teacher.click('kubectl create sa app')
+  await teacher.steps(
+    [cron('a', '', 'args: [echo, hi]')],
+    [mount('')],
+    [fromWeb],
+    [quota('q', '1Gi')],
+  )
+  const { draft, warnings } = await teacher.finish()
+  expect(warnings).toEqual([])
+  const play = (...scripts: string[]) => openGoals(writeDraft(draft), scripts)
+  expect(
+    await play(
+      'kubectl create cronjob a --image=busybox:latest --schedule=@daily -- /bin/sh -c "echo hi"',
+      mount('readOnly: false'),
+      allow('matchExpressions: [{key: app, operator: In, values: [web]}]'),
+      quota('q', '1073741824'),
+    ),
+  ).toEqual([[], [], [], []])
+  expect(
+    await play(
+      cron('a', 'suspend: true,', 'command: [echo, hi], args: [more]'),
+      mount('readOnly: true'),
+      `${fromWeb}; ${policy('all', '')}`,
+      `${quota('q', '1Gi')}; ${quota('more', '9Gi')}; kubectl delete sa app`,
+    ),
+  ).toEqual([
+    ['CronJob a runs with the arguments echo hi', expect.stringContaining('no other settings')],
+    [expect.stringContaining('no other settings')],
+    [expect.stringContaining('the required connections')],
+    ['The other objects are intact', 'The namespace default has no extra ResourceQuota'],
+  ])
 })
 
 it('records what the shell ran, merges a step without goals, and warns of an old file', async () => {

@@ -20,7 +20,7 @@ export function GoalsDialog({ draft }: { readonly draft: Draft }) {
   const steps = draft.steps
     .filter(({ goals }) => goals.length > 0)
     .map((step) => ({ ...step, goals: step.goals.filter((goal) => !unticked.includes(goal)) }))
-  const lacksGoal = steps.some(({ goals }) => goals.length === 0)
+  const lacksGoal = steps.some(({ goals }) => goals.every(({ isGuard }) => isGuard))
   const close = () => lessonRecorderStore(page).setState({ draft: undefined })
   const write = () => {
     shellStore(page.shown).getState().hide()
@@ -70,7 +70,7 @@ export function GoalsDialog({ draft }: { readonly draft: Draft }) {
       </div>
       <div className="flex flex-wrap items-center justify-end gap-2">
         <p role="status" className="flex-1 text-red">
-          {lacksGoal && 'Tick at least one goal in each step.'}
+          {lacksGoal && 'In each step, tick a goal that asks for a change.'}
         </p>
         <Button onClick={close}>Keep recording</Button>
         <Button variant="primary" disabled={lacksGoal || steps.length === 0} onClick={write}>
