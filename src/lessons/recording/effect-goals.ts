@@ -62,9 +62,10 @@ function serviceEffect(service: Service, snapshot: Snapshot): Effect | undefined
       ({ name, containerPort }) => name && [name, containerPort].includes(targetPort!),
     )
     const targets = celLiteral(named ? [named.containerPort, named.name] : [targetPort])
+    const isNamed = `workloads(${args}).all(w, w.template.spec.containers.exists(c, c.ports.exists(x, x.name == p.targetPort && x.containerPort in ${targets})))`
     const chosen = (manifestIn(snapshot, service) as Service | undefined)?.spec.ports?.[index]
       ?.nodePort
-    return `get(${args}).spec.ports.exists(p, p.port == ${port} && p.protocol == '${protocol}' && p.targetPort in ${targets}${chosen ? ` && p.nodePort == ${chosen}` : ''})`
+    return `get(${args}).spec.ports.exists(p, p.port == ${port} && p.protocol == '${protocol}' && (p.targetPort in ${targets} || ${isNamed})${chosen ? ` && p.nodePort == ${chosen}` : ''})`
   })
   return {
     sentence: `The ${type} Service ${service.metadata.name} leads to the pods of ${names.join(', ')}${ports.map(({ port }) => ` on port ${port}`).join(' and')}`,

@@ -201,9 +201,12 @@ function goalOf(change: Change, args: string, isSecret: boolean): FieldGoal {
     return { ...goal, check, unchecked: 'the value, which is too long' }
   }
   const advice = isShown ? '' : '. It requires your value, so give that in the task'
+  // A RoleBinding's account is in the binding's namespace by default.
+  const namespace = `(has(x.namespace) ? x : get(${args}).metadata).namespace`
   return {
     ...goal,
-    check: match,
+    ...(isSecret && !isShown && { predicate: `${goal.predicate}, with the task's value` }),
+    check: field === 'subjects' ? match.replaceAll('x.namespace', namespace) : match,
     unchecked: `other fields or objects, or what effect this one has${advice}`,
   }
 }

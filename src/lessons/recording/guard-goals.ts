@@ -1,5 +1,7 @@
 // Proposes the goals that refuse an answer which has the right fields, but breaks something else.
+
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
+import type { Node } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { objectId } from '../../lab/diagnosis/diagnosis'
 import { changedSettings } from '../../lab/lesson-checks/settings'
@@ -36,6 +38,7 @@ export function guardGoals(difference: Difference): readonly Goal[] {
   return [
     ...after.objects.flatMap((object) => healthGoal(object, difference, edited.includes(object))),
     ...damageGoal(kept, after),
+    ...cordonGoal(after),
     ...edited.flatMap((object) =>
       [settingsGoal(object, difference), countGoal(object, after)].flat(),
     ),
@@ -87,4 +90,11 @@ function countGoal({ kind = '', metadata: { namespace } }: KubeObject, after: Sn
   const check = `get('${kind.toLowerCase()} -n ${namespace}').items.size() <= ${all.length}`
   const sentence = `The namespace ${namespace} has no extra ${kind}`
   return [{ sentence, check, unchecked: 'other namespaces' }]
+}
+
+/** Only for a lesson that cordons a Node, where closing more of them is a likely shortcut. */
+function cordonGoal({ objects }: Snapshot): Goal[] {
+  const count = objects.filter((one) => (one as Node).spec?.unschedulable).length
+  const check = `get('nodes').items.filter(n, has(n.spec.unschedulable)).size() <= ${count}`
+  return count > 0 ? [{ sentence: 'No other Node is cordoned', check, unchecked: 'taints' }] : []
 }
