@@ -67,7 +67,7 @@ const WAIT_TEXTS: { readonly [type in WaitType]?: readonly [string, string?] } =
   probeDelay: ['Kubernetes waits before it counts a new pod as available.'],
   pull: ['A node is pulling an image.'],
   schedule: ['A CronJob waits for its first run.'],
-  goal: ["The clock skips ahead until the step's goals hold."],
+  goal: ['The clock skips ahead,', "in case the step's goals only need time."],
 }
 
 /** The narrator's button for the next wait. It explains a skip unless the open action's line does. */

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { Move, Text } from '../../lessons/format/lesson'
 import { choiceLetter } from '../../lessons/predictions/solution'
 import { usePage } from '../session/owners/contexts'
@@ -18,7 +18,7 @@ export function StepBody({ open }: Props) {
   const { hintsShown, isSolutionShown } = open
   const step = stepOf(open)
   const phase = phaseOf(open)
-  const body = useTaskInView()
+  const body = useTaskInView(open.status.step === 0 && phase === 'question')
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys scroll the focused text
     <div ref={body} className="lesson-body" tabIndex={0}>
@@ -49,16 +49,18 @@ export function StepBody({ open }: Props) {
   )
 }
 
-/** If a step's text is taller than the panel, it opens at its task, and the introduction is above. */
-function useTaskInView() {
+/** If a step's text is taller than the panel, it opens at its task. A first question needs its introduction. */
+function useTaskInView(isFirstQuestion: boolean) {
+  const [opensAtTop] = useState(isFirstQuestion)
   const body = useRef<HTMLDivElement>(null)
   useEffect(() => {
+    if (opensAtTop) return undefined
     const reveal = () =>
       body.current?.querySelector('.lesson-task')?.scrollIntoView({ block: 'nearest' })
     // The step's layout gives the panel its width after this render.
     const frame = requestAnimationFrame(reveal)
     return () => cancelAnimationFrame(frame)
-  }, [])
+  }, [opensAtTop])
   return body
 }
 

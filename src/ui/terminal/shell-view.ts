@@ -12,6 +12,7 @@ import { LineEditor } from './line-editor'
 import { OutputQueue } from './output-queue'
 import { podLinks } from './pod-links'
 import { openScreen, terminalTheme } from './screen'
+import { ScriptStart } from './script-start'
 import { SharedFiles } from './shared-files'
 
 const interrupt = '\x03'
@@ -26,6 +27,7 @@ const greeting =
  * the engine.
  */
 export class ShellView implements ShellKeyboard {
+  readonly scriptStart: ScriptStart
   readonly #terminal: Terminal
   readonly #output: OutputQueue
   readonly #connection: ShellConnection
@@ -120,6 +122,7 @@ export class ShellView implements ShellKeyboard {
       terminal.options.theme = terminalTheme()
     })
     themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] })
+    this.scriptStart = new ScriptStart(terminal)
     this.#observers = [resizeObserver, themeObserver]
     this.#connection.resize(terminal.cols, terminal.rows)
   }

@@ -1,4 +1,4 @@
-import { Plus, SquareTerminal, X } from 'lucide-react'
+import { ArrowUp, Plus, SquareTerminal, X } from 'lucide-react'
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { splitKey } from '../../api/object'
 import { isExam } from '../../lab/spec/spec'
@@ -139,11 +139,13 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
   const box = useRef<HTMLDivElement>(null)
   const view = useRef<ShellView>(undefined)
   const [endMessage, setEndMessage] = useState<string>()
+  const [hiddenCount, setHiddenCount] = useState(0)
   const close = shellStore.use((state) => state.close)
   useEffect(() => {
     if (!box.current) return undefined
     const opened = new ShellView(session, tab.target, box.current, setEndMessage)
     view.current = opened
+    opened.scriptStart.onChange = setHiddenCount
     opened.typeAtPrompt(() => shellStore(session).getState().takeLine(tab.id))
     shellKeyboardsStore(session).setState({ [tab.id]: opened })
     return () => {
@@ -167,6 +169,15 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
         userInputStore(session.page).setState({ typedAtMs })
       }}
     >
+      {hiddenCount > 1 && (
+        <Button
+          icon={ArrowUp}
+          className="absolute top-9 right-5 z-10 h-6"
+          onClick={() => view.current?.scriptStart.show()}
+        >
+          {hiddenCount} lines above
+        </Button>
+      )}
       <div ref={box} translate="no" className="shell-screen min-h-0 flex-1 bg-stage font-mono" />
       {endMessage !== undefined && (
         <p

@@ -8,6 +8,7 @@ import { shellStore } from './shell-state'
 export interface ShellKeyboard {
   /** Whether the shell is starting or at its prompt, so that it runs no command. */
   readonly isIdle: boolean
+  readonly scriptStart?: { mark(): void }
   /** Resolves at the shell's prompt. False if the shell ended or the user pressed Ctrl+C. */
   waitForPrompt(): Promise<boolean>
   /** Replaces what the user has typed with `line`, and presses Enter. */
@@ -57,6 +58,7 @@ export async function typeLines(
       if (signal?.aborted || !(await keyboard.waitForPrompt()) || signal?.aborted) return false
       stopListening()
       stopListening = keyboard.subscribeOutput(listenTo(line, index))
+      if (index === 0) keyboard.scriptStart?.mark()
       keyboard.typeLine(line)
     }
     return await keyboard.waitForPrompt()

@@ -21,7 +21,9 @@ export interface LeaderMark {
 const NEW_MICROS = 60 * SECOND
 
 /** A handover is marked for a minute, and for as long as the outage that caused it lasts. */
-function isCurrent({ from, to }: Handover, { time, machines }: LabState): boolean {
+function isCurrent({ from, to }: Handover, { time, machines, steps }: LabState): boolean {
+  // A change in a lesson's setup would look like the learner's doing.
+  if (to && to.at < (steps?.[0]?.beganAt ?? 0)) return false
   const former = machinesByName(machines).get(from)
   return !to || (former?.power === 'off' ? former.since : time) < to.at + NEW_MICROS
 }

@@ -95,7 +95,10 @@ export const podMarksOf = perSession((session) => {
       (off.get().includes(nodeName) || isNodeNotReady(nodeReady.get()[nodeName]))
     if (pods.length > MARKED_PODS_MAX) return {}
     const marks = marksOf(pods, nowMs.get(), isLost)
-    const firstPictureMs = session.spec.epochMs + firstPictureTime(session) / 1000
+    // A timestamp has whole seconds, so the last second of a lesson's setup may be the learner's.
+    const setupEnd = spoilers.getState().startEndedAt - 1e6
+    const firstPictureMs =
+      session.spec.epochMs + Math.max(firstPictureTime(session), setupEnd) / 1000
     for (const pod of pods) {
       if (marks[keyOf(pod)] === 'new' && createdMs(pod) <= firstPictureMs) delete marks[keyOf(pod)]
     }
