@@ -4,7 +4,7 @@ import { type Micros, seconds } from '../../sim/time'
 import type { PendingBeat } from './beat-queue'
 
 export const holdMs = 700
-/** A later round of a rollout or a loop is held for less time. */
+/** A later round of a rollout or a loop is held for less time, and so is the rest of a long step. */
 const repeatHoldMs = 500
 /** How long the situation is shown before its wait is skipped. */
 export const leadMs = 3000
@@ -70,7 +70,7 @@ export function planPace(facts: PaceFacts): Pace {
   const { now, beats, quietMs, request, step } = facts
   const [pending] = beats
   if (pending) {
-    const durationMs = pending.isRepeat ? repeatHoldMs : holdMs
+    const durationMs = pending.isRepeat || step?.hasSkipped ? repeatHoldMs : holdMs
     return now >= (nextStop(beats) ?? 0) ? { type: 'hold', durationMs } : { type: 'play' }
   }
   if (step?.hasOpenGoal === false || (facts.skipsWaits === 'never' && request !== 'goal')) {
