@@ -19,6 +19,7 @@ import { Journal } from './journal'
 import { createTaskLoop } from './macrotasks'
 import { MessageFeed } from './message-feed'
 import type { Goal, PacedSimulation, Speed } from './pacer'
+import { Rest } from './rest'
 import { type Activity, publicActivity, StateFeed } from './state-feed'
 import { stoppedResponse } from './stopped-response'
 import {
@@ -48,6 +49,7 @@ export class Driver {
   readonly #options: EngineOptions
   readonly #clock: AutoPacer
   readonly #diagnoses = new DiagnosisFeed(() => this.cluster.recentDiagnosis)
+  readonly #rest = new Rest()
   readonly #taskLoop = createTaskLoop(() => this.#runSlice())
   /** The inputs that wait for a lazy module, in the order of their arrival. */
   readonly #heldInputs: (() => void)[] = []
@@ -345,6 +347,12 @@ export class Driver {
     this.#taskLoop.next()
   }
 
+  #skipsUpdate(): boolean {
+    const { now, causes } = this.cluster.sim
+    const isRealTime = this.#activity === 'steady' && this.#clock.pacer.speed === 1
+    return isRealTime && this.#rest.skipsUpdate(now, causes.lastId + this.journal.inputs.length)
+  }
+
   #runSlice(): void {
     this.#isSliceScheduled = false
     if (this.#isLoadingExtras) return
@@ -361,7 +369,7 @@ export class Driver {
     // The clock may pause after this slice, so a beat or a step's status can't wait for the interval.
     const hasNews = steps !== this.cluster.stepStatuses || auto !== this.#clock.auto?.state
     const force = hasNews && this.#activity !== 'replaying'
-    this.states.publish({ intervalMs, force })
+    if (force || !this.#skipsUpdate()) this.states.publish({ intervalMs, force })
     if (this.#activity !== 'replaying') {
       // Before a sleep there may be no further slice, so the captions can't wait for the interval.
       this.guard(() => this.captions.publish(this.cluster.sim.now, waitMs === 0 ? intervalMs : 0))

@@ -1,0 +1,22 @@
+import { type Micros, millis, seconds } from '../../sim/time'
+
+/** A cluster is at rest once it has had no input and no recorded step for this long. */
+const quietMin = seconds(3)
+/** Updates follow the virtual clock's halves of a second, so that the shown seconds tick evenly. */
+const restInterval = millis(500)
+
+/** Thins out the periodic updates while only the clock and the counts of requests change. */
+export class Rest {
+  #activityCount = -1
+  #activeAt: Micros = 0
+  #interval = 0
+
+  /** Call it after each slice. `activityCount` grows with each input and each step of the cause record. */
+  skipsUpdate(now: Micros, activityCount: number): boolean {
+    if (activityCount !== this.#activityCount) this.#activeAt = now
+    this.#activityCount = activityCount
+    const before = this.#interval
+    this.#interval = Math.floor(now / restInterval)
+    return now - this.#activeAt >= quietMin && this.#interval === before
+  }
+}
