@@ -24,6 +24,7 @@ export const groups: {
   load,
   bytes,
   'slow-visit': slowVisit,
+  rest,
   reload,
   shop,
   'workloads-200': twoHundredWorkloads,
@@ -92,6 +93,31 @@ async function reload(context: BenchContext): Promise<Measurement[]> {
     results.push(measurement(`reload-after-an-hour${suffix}`, total, 'ms'))
     await page.close()
   }
+  return results
+}
+
+const REST_MS = 15_000
+
+/** Measures the CPU time of all the browser's processes while the demo runs untouched. */
+async function rest({ browser, origin }: BenchContext): Promise<Measurement[]> {
+  const system = await browser.newBrowserCDPSession()
+  const cpuSeconds = async () => {
+    const { processInfo } = await system.send('SystemInfo.getProcessInfo')
+    return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
+  }
+  const page = await browser.newPage({ viewport: { width: 1366, height: 657 } })
+  const measure = async (name: string) => {
+    await page.waitForTimeout(REST_MS)
+    const before = await cpuSeconds()
+    await page.waitForTimeout(REST_MS)
+    return measurement(name, (((await cpuSeconds()) - before) * 100_000) / REST_MS, '% of a core')
+  }
+  await page.goto(origin)
+  await page.waitForSelector('[data-testid="editor"][data-state="ready"]')
+  const results = [await measure('demo-at-rest')]
+  await page.getByTestId('visitors-toggle').click()
+  results.push(await measure('demo-without-visitors'))
+  await page.close()
   return results
 }
 

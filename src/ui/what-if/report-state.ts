@@ -50,6 +50,7 @@ export const reportStore = runStore<ReportState>(
     run.onClose(() => store.getState().pool?.close())
     const mark = (report?: Report) => whatIfStore(run).setState({ weakSpots: weakSpotsOf(report) })
     store.subscribe(({ report }) => mark(report))
+    store.subscribe(({ pool }) => whatIfStore(run).setState({ isRunning: pool !== undefined }))
     appliesStore(run).subscribe(() => mark())
   },
 )

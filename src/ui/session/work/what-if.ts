@@ -10,6 +10,8 @@ import { spoilersOf } from '../teaching/spoilers'
 interface WhatIfState {
   /** The experiment whose run is on the stage. Undefined at other times. */
   readonly watchedId?: string | undefined
+  /** Whether experiments are running, which need every core. */
+  readonly isRunning?: boolean
   /** The workloads with a weak spot, as `Deployment default/web`. */
   readonly weakSpots: readonly string[]
 }

@@ -3,8 +3,8 @@ import type { RequestCount, RequestResult } from '../../../lab/traffic/requests'
 
 /** The longest time that a dot takes for its leg. It doesn't depend on the leg's latency. */
 export const TRAVEL_MS = 2600
-/** The minimum interval between two dots to the same destination. */
-const INTERVAL_MS = 600
+/** The minimum interval between two dots to the same destination: just below that of updates at rest. */
+const INTERVAL_MS = 430
 const DOTS_MAX = 60
 
 export interface Dot {

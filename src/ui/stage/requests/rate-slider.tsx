@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useEffect, useRef } from 'react'
+import { type KeyboardEvent, memo, useEffect, useRef } from 'react'
 import { setVisitorRate } from '../../commands/visitors'
 import { TRAFFIC_RATES } from '../../kinds/traffic/traffic'
 import { useSession } from '../../session/owners/contexts'
@@ -14,7 +14,7 @@ interface Props {
 }
 
 /** The slider for the visitors' rate. One drag is one input to the run. */
-export function RateSlider({ perSecond, onPreview }: Props) {
+export const RateSlider = memo(function RateSlider({ perSecond, onPreview }: Props) {
   const session = useSession()
   const input = useRef<HTMLInputElement>(null)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
@@ -52,7 +52,7 @@ export function RateSlider({ perSecond, onPreview }: Props) {
       data-testid="visitors-rate"
     />
   )
-}
+})
 
 /** The stage would move its focus by these keys, and the clock would step. */
 function keepSliderKeys(event: KeyboardEvent): void {

@@ -6,6 +6,7 @@ import { useSession } from '../../session/owners/contexts'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import type { Palette } from '../../session/view/palette'
 import { hueColors, usePalette } from '../../session/view/palette'
+import { whatIfStore } from '../../session/work/what-if'
 import { lengthOf, pointAt } from '../layout/polyline'
 import { CIRCLE, type Dot, DotCanvas, type DotFrame } from '../surface/dot-canvas'
 import { prefersReducedMotion } from '../surface/reduced-motion'
@@ -67,6 +68,7 @@ export function RequestDots({ geometry, covered }: Props) {
 /** Samples the lab's requests. While the user steps the clock, the dots move in virtual time. */
 function useDots(isDrawn: (leg: RequestResult) => boolean): Dots {
   const { lab } = useSession()
+  const isBusy = whatIfStore.use(({ isRunning }) => isRunning)
   const [dots] = useState(() => {
     // The first request is what loads this code, so the last moments still get their dots.
     const { time, requests = [] } = lab.get()!
@@ -77,7 +79,7 @@ function useDots(isDrawn: (leg: RequestResult) => boolean): Dots {
     if (isStepped) dots.advance(Math.abs(time - before.time) / 1000)
     if (requests === before.requests || prefersReducedMotion()) return
     dots.sample(requests ?? [], (leg) => {
-      if (!isDrawn(leg)) return undefined
+      if (isBusy || !isDrawn(leg)) return undefined
       return isStepped ? (time - leg.lastAt) / 1000 : 0
     })
   })

@@ -1,13 +1,18 @@
 // The canvas above the stage on which apps' requests and the machines' messages travel.
-import { useStoreApi } from '@xyflow/react'
-import { useEffect, useRef } from 'react'
+
+import { type ReactFlowState, useStoreApi } from '@xyflow/react'
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { Point, Rect } from '../../base/rect'
 import { useSession } from '../../session/owners/contexts'
 import { usePalette } from '../../session/view/palette'
 import { canvasRatio } from '../picture/picture-state'
+import { FrameClock } from './frame-clock'
 
 /** The longest time step of one frame, so that dots don't jump after a stall. */
-const STEP_MAX_MS = 100
+const STEP_MAX_MS = 300
+/** The canvas grows in steps of this many screen pixels, and has room around each dot for its rim. */
+const GROWTH = 32
+const MARGIN = 4
 /** Widths in screen pixels: the rim that sets a dot off from the stage, and a hollow dot's line. */
 const HALO = 1.5
 const LINE = 2
@@ -47,47 +52,77 @@ export function DotCanvas({ nextFrame }: Props) {
   const store = useStoreApi()
   const { surface } = usePalette()
   const canvas = useRef<HTMLCanvasElement>(null)
-  const lastFrame = useRef({ at: 0, isMoving: false, isBlank: true })
-  useEffect(() => {
-    let request = 0
-    const schedule = () => {
-      request ||= requestAnimationFrame(paint)
-    }
-    const paint = (at: number) => {
-      request = 0
-      const last = lastFrame.current
-      const { transform, width, height } = store.getState()
-      const frame = nextFrame(last.isMoving ? Math.min(STEP_MAX_MS, at - last.at) : 0, transform[2])
-      const isBlank = frame.dots.length === 0
-      lastFrame.current = { at, isMoving: frame.isMoving, isBlank }
-      if (frame.isMoving) schedule()
-      if (isBlank && last.isBlank) return
-      const ctx = canvas.current && clearCanvas(canvas.current, width, height)
-      if (!ctx) return
-      const [x, y, zoom] = transform
-      ctx.transform(zoom, 0, 0, zoom, x, y)
+  const lastFrame = useRef<LastFrame>({ at: 0, isMoving: false })
+  const paint = useEffectEvent((at: number) => {
+    const last = lastFrame.current
+    const view = store.getState()
+    const [x, y, zoom] = view.transform
+    const frame = nextFrame(last.isMoving ? Math.min(STEP_MAX_MS, at - last.at) : 0, zoom)
+    const area = frame.dots.length > 0 ? areaFor(frame, view, last.area) : undefined
+    lastFrame.current = { at, isMoving: frame.isMoving, area }
+    const cleared = area ?? last.area
+    const ctx = canvas.current && cleared && clearCanvas(canvas.current, cleared)
+    if (ctx && area) {
+      ctx.transform(zoom, 0, 0, zoom, x - area.x, y - area.y)
       paintFrame(ctx, frame, { zoom, surface })
     }
-    schedule()
-    const unsubscribers = [store.subscribe(schedule), lab.subscribe(schedule)]
+    return frame.isMoving
+  })
+  const [frames] = useState(() => new FrameClock((at) => paint(at)))
+  useEffect(frames.wake)
+  useEffect(() => {
+    const unsubscribers = [store.subscribe(frames.paintNow), lab.subscribe(frames.wake)]
     return () => {
-      cancelAnimationFrame(request)
+      frames.stop()
       for (const unsubscribe of unsubscribers) unsubscribe()
     }
-  })
+  }, [frames, store, lab])
   return <canvas ref={canvas} className="dot-canvas" aria-hidden />
 }
 
-/** Gives the canvas the stage's size, and returns its empty context, which measures in screen pixels. */
-function clearCanvas(canvas: HTMLCanvasElement, width: number, height: number) {
-  const pixelWidth = Math.max(1, Math.round(width * canvasRatio(canvas)))
-  const pixelHeight = Math.max(1, Math.round(height * canvasRatio(canvas)))
+interface LastFrame {
+  readonly at: number
+  readonly isMoving: boolean
+  /** The canvas' place on the stage, in screen pixels. Undefined while it is blank. */
+  readonly area?: Rect | undefined
+}
+
+/**
+ * Returns the part of the stage that has the dots of this and the earlier frames. Without a GPU, the
+ * browser copies all of a canvas in each frame, and draws again what is below it.
+ */
+function areaFor(
+  { dots, trails = [] }: DotFrame,
+  view: ReactFlowState,
+  old: Rect | undefined,
+): Rect {
+  const [offsetX, offsetY, zoom] = view.transform
+  const points = [...dots, ...trails.flatMap(({ points }) => points)]
+  const margin = MARGIN + 2 * zoom * Math.max(...dots.map(({ radius }) => radius))
+  const span = (axis: 'x' | 'y', size: 'width' | 'height', offset: number) => {
+    const all = points.map((point) => point[axis] * zoom + offset)
+    const from = GROWTH * Math.floor((Math.min(...all) - margin) / GROWTH)
+    const to = GROWTH * Math.ceil((Math.max(...all) + margin) / GROWTH)
+    const start = Math.max(0, Math.min(from, old?.[axis] ?? from, view[size] - 1))
+    const end = Math.min(view[size], Math.max(to, old ? old[axis] + old[size] : to))
+    return [start, Math.max(1, end - start)] as const
+  }
+  const [[x, width], [y, height]] = [span('x', 'width', offsetX), span('y', 'height', offsetY)]
+  return { x, y, width, height }
+}
+
+/** Places the canvas, and returns its empty context, which measures in screen pixels. */
+function clearCanvas(canvas: HTMLCanvasElement, { x, y, width, height }: Rect) {
+  const ratio = canvasRatio(canvas)
+  const [pixelWidth, pixelHeight] = [Math.ceil(width * ratio), Math.ceil(height * ratio)]
   if (canvas.width !== pixelWidth || canvas.height !== pixelHeight) {
     canvas.width = pixelWidth
     canvas.height = pixelHeight
   }
+  const place = `left: ${x}px; top: ${y}px; width: ${width}px; height: ${height}px;`
+  if (canvas.style.cssText !== place) canvas.style.cssText = place
   const ctx = canvas.getContext('2d')
-  ctx?.setTransform(pixelWidth / width, 0, 0, pixelWidth / width, 0, 0)
+  ctx?.setTransform(pixelWidth / width, 0, 0, pixelHeight / height, 0, 0)
   ctx?.clearRect(0, 0, width, height)
   return ctx
 }
