@@ -365,7 +365,8 @@ export class Driver {
     if (!this.guard(() => (waitMs = this.#clock.slice(isUserWaiting)))) return
     this.downloads.sync()
     this.messages.publish(this.cluster.tap.take())
-    const intervalMs = this.#activity === 'booting' ? bootPublishIntervalMs : publishIntervalMs
+    const isStarting = this.#activity === 'booting' || this.#activity === 'replaying'
+    const intervalMs = isStarting ? bootPublishIntervalMs : publishIntervalMs
     // The clock may pause after this slice, so a beat or a step's status can't wait for the interval.
     const hasNews = steps !== this.cluster.stepStatuses || auto !== this.#clock.auto?.state
     const force = hasNews && this.#activity !== 'replaying'

@@ -38,8 +38,8 @@ export const resultPollInterval = millis(1)
 export const pausedShellTimeout = seconds(2)
 export const publishIntervalMs = 100
 /**
- * The interval between state updates to the page while the cluster boots. It is longer than usual,
- * because rendering them slows the boot.
+ * The interval between state updates to the page during a boot or a replay. It is longer than usual,
+ * because computing and rendering them slows both.
  */
 export const bootPublishIntervalMs = 300
 /**
