@@ -53,6 +53,18 @@ test('a paused moment needs no engine for what it has recorded, a pause or a set
   expect(client.onInput).toHaveBeenCalledOnce()
 })
 
+test('an input that has waited reaches the engine first, and its result follows the state', async () => {
+  const { client, startEngine } = open({ ...booted, state: { ...booted.state, speed: 1 } })
+  const engine: Engine = startEngine.mock.results[0]!.value.lab
+  const [command, subscribe] = [vi.spyOn(engine, 'command'), vi.spyOn(engine, 'subscribe')]
+  const states: LabState[] = []
+  client.lab.subscribe((state) => states.push(state))
+
+  await client.lab.command([{ type: 'powerOff', machine: 'worker-1' }])
+  expect(command).toHaveBeenCalledBefore(subscribe)
+  expect(states.at(-1)?.machines.at(-1)?.power).toBe('off')
+})
+
 test('closing ends the calls that wait', async () => {
   const { client } = open(booted)
   const [run, response] = [client.lab.run(), client.transport.send(node)]

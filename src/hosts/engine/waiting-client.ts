@@ -5,7 +5,7 @@ import { inspectionKey, type Moment } from '../../lab/runs/moment'
 import type { EngineClient } from './client'
 import { delayTransport, watchAfter } from './delayed-transport'
 import type { Downloader } from './download/downloader'
-import { forwardCalls, invoke } from './lab-calls'
+import { forwardCalls, invoke, type LabCall } from './lab-calls'
 import type { OnFailure } from './link'
 
 /** How long a moment is shown before a read starts its engine, so that quick steps start none. */
@@ -21,7 +21,10 @@ export class WaitingClient implements EngineClient {
   readonly moment: Moment
   readonly transport: Transport = this.#createTransport()
   readonly lab: LabChannel = this.#createLab()
-  /** Resolves when the engine has reached the moment. Rejects if it fails or is closed first. */
+  /**
+   * Resolves when the engine has reached the moment, and has received the inputs that waited. Rejects
+   * if it fails or is closed first.
+   */
   readonly whenLive: Promise<EngineClient>
   /** Called whenever a client changes the cluster or runs its clock. */
   onInput: (() => void) | undefined
@@ -30,6 +33,7 @@ export class WaitingClient implements EngineClient {
   readonly #startEngine: () => EngineClient
   readonly #openedMs = performance.now()
   readonly #whenStarted: Promise<EngineClient>
+  readonly #whenReached: Promise<EngineClient>
   #onStarted!: (engine: EngineClient) => void
   #onClosed!: (error: Error) => void
   #engine: EngineClient | undefined
@@ -46,8 +50,13 @@ export class WaitingClient implements EngineClient {
       this.#onStarted = resolve
       this.#onClosed = reject
     })
-    this.whenLive = this.#whenStarted.then(async (engine) => {
+    this.#whenReached = this.#whenStarted.then(async (engine) => {
       await engine.lab.whenReady()
+      return engine
+    })
+    this.whenLive = this.#whenReached.then(async (engine) => {
+      // This call follows the inputs, so the page's lists, renders and downloads can't delay them.
+      if (this.#hasInput) await this.#forward({ method: 'whenReady', args: [] })
       this.#isLive = true
       return engine
     })
@@ -99,14 +108,10 @@ export class WaitingClient implements EngineClient {
   }
 
   #createLab(): LabChannel {
-    // Both `then`s of a call match those of a request, so the engine receives them in order.
-    const delayed = forwardCalls((call) =>
-      this.#engineFor(labMethods[call.method])
-        .then(({ lab }) => lab)
-        .then((lab) => invoke(lab, call)),
-    )
-    const subscribe = (open: (lab: LabChannel) => () => void) =>
-      watchAfter(this.whenLive, ({ lab }) => ({ close: open(lab) })).close
+    // Subscribers have the engine's state before a caller has its result.
+    const delayed = forwardCalls((call) => this.#forward(call).finally(() => this.whenLive))
+    const subscribe = (open: (lab: LabChannel) => () => void, ready = this.whenLive) =>
+      watchAfter(ready, ({ lab }) => ({ close: open(lab) })).close
     return {
       ...delayed,
       state: async () => (this.#isAtMoment ? this.moment.state : delayed.state()),
@@ -138,8 +143,16 @@ export class WaitingClient implements EngineClient {
         if (!this.#isLive) listener(this.moment.captions)
         return subscribe((lab) => lab.subscribeCaptions(listener))
       },
-      subscribeMessages: (listener) => subscribe((lab) => lab.subscribeMessages(listener)),
+      subscribeMessages: (listener) =>
+        subscribe((lab) => lab.subscribeMessages(listener), this.#whenReached),
     }
+  }
+
+  /** Both `then`s match those of a request, so the engine receives calls and requests in order. */
+  #forward(call: LabCall): Promise<unknown> {
+    return this.#engineFor(labMethods[call.method])
+      .then(({ lab }) => lab)
+      .then((lab) => invoke(lab, call))
   }
 
   /** An input starts the engine at once, a read after a while, and a setting doesn't start it. */
@@ -151,7 +164,7 @@ export class WaitingClient implements EngineClient {
       this.#start()
       this.onInput?.()
     }
-    return this.whenLive
+    return this.#whenReached
   }
 
   #start(): void {

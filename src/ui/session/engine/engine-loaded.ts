@@ -24,7 +24,9 @@ export function useIsEngineLoaded(): boolean {
     let isCurrent = true
     const finish = () => isCurrent && engineLoadedStore(page).setState({ isLoaded: true })
     const timer = setTimeout(finish, loadingStatus ? MOMENT_TIMEOUT_MS : TIMEOUT_MS)
-    engine.lab.whenReady().then(finish, finish)
+    // The next frame shows the effect of a click that has waited.
+    const finishAfterFrame = () => void requestAnimationFrame(() => setTimeout(finish))
+    engine.lab.whenReady().then(loadingStatus ? finishAfterFrame : finish, finish)
     return () => {
       isCurrent = false
       clearTimeout(timer)
