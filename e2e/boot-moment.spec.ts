@@ -46,7 +46,10 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
     const moments = page.evaluate(readMoments)
 
     await test.step('clicks wait, and the clock stands still', async () => {
-      await page.getByRole('button', { name: 'Power off worker-3' }).click()
+      const power = page.getByRole('button', { name: 'Power off worker-3' })
+      await power.click()
+      await expect(power).toHaveAttribute('aria-busy', 'true')
+      await expect(power).toHaveCSS('outline-style', 'dashed')
       await expect(status).toHaveText('Loading the simulator. Your action runs next.')
       await page.getByTestId('apply').click()
       await expect(page.getByTestId('progress')).toContainText('Waiting')
@@ -59,6 +62,7 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
       const { embedded, reached } = await moments
       expect(reached).toEqual(embedded)
       await expect(playground.machine('worker-3')).toHaveAttribute('data-power', 'off')
+      await expect(page.locator('button[aria-busy="true"]')).toHaveCount(0)
       await expect(page.getByTestId('messages')).toContainText('service/web created')
       await expect(page.locator('body')).not.toHaveAttribute('data-has-gone-back')
     })

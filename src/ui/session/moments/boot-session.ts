@@ -4,6 +4,7 @@ import type { Moment } from '../../../lab/runs/moment'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'
 import { announce } from '../view/announce'
+import { markWaitingButtons } from './waiting-buttons'
 import { openWaitingSession, trackLoading } from './waiting-session'
 
 export const INPUT_QUEUED = 'Loading the simulator. Your action runs next.'
@@ -21,5 +22,6 @@ export function openBootSession(page: Page, booting: EngineClient, moment: Momen
     announce(page, INPUT_QUEUED)
     loadingStatus.set(INPUT_QUEUED)
   }
+  markWaitingButtons(engine)
   return openWaitingSession(page, engine, { hasPast: false, loadingStatus })
 }
