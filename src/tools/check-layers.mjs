@@ -17,7 +17,7 @@ const knownCycles = {
   'src/sim/causes.ts': 2,
   'src/sim/simulation.ts': 16,
   'src/std/go-template/values.ts': 2,
-  'src/ui/base/menu-button.tsx': 2,
+  'src/ui/base/controls/menu-button.tsx': 2,
   'src/ui/commands/access/forbidden-help.tsx': 2,
   'src/ui/commands/dialog-state.ts': 2,
   'src/ui/commands/manifest/field-path.ts': 2,

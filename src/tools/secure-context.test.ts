@@ -15,7 +15,7 @@ const sources = fs
  * fallback.
  */
 it.each([
-  ['navigator.clipboard.', ['ui/base/clipboard.ts']],
+  ['navigator.clipboard.', ['ui/base/sharing/clipboard.ts']],
   ['navigator.locks.', []],
   ['navigator.storage.', []],
   ['crypto.randomUUID(', []],

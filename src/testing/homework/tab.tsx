@@ -19,7 +19,7 @@ vi.mock('../../hosts/engine/client', () => ({
 }))
 vi.mock('../../ui/app/shell', () => ({ AppShell: () => null }))
 vi.mock('../../ui/session/runs/reliable-interval', () => ({ setReliableInterval: () => () => {} }))
-vi.mock('../../ui/base/download', () => ({ downloadText: vi.fn() }))
+vi.mock('../../ui/base/sharing/download', () => ({ downloadText: vi.fn() }))
 
 export const until = <T,>(assertion: () => T) =>
   vi.waitFor(assertion, { timeout: 60_000, interval: 5 })
@@ -40,7 +40,7 @@ async function loadCode() {
   await import('../../ui/lessons/lesson-driver')
   return {
     ...(await import('../../ui/app/app')),
-    ...(await import('../../ui/base/download')),
+    ...(await import('../../ui/base/sharing/download')),
     ...(await import('../../ui/commands/dialog-state')),
     ...(await import('../../ui/lessons/homework/homework-dialog')),
     ...(await import('../../ui/lessons/homework/move-progress')),

@@ -2,7 +2,7 @@
 import './browser'
 import './production-react'
 import { afterAll, vi } from 'vitest'
-import { trackModality } from '../../ui/base/modality'
+import { trackModality } from '../../ui/base/input/modality'
 import { closePage } from './lifecycle'
 
 // Monaco needs a layout engine. When it fails to start, the editor falls back to its textarea.

@@ -1,6 +1,6 @@
 import { Suspense, useEffect } from 'react'
-import { ErrorBoundary } from '../base/error-boundary'
-import { lazyComponent } from '../base/lazy-component'
+import { ErrorBoundary } from '../base/loading/error-boundary'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { EngineFailure, type StoppedEngine } from '../runs/engine-failure'
 import { Restoring } from '../runs/restoring'
 import { isUp } from '../session/engine/lab-store'

@@ -3,7 +3,7 @@
 import type { AutoOptions } from '../../lab/explanations/auto'
 import { pacingOf } from '../../lessons/play/pacing'
 import { jsonEqual } from '../../std/json-equal'
-import { openOverlays } from '../base/open-overlays'
+import { openOverlays } from '../base/controls/open-overlays'
 import { small } from '../base/window-width'
 import { autoOf, autoStore, userInputStore } from '../session/engine/auto-state'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'

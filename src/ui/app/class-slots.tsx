@@ -1,10 +1,10 @@
 // The places in the page that a live class fills. Outside a class, they load nothing.
 import { Suspense } from 'react'
 import { classMetaName } from '../../class/teacher-link'
-import { studentScope } from '../base/class-mode'
-import { teacherSecret } from '../base/class-secret'
-import { ErrorBoundary } from '../base/error-boundary'
-import { lazyComponent } from '../base/lazy-component'
+import { ErrorBoundary } from '../base/loading/error-boundary'
+import { lazyComponent } from '../base/loading/lazy-component'
+import { studentScope } from '../base/modes/class-mode'
+import { teacherSecret } from '../base/modes/class-secret'
 import { small } from '../base/window-width'
 
 const TeacherButton = lazyComponent(() => import('./class/teacher-button'))

@@ -1,6 +1,6 @@
 import '../editor/editor.css'
 import { useEffect, useState } from 'react'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { awaitedStore } from '../editor/awaited/awaited'
 import ExamScreen from '../lessons/exam/exam-screen'
 import { MessageList } from '../narrator/message-row'

@@ -1,5 +1,5 @@
-import { DialogFrame } from '../base/dialog-frame'
-import { Toggle } from '../base/toggle'
+import { DialogFrame } from '../base/controls/dialog-frame'
+import { Toggle } from '../base/controls/toggle'
 import { usePage } from '../session/owners/contexts'
 import { openDialog } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'

@@ -8,7 +8,7 @@ export async function loadExamReview(): Promise<void> {
     import('../lessons/lesson-panel'),
     import('../lessons/exam/exam-review'),
     import('../lessons/homework/homework-dialogs'),
-    import('../base/menu-list'),
+    import('../base/controls/menu-list'),
     import('./dialog-layer'),
     import('../editor/editor-tabs'),
     import('../stage/machines-stage'),

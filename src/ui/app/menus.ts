@@ -22,7 +22,7 @@ import {
   SplitSquareHorizontal,
   Sun,
 } from 'lucide-react'
-import type { MenuEntry, MenuGroups } from '../base/menu-button'
+import type { MenuEntry, MenuGroups } from '../base/controls/menu-button'
 import { setDialog } from '../commands/dialog-state'
 import { openFilter, openSearch } from '../filter/search-tools'
 import { recordLesson } from '../lessons/record/recording-state'

@@ -1,5 +1,5 @@
 import { Suspense, useCallback, useEffect, useState } from 'react'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { actionDialogStore } from '../commands/dialog-state'
 import { typingGuardOf } from '../commands/keys'
 import { openingStore } from '../editor/app/opening'

@@ -1,7 +1,7 @@
 // The buttons that open the side panel while it is closed.
 import { FileCode, PanelLeftOpen } from 'lucide-react'
-import { Button } from '../base/button'
-import { Tip } from '../base/tip'
+import { Button } from '../base/controls/button'
+import { Tip } from '../base/controls/tip'
 import { usePage } from '../session/owners/contexts'
 import { showDetails, uiStore } from '../session/view/ui-state'
 import { isPanelShown, toggleManifest, useOpenPanels } from './panels'

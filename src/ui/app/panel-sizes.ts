@@ -1,7 +1,8 @@
 // The side panel's width. Each kind of work has its own, and keeps the one that the user sets.
 // Details, Explain and the connection test take the width that they find, so that the stage holds still.
+
+import type { SidePanel } from '../base/controls/split'
 import { readSetting, writeSetting } from '../base/saved-data'
-import type { SidePanel } from '../base/split'
 
 export const PANEL_WIDTH_MIN = 240
 /** The width of a terminal with 80 columns, which the stage keeps beside a lesson. */

@@ -1,5 +1,5 @@
 import { Suspense, useEffect } from 'react'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { openKubectlBridge } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'

@@ -1,7 +1,7 @@
 import './stage-bar.css'
 import '../filter/filter.css'
 import { Suspense, useEffect, useMemo } from 'react'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { FilterButton } from '../filter/filter-button'
 import { SearchBox } from '../filter/search-box'
 import { searchToolsStore } from '../filter/search-tools'

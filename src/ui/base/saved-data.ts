@@ -1,7 +1,7 @@
 // The table of what the page saves in the browser, and access to the settings among it.
 import type { ClusterSpec } from '../../lab/spec/spec'
-import { studentScope } from './class-mode'
-import { isEmbedded } from './embedded'
+import { studentScope } from './modes/class-mode'
+import { isEmbedded } from './modes/embedded'
 
 interface Saved {
   /** `sessionStorage` ends with the browser tab. All tabs share the other two. */

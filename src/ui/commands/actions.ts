@@ -14,7 +14,7 @@ import {
 } from 'lucide-react'
 import type { Pod } from '../../api/generated/core-v1'
 import { splitKey } from '../../api/object'
-import { isEmbedded } from '../base/embedded'
+import { isEmbedded } from '../base/modes/embedded'
 import { viewsOf } from '../kinds/cluster/views'
 import { containerViews, runningContainers, unpulledContainers } from '../kinds/pod/container-view'
 import { isRunning } from '../kinds/pod/phase'

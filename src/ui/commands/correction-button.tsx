@@ -1,4 +1,4 @@
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import type { Problem } from '../kinds/graph/graph'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'

@@ -1,6 +1,6 @@
 // Binds a page's keyboard shortcuts.
 import { type KeyBindingMap, tinykeys } from 'tinykeys'
-import { TypingGuard } from '../base/typing-guard'
+import { TypingGuard } from '../base/input/typing-guard'
 import type { Page } from '../session/owners/page'
 import { perPage } from '../session/owners/stores'
 import { lessonTabStore } from '../session/teaching/lesson-tab'

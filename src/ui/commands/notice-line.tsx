@@ -1,6 +1,6 @@
 import { CircleCheck, CircleX, History, Info, Undo2 } from 'lucide-react'
 import { useEffect, useSyncExternalStore } from 'react'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { SECOND } from '../base/time'
 import { activityOf } from '../kinds/activity/activity-of'
 import { supports } from '../session/capabilities'

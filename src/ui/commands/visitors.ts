@@ -5,8 +5,8 @@ import { anyWorker } from '../../lab/commands/commands'
 import type { Entrance } from '../../lab/entrances/entrances'
 import { otherUrlsOf, serviceUrl } from '../../lab/entrances/entrances'
 import type { TrafficState } from '../../lab/state'
-import { isEmbedded } from '../base/embedded'
-import type { MenuGroups } from '../base/menu-button'
+import type { MenuGroups } from '../base/controls/menu-button'
+import { isEmbedded } from '../base/modes/embedded'
 import { formatCount } from '../base/words'
 import {
   addressText,

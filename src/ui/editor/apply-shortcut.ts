@@ -1,4 +1,4 @@
-import { isInOverlay } from '../base/shortcut-handler'
+import { isInOverlay } from '../base/input/shortcut-handler'
 import { bindKeys } from '../commands/keys'
 import type { Page } from '../session/owners/page'
 import { requestEditorAction } from './editor-commands'

@@ -1,6 +1,6 @@
 import { Eye } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { kubectl } from '../commands/kubectl'
 import { useCapability } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'

@@ -1,5 +1,5 @@
 // The ways to paste a manifest outside the editor's text.
-import { isInOverlay, isTextInput } from '../base/shortcut-handler'
+import { isInOverlay, isTextInput } from '../base/input/shortcut-handler'
 import type { Page } from '../session/owners/page'
 import { notify } from '../session/view/ui-state'
 import { openNewTab } from './editor-commands'

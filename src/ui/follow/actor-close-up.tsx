@@ -2,7 +2,7 @@
 import { useEffect } from 'react'
 import type { StoryRow } from '../../lab/explanations/story'
 import type { CloseUp } from '../../lab/lessons/stage-direction'
-import { Toggle } from '../base/toggle'
+import { Toggle } from '../base/controls/toggle'
 import { targetOfObject } from '../session/objects/object-path'
 import { usePage } from '../session/owners/contexts'
 import { pageStore } from '../session/owners/stores'

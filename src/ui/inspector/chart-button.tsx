@@ -1,5 +1,5 @@
 import { ChartLine } from 'lucide-react'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { usePage } from '../session/owners/contexts'
 import { showChart } from '../session/view/chart-state'
 

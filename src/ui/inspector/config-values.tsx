@@ -1,7 +1,7 @@
 import { Eye, EyeOff } from 'lucide-react'
 import { useState } from 'react'
 import type { ConfigMap, Secret } from '../../api/generated/core-v1'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { isRedacted } from '../kinds/others/config'
 import { ExpandableList, Hint, Section } from './parts'
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { KubeObject } from '../../api/object'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { confirmRemoveFinalizer } from '../commands/objects/remove-finalizer'
 import { relatedSources, watchedObjects } from '../kinds/cluster/related'
 import { viewsOf } from '../kinds/cluster/views'

@@ -1,7 +1,7 @@
 import { Suspense } from 'react'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { clockText } from '../base/time'
 import { usePodInspection } from '../session/engine/use-inspection'
 import {

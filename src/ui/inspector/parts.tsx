@@ -2,7 +2,7 @@
 
 import { Ellipsis } from 'lucide-react'
 import { Fragment, type MouseEvent, type ReactNode, useState } from 'react'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { clockText, microsOf } from '../base/time'
 import { actionsFor, type ObjectAction } from '../commands/actions'
 import { closeUpActions } from '../commands/close-up-actions'

@@ -13,7 +13,7 @@ import {
   subjectNamespace,
 } from '../../api/rbac/policy'
 import { CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES } from '../../api/resources'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { useGap } from '../kinds/cluster/visibility'
 import { Explanation } from '../marks/explanation'
 import { useCapability } from '../session/capabilities'

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand'
 import { isFinal, type LinkStatus } from '../../class/link'
 import type { StudentClient } from '../../class/student-client'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { reconnect } from './memberships'
 
 const PROBLEMS: { readonly [status in LinkStatus]?: string } = {

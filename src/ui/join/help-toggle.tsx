@@ -1,7 +1,7 @@
 import { Hand } from 'lucide-react'
 import { useStore } from 'zustand'
 import type { StudentClient } from '../../class/student-client'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 
 export function HelpToggle({ client }: { readonly client: StudentClient }) {
   const needsHelp = useStore(client.store, ({ membership }) => membership.needsHelp === true)

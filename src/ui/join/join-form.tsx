@@ -2,8 +2,8 @@ import { type FormEvent, useState } from 'react'
 import { normalizeCode } from '../../class/code'
 import { NAME_LENGTH_MAX } from '../../class/limits'
 import type { Membership } from '../../class/membership'
-import { Button } from '../base/button'
-import { membershipFor } from '../base/class-members'
+import { Button } from '../base/controls/button'
+import { membershipFor } from '../base/modes/class-members'
 
 export interface Entry {
   readonly name: string

@@ -6,10 +6,15 @@ import { create } from 'zustand'
 import { normalizeCode } from '../../class/code'
 import type { Membership } from '../../class/membership'
 import type { StudentClient } from '../../class/student-client'
-import { findMembership, membershipFor, scopeOf, writeMembership } from '../base/class-members'
-import { studentScope } from '../base/class-mode'
+import {
+  findMembership,
+  membershipFor,
+  scopeOf,
+  writeMembership,
+} from '../base/modes/class-members'
+import { studentScope } from '../base/modes/class-mode'
+import { navigateAs, setTabStudent, takeTabStudent } from '../base/modes/tab-student'
 import { writeSetting } from '../base/saved-data'
-import { navigateAs, setTabStudent, takeTabStudent } from '../base/tab-student'
 import { supportTranslation } from '../base/translation/detect-translator'
 import { type Entry, JoinForm } from './join-form'
 import { connectStudent } from './memberships'

@@ -4,7 +4,7 @@ import { CODE_LENGTH, randomCode } from '../../class/code'
 import type { Membership } from '../../class/membership'
 import { RELAY_PATH } from '../../class/messages'
 import { type Playground, StudentClient } from '../../class/student-client'
-import { findMembership, scopeOf, writeMembership } from '../base/class-members'
+import { findMembership, scopeOf, writeMembership } from '../base/modes/class-members'
 import { readSetting, writeSetting } from '../base/saved-data'
 
 const newBrowserId = randomCode(CODE_LENGTH)

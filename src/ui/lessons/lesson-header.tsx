@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react'
-import { MenuButton } from '../base/menu-button'
+import { MenuButton } from '../base/controls/menu-button'
 import type { OpenLesson } from '../session/teaching/open-lesson'
 import { coursePositionOf } from './courses'
 import { lessonMenu } from './menu-entries'

@@ -1,5 +1,5 @@
 import './lesson-panel.css'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { lessonStore, phaseOf } from '../session/teaching/open-lesson'
 import { Goals } from './goals'
 import { LessonHeader } from './lesson-header'

@@ -1,5 +1,5 @@
 import { Circle, CircleCheck, GraduationCap, RotateCcw, X } from 'lucide-react'
-import type { MenuEntry, MenuGroups } from '../base/menu-button'
+import type { MenuEntry, MenuGroups } from '../base/controls/menu-button'
 import { setDialog } from '../commands/dialog-state'
 import type { Page } from '../session/owners/page'
 import { findProof, proofsOf } from '../session/runs/proofs'

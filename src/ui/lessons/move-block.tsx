@@ -1,6 +1,6 @@
 import { Check, FileCode, Hourglass, Play, Pointer, Square } from 'lucide-react'
 import type { LessonFile, Move, Script, Text } from '../../lessons/format/lesson'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { small } from '../base/window-width'
 import { usePage } from '../session/owners/contexts'
 import { lessonStore } from '../session/teaching/open-lesson'

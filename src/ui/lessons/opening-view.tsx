@@ -1,5 +1,5 @@
-import { Button } from '../base/button'
-import { CloseButton } from '../base/close-button'
+import { Button } from '../base/controls/button'
+import { CloseButton } from '../base/controls/close-button'
 import { usePage } from '../session/owners/contexts'
 import { lessonStore, type Opening, type OpeningFailure } from '../session/teaching/open-lesson'
 import { Revealed } from './revealed'

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react'
 import type { MouseEventHandler } from 'react'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { usePage } from '../session/owners/contexts'
 import { hasSolution, type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesson'
 import { coursePositionOf, openNextLesson } from './courses'

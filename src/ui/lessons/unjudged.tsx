@@ -1,5 +1,5 @@
 import { FlaskConical } from 'lucide-react'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { usePage } from '../session/owners/contexts'
 import { retryStep } from './opening'
 import type { Verdict } from './verdict'

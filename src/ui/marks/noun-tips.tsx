@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import { type DefinedElement, TipLayer } from '../base/tip-layer'
+import { type DefinedElement, TipLayer } from '../base/controls/tip-layer'
 import { definitionOf, nounOf } from '../kinds/definitions'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'

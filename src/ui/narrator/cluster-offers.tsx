@@ -3,7 +3,7 @@
 import { Suspense, useEffect, useRef, useState } from 'react'
 import { textAt } from '../../lab/explanations/caption'
 import { type ActionReport, endOfLine, fitLine, wordingOf } from '../../lab/explanations/result'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { SECOND } from '../base/time'
 import { useNews } from '../commands/news'
 import { steppedStore } from '../commands/next-caption'

@@ -1,9 +1,9 @@
 import './narrator.css'
 import { ArrowRight, Check, Crown, LoaderCircle, TriangleAlert, X } from 'lucide-react'
 import type { MouseEvent } from 'react'
-import { Button } from '../base/button'
-import { CloseButton } from '../base/close-button'
-import { Unbroken } from '../base/unbroken'
+import { Button } from '../base/controls/button'
+import { CloseButton } from '../base/controls/close-button'
+import { Unbroken } from '../base/controls/unbroken'
 import { byUrgency, type Message, offersStore } from '../session/view/offer'
 
 const SIGNS = {

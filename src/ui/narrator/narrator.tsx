@@ -1,7 +1,7 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { sentencesOf } from '../../lab/explanations/result'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { useWindowWidth } from '../base/window-width'
 import { showOnStage } from '../commands/go-to'
 import { NoticeText } from '../commands/notice-line'

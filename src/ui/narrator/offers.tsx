@@ -2,7 +2,7 @@
 
 import { useMemo, useSyncExternalStore } from 'react'
 import { currentOutage, subscribeToOutage } from '../../site/outage'
-import { hasOutageLine, outageText } from '../base/outage-notice'
+import { hasOutageLine, outageText } from '../base/loading/outage-notice'
 import { SECOND } from '../base/time'
 import { isAccessDenied } from '../commands/access/forbidden-help'
 import { setDialog } from '../commands/dialog-state'

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { isExam } from '../../lab/spec/spec'
-import { ModalDialog } from '../base/modal-dialog'
+import { ModalDialog } from '../base/controls/modal-dialog'
 import type { PageAction } from '../commands/action'
 import { useCapability } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'

@@ -1,4 +1,4 @@
-import { trimLink } from '../base/trim-link'
+import { trimLink } from '../base/sharing/trim-link'
 
 export interface Address {
   /** The fragment without the player's options, as the main page accepts it. Empty if there is none. */

@@ -1,6 +1,6 @@
 import { type MouseEvent, type ReactNode, Suspense, useRef } from 'react'
-import { ErrorBoundary } from '../base/error-boundary'
-import { lazyComponent } from '../base/lazy-component'
+import { ErrorBoundary } from '../base/loading/error-boundary'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { actionDialogStore } from '../commands/dialog-state'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { uiStore } from '../session/view/ui-state'

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import type { EngineClient } from '../../hosts/engine/client'
 import { defaultSpec } from '../../lab/spec/spec'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { speedActions } from '../clock/clock-actions'
 import { setSpeed, togglePause } from '../clock/speed'
 import { bindKeys, shortcutHandler } from '../commands/keys'

@@ -1,5 +1,5 @@
 import { Suspense, useMemo } from 'react'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { useSession } from '../session/owners/contexts'

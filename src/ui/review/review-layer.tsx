@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
 import type { Attachment } from '../../lab/host/attachment'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { reviewStore } from '../commands/review/review-state'
 
 const ReviewDialog = lazyComponent(() => import('./review-dialog'))

@@ -1,5 +1,5 @@
 import { EyeOff } from 'lucide-react'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { hiddenReason, setExercise, spoilersStore } from '../session/teaching/spoilers'

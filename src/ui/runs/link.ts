@@ -1,7 +1,7 @@
 // Encodes a run in a URL fragment, for share links.
 
-import { packText, unpackText } from '../base/packed-text'
-import { trimLink } from '../base/trim-link'
+import { packText, unpackText } from '../base/sharing/packed-text'
+import { trimLink } from '../base/sharing/trim-link'
 
 const PREFIX = '#run='
 /** The link formats. Every later version of Kubarium must be able to open them. */

@@ -1,6 +1,6 @@
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
+import { useIsSlow } from '../base/loading/use-is-slow'
 import { clockText } from '../base/time'
-import { useIsSlow } from '../base/use-is-slow'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
 

@@ -1,5 +1,5 @@
 import { GitCompare, Undo2 } from 'lucide-react'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { clockText } from '../base/time'
 import { usePage } from '../session/owners/contexts'
 import { continueFromRewind, endRewind } from '../session/runs/rewind'

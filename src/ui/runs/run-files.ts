@@ -2,8 +2,8 @@
 
 import type { RecordedRun } from '../../lab/runs/run'
 import { parseRun, type RunFile, serializeRun } from '../../lab/runs/run-file'
-import { downloadText } from '../base/download'
-import { readTextFile } from '../base/text-file'
+import { downloadText } from '../base/sharing/download'
+import { readTextFile } from '../base/sharing/text-file'
 import { clockText } from '../base/time'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'

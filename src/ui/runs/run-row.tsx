@@ -1,7 +1,7 @@
 import { Pencil, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { describeSize } from '../../lab/spec/listed-nodes'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 import { clockText } from '../base/time'
 import type { ListedRun } from '../session/runs/storage'
 

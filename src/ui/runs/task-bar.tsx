@@ -1,6 +1,6 @@
 import { Target } from 'lucide-react'
-import { Button } from '../base/button'
-import { CloseButton } from '../base/close-button'
+import { Button } from '../base/controls/button'
+import { CloseButton } from '../base/controls/close-button'
 import { usePage } from '../session/owners/contexts'
 import { taskStore } from '../session/runs/task'
 

@@ -13,9 +13,9 @@ import {
   type RuntimeName,
   runtimeNames,
 } from '../../lab/spec/spec'
-import { Button } from '../base/button'
-import { NumberInput, RadioButtons, TextField } from '../base/fields'
-import { Toggle } from '../base/toggle'
+import { Button } from '../base/controls/button'
+import { NumberInput, RadioButtons, TextField } from '../base/controls/fields'
+import { Toggle } from '../base/controls/toggle'
 import { workerRuntimes } from '../kinds/machine/runtimes'
 import { type QuantityField, validateSpecQuantity } from '../session/engine/spec-validation'
 import type { SetupForm } from './draft'

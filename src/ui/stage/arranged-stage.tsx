@@ -1,5 +1,5 @@
 import { Suspense } from 'react'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { directionStore, useStageView } from '../session/view/direction-state'
 import { useDoubleClick } from './close-ups/double-click'
 

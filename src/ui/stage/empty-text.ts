@@ -1,5 +1,5 @@
 import { PODS } from '../../api/resources'
-import { isEmbedded } from '../base/embedded'
+import { isEmbedded } from '../base/modes/embedded'
 import { viewsOf } from '../kinds/cluster/views'
 import { useGap } from '../kinds/cluster/visibility'
 import { supports } from '../session/capabilities'

@@ -1,7 +1,7 @@
 import './machines-stage.css'
 import './overview/overview.css'
 import { type CSSProperties, Suspense, useEffect, useMemo, useRef } from 'react'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { bindKeys, shortcutHandler } from '../commands/keys'
 import { useCapability } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'

@@ -1,6 +1,6 @@
 import './bubble.css'
 import type { ComponentProps, KeyboardEvent, MouseEvent } from 'react'
-import { isFocusedByPointer } from '../base/modality'
+import { isFocusedByPointer } from '../base/input/modality'
 import { usePage } from '../session/owners/contexts'
 import type { Subject } from '../session/subject'
 import { sameSubject } from '../session/subject'

@@ -1,6 +1,6 @@
 // Input that xterm.js drops or misreads: text without key events, and the clipboard's shortcuts.
 import type { Terminal } from '@xterm/xterm'
-import { copyText } from '../base/clipboard'
+import { copyText } from '../base/sharing/clipboard'
 
 /** The `keyCode` of a key that an input method handles. xterm reads its text from the textarea. */
 const INPUT_METHOD_KEY = 229

@@ -9,8 +9,8 @@ import {
   useState,
 } from 'react'
 import { EVENTS } from '../../api/resources'
-import { Button } from '../base/button'
-import { CloseButton } from '../base/close-button'
+import { Button } from '../base/controls/button'
+import { CloseButton } from '../base/controls/close-button'
 import { clockText } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
 import { StoryButton } from '../commands/story-button'

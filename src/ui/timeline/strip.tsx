@@ -1,6 +1,6 @@
 import { ZoomIn } from 'lucide-react'
 import { type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react'
-import { MenuButton, type MenuEntry } from '../base/menu-button'
+import { MenuButton, type MenuEntry } from '../base/controls/menu-button'
 import { clockText } from '../base/time'
 import { useHistory } from '../kinds/activity/history'
 import type { ActivityItem } from '../kinds/activity/item'

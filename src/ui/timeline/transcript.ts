@@ -1,4 +1,4 @@
-import { copyText } from '../base/clipboard'
+import { copyText } from '../base/sharing/clipboard'
 import { clockText } from '../base/time'
 import { formatCount } from '../base/words'
 import type { ActivityItem } from '../kinds/activity/item'

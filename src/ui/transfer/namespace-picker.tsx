@@ -1,5 +1,5 @@
 import type { NamespaceChoice } from '../../transfer/copy/sources'
-import { Button } from '../base/button'
+import { Button } from '../base/controls/button'
 
 interface Props {
   /** The empty name stands for the cluster-scoped objects. */

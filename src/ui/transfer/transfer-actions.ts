@@ -1,5 +1,5 @@
 import { ClipboardList, FileInput, FileOutput } from 'lucide-react'
-import type { MenuEntry } from '../base/menu-button'
+import type { MenuEntry } from '../base/controls/menu-button'
 import { inGroup, type PageAction } from '../commands/action'
 import { type NeedsCapability, supports } from '../session/capabilities'
 import type { Session } from '../session/owners/session'

@@ -1,5 +1,5 @@
 import { Suspense, useEffect } from 'react'
-import { lazyComponent } from '../base/lazy-component'
+import { lazyComponent } from '../base/loading/lazy-component'
 import { useCapability } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { dialogStore } from '../session/view/ui-state'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
-import { useIsSlow } from '../base/use-is-slow'
+import { useIsSlow } from '../base/loading/use-is-slow'
 import { activityOf } from '../kinds/activity/activity-of'
 import { statusOf } from '../kinds/cluster/current-status'
 import { diagnosisOf } from '../kinds/cluster/diagnosis'

@@ -11,9 +11,9 @@ import {
   remainingText,
   scopeText,
 } from '../../what-if/text/report-text'
-import { Button } from '../base/button'
-import { DialogFrame } from '../base/dialog-frame'
-import { downloadText } from '../base/download'
+import { Button } from '../base/controls/button'
+import { DialogFrame } from '../base/controls/dialog-frame'
+import { downloadText } from '../base/sharing/download'
 import { useRun } from '../session/owners/contexts'
 import { openDialog } from '../session/view/ui-state'
 import { acceptedStore, undoLastFix } from './accepted-fixes'

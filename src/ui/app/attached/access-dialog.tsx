@@ -1,4 +1,4 @@
-import { DialogFrame } from '../../base/dialog-frame'
+import { DialogFrame } from '../../base/controls/dialog-frame'
 import type { AccessGap } from './banner-text'
 
 interface Props {

@@ -1,6 +1,6 @@
 import { Suspense, useEffect } from 'react'
-import { ErrorBoundary } from '../../base/error-boundary'
-import { lazyComponent } from '../../base/lazy-component'
+import { ErrorBoundary } from '../../base/loading/error-boundary'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { ReviewLayer } from '../../review/review-layer'
 import type { AttachedSession } from '../../session/attached/session'
 import { PageProvider } from '../../session/owners/page-provider'

@@ -2,7 +2,7 @@
 import { createRoot } from 'react-dom/client'
 import { AttachError, connectAttached } from '../../../hosts/engine/attached-client'
 import { attachPath } from '../../../lab/host/attachment'
-import { isServedByAttach } from '../../base/attach-mode'
+import { isServedByAttach } from '../../base/modes/attach-mode'
 import { type AttachedSession, openAttachedSession } from '../../session/attached/session'
 import { PageContext } from '../../session/owners/contexts'
 import { Page } from '../../session/owners/page'

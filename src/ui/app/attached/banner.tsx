@@ -10,8 +10,8 @@ import {
   TriangleAlert,
 } from 'lucide-react'
 import { Suspense, useState } from 'react'
-import { Button } from '../../base/button'
-import { lazyComponent } from '../../base/lazy-component'
+import { Button } from '../../base/controls/button'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import type { AttachedSession } from '../../session/attached/session'

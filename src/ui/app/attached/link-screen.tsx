@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect } from 'react'
-import { simulatorParameter } from '../../base/attach-mode'
+import { simulatorParameter } from '../../base/modes/attach-mode'
 import { useThemeAttribute } from '../../session/view/theme'
 
 /** Why the page can't show the cluster. */

@@ -1,8 +1,8 @@
 // Reads the URL of the attached page: the token of the printed link, or a link for the simulator.
 
-import { attachFragmentPrefix, simulatorParameter } from '../../base/attach-mode'
+import { attachFragmentPrefix, simulatorParameter } from '../../base/modes/attach-mode'
 import { storageKey } from '../../base/saved-data'
-import { trimLink } from '../../base/trim-link'
+import { trimLink } from '../../base/sharing/trim-link'
 
 /** The `sessionStorage` key for the token, with which this tab connects again after a reload. */
 const TOKEN_KEY = storageKey('attach')

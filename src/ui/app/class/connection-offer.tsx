@@ -1,5 +1,5 @@
 import { isFinal, type LinkStatus } from '../../../class/link'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { MessageRow } from '../../narrator/message-row'
 import { usePage } from '../../session/owners/contexts'
 import { type Message, Offer } from '../../session/view/offer'

@@ -1,7 +1,7 @@
 // The channel between the teacher's window that has the connection, and the private screens.
 import type { Student } from '../../../class/state'
 import type { TeacherView } from '../../../class/teacher-client'
-import { teacherSecret } from '../../base/class-secret'
+import { teacherSecret } from '../../base/modes/class-secret'
 
 /** How long a newly opened teacher's link waits for a window that already has the class. */
 const REPLY_TIMEOUT_MS = 1500

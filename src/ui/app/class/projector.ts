@@ -2,7 +2,7 @@
 import { isFinal } from '../../../class/link'
 import type { Student } from '../../../class/state'
 import { privateScreenQuery, teacherFragmentPrefix } from '../../../class/teacher-link'
-import { teacherSecret } from '../../base/class-secret'
+import { teacherSecret } from '../../base/modes/class-secret'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
 import { openPrivateChannel, type RowAction } from './private-channel'

@@ -1,6 +1,6 @@
 import { type FormEvent, useState } from 'react'
 import { CHOICES_MAX, SENTENCE_LENGTH_MAX } from '../../../class/limits'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
 import { openDialog } from '../../session/view/ui-state'
 import { askOwn } from './asking'

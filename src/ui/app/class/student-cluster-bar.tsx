@@ -1,7 +1,7 @@
 import { Undo2 } from 'lucide-react'
 import { useState } from 'react'
 import { labelOf } from '../../../class/room'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { clockText } from '../../base/time'
 import { returnToPresent } from '../../lessons/lesson-actions'
 import { usePage } from '../../session/owners/contexts'

@@ -1,7 +1,7 @@
 import '../../join/class.css'
 import { useStore } from 'zustand'
 import type { StudentClient } from '../../../class/student-client'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { small } from '../../base/window-width'
 import { Ballot } from '../../join/ballot'
 import { useClassProblem } from '../../join/class-status'

@@ -3,7 +3,7 @@ import { Check, Hand, type LucideIcon, TriangleAlert, WifiOff } from 'lucide-rea
 import { memo, useCallback, useRef, useState } from 'react'
 import { byUrgency, type Condition, conditionOf, labelOf, type Room } from '../../../class/room'
 import type { Place, Student } from '../../../class/state'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import type { RowAction } from './private-channel'
 
 const BADGES: { readonly [condition in Condition]?: readonly [string, string, LucideIcon] } = {

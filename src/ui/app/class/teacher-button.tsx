@@ -1,6 +1,6 @@
 import { Hand, Users } from 'lucide-react'
 import { conditionOf, onlineIn } from '../../../class/room'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { formatCount } from '../../base/words'
 import { usePage } from '../../session/owners/contexts'
 import { openDialog } from '../../session/view/ui-state'

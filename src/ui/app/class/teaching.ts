@@ -2,7 +2,7 @@
 import { parseJson } from '../../../class/messages'
 import type { Destination, Poll } from '../../../class/state'
 import { isPlainObject } from '../../../std/plain-object'
-import { teacherSecret } from '../../base/class-secret'
+import { teacherSecret } from '../../base/modes/class-secret'
 import { storageKey } from '../../base/saved-data'
 import type { Votes } from '../../lessons/presenter/votes'
 import { pageStore } from '../../session/owners/stores'

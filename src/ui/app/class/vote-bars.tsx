@@ -1,7 +1,7 @@
 // The votes that no slide shows, above the teacher's page.
 import { Undo2 } from 'lucide-react'
 import { countVotes, onlineIn } from '../../../class/room'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { formatCount } from '../../base/words'
 import { letterOf } from '../../join/ballot'
 import { VoteAdvice } from '../../lessons/presenter/choices'

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { useState } from 'react'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { allowedSites, removeSite } from '../../session/downloads/allowed-sites'
 
 /** The part of Settings that lists the sites that the page may download from, if there are any. */

@@ -1,6 +1,6 @@
 // Registers the service worker and detects new versions of the page.
-import { isServedByAttach } from '../../base/attach-mode'
-import { packagedLesson } from '../../base/scorm-mode'
+import { isServedByAttach } from '../../base/modes/attach-mode'
+import { packagedLesson } from '../../base/modes/scorm-mode'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
 

@@ -1,7 +1,7 @@
 // Recognizes lesson links and dropped lessons, results and progress. Their code loads only then.
 
 import { useEffect } from 'react'
-import { readHead } from '../../base/text-file'
+import { readHead } from '../../base/sharing/text-file'
 import type { NamedFile } from '../../editor/files/open-files'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { attachFragmentPrefix } from '../../base/attach-mode'
-import { hasQueryFlag } from '../../base/trim-link'
+import { attachFragmentPrefix } from '../../base/modes/attach-mode'
+import { hasQueryFlag } from '../../base/sharing/trim-link'
 import {
   decodeLessonHash,
   encodeLessonHash,

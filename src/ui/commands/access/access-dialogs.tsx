@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { TextField } from '../../base/fields'
+import { TextField } from '../../base/controls/fields'
 import { useSession } from '../../session/owners/contexts'
 import { actAs, actingUserStore } from '../../session/work/acting-user'
 import { PromptDialog } from '../dialogs/prompt-dialog'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { Deployment } from '../../../api/generated/apps-v1'
-import { NumberInput } from '../../base/fields'
+import { NumberInput } from '../../base/controls/fields'
 import { useSession } from '../../session/owners/contexts'
 import { autoscale } from '../workloads/autoscale'
 import { objectOf, type Workload } from '../workloads/workload'

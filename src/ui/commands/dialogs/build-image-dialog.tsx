@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { TextField } from '../../base/fields'
+import { TextField } from '../../base/controls/fields'
 import type { ActionDialog } from '../dialog-state'
 import { validateImageName } from '../workloads/describe-image'
 import { PromptDialog } from './prompt-dialog'

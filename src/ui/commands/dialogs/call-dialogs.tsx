@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { ClipboardButton } from '../../base/clipboard-button'
+import { ClipboardButton } from '../../base/sharing/clipboard-button'
 import { callableServices } from '../../kinds/graph/call-edit'
 import { graphOf } from '../../kinds/graph/source'
 import { useSession } from '../../session/owners/contexts'

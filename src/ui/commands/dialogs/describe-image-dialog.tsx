@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { NumberInput, RadioButtons, TextField } from '../../base/fields'
+import { NumberInput, RadioButtons, TextField } from '../../base/controls/fields'
 import { useSession } from '../../session/owners/contexts'
 import {
   describeImage,

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { RuntimeName } from '../../../lab/spec/spec'
-import { NumberInput, RadioButtons, TextField } from '../../base/fields'
+import { NumberInput, RadioButtons, TextField } from '../../base/controls/fields'
 import { formatCount } from '../../base/words'
 import { workerRuntimes } from '../../kinds/machine/runtimes'
 import { validateSpecQuantity } from '../../session/engine/spec-validation'

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react'
-import { Button } from '../../base/button'
-import { DialogFrame } from '../../base/dialog-frame'
+import { Button } from '../../base/controls/button'
+import { DialogFrame } from '../../base/controls/dialog-frame'
 import type { ConsentQuestion, FileQuestion, Prompt } from '../../session/downloads/prompts'
 import { presenterStore } from '../../session/view/presenter-mode'
 

@@ -7,7 +7,7 @@ import {
   mustQuantity,
   parseQuantity,
 } from '../../../api/machinery/quantity'
-import { TextField } from '../../base/fields'
+import { TextField } from '../../base/controls/fields'
 import { subjectOf } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
 import { type Session, timeOf } from '../../session/owners/session'

@@ -1,7 +1,7 @@
 import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
 import { Heading } from 'react-aria-components/Heading'
-import { Button } from '../../base/button'
-import { ModalDialog } from '../../base/modal-dialog'
+import { Button } from '../../base/controls/button'
+import { ModalDialog } from '../../base/controls/modal-dialog'
 import { usePage } from '../../session/owners/contexts'
 import { setDialog } from '../dialog-state'
 

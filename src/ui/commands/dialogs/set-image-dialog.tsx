@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { RadioButtons, TextField } from '../../base/fields'
+import { RadioButtons, TextField } from '../../base/controls/fields'
 import { useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'
 import { containerImages, officialName, setImage, splitImage } from '../workloads/set-image'

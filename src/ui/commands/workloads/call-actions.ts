@@ -1,6 +1,6 @@
 import { Cable, CircleAlert, CircleDashed, Unlink } from 'lucide-react'
 import { controllerOf, type KubeObject } from '../../../api/object'
-import { isEmbedded } from '../../base/embedded'
+import { isEmbedded } from '../../base/modes/embedded'
 import { standInsOf } from '../../kinds/graph/calls'
 import { idOf } from '../../kinds/graph/node-id'
 import { callEdgeId } from '../../kinds/graph/relation-subject'

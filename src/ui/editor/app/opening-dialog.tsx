@@ -1,7 +1,7 @@
 import { Files, Layers, ShipWheel } from 'lucide-react'
 import { baseName } from '../../../transfer/app/paths'
-import { Button } from '../../base/button'
-import { DialogFrame } from '../../base/dialog-frame'
+import { Button } from '../../base/controls/button'
+import { DialogFrame } from '../../base/controls/dialog-frame'
 import { formatCount } from '../../base/words'
 import type { Choice, Opening } from './opening'
 

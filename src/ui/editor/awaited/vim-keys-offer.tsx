@@ -1,4 +1,4 @@
-import { Toggle } from '../../base/toggle'
+import { Toggle } from '../../base/controls/toggle'
 import { usePage } from '../../session/owners/contexts'
 import { viewStore } from '../../session/view/view-settings'
 import { requestEditorAction } from '../editor-commands'

@@ -1,7 +1,7 @@
 import type { ChartPreview, ChartSource } from '../../../lab/inspections/charts'
 import { toByteArray } from '../../../std/bytes'
 import { formatCommandLine } from '../../../std/command-line'
-import { downloadBlob } from '../../base/download'
+import { downloadBlob } from '../../base/sharing/download'
 import { findIdleShell, typeAndRead } from '../../commands/shell/shell-keyboard'
 import { shellStore } from '../../commands/shell/shell-state'
 import type { Page } from '../../session/owners/page'

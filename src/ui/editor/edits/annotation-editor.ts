@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../api/object'
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import { behaviorAnnotation } from '../../../lab/calls/behavior'
-import { isFocusedByPointer } from '../../base/modality'
+import { isFocusedByPointer } from '../../base/input/modality'
 import { setDialog } from '../../commands/dialog-state'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { notifyDone } from '../../commands/undo-history'

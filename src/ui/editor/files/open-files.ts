@@ -1,6 +1,6 @@
 import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
 import { baseName } from '../../../transfer/app/paths'
-import { readHead, readTextFile } from '../../base/text-file'
+import { readHead, readTextFile } from '../../base/sharing/text-file'
 import type { Page } from '../../session/owners/page'
 import { announce } from '../../session/view/announce'
 import { notify } from '../../session/view/ui-state'

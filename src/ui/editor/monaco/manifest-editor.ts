@@ -1,4 +1,4 @@
-import { isFocusedByPointer } from '../../base/modality'
+import { isFocusedByPointer } from '../../base/input/modality'
 import type { Page } from '../../session/owners/page'
 import type { Theme } from '../../session/view/theme'
 import type { Tab } from '../tabs/tab-storage'

@@ -1,6 +1,6 @@
 import { Heading } from 'react-aria-components/Heading'
-import { Button } from '../../base/button'
-import { ModalDialog } from '../../base/modal-dialog'
+import { Button } from '../../base/controls/button'
+import { ModalDialog } from '../../base/controls/modal-dialog'
 import type { Tab } from './tab-storage'
 
 interface Props {

@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import { useRef } from 'react'
-import { MenuButton, type MenuEntry } from '../../base/menu-button'
+import { MenuButton, type MenuEntry } from '../../base/controls/menu-button'
 import { type NeedsCapability, supported } from '../../session/capabilities'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'

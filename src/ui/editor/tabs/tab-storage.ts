@@ -1,4 +1,4 @@
-import { isAttachUrl } from '../../base/attach-mode'
+import { isAttachUrl } from '../../base/modes/attach-mode'
 import { browserStorage, storageKey } from '../../base/saved-data'
 import type { Page } from '../../session/owners/page'
 import { perPage } from '../../session/owners/stores'

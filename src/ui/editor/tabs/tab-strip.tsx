@@ -1,7 +1,7 @@
 import { Plus, X } from 'lucide-react'
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
-import { lazyComponent } from '../../base/lazy-component'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { closeConnectionTest } from '../../commands/connection-test'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'

@@ -1,6 +1,6 @@
 import { Repeat } from 'lucide-react'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { openTrafficTo } from '../../commands/workloads/autoscale'
 import { targetsText } from '../../kinds/load/autoscaler-outlook'
 import { useAutoscaler } from '../../marks/autoscaler-hooks'

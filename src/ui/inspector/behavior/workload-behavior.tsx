@@ -1,7 +1,7 @@
 import { Suspense } from 'react'
 import { type KubeObject, keyOf } from '../../../api/object'
 import { behaviorAnnotation } from '../../../lab/calls/behavior'
-import { lazyComponent } from '../../base/lazy-component'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { canEditCalls } from '../../commands/workloads/call-actions'
 import { behaviorOf } from '../../kinds/graph/behavior-edit'
 import { standInsOf } from '../../kinds/graph/calls'

@@ -1,7 +1,7 @@
 import { FileCode2 } from 'lucide-react'
 import { callsAnnotation, formatCalls } from '../../../lab/calls/annotation'
 import type { Call } from '../../../lab/calls/call'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import type { GraphEdge } from '../../kinds/graph/graph'
 import { useField } from '../manifest-quote'
 import { Hint } from '../parts'

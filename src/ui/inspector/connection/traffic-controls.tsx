@@ -1,6 +1,6 @@
 import { Minus, Plus } from 'lucide-react'
 import type { TrafficState } from '../../../lab/state'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { setTrafficRate, stopTraffic } from '../../commands/connection-test'
 import { latencyText, TRAFFIC_RATES } from '../../kinds/traffic/traffic'
 import { useSession } from '../../session/owners/contexts'

@@ -1,6 +1,6 @@
 import type { EtcdInspection } from '../../../lab/inspections/inspection'
 import { quorumOf } from '../../../lab/quorum'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { closeUpActions } from '../../commands/close-up-actions'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { quorumSentence, quorumText } from '../../kinds/machine/etcd'

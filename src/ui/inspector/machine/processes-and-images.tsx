@@ -1,7 +1,7 @@
 import { Skull } from 'lucide-react'
 import type { MachineInspection } from '../../../lab/inspections/inspection'
 import type { MachineState } from '../../../lab/state'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { durationText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { killProcess, shortProcessName } from '../../commands/machines/machine-commands'

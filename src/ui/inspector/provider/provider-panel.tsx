@@ -1,6 +1,6 @@
 import { splitKey } from '../../../api/object'
 import type { BalancerState, InstanceState, ProviderState } from '../../../lab/state'
-import { NumberInput } from '../../base/fields'
+import { NumberInput } from '../../base/controls/fields'
 import { setCloudQuota } from '../../commands/machines/provider-commands'
 import { priceText, providerView, quotaLabels, targetsText } from '../../kinds/cluster/provider'
 import { memoryText } from '../../kinds/machine/capacity'

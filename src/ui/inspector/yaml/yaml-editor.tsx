@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { KubeObject } from '../../../api/object'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { useSession } from '../../session/owners/contexts'
 import type { LiveObjectState } from '../live-object'

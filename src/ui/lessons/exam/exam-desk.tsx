@@ -1,7 +1,7 @@
 import { Timer, TriangleAlert } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { formatCount } from '../../../lab/explanations/words'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { setDialog } from '../../commands/dialog-state'
 import { NoticeText } from '../../commands/notice-line'
 import { shellStore } from '../../commands/shell/shell-state'

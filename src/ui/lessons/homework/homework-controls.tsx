@@ -1,7 +1,7 @@
 // The menu entries and buttons for homework. The code behind them loads on first use.
 import { ClipboardCheck, Link, Save } from 'lucide-react'
-import { Button } from '../../base/button'
-import type { MenuEntry } from '../../base/menu-button'
+import { Button } from '../../base/controls/button'
+import type { MenuEntry } from '../../base/controls/menu-button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { notify, openDialog } from '../../session/view/ui-state'

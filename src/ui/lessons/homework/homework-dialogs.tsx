@@ -1,5 +1,5 @@
-import { Button } from '../../base/button'
-import { DialogFrame } from '../../base/dialog-frame'
+import { Button } from '../../base/controls/button'
+import { DialogFrame } from '../../base/controls/dialog-frame'
 import { usePage } from '../../session/owners/contexts'
 import { lessonStore } from '../../session/teaching/open-lesson'
 import { dialogStore, openDialog } from '../../session/view/ui-state'

@@ -3,7 +3,7 @@
 import { lessonLengthMax } from '../../../lessons/format/limits'
 import { parseLesson } from '../../../lessons/format/parse-lesson'
 import { encodingWarning } from '../../../std/decode-text'
-import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
+import { type ChosenFile, readTextFile, unreadableText } from '../../base/sharing/text-file'
 import type { Page } from '../../session/owners/page'
 import { waitFor } from '../../session/sources/wait-for'
 import { lessonStore } from '../../session/teaching/open-lesson'

@@ -1,7 +1,7 @@
 // Encodes a lesson and a step in a URL fragment. `docs/develop/stored-formats.md` describes the format.
 
-import { packText, unpackText } from '../../base/packed-text'
-import { trimLink } from '../../base/trim-link'
+import { packText, unpackText } from '../../base/sharing/packed-text'
+import { trimLink } from '../../base/sharing/trim-link'
 
 export interface LessonLink {
   /** A built-in lesson's id, or the Markdown of a teacher's own. */

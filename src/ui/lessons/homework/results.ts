@@ -2,7 +2,7 @@
 import type { Lesson } from '../../../lessons/format/lesson'
 import { RESULT_BYTES_MAX, tooLargeError } from '../../../lessons/results/result-file'
 import { type CheckedFile, checkFile, rejectedFile } from '../../../lessons/results/result-rows'
-import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
+import { type ChosenFile, readTextFile, unreadableText } from '../../base/sharing/text-file'
 import { formatCount } from '../../base/words'
 import type { Page } from '../../session/owners/page'
 import { pageStore, perPage } from '../../session/owners/stores'

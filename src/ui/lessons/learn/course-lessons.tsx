@@ -1,7 +1,7 @@
 import { Circle, CircleCheck, CircleDot, Zap } from 'lucide-react'
 import type { CatalogLesson } from '../../../lessons/catalog'
 import { percentOf } from '../../../lessons/exam/score'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { type Course, openBuiltInLesson, openRandomChallenge } from '../courses'

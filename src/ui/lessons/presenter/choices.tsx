@@ -3,7 +3,7 @@
 import { Check, X } from 'lucide-react'
 import type { CheckedItem } from '../../../lessons/format/lesson'
 import { choiceLetter, trueChoices } from '../../../lessons/predictions/solution'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
 import type { OpenLesson } from '../../session/teaching/open-lesson'
 import { answerQuestion } from '../lesson-actions'

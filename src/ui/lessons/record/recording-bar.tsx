@@ -1,6 +1,6 @@
 import { CircleDot } from 'lucide-react'
 import { useEffect } from 'react'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { setDialog } from '../../commands/dialog-state'
 import { usePage, useRun } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'

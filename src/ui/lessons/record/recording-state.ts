@@ -1,5 +1,5 @@
 // Whether this tab records a lesson. This file loads with the page, and the recorder only on use.
-import { isEmbedded } from '../../base/embedded'
+import { isEmbedded } from '../../base/modes/embedded'
 import { storageKey } from '../../base/saved-data'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'

@@ -41,7 +41,10 @@ export async function openPackage(
   }
   await openLesson(page, source)
   // Save result must still open after the activity has closed, when the LMS withholds the files.
-  void Promise.allSettled([import('../../base/menu-list'), import('../homework/homework-dialogs')])
+  void Promise.allSettled([
+    import('../../base/controls/menu-list'),
+    import('../homework/homework-dialogs'),
+  ])
 }
 
 function prepareExam(page: Page, lms: Lms, { id }: LessonSource): void {

@@ -8,7 +8,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'
 import { lessonStore, type OpenLesson, phaseOf, stepOf } from '../../session/teaching/open-lesson'

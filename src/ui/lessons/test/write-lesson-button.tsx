@@ -1,4 +1,4 @@
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { openDialog } from '../../session/view/ui-state'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { DialogFrame } from '../../base/dialog-frame'
+import { DialogFrame } from '../../base/controls/dialog-frame'
 import { clockText } from '../../base/time'
 import { usePage, useRun, useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'

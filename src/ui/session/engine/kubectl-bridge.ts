@@ -7,7 +7,7 @@ import {
   kubectlBridgeMetaName,
   kubectlBridgePath,
 } from '../../../lab/host/kubectl-bridge'
-import { isLoopback } from '../../base/loopback'
+import { isLoopback } from '../../base/modes/loopback'
 import type { Session } from '../owners/session'
 import { pageStore } from '../owners/stores'
 

@@ -1,5 +1,5 @@
-import { studentScope } from '../../base/class-mode'
-import { teacherSecret } from '../../base/class-secret'
+import { studentScope } from '../../base/modes/class-mode'
+import { teacherSecret } from '../../base/modes/class-secret'
 import { hasSaved, storageName } from '../../base/saved-data'
 import { allRuns, STORAGE_TIMEOUT_MS } from './storage'
 

@@ -2,7 +2,7 @@
 
 import { type RunHistory, withoutHistory } from '../../../lab/runs/run'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/spec/spec'
-import { isEmbedded } from '../../base/embedded'
+import { isEmbedded } from '../../base/modes/embedded'
 import { randomUuid } from '../../base/random-uuid'
 import { readSetting, storageKey } from '../../base/saved-data'
 import { storedLessonType } from '../teaching/open-lesson'

@@ -2,7 +2,7 @@
 // from it. Only `ui/lessons` and the player change it.
 import type { StepStatus } from '../../../lab/lessons/lesson-step'
 import type { Lesson, Problem, Step } from '../../../lessons/format/lesson'
-import { isEmbedded } from '../../base/embedded'
+import { isEmbedded } from '../../base/modes/embedded'
 import { storageKey } from '../../base/saved-data'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'

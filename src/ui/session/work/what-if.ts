@@ -1,5 +1,5 @@
 // What the rest of the page knows about What if?, whose own code loads at its first use.
-import { isEmbedded } from '../../base/embedded'
+import { isEmbedded } from '../../base/modes/embedded'
 import { supports } from '../capabilities'
 import type { Session } from '../owners/session'
 import { runStore } from '../owners/stores'

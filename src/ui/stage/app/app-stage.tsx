@@ -1,7 +1,7 @@
 import './app.css'
 import { useCallback, useMemo } from 'react'
 import { PODS } from '../../../api/resources'
-import { isEmbedded } from '../../base/embedded'
+import { isEmbedded } from '../../base/modes/embedded'
 import { formatCount } from '../../base/words'
 import { useGap } from '../../kinds/cluster/visibility'
 import { graphOf } from '../../kinds/graph/source'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { lazyComponent } from '../../base/lazy-component'
+import { lazyComponent } from '../../base/loading/lazy-component'
 
 // React's `lazy` rejects `Fragment`.
 const Children = ({ children }: { readonly children: ReactNode }) => children

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
-import { lazyComponent } from '../../base/lazy-component'
+import { lazyComponent } from '../../base/loading/lazy-component'
 
 export interface CloseUpProps {
   readonly closeUp: CloseUp

@@ -10,8 +10,8 @@ import {
   useState,
 } from 'react'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
-import { CloseButton } from '../../base/close-button'
-import { ErrorBoundary } from '../../base/error-boundary'
+import { CloseButton } from '../../base/controls/close-button'
+import { ErrorBoundary } from '../../base/loading/error-boundary'
 import { centre } from '../../base/rect'
 import { closeUpOpenerStore } from '../../commands/close-up-actions'
 import { usePage } from '../../session/owners/contexts'

@@ -1,6 +1,6 @@
 import { Expand, Focus } from 'lucide-react'
-import { Button } from '../../base/button'
-import { Tip } from '../../base/tip'
+import { Button } from '../../base/controls/button'
+import { Tip } from '../../base/controls/tip'
 import { usePage } from '../../session/owners/contexts'
 import type { DirectionState } from '../../session/view/direction-state'
 import {

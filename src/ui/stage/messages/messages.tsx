@@ -1,6 +1,6 @@
 import './messages.css'
 import { Suspense } from 'react'
-import { lazyComponent } from '../../base/lazy-component'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { isUp } from '../../session/engine/lab-store'
 import { useLab } from '../../session/sources/hooks'
 import { storyStore } from '../../session/teaching/story-state'

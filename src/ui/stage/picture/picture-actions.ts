@@ -1,6 +1,6 @@
 import { ImageDown, Workflow } from 'lucide-react'
-import { copyPendingText } from '../../base/clipboard'
-import { downloadText } from '../../base/download'
+import { copyPendingText } from '../../base/sharing/clipboard'
+import { downloadText } from '../../base/sharing/download'
 import type { Session } from '../../session/owners/session'
 import { stageView } from '../../session/view/direction-state'
 import { notify } from '../../session/view/ui-state'

@@ -1,6 +1,6 @@
 import './picture.css'
 import { domToCanvas } from 'modern-screenshot'
-import { downloadBlob } from '../../base/download'
+import { downloadBlob } from '../../base/sharing/download'
 import type { Page } from '../../session/owners/page'
 import { notify } from '../../session/view/ui-state'
 import { mountProgressStore } from '../cards/mounted-parts'

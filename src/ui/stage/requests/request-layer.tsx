@@ -1,5 +1,5 @@
 import { Suspense, useSyncExternalStore } from 'react'
-import { lazyComponent } from '../../base/lazy-component'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { useLoadingStatus } from '../../session/moments/loading-status'
 import { useSession } from '../../session/owners/contexts'
 import type { SurfaceGeometry } from '../surface/surface-geometry'

@@ -2,9 +2,9 @@ import './visitors-card.css'
 import { ChevronDown, CircleX, Clock, TriangleAlert, Users } from 'lucide-react'
 import { Suspense, useMemo, useState } from 'react'
 import type { TrafficState } from '../../../lab/state'
-import { Button } from '../../base/button'
-import { lazyComponent } from '../../base/lazy-component'
-import { MenuButton } from '../../base/menu-button'
+import { Button } from '../../base/controls/button'
+import { MenuButton } from '../../base/controls/menu-button'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { formatList } from '../../base/words'
 import {
   nextVisit,

@@ -1,6 +1,6 @@
 import './split.css'
 import { type CSSProperties, useMemo } from 'react'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { healNetwork } from '../../commands/machines/network-split'
 import { type SideVotes, splitText, splitVotes } from '../../kinds/machine/split'
 import { useSession } from '../../session/owners/contexts'

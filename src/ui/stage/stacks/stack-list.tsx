@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
-import { CloseButton } from '../../base/close-button'
-import { useOpenOverlay } from '../../base/open-overlays'
+import { CloseButton } from '../../base/controls/close-button'
+import { useOpenOverlay } from '../../base/controls/open-overlays'
 import { podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { usePage } from '../../session/owners/contexts'

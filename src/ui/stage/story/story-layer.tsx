@@ -1,5 +1,5 @@
 import { Suspense, useEffect } from 'react'
-import { lazyComponent } from '../../base/lazy-component'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { autoStore, useBeat } from '../../session/engine/auto-state'
 import { useLab } from '../../session/sources/hooks'
 import { storyStore } from '../../session/teaching/story-state'

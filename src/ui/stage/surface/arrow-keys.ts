@@ -1,7 +1,7 @@
 import { useReactFlow } from '@xyflow/react'
 import { type RefObject, useEffect } from 'react'
+import { isShortcutAllowed } from '../../base/input/shortcut-handler'
 import type { Rect } from '../../base/rect'
-import { isShortcutAllowed } from '../../base/shortcut-handler'
 import { usePage } from '../../session/owners/contexts'
 import type { PaintedStage } from './painted-stage'
 import { focusTarget, rovingStore } from './roving-focus'

@@ -1,6 +1,6 @@
 import { Map as MapIcon, Maximize } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { stageOptionsStore } from './stage-options'
 
 interface Props {

@@ -18,7 +18,7 @@ import {
   useMemo,
   useRef,
 } from 'react'
-import { lazyComponent } from '../../base/lazy-component'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { bindKeys, shortcutHandler } from '../../commands/keys'
 import { useIsEngineLoaded } from '../../session/engine/engine-loaded'
 import { usePage, useSession } from '../../session/owners/contexts'

@@ -1,6 +1,6 @@
 import './wire.css'
 import type { KeyboardEvent } from 'react'
-import { isEmbedded } from '../../base/embedded'
+import { isEmbedded } from '../../base/modes/embedded'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
 import { usePage } from '../../session/owners/contexts'
 import type { Subject } from '../../session/subject'

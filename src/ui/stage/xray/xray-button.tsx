@@ -1,5 +1,5 @@
 import { ScanEye } from 'lucide-react'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { xrayStore } from '../../session/view/xray-state'
 
 /**

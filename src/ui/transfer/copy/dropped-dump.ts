@@ -1,5 +1,5 @@
 // Recognizes a dump, the output of `kubectl get -o yaml` or `-o json`, among dropped files.
-import { readHead } from '../../base/text-file'
+import { readHead } from '../../base/sharing/text-file'
 import type { Page } from '../../session/owners/page'
 import { dialogStore, openDialog } from '../../session/view/ui-state'
 import { chosenFilesStore, type SourceFile } from './copy-state'

@@ -1,5 +1,5 @@
 // Hands a planned copy from an attached page to a new tab, without storing it anywhere.
-import { simulatorParameter } from '../../base/attach-mode'
+import { simulatorParameter } from '../../base/modes/attach-mode'
 import { COPY_FRAGMENT_PREFIX, type PlannedCopy } from './copy-state'
 
 /** How long a new tab waits for the plan. The browser may throttle the tab that sends it. */

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { compareNaturally } from '../../../std/natural-order'
-import { Button } from '../../base/button'
+import { Button } from '../../base/controls/button'
 import { confirmAndDrain } from '../../commands/machines/confirm-drain'
 import { setZonePower } from '../../commands/machines/zone-power'
 import { useSession } from '../../session/owners/contexts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readHead } from '../../base/text-file'
+import { readHead } from '../../base/sharing/text-file'
 import { isDump } from './dropped-dump'
 import { parseDump } from './parse-dump'
 

@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { useStore } from 'zustand'
 import { describeRules, openRules } from '../../../../lessons/exam/class-rules'
-import { Button } from '../../../base/button'
+import { Button } from '../../../base/controls/button'
 import { formatCount } from '../../../base/words'
 import type { ClassRecord } from './class-record'
 import type { RulesEntry } from './entries'

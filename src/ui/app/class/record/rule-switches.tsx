@@ -1,5 +1,5 @@
 import { type ClassRules, exclusionOf } from '../../../../lessons/exam/class-rules'
-import { Toggle } from '../../../base/toggle'
+import { Toggle } from '../../../base/controls/toggle'
 import type { ClassRecord } from './class-record'
 import type { RulesEntry } from './entries'
 

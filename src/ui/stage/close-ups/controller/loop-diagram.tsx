@@ -1,6 +1,6 @@
 import { Check, CornerDownRight, CornerRightUp, EqualNot } from 'lucide-react'
 import { actorTitle } from '../../../../explain/stories/actors'
-import { Unbroken } from '../../../base/unbroken'
+import { Unbroken } from '../../../base/controls/unbroken'
 import { capitalize } from '../../../base/words'
 import type { Gap } from '../../../kinds/cluster/gaps'
 import { viewsOf } from '../../../kinds/cluster/views'

@@ -1,9 +1,9 @@
 // The students who have joined a class in this browser. Each has a seat, and stored work of their own.
-import { CODE_LENGTH, randomCode } from '../../class/code'
-import { type Membership, parseMembership } from '../../class/membership'
-import { isPlainObject } from '../../std/plain-object'
+import { CODE_LENGTH, randomCode } from '../../../class/code'
+import { type Membership, parseMembership } from '../../../class/membership'
+import { isPlainObject } from '../../../std/plain-object'
+import { readSetting, writeSetting } from '../saved-data'
 import { studentScope } from './class-mode'
-import { readSetting, writeSetting } from './saved-data'
 
 const KEY_LENGTH = 26
 

@@ -2,7 +2,7 @@
 import { userEvent } from '@testing-library/user-event'
 import { tinykeys } from 'tinykeys'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { typedText } from '../../testing/page/typed-text'
+import { typedText } from '../../../testing/page/typed-text'
 import { TypingGuard } from './typing-guard'
 
 beforeEach(() => void vi.useFakeTimers())

@@ -1,5 +1,5 @@
-import { attachMetaName, attachTokenParameter } from '../../lab/host/attachment'
-import { hasQueryFlag } from './trim-link'
+import { attachMetaName, attachTokenParameter } from '../../../lab/host/attachment'
+import { hasQueryFlag } from '../sharing/trim-link'
 
 /** The query parameter with which the page of `kubarium attach` starts the simulator instead. */
 export const simulatorParameter = 'simulator'

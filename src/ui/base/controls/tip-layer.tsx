@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { Tooltip, TooltipTriggerStateContext } from 'react-aria-components/Tooltip'
-import { onLongPress } from './long-press'
+import { onLongPress } from '../input/long-press'
 
 /**
  * How long the pointer must hover before a tooltip opens, in real milliseconds. Once one is open,

@@ -1,6 +1,6 @@
 // A long press is a touch screen's right click and hover. Safari on an iPad sends no `contextmenu`
 // for it, so the page detects it in every browser.
-import { distance } from './rect'
+import { distance } from '../rect'
 
 const LONG_PRESS_MS = 450
 /** How far a finger may move before the press counts as a drag. */

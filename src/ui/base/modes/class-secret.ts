@@ -1,8 +1,8 @@
 // The secret that makes a tab the teacher's page of `kubarium class`.
-import { teacherFragmentPrefix } from '../../class/teacher-link'
+import { teacherFragmentPrefix } from '../../../class/teacher-link'
+import { storageKey } from '../saved-data'
+import { trimLink } from '../sharing/trim-link'
 import { studentScope } from './class-mode'
-import { storageKey } from './saved-data'
-import { trimLink } from './trim-link'
 
 /** The secret from the link, for a browser that blocks `sessionStorage`. */
 let linkedSecret: string | undefined

@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react'
-import { Button } from './button'
+import { Button } from '../controls/button'
 
 interface Props {
   /** The name of the wrapped component, as the subject of the error message: `The stage`. */

@@ -1,4 +1,4 @@
-import { hasQueryFlag } from './trim-link'
+import { hasQueryFlag } from '../sharing/trim-link'
 
 /**
  * Whether this document is the player: player.html, or the main page with `?embed`. The player

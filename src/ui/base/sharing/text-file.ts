@@ -1,5 +1,10 @@
 // Reads the text files that the user drops or picks.
-import { type DecodedText, type DecodeFailure, decodeHead, decodeText } from '../../std/decode-text'
+import {
+  type DecodedText,
+  type DecodeFailure,
+  decodeHead,
+  decodeText,
+} from '../../../std/decode-text'
 
 export type ChosenFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>
 

@@ -4,6 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { createStore, setMany } from 'idb-keyval'
 import { afterEach, expect, it, vi } from 'vitest'
+import { writeSetting } from '../saved-data'
 import {
   findMembership,
   membershipFor,
@@ -11,7 +12,6 @@ import {
   scopeOf,
   writeMembership,
 } from './class-members'
-import { writeSetting } from './saved-data'
 import { setTabStudent, takeTabStudent } from './tab-student'
 
 afterEach(() => {
@@ -24,9 +24,9 @@ afterEach(() => {
 async function workOf(scope: string) {
   history.replaceState(null, '', `/?class=${scope}`)
   vi.resetModules()
-  const { readSetting } = await import('./saved-data')
-  const { allRuns } = await import('../session/runs/storage')
-  const { proofsOf, readProofs } = await import('../session/runs/proofs')
+  const { readSetting } = await import('../saved-data')
+  const { allRuns } = await import('../../session/runs/storage')
+  const { proofsOf, readProofs } = await import('../../session/runs/proofs')
   await readProofs('healthy-pods-no-site')
   return {
     progress: readSetting('progress'),
@@ -38,7 +38,7 @@ async function workOf(scope: string) {
 it('CL14 keeps the seat and the work of a student of 719c7fdf, and starts the next one empty', async () => {
   const file = path.join(
     import.meta.dirname,
-    '../../testing/stored/testdata/719c7fdf/class/student.json',
+    '../../../testing/stored/testdata/719c7fdf/class/student.json',
   )
   const saved = JSON.parse(fs.readFileSync(file, 'utf8'))
   for (const [key, value] of Object.entries<string>(saved.localStorage))

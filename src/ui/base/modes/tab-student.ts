@@ -1,6 +1,7 @@
 // Which student a tab belongs to. On a shared computer, each new tab has to ask.
+
+import { readSetting, storageKey } from '../saved-data'
 import { classParameter } from './class-mode'
-import { readSetting, storageKey } from './saved-data'
 
 /** The choice lasts for reloads, and with `isNavigating` also for the tab's next page. */
 export function setTabStudent(scope: string, isNavigating = false): void {

@@ -1,6 +1,6 @@
 import { Check, Copy } from 'lucide-react'
 import { useState } from 'react'
-import { Button } from './button'
+import { Button } from '../controls/button'
 import { copyText } from './clipboard'
 
 interface Props {

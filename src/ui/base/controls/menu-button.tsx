@@ -1,7 +1,7 @@
 import type { LucideIcon } from 'lucide-react'
 import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
-import { lazyComponent } from './lazy-component'
-import { isFocusedByPointer } from './modality'
+import { isFocusedByPointer } from '../input/modality'
+import { lazyComponent } from '../loading/lazy-component'
 
 const MenuList = lazyComponent(() => import('./menu-list'))
 
