@@ -112,6 +112,19 @@ test('App, in light', async ({ browser }) => {
   await saveScreenshot(playground.page, 'app-light')
 })
 
+test('a larger app heals beside its manifest, in light', async ({ browser }) => {
+  const playground = await open(browser, 'light')
+  const { page } = playground
+  await playground.apply(cinema.yaml)
+  await playground.advance('2m')
+  await visit(playground, 'http://cinema.example.com/')
+  await powerOff(playground, 'worker-2')
+  await playground.advance('6m')
+  await page.mouse.move(0, 0)
+  await page.waitForTimeout(DOTS_MS)
+  await page.screenshot({ path: path.join(directory, 'rows-light.png'), animations: 'disabled' })
+})
+
 test('What if?, in light', async ({ browser }) => {
   const page = await browser.newPage({ viewport })
   await page.goto('/#lesson=make-it-survive')
