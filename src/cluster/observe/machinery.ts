@@ -140,7 +140,10 @@ function processFacts(machine: Machine | undefined, name: string): ProcessFacts 
   const code = process.exited.value ?? 0
   const hasFailed = code !== 0 && !signalCodes.includes(code)
   const willRestart = status !== 'running' && isRestartPending(machine, process.name)
-  return { isRunning, startedAt, endedAt, hasFailed, willRestart }
+  const kubelet = status === 'running' ? undefined : programOf<Kubelet>(machine, 'kubelet')
+  const { node, pods } = (kubelet?.inspect() ?? {}) as { node?: string; pods?: string[] }
+  const lacksStaticPod = pods?.includes(`kube-system/${name}-${node}`) === false
+  return { isRunning, startedAt, endedAt, hasFailed, willRestart, lacksStaticPod }
 }
 
 /** A process belongs to a systemd unit, or else to a pod in kube-system. */

@@ -29,6 +29,8 @@ export interface ProcessFacts {
   readonly hasFailed: boolean
   /** Whether systemd or the kubelet is going to start it again. */
   readonly willRestart: boolean
+  /** Whether it has exited, and the machine's running kubelet has no static pod for it. */
+  readonly lacksStaticPod: boolean
 }
 
 /** The latest run of a container. */

@@ -41,6 +41,10 @@ export function outlookOf(context: DiagnosisContext, id: string, name: string): 
   const failsToStart =
     hasFailed && (isRefused || (endedAt < startedAt + startupTime && startedAt > settledAt()))
   const isInPod = name !== 'kubelet' && name !== 'runtime'
-  const isDue = willRestart || (isInPod && now < endedAt + restartTime)
+  const isRemoved =
+    name === 'kube-proxy'
+      ? !context.objects.get('DaemonSet', 'kube-system/kube-proxy')
+      : process.lacksStaticPod
+  const isDue = willRestart || (isInPod && !isRemoved && now < endedAt + restartTime)
   return !failsToStart && isDue ? 'returning' : 'down'
 }

@@ -15,6 +15,7 @@ const gapMax = seconds(2)
 const phaseTones = {
   'no quorum': 'bad',
   'API unreachable': 'bad',
+  'no leader': 'bad',
   electing: 'warn',
   'taking over': 'warn',
   unnoticed: 'bad',
@@ -75,8 +76,10 @@ function labelOf({ type, state, cause, wait, counts, pod }: Entry, objects: Obje
       return ['no quorum']
     case 'electing':
       return ['electing']
-    case 'takeover':
     case 'noLeader':
+    case 'noLease':
+      return ['no leader']
+    case 'takeover':
       return ['taking over']
     case 'podsLost':
       if (cause.fate === 'stopping') return ['stopping']

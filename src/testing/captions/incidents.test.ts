@@ -29,6 +29,16 @@ function start(manifest: string, spec: Partial<ClusterSpec> = {}) {
     c,
     runner,
     result,
+    /** Types a line, and returns the distinct results of the following seconds. */
+    type(line: string, durationSeconds: number) {
+      c.inject('test', () => c.cluster.type({ session: 'a', line }))
+      const results = new Set<string>()
+      for (let i = 0; i < 10 * durationSeconds; i++) {
+        c.advance(seconds(0.1))
+        results.add(result())
+      }
+      return [...results].join('\n')
+    },
     phases: () => incidents().phases.map(({ label }) => label),
     history: () =>
       narration.inspect(
@@ -224,4 +234,14 @@ it('reports a dead master, a lost quorum, and a deleted pod', () => {
     expect.stringContaining('has no quorum'),
     'no quorum',
   ])
+})
+
+it('promises a restart for an edited manifest, but not for a removed one', () => {
+  const { type, result, phases } = start(webDeployment('web', 1))
+  const path = '/etc/kubernetes/manifests/kube-scheduler.yaml'
+  const edited = type(`ssh master-1 sed -i s/100m/110m/ ${path}`, 40)
+  expect(edited).toContain('takes over')
+  expect(edited).not.toContain('No working master')
+  type(`ssh master-1 mv ${path} /root`, 3)
+  expect([result(), phases().at(-1)]).toEqual([expect.stringMatching(/^No working/), 'no leader'])
 })
