@@ -1,5 +1,6 @@
 // What the user did, and which entries of the diagnosis that has touched.
 import type { Node, Pod } from '../../api/generated/core-v1'
+import { controllerOf } from '../../api/object'
 import { isAlarm, isFromFault, machineOf, originOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import type { CauseStep } from '../../sim/causes'
@@ -135,6 +136,13 @@ export class Action {
     this.from = this.to = step.time
     this.step = step
     this.earlier = earlier
+  }
+
+  /** Whether the user has deleted a pod that has a controller. */
+  get hasDeletedReplica(): boolean {
+    return this.changesBy('deleted').some(
+      ({ object }) => object.kind === 'Pod' && controllerOf(object),
+    )
   }
 
   changesBy(...verbs: readonly Verb[]): readonly Change[] {

@@ -45,7 +45,7 @@ function incidentOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Ou
   if (workloads[0] && workloads.every(isRemoved)) return undefined
   // Visits can go on failing for a moment after the pods are back.
   const time = after(Math.max(to, visits.last?.startedAt ?? 0) - from)
-  const isReplaced = action.changesBy('deleted').some(({ object }) => object.kind === 'Pod')
+  const isReplaced = action.hasDeletedReplica
   return {
     headline: isHelped ? `Recovered ${time}, with your help.` : `Healed ${time}.`,
     details: [

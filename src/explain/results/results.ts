@@ -169,7 +169,9 @@ export class Results {
       step.time > last.step.time + commandPauseMax &&
       this.#problems.some(isScheduled) &&
       this.#problems.every((one) => isScheduled(one) || one.state !== 'waiting')
-    const action = last?.isOpen && !isIdle ? last : this.#begin(step)
+    // An incident that has ended isn't the result of a later input.
+    const isHealed = last?.incident?.harm.length === 0 && !last.command && !this.#hitPods[0]
+    const action = last?.isOpen && !isIdle && !isHealed ? last : this.#begin(step)
     action.step = step
     action.outcome = undefined
     return action
@@ -240,7 +242,11 @@ export class Results {
     const isRepaired = changed.some(({ id }) => stateBefore(id) === 'stuck')
     const problems = action.problemsIn({ entries: changed })
     if (!isRepaired && !problems[0]) return action
-    const isAftermath = step.time < action.to + aftermathMax && !problems.some(isScheduled)
+    // Once a deleted pod has been replaced, its workload's next problem has another cause.
+    const isReplaced =
+      action.incident?.harm.length === 0 && !action.command && action.hasDeletedReplica
+    const isAftermath =
+      !isReplaced && step.time < action.to + aftermathMax && !problems.some(isScheduled)
     const next = isAftermath || this.#problems.some(isObstacle) ? action : this.#begin(step)
     next.isOpen = true
     next.laterVisits = new VisitTally()

@@ -245,3 +245,13 @@ it('promises a restart for an edited manifest, but not for a removed one', () =>
   type(`ssh master-1 mv ${path} /root`, 3)
   expect([result(), phases().at(-1)]).toEqual([expect.stringMatching(/^No working/), 'no leader'])
 })
+
+it('keeps a healed incident out of the next result', () => {
+  const { c, type, result } = start(webDeployment('web', 3))
+  const pod = firstPod(c).metadata.name
+  type(
+    `kubectl delete pod ${pod}; kubectl rollout status deploy/web; sleep 0.5; kubectl scale deploy/web --replicas=4`,
+    20,
+  )
+  expect(result()).toMatch(/^Scaled/)
+})
