@@ -136,11 +136,13 @@ export function deliveryVerdict(
       isBroken || (context.once(cutPeers).size > 0 && own.some((one) => linkTo([machine], one)))
     )
   }
-  for (const machine of outdated.filter((one) => !current.includes(one) && misroutes(one))) {
+  const all = outdated.filter(misroutes)
+  for (const machine of all) {
     const access = apiAccess(context, context.machine(machine)!)
+    if (access && current.includes(machine)) continue
     const source = access?.source ?? machineSource(machine)
     verdicts.push(
-      access?.state === 'waiting' ? access : stuck({ type: 'staleRules', machine }, source),
+      access?.state === 'waiting' ? access : stuck({ type: 'staleRules', machine, all }, source),
     )
   }
   const verdict = withAllDead(verdicts)

@@ -85,6 +85,8 @@ function labelOf({ type, state, cause, wait, counts, pod }: Entry, objects: Obje
       if (cause.fate === 'stopping') return ['stopping']
       if (cause.fate === 'returning') return ['starting']
       return counts?.reportedReady ? ['unnoticed'] : ['waiting for', ...cause.machines]
+    case 'staleRules':
+      return ['waiting for', ...cause.all]
     case 'storage':
       return ['waiting for', 'a volume']
   }

@@ -49,6 +49,7 @@ function stillRunning({ entries }: Diagnosis, { objects, machinery }: Facts): st
     )
     .flatMap((entry) => objects.podsOn(machineOf(entry)))
     .filter((pod) => pod.metadata.deletionTimestamp && isMovable(pod) && machinery?.runs(pod))
+    .filter(({ status }) => status.conditions?.some(({ type }) => type === 'DisruptionTarget'))
   const nodes = [...new Set(pods.map(({ spec }) => spec.nodeName ?? ''))]
   if (!nodes[0]) return undefined
   return `${machineNames(nodes)} still ${nodes[1] ? 'run' : 'runs'} ${formatCount(pods.length, 'pod')} that Kubernetes has evicted.`

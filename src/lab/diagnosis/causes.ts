@@ -453,9 +453,11 @@ const referenceCauses = {
     'dead endpoint',
     `${dead.stranger ? `Some requests reach ${dead.stranger}, which has a pod's old address on ${dead.machine}` : `Requests still go to ${dead.all ? `pods on ${names(dead.all, 'worker')}` : `a pod on ${dead.machine}`}, and those fail`}. ${dead.isRemoved ? `That ends${(!dead.all && when) || ` when ${dead.all ? 'their endpoints are' : 'its endpoint is'} removed`}` : `Nothing can remove ${dead.all ? 'their endpoints' : 'its endpoint'}`}.`,
   ],
-  staleRules: ({ machine }: On) => [
+  staleRules: ({ machine, all }: On & { all: Names }) => [
     'outdated rules',
-    `Some requests fail, because ${machine} still sends them to pods that it can't reach.`,
+    all.length > 1
+      ? `Requests fail when ${names(all, 'worker')} follow their outdated Service rules.`
+      : `Some requests fail, because ${machine} still sends them to pods that it can't reach.`,
   ],
   lateRules: ({ machine }: On) => [
     'outdated rules',

@@ -255,3 +255,11 @@ it('keeps a healed incident out of the next result', () => {
   )
   expect(result()).toMatch(/^Scaled/)
 })
+
+it('names every worker with outdated rules, and calls no deleted pod evicted', () => {
+  const { type, result } = start(webDeployment('web', 3))
+  type('kubectl delete daemonset kube-proxy -n kube-system', 3)
+  expect(result()).toContain("isn't running")
+  expect(type('kubectl delete pods --all', 10)).not.toContain('evicted')
+  expect(result()).toContain('worker-1, worker-2, and worker-3 follow their outdated')
+})
