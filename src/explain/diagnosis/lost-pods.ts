@@ -35,6 +35,7 @@ export function lostPodVerdict(context: DiagnosisContext, pod: Pod, trouble: Ver
     wanted: 1,
     machines: [machine],
     isRunning,
+    lacksKubelet: isRunning && context.machinery?.process(machine, 'kubelet')?.isRunning === false,
     fate,
   } as const
   const source = trouble.source ?? machineSource(machine)

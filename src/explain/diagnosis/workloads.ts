@@ -56,6 +56,7 @@ export function podsVerdict(wanted: number, findings: readonly PodFinding[]): Ve
     cause: {
       ...cause,
       count: lost.length,
+      lacksKubelet: lost.every((one) => one.lacksKubelet),
       wanted: total,
       machines,
       isRunning,

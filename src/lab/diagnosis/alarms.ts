@@ -135,6 +135,7 @@ function lostPodsText(group: readonly Entry[], now: Micros): string {
     count: sum('count'),
     wanted: sum('wanted'),
     machines,
+    lacksKubelet: causes.every((one) => one.lacksKubelet),
     isStaggered,
     hasOtherTrouble,
   }

@@ -175,6 +175,8 @@ interface LostFigures {
   readonly machines: Names
   /** Whether their containers still run, as on a machine that is only cut off. */
   readonly isRunning: boolean
+  /** True if they run, and can still serve, while their kubelet doesn't. */
+  readonly lacksKubelet?: boolean
   readonly fate: Fate
   /** True if another pod isn't ready either, so that “1 of 3” would mislead. */
   readonly hasOtherTrouble?: boolean
@@ -190,7 +192,8 @@ function lostText(figures: LostFigures, first: string): string {
   const isShare = !figures.hasOtherTrouble && fate !== 'tied'
   const some = isShare ? `${count} of ${Math.max(count, wanted)} pods` : formatCount(count, 'pod')
   const which = wanted === 1 && count === 1 ? 'The pod' : some
-  const lost = `${which} ${pluralize(count, 'is')} ${isRunning ? 'out of reach' : 'lost'} on ${where}`
+  const state = figures.lacksKubelet ? 'running without a kubelet' : 'out of reach'
+  const lost = `${which} ${pluralize(count, 'is')} ${isRunning ? state : 'lost'} on ${where}`
   const [it, them] = count === 1 ? ['Its pod is', 'it'] : ['Its pods are', 'them']
   const texts: { readonly [key in Fate]: string } = {
     unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
@@ -217,7 +220,7 @@ const workloadCauses = {
   podsLost: (figures: LostFigures, when: string) => [
     figures.fate === 'unconfirmed'
       ? `waits for ${names(figures.machines, 'worker')}`
-      : `${figures.count} ${figures.isRunning ? 'out of reach' : 'lost'}`,
+      : `${figures.count} ${figures.lacksKubelet ? 'without kubelet' : figures.isRunning ? 'out of reach' : 'lost'}`,
     lostText(figures, when),
   ],
   reconciling: ({ controller }: { controller: string }) => [
