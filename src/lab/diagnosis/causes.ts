@@ -295,7 +295,7 @@ const schedulingCauses = {
   ],
   tooLittle: (need: { resource: string; requested: string; free: string }) => [
     `asks too much ${need.resource}`,
-    `A pod's request for ${need.resource} is ${need.requested}, but no node has more than ${need.free} left.`,
+    `A pod's request for ${need.resource} is ${need.requested}, but no node that it can use has more than ${need.free} left.`,
   ],
   noNodeLabel: ({ label }: { label: string }) => [
     'no node matches',
