@@ -178,8 +178,7 @@ export class Narration {
     if (!isRestored) return
     const context = this.#context
     context.index.replace(context.facts.objects())
-    const text =
-      "etcd has other data now, such as a restored snapshot. Changes that aren't in it are lost."
+    const text = "etcd's data was deleted or replaced. Anything that isn't in its new data is lost."
     context.add({ tone: 'warn', reason: 'Restored', mark: 'recovery', text, isUndiagnosed: true })
   }
 
