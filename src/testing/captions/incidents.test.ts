@@ -263,3 +263,10 @@ it('names every worker with outdated rules, and calls no deleted pod evicted', (
   expect(type('kubectl delete pods --all', 10)).not.toContain('evicted')
   expect(result()).toContain('worker-1, worker-2, and worker-3 follow their outdated')
 })
+
+it('says that pods keep running without their kubelet', () => {
+  const { c, type, result } = start(webDeployment('web', 3))
+  expect(type('ssh worker-1 systemctl stop kubelet', 3)).toContain('running without a kubelet')
+  c.advance(minutes(6))
+  expect(result()).toContain('that Kubernetes has evicted')
+})
