@@ -37,9 +37,11 @@ function LockedOut() {
   const repair = hasBinding
     ? `set subject clusterrolebinding ${ADMINS}`
     : `create clusterrolebinding ${ADMINS} --clusterrole=cluster-admin`
+  // The page's own list ends with the lockout, so it may still have a deleted binding.
+  const fallback = hasBinding ? ' (or create that binding, if it is gone)' : ''
   const detail = spec.hosted
     ? 'A hosted cluster has no super-admin.conf. Go back in the timeline to undo the change.'
-    : `The user in super-admin.conf bypasses RBAC, so type: ssh ${master} ${SUPER_ADMIN_KUBECTL} ${repair} --group=${ADMINS}`
+    : `The user in super-admin.conf bypasses RBAC, so type: ssh ${master} ${SUPER_ADMIN_KUBECTL} ${repair} --group=${ADMINS}${fallback}`
   const text = 'The administrator is locked out.'
   return <Offer id="locked-out" rank="task" tone="bad" text={text} detail={detail} />
 }

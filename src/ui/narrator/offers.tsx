@@ -9,7 +9,7 @@ import { setDialog } from '../commands/dialog-state'
 import { useSession } from '../session/owners/contexts'
 import { timeOf } from '../session/owners/session'
 import { useLab } from '../session/sources/hooks'
-import { Offer } from '../session/view/offer'
+import { Offer, offersStore } from '../session/view/offer'
 import type { Notice } from '../session/view/ui-state'
 import { applyFailureStore } from '../session/work/apply-failure'
 
@@ -27,12 +27,16 @@ export function ApplyFailureOffer() {
   const session = useSession()
   const failedAt = useMemo(() => (failure ? timeOf(session) : 0), [session, failure])
   const isOld = useLab((lab) => (lab?.report?.actedAt ?? 0) > failedAt + SECOND, [failedAt])
+  // A remedy that repeats the Apply comes first, also if it was found before the Apply had ended.
+  const hasRemedy = offersStore.use((all) =>
+    [...all.values()].some(({ id, tone }) => id === 'remedies' && tone === 'bad'),
+  )
   if (!failure) return null
   const action = { label: 'Show error', run: failure.show }
   return (
     <Offer
       id="apply-failure"
-      rank={isOld ? 'guide' : 'task'}
+      rank={isOld || hasRemedy ? 'guide' : 'task'}
       tone="bad"
       text={failure.sentence}
       action={action}

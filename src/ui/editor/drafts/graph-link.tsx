@@ -112,12 +112,17 @@ function publishDrafts(
   let timer: ReturnType<typeof setTimeout> | undefined
   let reads = Promise.resolve()
   let isOpen = true
-  let previous: readonly Draft[] = []
+  /** Each edited tab's latest drafts, so that a syntax error doesn't remove its objects from the app. */
+  const latest = new Map<string, { readonly text: string; readonly drafts: readonly Draft[] }>()
   const readText = async (text: string, isActive: boolean) => {
     const options = { client, defaultNamespace: kubectlNamespace(session) }
-    if (!isActive) return readDrafts(text, options)
-    previous = await readDrafts(text, { ...options, previous })
-    return previous
+    const { active } = tabsStore(page).getState()
+    const last = isActive
+      ? latest.get(active)
+      : [...latest.values()].find((one) => one.text === text)
+    const found = await readDrafts(text, { ...options, previous: last?.drafts ?? [] })
+    if (isActive) latest.set(active, { text, drafts: found })
+    return found
   }
   const readDirectory = directoryDrafts(session, readText)
   const read = async () => {
@@ -141,7 +146,6 @@ function publishDrafts(
   }
   const subscriptions = [
     tabsStore(page).subscribe((state, before) => {
-      if (state.active !== before.active) previous = []
       if (activeTab(state).text !== activeTab(before).text) schedule()
     }),
     chartsStore(page.run).subscribe(
