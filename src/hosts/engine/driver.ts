@@ -282,6 +282,7 @@ export class Driver {
   enter<T>(input: Action, action: () => T): T | undefined {
     let result: T | undefined
     this.guard(() => {
+      this.#clock.pacer.isResting = false
       this.recorder?.flush()
       this.journal.record(input)
       this.cluster.sim.injectInput('command' in input ? 'lab.command' : 'client.request', () => {
@@ -347,10 +348,13 @@ export class Driver {
     this.#taskLoop.next()
   }
 
-  #skipsUpdate(): boolean {
+  /** Lets the pacer rest with the cluster. Returns whether this slice needs no update of the state. */
+  #updateRest(): boolean {
     const { now, causes } = this.cluster.sim
     const isRealTime = this.#activity === 'steady' && this.#clock.pacer.speed === 1
-    return isRealTime && this.#rest.skipsUpdate(now, causes.lastId + this.journal.inputs.length)
+    const skips = this.#rest.skipsUpdate(now, causes.lastId + this.journal.inputs.length)
+    this.#clock.pacer.isResting = isRealTime && this.#rest.isResting
+    return isRealTime && skips
   }
 
   #runSlice(): void {
@@ -370,7 +374,7 @@ export class Driver {
     // The clock may pause after this slice, so a beat or a step's status can't wait for the interval.
     const hasNews = steps !== this.cluster.stepStatuses || auto !== this.#clock.auto?.state
     const force = hasNews && this.#activity !== 'replaying'
-    if (force || !this.#skipsUpdate()) this.states.publish({ intervalMs, force })
+    if (!this.#updateRest() || force) this.states.publish({ intervalMs, force })
     if (this.#activity !== 'replaying') {
       // Before a sleep there may be no further slice, so the captions can't wait for the interval.
       this.guard(() => this.captions.publish(this.cluster.sim.now, waitMs === 0 ? intervalMs : 0))

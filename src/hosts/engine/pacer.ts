@@ -74,6 +74,8 @@ const reachedShareMin = 0.8
 export class Pacer {
   /** The speed that the host has reached lately. Undefined unless it is too slow for the chosen one. */
   reachedSpeed: number | undefined
+  /** If true, every sleep is the longest, because no client is waiting for the next event. */
+  isResting = false
   readonly #sim: PacedSimulation
   readonly #wallMs: () => number
   readonly #isBlocked: () => boolean
@@ -144,16 +146,17 @@ export class Pacer {
     this.#measure(this.#speed)
     const elapsedMs = this.#wallMs() - this.#anchorWallMs
     const target = this.#anchorTime + Math.floor(elapsedMs * 1000 * this.#speed)
+    const sleepMs = this.isResting ? sleepMaxMs : sleepMinMs
     if (!this.#run(target, sliceEndMs)) {
-      // The simulation can't keep up with the chosen speed. Keep at most `sleepMinMs` of the
+      // The simulation can't keep up with the chosen speed. Keep at most `sleepMs` of the
       // backlog and drop the rest, because an overloaded host never sleeps.
-      if (target - this.#sim.now > sleepMinMs * 1000 * this.#speed) this.#anchor(sleepMinMs)
+      if (target - this.#sim.now > sleepMs * 1000 * this.#speed) this.#anchor(sleepMs)
       return 0
     }
     const next = this.#sim.nextEventTime
     if (next === undefined) return sleepMaxMs
     const wait = (next - target) / (1000 * this.#speed)
-    return Math.min(sleepMaxMs, Math.max(isUserWaiting ? urgentSleepMinMs : sleepMinMs, wait))
+    return Math.min(sleepMaxMs, Math.max(isUserWaiting ? urgentSleepMinMs : sleepMs, wait))
   }
 
   #measure(speed: number): void {

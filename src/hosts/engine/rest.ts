@@ -1,12 +1,13 @@
-import { type Micros, millis, seconds } from '../../sim/time'
+import { type Micros, seconds } from '../../sim/time'
 
 /** A cluster is at rest once it has had no input and no recorded step for this long. */
 const quietMin = seconds(3)
-/** Updates follow the virtual clock's halves of a second, so that the shown seconds tick evenly. */
-const restInterval = millis(500)
+/** Updates follow the virtual clock's seconds, so that the shown clock ticks evenly. */
+const restInterval = seconds(1)
 
 /** Thins out the periodic updates while only the clock and the counts of requests change. */
 export class Rest {
+  isResting = false
   #activityCount = -1
   #activeAt: Micros = 0
   #interval = 0
@@ -17,6 +18,7 @@ export class Rest {
     this.#activityCount = activityCount
     const before = this.#interval
     this.#interval = Math.floor(now / restInterval)
-    return now - this.#activeAt >= quietMin && this.#interval === before
+    this.isResting = now - this.#activeAt >= quietMin
+    return this.isResting && this.#interval === before
   }
 }

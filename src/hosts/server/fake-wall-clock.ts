@@ -1,7 +1,8 @@
-import type { Auto } from '../../explain/beats/auto'
 import type { LearnerClock, StepPacing } from '../../lessons/bot/plays'
 import { type Micros, millis } from '../../sim/time'
 import type { Driver } from '../engine/driver'
+
+type Auto = ReturnType<Driver['createAuto']>
 
 /** The most wall time between two of Auto's plans. */
 const tickMs = 200

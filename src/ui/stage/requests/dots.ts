@@ -3,12 +3,15 @@ import type { RequestCount, RequestResult } from '../../../lab/traffic/requests'
 
 /** The longest time that a dot takes for its leg. It doesn't depend on the leg's latency. */
 export const TRAVEL_MS = 2600
-/** The minimum interval between two dots to the same destination: just below that of updates at rest. */
+/** The minimum interval between two dots to the same destination. */
 const INTERVAL_MS = 430
+/** At rest, an update has a whole second's requests, so a further dot starts this much later. */
+const DELAY_MS = 500
 const DOTS_MAX = 60
 
 export interface Dot {
   readonly leg: RequestResult
+  /** Negative while it waits for its start. */
   ageMs: number
 }
 
@@ -36,32 +39,41 @@ export class Dots {
   }
 
   /**
-   * Adds at most one dot for each leg whose total has grown. The first request of an idle leg is
+   * Adds dots for the legs whose totals have grown in `spanMs`. The first request of an idle leg is
    * exempt from the interval, so that a single request shows beside a stream. `ageOf` returns a new
    * dot's age in milliseconds, or undefined for a leg that isn't drawn.
    */
-  sample(counts: readonly RequestCount[], ageOf: (leg: RequestCount) => number | undefined): void {
+  sample(
+    counts: readonly RequestCount[],
+    ageOf: (leg: RequestCount) => number | undefined,
+    spanMs = 0,
+  ): void {
     const tallies = new Map<string, Tally>()
-    const grown: { readonly tally: Tally; readonly isSingle: boolean }[] = []
+    const grown: { readonly tally: Tally; readonly growth: number; readonly isSingle: boolean }[] =
+      []
     for (const count of counts) {
       const key = keyOf(count)
       const before = this.#tallies.get(key)
       const growth = Math.max(0, count.total - (before?.count.total ?? 0))
       const tally = { count, skipped: (before?.skipped ?? 0) + growth }
       tallies.set(key, tally)
-      if (growth > 0) grown.push({ tally, isSingle: growth === 1 && !before?.count.recent })
+      if (growth > 0) grown.push({ tally, growth, isSingle: growth === 1 && !before?.count.recent })
     }
     this.#tallies = tallies
-    for (const { tally, isSingle } of grown.sort((a, b) => b.tally.skipped - a.tally.skipped)) {
-      if (this.#dots.length >= DOTS_MAX) return
-      const leg = tally.count
-      const ageMs = ageOf(leg)
-      if (ageMs === undefined || ageMs >= TRAVEL_MS) continue
-      const isNear = (dot: Dot) =>
-        destinationOf(dot.leg) === destinationOf(leg) && Math.abs(dot.ageMs - ageMs) < INTERVAL_MS
-      if (!isSingle && this.#dots.some(isNear)) continue
-      this.#dots.push({ leg, ageMs })
-      tally.skipped = 0
+    for (const delayMs of spanMs > DELAY_MS ? [0, DELAY_MS] : [0]) {
+      for (const { tally, isSingle, growth } of grown.sort(
+        (a, b) => b.tally.skipped - a.tally.skipped,
+      )) {
+        if (this.#dots.length >= DOTS_MAX) return
+        const leg = tally.count
+        const ageMs = (ageOf(leg) ?? Number.POSITIVE_INFINITY) - delayMs
+        if (ageMs >= TRAVEL_MS || (tally.skipped === 0 && growth === 1)) continue
+        const isNear = (dot: Dot) =>
+          destinationOf(dot.leg) === destinationOf(leg) && Math.abs(dot.ageMs - ageMs) < INTERVAL_MS
+        if (!isSingle && this.#dots.some(isNear)) continue
+        this.#dots.push({ leg, ageMs })
+        tally.skipped = 0
+      }
     }
   }
 

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import type { LabState } from '../../../lab/state'
-import type { RequestResult } from '../../../lab/traffic/requests'
+import type { RequestCount, RequestResult } from '../../../lab/traffic/requests'
 import { distance, type Point, type Rect } from '../../base/rect'
 import { useSession } from '../../session/owners/contexts'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
@@ -78,10 +78,11 @@ function useDots(isDrawn: (leg: RequestResult) => boolean): Dots {
     const isStepped = speed === 0 && before.speed === 0
     if (isStepped) dots.advance(Math.abs(time - before.time) / 1000)
     if (requests === before.requests || prefersReducedMotion()) return
-    dots.sample(requests ?? [], (leg) => {
+    const ageOf = (leg: RequestCount) => {
       if (isBusy || !isDrawn(leg)) return undefined
       return isStepped ? (time - leg.lastAt) / 1000 : 0
-    })
+    }
+    dots.sample(requests ?? [], ageOf, speed === 1 ? (time - before.time) / 1000 : 0)
   })
   useEffect(() => {
     let before: LabState = { ...lab.get()!, requests: undefined }
@@ -121,8 +122,9 @@ function cutAt(points: readonly Point[], cut: Point): readonly Point[] {
   return [...points.filter((point) => distance(point, end) > distance(cut, end)), cut]
 }
 
-/** Returns the dot at `progress` (0 to 1). Undefined once it has arrived. */
+/** Returns the dot at `progress` (0 to 1). Undefined before its start, and once it has arrived. */
 function dotAt(stretches: readonly Stretch[], progress: number): Dot | undefined {
+  if (progress < 0) return undefined
   const total = stretches.reduce((sum, { length }) => sum + length, 0)
   let rest = progress * Math.max(PACED_LENGTH_MIN, total)
   for (const { points, length, ...look } of stretches) {

@@ -72,8 +72,11 @@ export function DotCanvas({ nextFrame }: Props) {
   useEffect(frames.wake)
   useEffect(() => {
     const unsubscribers = [store.subscribe(frames.paintNow), lab.subscribe(frames.wake)]
+    const inputs = ['pointermove', 'pointerdown', 'keydown']
+    for (const type of inputs) addEventListener(type, frames.noteInput, true)
     return () => {
       frames.stop()
+      for (const type of inputs) removeEventListener(type, frames.noteInput, true)
       for (const unsubscribe of unsubscribers) unsubscribe()
     }
   }, [frames, store, lab])

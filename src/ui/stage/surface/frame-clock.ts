@@ -1,5 +1,7 @@
 /** A dot moves two or three pixels in this time. A frame waits for the display after it. */
 const PAUSE_MS = 25
+/** Every third frame is enough for a page that the user hasn't touched for a while. */
+const IDLE = { pauseMs: 42, afterMs: 15_000 }
 const PAUSE_MAX_MS = 250
 /** A frame that comes this long after its pause is late. */
 const LATE_MS = 50
@@ -9,6 +11,7 @@ export class FrameClock {
   #pauseMs = PAUSE_MS
   #timer: ReturnType<typeof setTimeout> | undefined
   #request = 0
+  #touchedAt = performance.now()
   readonly #paint: (at: number) => boolean
 
   /** `paint` returns whether another frame must follow. */
@@ -24,6 +27,10 @@ export class FrameClock {
     if (this.#timer === undefined) this.paintNow()
   }
 
+  readonly noteInput = (): void => {
+    this.#touchedAt = performance.now()
+  }
+
   stop(): void {
     clearTimeout(this.#timer)
     cancelAnimationFrame(this.#request)
@@ -36,7 +43,8 @@ export class FrameClock {
       this.stop()
       const now = performance.now()
       const pauseMs = this.#pauseMs * (now - dueAt > LATE_MS ? 1.5 : 0.8)
-      this.#pauseMs = Math.min(PAUSE_MAX_MS, Math.max(PAUSE_MS, pauseMs))
+      const pauseMinMs = now - this.#touchedAt > IDLE.afterMs ? IDLE.pauseMs : PAUSE_MS
+      this.#pauseMs = Math.min(PAUSE_MAX_MS, Math.max(pauseMinMs, pauseMs))
       if (!this.#paint(at)) return
       this.#timer = setTimeout(() => this.#requestFrame(now + this.#pauseMs), this.#pauseMs)
     })
