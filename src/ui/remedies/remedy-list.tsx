@@ -38,7 +38,8 @@ export default function RemedyList() {
   // Such a remedy comes before the failed Apply, whose own button only shows the error.
   const fixesApply = obstacles.some(({ remedy }) => remedy?.appliesAgain)
   // A remedy for an app that starts or works follows its result.
-  const isUrgent = stop || (!isMinor && (fixesApply || !report || report.tone === 'bad'))
+  const isSettled = isMinor || (!canFix && fixed.length > 0)
+  const isUrgent = stop || (!isSettled && (fixesApply || !report || report.tone === 'bad'))
   const content = (
     <ul className="divide-y divide-line">
       {obstacles.map((obstacle) => (
