@@ -16,6 +16,9 @@ import { type Action, UserActions } from './user-actions'
 const slowSkip = seconds(30)
 const goalLimits = [slowSkip, minutes(10)]
 
+/** A step is long after a skip, or after the beats of one pod's start. */
+const longStepBeatsMin = 8
+
 /** Deferred beats also wait for the controllers to act on the last object. */
 const lastSyncs = millis(100)
 
@@ -72,8 +75,8 @@ export class Auto {
   #goal: { readonly beganAt: Micros; readonly since: Micros } | undefined
   /** The open action's line, and the wall time until which it holds the clock. */
   #line = { wording: '', untilMs: 0 }
-  /** The start of the step in which Auto has skipped since the user's latest input. */
-  #skippedInStep: Micros | undefined
+  /** What Auto has done in the open step since the user's latest input. */
+  #inStep: { readonly beganAt: Micros; beatCount: number; hasSkipped?: true } | undefined
   #state: AutoState = {}
 
   constructor(sources: AutoSources) {
@@ -120,7 +123,7 @@ export class Auto {
     const phase = this.#phase
     this.#phase = phase.type === 'standBy' ? { ...phase, requested } : this.#play(wallMs, requested)
     this.#line.untilMs = 0
-    this.#skippedInStep = undefined
+    this.#inStep = undefined
     if (request.type === 'interrupt') return
     for (const { action } of this.#waits()) action.isWatched = request.type === 'watch'
     const step = this.#step()
@@ -170,6 +173,7 @@ export class Auto {
     if (pace.type === 'hold' || wallMs < this.#line.untilMs) {
       const untilMs = pace.type === 'hold' ? wallMs + pace.durationMs : this.#line.untilMs
       const beat = pace.type === 'hold' ? this.#beats.shift(now) : this.#state.beat
+      if (this.#inStep && pace.type === 'hold') this.#inStep.beatCount++
       // A line shows the situation, so its time counts toward the next skip's lead.
       const sinceMs = pace.type === 'hold' ? untilMs : phase.sinceMs
       this.#phase = { type: 'hold', heldAt: now, untilMs, sinceMs, requested: phase.requested }
@@ -226,7 +230,7 @@ export class Auto {
     const step = this.#step()
     const commandCount = step ? this.#sources.commandCount() : 0
     this.#phase = { ...pace, action: this.#actions.latest, commandCount }
-    this.#skippedInStep = step?.beganAt
+    if (this.#inStep) this.#inStep.hasSkipped = true
     this.#publish({ wait: { ...this.#describe(pace.wait), state: 'skipping', from } })
     return { speed: pace.speed, untilMs: Number.POSITIVE_INFINITY }
   }
@@ -257,9 +261,14 @@ export class Auto {
       step: step && {
         beganAt: step.beganAt,
         hasOpenGoal,
-        hasSkipped: this.#skippedInStep === step.beganAt,
+        isLong: this.#isLong(step),
       },
     })
+  }
+
+  #isLong({ beganAt }: StepStatus): boolean {
+    if (this.#inStep?.beganAt !== beganAt) this.#inStep = { beganAt, beatCount: 0 }
+    return this.#inStep.hasSkipped ?? this.#inStep.beatCount >= longStepBeatsMin
   }
 
   /** The open step of a lesson. Undefined outside a lesson. */

@@ -8,7 +8,7 @@ export const holdMs = 700
 const repeatHoldMs = 500
 /** How long the situation is shown before its wait is skipped. */
 export const leadMs = 3000
-/** A lesson step's later skips are brisker, because the learner already knows that the clock jumps. */
+/** A long step's skips come sooner and are faster, because the learner has seen the situation. */
 const later = { leadMs: 300, speedFactor: 2 }
 const skipMs = 4000
 const skipSpeedMin = 10
@@ -48,7 +48,7 @@ export interface PaceFacts {
   readonly request?: 'wait' | 'goal' | undefined
   /** The open step of a lesson. Undefined outside a lesson. */
   readonly step?:
-    | { readonly beganAt: Micros; readonly hasOpenGoal: boolean; readonly hasSkipped?: boolean }
+    | { readonly beganAt: Micros; readonly hasOpenGoal: boolean; readonly isLong?: boolean }
     | undefined
 }
 
@@ -70,7 +70,7 @@ export function planPace(facts: PaceFacts): Pace {
   const { now, beats, quietMs, request, step } = facts
   const [pending] = beats
   if (pending) {
-    const durationMs = pending.isRepeat || step?.hasSkipped ? repeatHoldMs : holdMs
+    const durationMs = pending.isRepeat || step?.isLong ? repeatHoldMs : holdMs
     return now >= (nextStop(beats) ?? 0) ? { type: 'hold', durationMs } : { type: 'play' }
   }
   if (step?.hasOpenGoal === false || (facts.skipsWaits === 'never' && request !== 'goal')) {
@@ -79,9 +79,9 @@ export function planPace(facts: PaceFacts): Pace {
   const wait = nextWait(facts)
   if (!wait) return { type: 'play' }
   if (!request && !isSkippedUnasked(wait, facts)) return { type: 'play', wait }
-  const skipsInMs = (step?.hasSkipped ? later.leadMs : leadMs) - quietMs
+  const skipsInMs = (step?.isLong ? later.leadMs : leadMs) - quietMs
   if (request !== 'wait' && skipsInMs > 0) return { type: 'play', wait, skipsInMs }
-  const factor = step?.hasSkipped ? later.speedFactor : 1
+  const factor = step?.isLong ? later.speedFactor : 1
   const speed = factor * Math.max(skipSpeedMin, Math.round((wait.until - now) / (skipMs * 1000)))
   const speedMax =
     wait.type === 'goal' ? goalSpeedMax : wait.isOpenEnded ? openEndedSpeedMax : speed
