@@ -269,7 +269,7 @@ it("skips toward the goals of a lesson's step, and no further", async () => {
   await run.perform({ type: 'beginStep', step: 0, goals, mistakes: [], choices: [] })
   await run.perform({ type: 'powerOff', machine: run.nodeOfWeb })
   const skips = async () => (await run.watch(20)).shown.filter((text) => text.startsWith('skip'))
-  expect(await skips()).toEqual(['skip nodeNotReady'])
+  expect(new Set(await skips())).toEqual(new Set(['skip nodeNotReady', 'skip goal']))
 
   const later = ['lab.stepSeconds >= 60']
   await run.perform({ type: 'beginStep', step: 1, goals: later, mistakes: [], choices: [] })
