@@ -20,6 +20,7 @@ it.each([
   [['test', '.'], 'it is a directory'],
   [['test', 'a.md', '--seeds', '0'], '--seeds must be a whole number'],
   [['test', 'a.md', '--pause', '3'], '--pause must be a duration'],
+  [['test', 'a.md', '--learner', '--quick'], 'leave out --quick'],
   [['test', 'a.md', '--fast'], "Unknown option '--fast'"],
 ])('refuses %j', async (args, message) => {
   const result = lessonCommand(args, directory)
@@ -36,4 +37,12 @@ it('prints each problem with its file and line, without control characters', asy
     expect.stringMatching(/^a\.md:3: Unknown section " \[1mBold"/),
   ])
   expect(process.exitCode).toBe(1)
+})
+
+it("prints a learner's wait under Auto, which is shorter than the cluster's", async () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {})
+  const step = '## Wait\n### Do\n```sh\nsleep 60\n```\n- Done `lab.stepSeconds >= 60`\n'
+  fs.writeFileSync(path.join(directory, 'wait.md'), `# T\n### Start: single\n${step}`)
+  await lessonCommand(['test', 'wait.md', '--learner'], directory)
+  expect(log).toHaveBeenCalledWith(expect.stringMatching(/^ +1\d s +1\d s {2}Wait$/))
 })

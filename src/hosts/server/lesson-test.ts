@@ -60,6 +60,8 @@ function reportEvent(file: string, event: BotEvent, isVerbose: boolean): void {
 export async function testLessonFiles(args: readonly string[], cwd: string): Promise<void> {
   const { values, positionals: files } = parseArguments(args, testFlags)
   if (files.length === 0) throw new UsageError('lesson test takes at least one file')
+  if (values.learner && values.quick)
+    throw new UsageError('--learner plays no mistakes, so leave out --quick')
   const seeds = parseSeeds(values)
   const pause = parsePause(String(values.pause))
   const lessons = files.map((file) => ({ file, text: readLessonFile(file, cwd) }))

@@ -52,8 +52,9 @@ function harmText({ flaw, harm, seconds, isLasting, loss, experiment }: Evidence
 
 function effectText(evidence: Evidence): string {
   const { title, placement } = evidence.experiment
-  const dependsOnPlace = evidence.flaw === 'shared directory' || evidence.flaw === 'stuck rollout'
-  const place = placement && dependsOnPlace ? `, and the scheduler prefers ${placement}` : ''
+  const dependsOnPlacement =
+    evidence.flaw === 'shared directory' || evidence.flaw === 'stuck rollout'
+  const place = placement && dependsOnPlacement ? `, and the scheduler prefers ${placement}` : ''
   return `If ${title}${place}: ${harmText(evidence)}`
 }
 
