@@ -25,16 +25,50 @@ function watchClock(clock: HTMLElement): void {
   }).observe(clock, { attributes: true })
 }
 
+/** `page.route` doesn't see the request for a shared worker's script, so a server holds it back. */
+async function serveWithoutEngine() {
+  const engine = new EventEmitter()
+  const released = once(engine, 'release')
+  const host = await startStaticHost(dist, {
+    onRequest: ({ file }) => (file.includes('engine.worker-') ? released : undefined),
+  })
+  return { ...host, releaseEngine: () => engine.emit('release') }
+}
+
+test("a first visit's power button acts before the engine has loaded, and the engine agrees", async ({
+  page,
+}) => {
+  const { origin, close, releaseEngine } = await serveWithoutEngine()
+  const playground = new Playground(page)
+  const narrator = page.getByTestId('narrator')
+  const expectOnlyWorkerOff = async () => {
+    await expect(playground.machine('worker-3')).toHaveAttribute('data-power', 'off')
+    await expect(page.locator('[data-testid="machine"][data-power="off"]')).toHaveCount(1)
+    await expect(narrator).toContainText('worker-3 is off, but its Node is still Ready.')
+  }
+  try {
+    await playground.goto(`${origin}/`, { isFirstVisit: true })
+    // The build records this machine last, so an earlier recording's traces would show.
+    await page.getByRole('button', { name: 'Power off worker-3' }).click()
+    await expectOnlyWorkerOff()
+    await expect(narrator).toContainText('The clock starts when the simulator has loaded.')
+    await expect(page.locator('button[aria-busy="true"]')).toHaveCount(0)
+
+    await page.getByRole('button', { name: /^Pause/ }).click()
+    await expect(narrator).toContainText('Your action runs next.')
+    releaseEngine()
+    await expect(narrator).toContainText('1 of 3 pods is lost on worker-3')
+    await expectOnlyWorkerOff()
+  } finally {
+    close()
+  }
+})
+
 test('a new cluster is drawn before its engine has loaded, and early clicks take effect', async ({
   page,
   browser,
 }) => {
-  const engine = new EventEmitter()
-  const released = once(engine, 'release')
-  // `page.route` doesn't see the request for a shared worker's script.
-  const { origin, close } = await startStaticHost(dist, {
-    onRequest: ({ file }) => (file.includes('engine.worker-') ? released : undefined),
-  })
+  const { origin, close, releaseEngine } = await serveWithoutEngine()
   const playground = new Playground(page)
   const status = page.getByTestId('status')
   try {
@@ -58,7 +92,7 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
     })
 
     await test.step('the engine reaches the drawn cluster, and runs the clicks', async () => {
-      engine.emit('release')
+      releaseEngine()
       const { embedded, reached } = await moments
       expect(reached).toEqual(embedded)
       await expect(playground.machine('worker-3')).toHaveAttribute('data-power', 'off')

@@ -65,6 +65,33 @@ test('an input that has waited reaches the engine first, and its result follows 
   expect(states.at(-1)?.machines.at(-1)?.power).toBe('off')
 })
 
+test('only the first input shows its recorded effect, and the engine still runs each', async () => {
+  const effects = ['worker-1', 'master-1'].map((machine, index) => ({
+    command: { type: 'powerOff', machine } as const,
+    state: { traceHash: `effect ${index}` },
+  }))
+  const { client } = open({ ...booted, effects })
+  const hashes: string[] = []
+  client.lab.subscribe(({ traceHash }) => hashes.push(traceHash))
+
+  const results = effects.map(({ command }) => client.lab.command([command]))
+  expect(hashes).toEqual([booted.state.traceHash, 'effect 0'])
+  await Promise.all(results)
+  const { machines } = await client.lab.state()
+  expect(machines.filter(({ power }) => power === 'off')).toHaveLength(2)
+})
+
+test('Auto is configured before an input that has waited', async () => {
+  const { client, startEngine } = open({ ...booted, state: { ...booted.state, speed: 1 } })
+  const engine: Engine = startEngine.mock.results[0]!.value.lab
+  const [pace, command] = [vi.spyOn(engine, 'pace'), vi.spyOn(engine, 'command')]
+
+  const result = client.lab.command([{ type: 'powerOff', machine: 'worker-1' }])
+  client.lab.pace({ type: 'configure', holdsBeats: true, skipsWaits: 'always' })
+  await result
+  expect(pace).toHaveBeenCalledBefore(command)
+})
+
 test('closing ends the calls that wait', async () => {
   const { client } = open(booted)
   const [run, response] = [client.lab.run(), client.transport.send(node)]

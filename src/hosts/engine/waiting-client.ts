@@ -1,7 +1,10 @@
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { AbortSignalLike, Transport } from '../../client/transport'
+import type { LabCommand } from '../../lab/commands/commands'
 import { type CallKind, type LabChannel, labMethods } from '../../lab/lab'
 import { inspectionKey, type Moment } from '../../lab/runs/moment'
+import type { LabState } from '../../lab/state'
+import { jsonEqual } from '../../std/json-equal'
 import type { EngineClient } from './client'
 import { delayTransport, watchAfter } from './delayed-transport'
 import type { Downloader } from './download/downloader'
@@ -28,8 +31,11 @@ export class WaitingClient implements EngineClient {
   readonly whenLive: Promise<EngineClient>
   /** Called whenever a client changes the cluster or runs its clock. */
   onInput: (() => void) | undefined
-  /** Called if the first input has to wait for the engine. */
-  onWait: (() => void) | undefined
+  /** Called for each input that has to wait for the engine, with its effect if that was recorded. */
+  onWait: ((effect: LabState | undefined) => void) | undefined
+  readonly #listeners = new Set<(state: LabState) => void>()
+  /** The state after the first input. Undefined unless the moment has that input's effect. */
+  #effect: LabState | undefined
   readonly #startEngine: () => EngineClient
   readonly #openedMs = performance.now()
   readonly #whenStarted: Promise<EngineClient>
@@ -123,6 +129,7 @@ export class WaitingClient implements EngineClient {
         return !this.#isLive && key in inspections ? inspections[key] : delayed.inspect(request)
       },
       command: async (commands) => {
+        if (!this.#isLive && !this.#hasInput) this.#findEffect(commands)
         const isPause = commands.every((command) => command.type === 'speed' && command.speed === 0)
         if (!isPause || !this.#isAtMoment) return delayed.command(commands)
         return commands.map(() => ({ ok: true, time: this.moment.past.time }))
@@ -136,8 +143,13 @@ export class WaitingClient implements EngineClient {
         delayed.observe(what)
       },
       subscribe: (listener) => {
-        if (!this.#isLive) listener(this.moment.state)
-        return subscribe((lab) => lab.subscribe(listener))
+        if (!this.#isLive) listener(this.#effect ?? this.moment.state)
+        this.#listeners.add(listener)
+        const unsubscribe = subscribe((lab) => lab.subscribe(listener))
+        return () => {
+          this.#listeners.delete(listener)
+          unsubscribe()
+        }
       },
       subscribeCaptions: (listener) => {
         if (!this.#isLive) listener(this.moment.captions)
@@ -148,9 +160,17 @@ export class WaitingClient implements EngineClient {
     }
   }
 
+  #findEffect(commands: readonly LabCommand[]): void {
+    const { state, effects } = this.moment
+    const recorded = effects?.find(({ command }) => jsonEqual([command], commands))
+    this.#effect = recorded && { ...state, ...recorded.state }
+  }
+
   /** Both `then`s match those of a request, so the engine receives calls and requests in order. */
   #forward(call: LabCall): Promise<unknown> {
-    return this.#engineFor(labMethods[call.method])
+    // Auto must be on before an input that has waited, or it wouldn't pace that input's effects.
+    const isAutoSetting = call.method === 'pace' && call.args[0].type === 'configure'
+    return (isAutoSetting ? this.#whenStarted : this.#engineFor(labMethods[call.method]))
       .then(({ lab }) => lab)
       .then((lab) => invoke(lab, call))
   }
@@ -159,8 +179,10 @@ export class WaitingClient implements EngineClient {
   #engineFor(kind: CallKind): Promise<EngineClient> {
     if (kind === 'read') this.prepare()
     if (kind === 'input' && !this.#isClosed) {
-      if (!this.#isLive && !this.#hasInput) this.onWait?.()
+      const effect = this.#hasInput ? undefined : this.#effect
       this.#hasInput = true
+      if (effect) for (const listener of this.#listeners) listener(effect)
+      if (!this.#isLive) this.onWait?.(effect)
       this.#start()
       this.onInput?.()
     }

@@ -8,16 +8,18 @@ import { Worker } from 'node:worker_threads'
 import type { KubeObject } from '../../api/object'
 import type { Transport } from '../../client/transport'
 import type { LabChannel } from '../../lab/lab'
-import type { Moment } from '../../lab/runs/moment'
+import type { Moment, RecordedEffect } from '../../lab/runs/moment'
 import type { RunHistory } from '../../lab/runs/run'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import type { LabState } from '../../lab/state'
 import { stories } from '../../lessons/catalog'
 import { deployDemo } from '../../lessons/demo/deploy'
 import { parseLesson } from '../../lessons/format/parse-lesson'
 import { formatDuration, send } from '../../lessons/play/send'
 import { playStart, specForStart } from '../../lessons/play/start'
 import type { RecordedStory } from '../../lessons/recorded-story'
+import { jsonEqual } from '../../std/json-equal'
 import { EngineLink, labOver, transportOver } from '../engine/link'
 
 /** The kinds that the stage draws by default. All kinds would be four times as large. */
@@ -61,6 +63,8 @@ async function withEngine<T>(
   worker.on('message', (message) => link.receive(message))
   worker.on('error', ({ message }) => link.fail(message))
   const start: Start = (spec, past) => {
+    // A worker resumes its last cluster if that has gone through `past`, so replace that cluster first.
+    if (past) link.post({ type: 'start', spec, speed: 0 })
     link.post({ type: 'start', spec, speed: 0, past })
     return labOver(link)
   }
@@ -81,7 +85,7 @@ export function recordBoots(
     }
     const { spec, captions } = boots[demoBoot]!
     const demo = await recordDemo(start(spec, untilNodesReady(captions)), transportOver(link))
-    return { boots, demo }
+    return { boots, demo: { ...demo, effects: await recordPowerButtons(demo, start) } }
   })
 }
 
@@ -121,6 +125,22 @@ async function recordDemo(lab: LabChannel, transport: Transport): Promise<Moment
     (kind !== 'Deployment' && kind !== 'ReplicaSet' && labels?.['k8s-app'] === 'kube-dns')
   const objects = moment.objects.filter(isDrawn)
   return { ...moment, objects, inspections: {}, responses: {} }
+}
+
+/** Replays the moment once for each node, and powers that node off. */
+async function recordPowerButtons(moment: Moment, start: Start): Promise<RecordedEffect[]> {
+  const effects: RecordedEffect[] = []
+  for (const { id, role } of moment.state.machines) {
+    if (role !== 'master' && role !== 'worker') continue
+    const lab = start(moment.spec, moment.past)
+    const command = { type: 'powerOff', machine: id, how: 'abrupt' } as const
+    await send(lab, command)
+    const changed = Object.entries((await lab.moment())!.state).filter(
+      ([field, value]) => !jsonEqual(value, moment.state[field as keyof LabState]),
+    )
+    effects.push({ command, state: Object.fromEntries(changed) })
+  }
+  return effects
 }
 
 async function recordStory(source: RecordedStory['source'], start: Start): Promise<RecordedStory> {

@@ -1,6 +1,8 @@
 // Recorded states of a run, which the page can show without waiting for a replay.
+
 import type { KubeObject } from '../../api/object'
 import type { ApiResponse } from '../../client/request'
+import type { LabCommand } from '../commands/commands'
 import type { Caption } from '../explanations/caption'
 import type { Story, StoryAnchor } from '../explanations/story'
 import type { Inspection, InspectRequest } from '../inspections/inspection'
@@ -24,6 +26,14 @@ export interface Moment {
   readonly responses: { readonly [path: string]: ApiResponse | undefined }
   /** What the plan's anchor had caused by then. Undefined without an anchor. */
   readonly story: Story | undefined
+  /** What the likely first commands do to this moment. Only the build records them, for the demo. */
+  readonly effects?: readonly RecordedEffect[]
+}
+
+export interface RecordedEffect {
+  readonly command: LabCommand
+  /** The fields that the command changes at once, before any object can change. */
+  readonly state: Partial<LabState>
 }
 
 /** The moments that an engine records as its clock passes them. */

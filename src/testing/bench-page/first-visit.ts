@@ -75,6 +75,8 @@ async function timeSlowVisit({ browser, dist }: Context, { address }: Visit) {
       return {
         'first-picture': picture,
         'first-click': await timeOf(`${secondWorker}[data-power="off"]`),
+        // The build has recorded that click's effect. The first failed visit needs the page's own engine.
+        'first-failed-visit': await timeOf('.failure-cross'),
       }
     }
     const [ready, pod] = await Promise.all([timeOf(readyMachine), runFirstPod(page)])

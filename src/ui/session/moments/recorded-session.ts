@@ -16,7 +16,10 @@ export async function openMoment(page: Page, moment: Moment, startEngine = page.
   const { spec, past } = moment
   const engine = new WaitingClient(moment, () => startEngine(spec, { past, speed: 0 }))
   const isFromBuild = moment.kinds !== undefined
-  if (!isFromBuild) engine.onWait = () => notifyWhileReplaying(page, engine.whenLive)
+  engine.onWait = () => {
+    engine.onWait = undefined
+    if (!isFromBuild) notifyWhileReplaying(page, engine.whenLive)
+  }
   const parts = { hasPast: true, loadingStatus: isFromBuild ? trackLoading(engine) : undefined }
   const session = Object.assign(openWaitingSession(page, engine, parts), { recording: engine })
   reflectOtherKinds(session)

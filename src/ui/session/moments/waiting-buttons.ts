@@ -1,7 +1,7 @@
 import type { WaitingClient } from '../../../hosts/engine/waiting-client'
 
-/** Sets `aria-busy` on each button whose input waits for the engine, until the engine has it. */
-export function markWaitingButtons(engine: WaitingClient): void {
+/** Returns a function that sets `aria-busy` on the button that was just pressed, until the engine is live. */
+export function trackPressedButton(engine: WaitingClient): () => void {
   const marked = new Set<Element>()
   /** An action may load its code first, so a button counts as pressed until the next click or key. */
   let pressed: Element | null = null
@@ -10,15 +10,14 @@ export function markWaitingButtons(engine: WaitingClient): void {
   }
   const types = ['click', 'keydown']
   for (const type of types) addEventListener(type, onEvent, true)
-  engine.onInput = () => {
-    if (!pressed) return
-    pressed.setAttribute('aria-busy', 'true')
-    marked.add(pressed)
-  }
   const finish = () => {
-    engine.onInput = undefined
     for (const type of types) removeEventListener(type, onEvent, true)
     for (const button of marked) button.removeAttribute('aria-busy')
   }
   engine.whenLive.then(finish, finish)
+  return () => {
+    if (!pressed) return
+    pressed.setAttribute('aria-busy', 'true')
+    marked.add(pressed)
+  }
 }
