@@ -7,10 +7,7 @@ import type {
 import { useSession } from '../owners/contexts'
 import { shareStructure } from '../sources/structural-sharing'
 
-/**
- * How often an inspection is polled. Polling pauses while the page is hidden or the lab's state doesn't
- * change.
- */
+/** The shortest time between two polls. Each follows a change of the lab's state on a visible page. */
 const POLL_INTERVAL_MS = 250
 
 /** Polls the engine. Undefined until the first response, or if the request's target doesn't exist. */
@@ -30,6 +27,7 @@ export function useInspections<T>(requests: readonly InspectRequest[]): Results<
   useEffect(() => {
     let closed = false
     let busy = false
+    let pause: ReturnType<typeof setTimeout> | undefined
     let polledVersion: number | undefined
     const poll = async () => {
       const { version } = lab
@@ -41,9 +39,12 @@ export function useInspections<T>(requests: readonly InspectRequest[]): Results<
       const value = (await Promise.all(
         (JSON.parse(key) as InspectRequest[]).map(inspect),
       )) as Results<T>
-      busy = false
       clearTimeout(expiry)
       if (closed) return
+      pause = setTimeout(() => {
+        busy = false
+        void poll()
+      }, POLL_INTERVAL_MS)
       setLatest((old) => {
         if (old.key !== key) return { key, value }
         const shared = shareStructure(old.value, value)
@@ -53,11 +54,14 @@ export function useInspections<T>(requests: readonly InspectRequest[]): Results<
     // A recorded moment may need a replay to respond. Meanwhile, another moment's result would be false.
     const expiry = setTimeout(() => setLatest({ key }), POLL_INTERVAL_MS)
     void poll()
-    const timer = setInterval(() => void poll(), POLL_INTERVAL_MS)
+    const unsubscribe = lab.subscribe(poll)
+    document.addEventListener('visibilitychange', poll)
     return () => {
       closed = true
       clearTimeout(expiry)
-      clearInterval(timer)
+      clearTimeout(pause)
+      unsubscribe()
+      document.removeEventListener('visibilitychange', poll)
     }
   }, [engine, lab, key])
   return latest.key === key ? latest.value : undefined
