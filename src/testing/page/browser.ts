@@ -113,7 +113,10 @@ Object.assign(globalThis, {
 Object.assign(navigator, { locks: new LocksFixture() })
 Object.assign(Element.prototype, { scrollIntoView() {}, scrollTo() {}, setPointerCapture() {} })
 Object.assign(Range.prototype, { getBoundingClientRect: () => new DOMRect() })
-Object.assign(HTMLCanvasElement.prototype, { getContext: () => null })
+Object.assign(HTMLCanvasElement.prototype, {
+  getContext: () => null,
+  transferControlToOffscreen: () => ({ getContext: () => null }),
+})
 Object.defineProperties(HTMLElement.prototype, {
   clientWidth: { value: elementSize.width },
   offsetWidth: { value: elementSize.width },

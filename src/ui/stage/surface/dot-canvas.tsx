@@ -57,7 +57,10 @@ export function DotCanvas({ nextFrame }: Props) {
     const last = lastFrame.current
     const view = store.getState()
     const [x, y, zoom] = view.transform
-    const frame = nextFrame(last.isMoving ? Math.min(STEP_MAX_MS, at - last.at) : 0, zoom)
+    const frame = nextFrame(
+      last.isMoving ? Math.min(STEP_MAX_MS, Math.max(0, at - last.at)) : 0,
+      zoom,
+    )
     const area = frame.dots.length > 0 ? areaFor(frame, view, last.area) : undefined
     lastFrame.current = { at, isMoving: frame.isMoving, area }
     const cleared = area ?? last.area
@@ -114,24 +117,29 @@ function areaFor(
   return { x, y, width, height }
 }
 
+/** A canvas can hand over its pixels only once. */
+const offscreenCanvases = new WeakMap<HTMLCanvasElement, OffscreenCanvas>()
+
 /** Places the canvas, and returns its empty context, which measures in screen pixels. */
 function clearCanvas(canvas: HTMLCanvasElement, { x, y, width, height }: Rect) {
   const ratio = canvasRatio(canvas)
   const [pixelWidth, pixelHeight] = [Math.ceil(width * ratio), Math.ceil(height * ratio)]
-  if (canvas.width !== pixelWidth || canvas.height !== pixelHeight) {
-    canvas.width = pixelWidth
-    canvas.height = pixelHeight
+  const pixels = offscreenCanvases.get(canvas) ?? canvas.transferControlToOffscreen()
+  offscreenCanvases.set(canvas, pixels)
+  if (pixels.width !== pixelWidth || pixels.height !== pixelHeight) {
+    pixels.width = pixelWidth
+    pixels.height = pixelHeight
   }
   const place = `left: ${x}px; top: ${y}px; width: ${width}px; height: ${height}px;`
   if (canvas.style.cssText !== place) canvas.style.cssText = place
-  const ctx = canvas.getContext('2d')
+  const ctx = pixels.getContext('2d')
   ctx?.setTransform(pixelWidth / width, 0, 0, pixelHeight / height, 0, 0)
   ctx?.clearRect(0, 0, width, height)
   return ctx
 }
 
 function paintFrame(
-  ctx: CanvasRenderingContext2D,
+  ctx: OffscreenCanvasRenderingContext2D,
   { dots, trails = [], covered = [] }: DotFrame,
   { zoom, surface }: { readonly zoom: number; readonly surface: string },
 ): void {

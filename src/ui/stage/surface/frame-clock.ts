@@ -1,7 +1,7 @@
 /** A dot moves two or three pixels in this time. A frame waits for the display after it. */
 const PAUSE_MS = 25
 /** Every third frame is enough for a page that the user hasn't touched for a while. */
-const IDLE = { pauseMs: 42, afterMs: 15_000 }
+const IDLE = { pauseMs: 49, afterMs: 15_000 }
 const PAUSE_MAX_MS = 250
 /** A frame that comes this long after its pause is late. */
 const LATE_MS = 50
@@ -39,14 +39,21 @@ export class FrameClock {
   }
 
   #requestFrame(dueAt: number): void {
-    this.#request ||= requestAnimationFrame((at) => {
-      this.stop()
-      const now = performance.now()
-      const pauseMs = this.#pauseMs * (now - dueAt > LATE_MS ? 1.5 : 0.8)
-      const pauseMinMs = now - this.#touchedAt > IDLE.afterMs ? IDLE.pauseMs : PAUSE_MS
-      this.#pauseMs = Math.min(PAUSE_MAX_MS, Math.max(pauseMinMs, pauseMs))
-      if (!this.#paint(at)) return
-      this.#timer = setTimeout(() => this.#requestFrame(now + this.#pauseMs), this.#pauseMs)
-    })
+    this.#request ||= requestAnimationFrame((at) => this.#runFrame(at, dueAt))
+  }
+
+  #runFrame(at: number, dueAt: number): void {
+    this.stop()
+    const now = performance.now()
+    const isIdle = now - this.#touchedAt > IDLE.afterMs
+    const pauseMs = this.#pauseMs * (now - dueAt > LATE_MS ? 1.5 : 0.8)
+    this.#pauseMs = Math.min(PAUSE_MAX_MS, Math.max(isIdle ? IDLE.pauseMs : PAUSE_MS, pauseMs))
+    if (!this.#paint(at)) return
+    const nextAt = now + this.#pauseMs
+    this.#timer = setTimeout(() => {
+      // An animation frame updates the whole page, which an `OffscreenCanvas` doesn't need.
+      if (isIdle && !document.hidden) this.#runFrame(performance.now(), nextAt)
+      else this.#requestFrame(nextAt)
+    }, this.#pauseMs)
   }
 }
