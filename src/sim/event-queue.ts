@@ -31,6 +31,11 @@ export class EventQueue<E extends QueuedEvent> {
     return this.#heap.length
   }
 
+  /** The events, in no particular order. */
+  get all(): readonly E[] {
+    return this.#heap
+  }
+
   peek(): E | undefined {
     return this.#heap[0]
   }

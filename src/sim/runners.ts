@@ -45,6 +45,10 @@ export class Continuation<T> implements Waiter<T>, Resumable {
     this.#action = action
   }
 
+  get isDead(): boolean {
+    return !this.#owner.alive
+  }
+
   settle(value: T): void {
     this.#value = value
     this.#queue.ready.push(this)
@@ -79,6 +83,10 @@ export class TaskRunner<T> implements Waiter<unknown>, Resumable {
     this.#cause = queue.causes.current
     this.#owner = owner
     this.#task = task
+  }
+
+  get isDead(): boolean {
+    return !this.#owner.alive
   }
 
   settle(value: unknown): void {

@@ -93,16 +93,19 @@ export class RunningProcess implements ProcessHandle, Owner {
    * reset, and nothing is notified.
    */
   losePower(): void {
+    this.#end('crashed')
+  }
+
+  #end(status: ProcessStatus): void {
     this.alive = false
     this.endedAt = this.#machine.sim.now
-    this.status = 'crashed'
+    this.status = status
+    this.#machine.sim.noteProcessEnd()
   }
 
   #exit(code: number, status: ProcessStatus): void {
     if (!this.alive) return
-    this.alive = false
-    this.endedAt = this.#machine.sim.now
-    this.status = status
+    this.#end(status)
     this.#machine.processVersion++
     this.#machine.sim.note(this, 'process.exit', String(code))
     const { causes } = this.#machine.sim

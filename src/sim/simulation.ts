@@ -33,8 +33,13 @@ export interface Owner {
   readonly onUncaught?: ((error: unknown) => void) | undefined
 }
 
+const noOwner: Owner = { machine: '', process: '', index: 0, alive: false }
+
+/** The average number of queued events that `noteProcessEnd` looks at. */
+const sweptEventsPerProcess = 32
+
 export interface SimEvent extends QueuedEvent {
-  readonly owner: Owner
+  owner: Owner
   readonly kind: string
   /** The id of the event that scheduled this one, for the trace. */
   readonly cause: number
@@ -92,6 +97,7 @@ export class Simulation {
   readonly #names = new Set<string>()
   readonly #byHost = new Map<string, Machine>()
   readonly #queue = new EventQueue<SimEvent>()
+  #processEndsSinceSweep = 0
   readonly #log = new TraceLog()
   readonly #ready: Resumable[] = []
   readonly #runQueue: RunQueue
@@ -195,6 +201,20 @@ export class Simulation {
   cancel(event: SimEvent): void {
     event.action = undefined
     this.#queue.remove(event)
+  }
+
+  /**
+   * Detaches dead owners from their events now and then. A distant timer would otherwise keep all
+   * of a dead process in memory. The events stay queued, so that a sweep can't change a run.
+   */
+  noteProcessEnd(): void {
+    if (++this.#processEndsSinceSweep * sweptEventsPerProcess < this.#queue.size) return
+    this.#processEndsSinceSweep = 0
+    for (const event of this.#queue.all) {
+      if (event.owner.alive) continue
+      event.owner = noOwner
+      event.action = undefined
+    }
   }
 
   /**

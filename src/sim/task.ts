@@ -3,6 +3,8 @@ export type Task<T> = Generator<Future<unknown>, T, unknown>
 
 /** Receives a future's value when the future resolves. */
 export interface Waiter<T> {
+  /** True once `settle` can have no effect, because the waiter's process has died. */
+  readonly isDead?: boolean
   settle(value: T): void
 }
 
@@ -42,7 +44,7 @@ export class Future<T> {
   addWaiter(waiter: Waiter<T>): void {
     if (this.done) waiter.settle(this.value as T)
     else if (!this.#first) this.#first = waiter
-    else if (this.#others) this.#others.push(waiter)
+    else if (this.#others) this.#others = withWaiter(this.#others, waiter)
     else this.#others = [waiter]
   }
 
@@ -50,6 +52,14 @@ export class Future<T> {
   onDone(settle: (value: T) => void): void {
     this.addWaiter({ settle })
   }
+}
+
+/** A future such as a disk's next change outlives many processes, and must not keep them in memory. */
+function withWaiter<T>(waiters: Waiter<T>[], waiter: Waiter<T>): Waiter<T>[] {
+  const isPowerOfTwo = (waiters.length & (waiters.length - 1)) === 0
+  const kept = isPowerOfTwo ? waiters.filter(({ isDead }) => !isDead) : waiters
+  kept.push(waiter)
+  return kept
 }
 
 /** Suspends the current task until the future resolves: `const value = yield* wait(future)`. */

@@ -11,6 +11,7 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type ShutdownInhibitor, shutdownInhibitorName } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
+import { whileRunning } from '../../sim/while-running'
 import type { Cri } from '../runtime/cri'
 import { admitPod } from './admission'
 import { AllocationManager } from './allocation-manager'
@@ -308,7 +309,9 @@ export class Kubelet implements Process, ShutdownInhibitor {
   #watchManifests(): void {
     const { causes } = this.#env
     const writerCause = new Future<Cause>()
-    this.#manifests.nextChange.onDone(() => writerCause.resolve(causes.current))
+    this.#manifests.nextChange.addWaiter(
+      whileRunning(this.#env, () => writerCause.resolve(causes.current)),
+    )
     this.#env.whenDone(writerCause, (cause) => {
       causes.current = cause
       const read = () => {

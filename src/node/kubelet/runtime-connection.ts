@@ -1,6 +1,7 @@
 import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
+import { whileRunning } from '../../sim/while-running'
 import { type Cri, criServiceName } from '../runtime/cri'
 
 const pollInterval: Micros = seconds(1)
@@ -29,7 +30,7 @@ export class RuntimeConnection {
       return
     }
     this.cri = cri
-    process.exited.onDone(() => this.#onDisconnect(cri))
+    process.exited.addWaiter(whileRunning(this.#env, () => this.#onDisconnect(cri)))
     this.#onUp(cri)
   }
 

@@ -4,6 +4,7 @@ import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import { reportNotice } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import { millis } from '../../../sim/time'
+import { whileRunning } from '../../../sim/while-running'
 import { textOf } from '../../../std/bytes'
 import { memoize } from '../../../std/memoize'
 import type { FileList } from '../../../userland/files/build'
@@ -128,8 +129,10 @@ export function setUpPodNetwork(
 
 /** Logs the problems of the configuration after each change, and records the change's cause. */
 export function watchCniFiles(env: ProcessEnv): void {
+  const onChange = (directory: string, action: () => void) =>
+    nextChange(env, directory).addWaiter(whileRunning(env, action))
   const watch = (directory: string): void =>
-    nextChange(env, directory).onDone(() => {
+    onChange(directory, () => {
       env.causes.addKey(settingKey(env.self.machine, 'cni'), env.causes.current)
       const reload = () => {
         if (configDirectory.startsWith(directory)) logProblems(env)
@@ -140,7 +143,7 @@ export function watchCniFiles(env: ProcessEnv): void {
   if (machineFilesIfUsed(env)) {
     logProblems(env)
     for (const directory of ['/etc/cni', '/opt/cni']) watch(directory)
-  } else nextChange(env, '/').onDone(() => watchCniFiles(env))
+  } else onChange('/', () => watchCniFiles(env))
 }
 
 function logProblems(env: ProcessEnv): void {
