@@ -61,6 +61,7 @@ export class QuiescedHeartbeat {
     if (!this.#isQuiesced) return
     this.#isQuiesced = false
     this.from.sim.links.quiesced.delete(this)
-    for (const { owner, onUnquiesce } of this.#participants) if (owner.alive) onUnquiesce()
+    for (const { owner, onUnquiesce } of this.#participants.splice(0))
+      if (owner.alive) onUnquiesce()
   }
 }

@@ -152,6 +152,8 @@ export class StreamSide implements StreamEnd {
   /** Closes this side because its machine lost power. The peer is not notified. */
   losePower(): void {
     this.open = false
+    // Dead processes would otherwise form a chain, which any one of them keeps in memory.
+    this.#other = undefined
   }
 
   fail(reason: CallFailure | 'closed'): void {

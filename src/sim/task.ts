@@ -44,22 +44,23 @@ export class Future<T> {
   addWaiter(waiter: Waiter<T>): void {
     if (this.done) waiter.settle(this.value as T)
     else if (!this.#first) this.#first = waiter
-    else if (this.#others) this.#others = withWaiter(this.#others, waiter)
-    else this.#others = [waiter]
+    else this.#addLaterWaiter(this.#first, waiter)
+  }
+
+  /** A future such as a disk's next change outlives many processes, and must not keep them in memory. */
+  #addLaterWaiter(first: Waiter<T>, waiter: Waiter<T>): void {
+    this.#others ??= []
+    const count = this.#others.push(waiter)
+    const isPowerOfTwo = (count & (count - 1)) === 0
+    if (!first.isDead && (count === 1 || !isPowerOfTwo)) return
+    this.#others = [first, ...this.#others].filter(({ isDead }) => !isDead)
+    this.#first = this.#others.shift()
   }
 
   /** Calls `settle` synchronously when the future resolves, or immediately if it already has. */
   onDone(settle: (value: T) => void): void {
     this.addWaiter({ settle })
   }
-}
-
-/** A future such as a disk's next change outlives many processes, and must not keep them in memory. */
-function withWaiter<T>(waiters: Waiter<T>[], waiter: Waiter<T>): Waiter<T>[] {
-  const isPowerOfTwo = (waiters.length & (waiters.length - 1)) === 0
-  const kept = isPowerOfTwo ? waiters.filter(({ isDead }) => !isDead) : waiters
-  kept.push(waiter)
-  return kept
 }
 
 /** Suspends the current task until the future resolves: `const value = yield* wait(future)`. */
