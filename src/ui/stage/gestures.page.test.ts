@@ -51,6 +51,17 @@ it('counts every press of a burst, undoes it at once, and offers to edit the man
   await page.shows(() => expect(editorText(page)).toBe(WEB.replace('replicas: 2', 'replicas: 1')))
 })
 
+it("doesn't offer to write the number beside a later action's result", async () => {
+  const page = await deploy()
+  await page.click(page.role('button', 'Scale web to 1'))
+  await page.shows(() => page.role('button', 'Write 1 in manifest'))
+  await page.owner.shown.engine.lab.command([
+    { type: 'advance', by: '10s' },
+    { type: 'typeLine', session: 'test', line: 'kubectl run other --image=nginx' },
+  ])
+  await page.shows(() => expect(page.roles('button', /in manifest/)).toEqual([]))
+})
+
 it("opens a pod's close-up by its magnifier, which Tab reaches", async () => {
   const page = await deploy()
   await page.press('{Shift}', page.pods()[0]!)
