@@ -17,16 +17,18 @@ async function timeBack(page: Page): Promise<number> {
   for (let round = 0; round < 3; round += 1) {
     // Let the previous step's animations end.
     await page.waitForTimeout(700)
-    const wait = button(page, 'Back').evaluate(async (back: HTMLElement, selector) => {
-      const time = () => Number(document.querySelector(selector)?.getAttribute('data-time'))
-      const [before, start] = [time(), performance.now()]
-      back.click()
-      while (!(time() < before) && performance.now() < start + 30_000) {
-        await new Promise(requestAnimationFrame)
-      }
-      await new Promise((painted) => setTimeout(painted))
-      return performance.now() - start
-    }, clock)
+    const wait = page
+      .getByRole('button', { name: /^(Back|Step back)$/ })
+      .evaluate(async (back: HTMLElement, selector) => {
+        const time = () => Number(document.querySelector(selector)?.getAttribute('data-time'))
+        const [before, start] = [time(), performance.now()]
+        back.click()
+        while (!(time() < before) && performance.now() < start + 30_000) {
+          await new Promise(requestAnimationFrame)
+        }
+        await new Promise((painted) => setTimeout(painted))
+        return performance.now() - start
+      }, clock)
     times.push(await wait)
   }
   return Math.max(...times)
