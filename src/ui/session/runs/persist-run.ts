@@ -43,7 +43,7 @@ export function persistRun(run: Run): void {
   const persister = new RunPersister(run)
   const write = () => persister.write()
   persistenceOf(run).persister = persister
-  present.onClose(setReliableInterval(present, PERSIST_INTERVAL_MS, () => persister.writeIfDue()))
+  present.onClose(setReliableInterval(present, PERSIST_INTERVAL_MS, write))
   // Persist the run when the tab is hidden, because the browser may discard a background tab
   // without any further event.
   document.addEventListener('visibilitychange', write, { signal: present.ended })
@@ -71,7 +71,6 @@ class RunPersister {
   #last: StoredRun | undefined
   #outcome: Outcome | undefined
   #isQueued = false
-  #labVersion: number | undefined
 
   constructor(run: Run) {
     const { id } = run.start
@@ -79,15 +78,6 @@ class RunPersister {
     this.#session = run.present
     this.#id = id
     if (id !== undefined) writeQueue = writeQueue.then(() => releaseOtherRuns(id))
-  }
-
-  /** A running cluster at rest sends one state a second, and has nothing to store between two. */
-  writeIfDue(): void {
-    const { lab } = this.#session
-    const state = lab.get()
-    const isRunning = state?.speed === 1 && !state.auto?.isHeld
-    if (!isRunning || lab.version !== this.#labVersion) this.write()
-    this.#labVersion = lab.version
   }
 
   write(): void {
