@@ -138,6 +138,8 @@ function clearCanvas(canvas: HTMLCanvasElement, { x, y, width, height }: Rect) {
   return ctx
 }
 
+const parsedShapes = new Map<string, Path2D>()
+
 function paintFrame(
   ctx: OffscreenCanvasRenderingContext2D,
   { dots, trails = [], covered = [] }: DotFrame,
@@ -156,12 +158,15 @@ function paintFrame(
   ctx.globalAlpha = 1
   for (const { x, y, radius, color, shape, angle = 0, isHollow } of dots) {
     const [cos, sin] = [radius * Math.cos(angle), radius * Math.sin(angle)]
-    const path = new Path2D()
-    path.addPath(new Path2D(shape), { a: cos, b: sin, c: -sin, d: cos, e: x, f: y })
-    stroke(path, surface, 2 * HALO + (isHollow ? LINE : 0))
+    const path = parsedShapes.get(shape) ?? new Path2D(shape)
+    parsedShapes.set(shape, path)
+    ctx.save()
+    ctx.transform(cos, sin, -sin, cos, x, y)
+    stroke(path, surface, (2 * HALO + (isHollow ? LINE : 0)) / radius)
     ctx.fillStyle = isHollow ? surface : color
     ctx.fill(path)
-    if (isHollow) stroke(path, color, LINE)
+    if (isHollow) stroke(path, color, LINE / radius)
+    ctx.restore()
   }
   for (const { x, y, width, height } of covered) ctx.clearRect(x, y, width, height)
 }
