@@ -1,7 +1,6 @@
 import { CircleCheck, CircleX, History, Info, Undo2 } from 'lucide-react'
 import { useEffect, useSyncExternalStore } from 'react'
 import { Button } from '../base/controls/button'
-import { SECOND } from '../base/time'
 import { activityOf } from '../kinds/activity/activity-of'
 import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
@@ -10,6 +9,7 @@ import { type Notice, noticeStore } from '../session/view/ui-state'
 import { isAccessDenied } from './access/forbidden-help'
 import { goBackBefore } from './go-back'
 import { undoAction, undoableOf, undoHistoryStore } from './undo-history'
+import { useEndTime } from './use-end-time'
 
 const SHOWN_MS = 8000
 /** How long a notice stays visible if it has a button. */
@@ -74,6 +74,7 @@ export function UndoButton() {
   const session = useSession()
   const { past, done } = undoHistoryStore.use()
   const undoable = undoHistoryStore.use(undoableOf(done?.notice))
+  const endTime = useEndTime(done)
   const log = activityOf(session)
   const input = useSyncExternalStore(log.subscribe, () =>
     log.captions().findLast(({ source }) => source === 'you'),
@@ -82,7 +83,7 @@ export function UndoButton() {
   const isOutdated =
     done &&
     input &&
-    input.time > done.time + SECOND &&
+    input.time > endTime &&
     !input.subjects.some((subject) => sameSubject(done.subject, subject))
   if (isOutdated) return null
   if (past && !session.page.isPlayer && supports(session, 'runs')) {

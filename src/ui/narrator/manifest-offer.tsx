@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { Deployment } from '../../api/generated/apps-v1'
-import { SECOND } from '../base/time'
 import { notifyDone, undoHistoryStore } from '../commands/undo-history'
+import { useEndTime } from '../commands/use-end-time'
 import { lastCountStore } from '../commands/workloads/scale'
 import { idOf } from '../kinds/graph/node-id'
 import type { Count } from '../kinds/workloads/counts'
@@ -12,19 +12,13 @@ import { Offer } from '../session/view/offer'
 import { noticeStore, notify } from '../session/view/ui-state'
 import { useFoundField } from './use-found-field'
 
-/** The page's clock can be this far behind the engine's when an action ends. */
-const CLOCK_LAG_MAX = 2 * SECOND
-
 /** After the user has scaled a workload, offers to write the number into its manifest. */
 export default function ManifestOffer() {
   const { count, notice } = lastCountStore.use()
   const isLatest = undoHistoryStore.use(({ done }) => done?.notice === notice)
   const hasOtherNotice = noticeStore.use((state) => (state.notice?.id ?? notice) !== notice)
-  const scaledAt = undoHistoryStore.use(({ done }) => done?.time ?? 0)
-  const hasOtherAction = useLab(
-    (lab) => (lab?.report?.actedAt ?? 0) > scaledAt + CLOCK_LAG_MAX,
-    [scaledAt],
-  )
+  const scaledAt = useEndTime(undoHistoryStore.use(({ done }) => done))
+  const hasOtherAction = useLab((lab) => (lab?.report?.actedAt ?? 0) > scaledAt, [scaledAt])
   if (!count || !isLatest) return null
   const key = `${idOf(count.object)} ${count.value}`
   return <CountOffer key={key} count={count} lendsAction={!hasOtherNotice && !hasOtherAction} />

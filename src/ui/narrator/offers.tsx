@@ -1,13 +1,12 @@
 // The messages that every page with a narrator has: the latest notice, a failed Apply and an outage.
 
-import { useMemo, useSyncExternalStore } from 'react'
+import { useSyncExternalStore } from 'react'
 import { currentOutage, subscribeToOutage } from '../../site/outage'
 import { hasOutageLine, outageText } from '../base/loading/outage-notice'
-import { SECOND } from '../base/time'
 import { isAccessDenied } from '../commands/access/forbidden-help'
 import { setDialog } from '../commands/dialog-state'
+import { useEndTime } from '../commands/use-end-time'
 import { useSession } from '../session/owners/contexts'
-import { timeOf } from '../session/owners/session'
 import { useLab } from '../session/sources/hooks'
 import { Offer, offersStore } from '../session/view/offer'
 import type { Notice } from '../session/view/ui-state'
@@ -24,9 +23,8 @@ export function NoticeOffer({ notice }: { readonly notice: Notice }) {
 
 export function ApplyFailureOffer() {
   const failure = applyFailureStore.use((state) => state.failure)
-  const session = useSession()
-  const failedAt = useMemo(() => (failure ? timeOf(session) : 0), [session, failure])
-  const isOld = useLab((lab) => (lab?.report?.actedAt ?? 0) > failedAt + SECOND, [failedAt])
+  const failedAt = useEndTime(failure)
+  const isOld = useLab((lab) => (lab?.report?.actedAt ?? 0) > failedAt, [failedAt])
   // A remedy that repeats the Apply comes first, also if it was found before the Apply had ended.
   const hasRemedy = offersStore.use((all) =>
     [...all.values()].some(({ id, tone }) => id === 'remedies' && tone === 'bad'),

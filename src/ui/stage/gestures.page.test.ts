@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest'
+import type { LabState } from '../../lab/state'
 import { renderPage, type TestPage } from '../../testing/page/page'
+import { SECOND } from '../base/time'
+import type { MutableSource } from '../session/sources/mutable-source'
 import { notify } from '../session/view/ui-state'
 
 const WEB = `apiVersion: apps/v1
@@ -60,6 +63,17 @@ it("doesn't offer to write the number beside a later action's result", async () 
     { type: 'typeLine', session: 'test', line: 'kubectl run other --image=nginx' },
   ])
   await page.shows(() => expect(page.roles('button', /in manifest/)).toEqual([]))
+})
+
+it("offers to write the number although the page's clock lags, as at 60×", async () => {
+  const page = await deploy()
+  const lab = page.owner.shown.lab as unknown as MutableSource<LabState>
+  const set = lab.set.bind(lab)
+  lab.set = (state) => set({ ...state, time: state.time - 5 * SECOND })
+  await page.owner.shown.engine.lab.command([{ type: 'advance', by: '1m' }])
+  await page.click(page.role('button', 'Scale web to 1'))
+  await page.until(() => expect(page.get('narrator').textContent).toContain('Scaled after'))
+  await page.shows(() => page.role('button', 'Write 1 in manifest'))
 })
 
 it("opens a pod's close-up by its magnifier, which Tab reaches", async () => {
