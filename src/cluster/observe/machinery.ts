@@ -9,6 +9,7 @@ import { type ClusterSpec, managedOf } from '../../lab/spec/spec'
 import { storageDriverOf } from '../../lab/spec/storage-driver'
 import type { Kubelet } from '../../node/kubelet/kubelet'
 import { kernelNetwork } from '../../node/network/kernel'
+import { isOnLoopback } from '../../node/runtime/network/sockets'
 import { runtimeProcess } from '../../node/runtime/runtime-kind'
 import { type Shim, shimName } from '../../node/runtime/shim'
 import type { Machine } from '../../sim/machine'
@@ -91,10 +92,10 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
       return found && { lastOutput: found.lastOutput, isGuessed: found.source === 'guessed' }
     },
     openPorts: (pod) =>
-      (sandboxOf(pod)?.sockets.all ?? []).map(({ port, protocol, service }) => ({
-        port,
-        protocol: protocol.toUpperCase(),
-        isLoopbackOnly: service?.isLoopbackOnly === true,
+      (sandboxOf(pod)?.sockets.all ?? []).map((socket) => ({
+        port: socket.port,
+        protocol: socket.protocol.toUpperCase(),
+        isLoopbackOnly: isOnLoopback(socket),
       })),
     componentListens: (pod, port) =>
       sandboxOf(pod)?.containers.some(({ component }) => component?.listens(port)) === true,

@@ -22,6 +22,7 @@ import type { ContainerOptions } from './container-options'
 import type { ConfigVolumeFiles, ContainerConfig, ContainerLimits } from './cri'
 import { createFallback } from './launch'
 import { ContainerNetwork, type NetworkOwner } from './network/container-network'
+import { isOnLoopback } from './network/sockets'
 import { containerNamespaceIds, podSysctls } from './pod-namespaces'
 import { writableLayers } from './resources/container-disk'
 import { memoryAndDisk } from './resources/machine-usage'
@@ -309,6 +310,8 @@ export class ContainerComputer implements Computer {
       return undefined
     if (this.#hasReadHostname || hasReadAddress || !this.isIdle) return undefined
     const listeners = this.#options.sockets.all.filter(({ owner }) => owner === this.#owner)
+    // A profile's ports open on the pod's address.
+    if (listeners.some(isOnLoopback)) return undefined
     const ports = listeners.map(({ port, protocol, pid }) => ({ port, protocol, pid }))
     const allocatedBytes = this.#owner.memory?.allocatedBytes ?? 0
     const accessedMounts = this.#accessedMounts ?? new Set()

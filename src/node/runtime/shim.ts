@@ -30,7 +30,7 @@ import { machineSystem } from './machine-system'
 import { cniFiles } from './network/cni'
 import { dispatchPayload } from './network/dispatch'
 import type { PodNetworkPlugin } from './network/pod-network'
-import { type Protocol, Sockets } from './network/sockets'
+import { isOnLoopback, type Protocol, Sockets } from './network/sockets'
 import { PauseComputer } from './pause-computer'
 import { ContainerCpu } from './resources/container-cpu'
 import { cpuProfileOf } from './resources/cpu-profiles'
@@ -279,7 +279,8 @@ export class Shim implements Process {
 
   listens(sandboxId: string, port: number, protocol: Protocol, onPodAddress?: boolean): boolean {
     const sandbox = this.#sandboxes.get(sandboxId)
-    if (sandbox?.sockets.at(port, protocol, sandboxId)) return true
+    const socket = sandbox?.sockets.at(port, protocol, sandboxId)
+    if (socket) return !onPodAddress || !isOnLoopback(socket)
     return this.#componentAt(sandboxId, port)?.listens(port, onPodAddress) === true
   }
 

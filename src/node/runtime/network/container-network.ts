@@ -228,7 +228,8 @@ export class ContainerNetwork implements Network {
   listen(port: number, pid: number, handlers: PortService): boolean {
     if (this.#hasEnded) return true
     const service = this.#guard(handlers, pid)
-    const { address, sandboxId, sockets, owner } = this.#deps
+    const { sandboxId, sockets, owner } = this.#deps
+    const address = service.isLoopbackOnly ? '127.0.0.1' : this.#deps.address
     const { protocol = 'tcp' } = service
     const last = this.#deps.now()
     this.opened = { first: this.opened?.first ?? last, last }

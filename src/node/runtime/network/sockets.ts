@@ -18,6 +18,9 @@ export interface Listener extends Socket {
   hasReceivedRequest?: boolean
 }
 
+/** Whether a socket refuses packets to the pod's address, also while its container is idle. */
+export const isOnLoopback = ({ address }: Socket): boolean => address === '127.0.0.1'
+
 /**
  * The listening sockets of one network namespace: a pod's, or the machine's, which its hostNetwork
  * pods share.
