@@ -60,6 +60,12 @@ const rules: readonly Rule[] = [
     ['env'],
   ],
   [
+    /couldn't add user: .*U_STRINGPREP_PROHIBITED_ERROR/,
+    'its root password has a newline or another control character',
+    'Encode it with echo -n. MongoDB creates the user only in an empty data directory.',
+    ['env'],
+  ],
+  [
     /"Admin Party"/,
     'CouchDB has no administrator',
     'Set COUCHDB_USER and COUCHDB_PASSWORD.',
@@ -131,6 +137,13 @@ const rules: readonly Rule[] = [
     'its ServiceAccount $1 may not $2 $3',
     'Grant that with a Role and a RoleBinding.',
     ['serviceAccountName'],
+  ],
+  [
+    /using connectionString: [^"]*"\s+MongoServerError: Authentication failed/,
+    'MongoDB refuses its login',
+    'Check the credentials, also for a newline from echo without -n. MongoDB reads its own only at its first start.',
+    ['env'],
+    'may pass',
   ],
   [
     /Could not connect to database using connectionString/,

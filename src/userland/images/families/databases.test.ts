@@ -229,6 +229,19 @@ describe('postgres', () => {
 })
 
 describe('mongo', () => {
+  it.each([
+    ['3.6', 'mongo', undefined, 0],
+    ['5', 'mongo', 1, 1],
+    ['latest', 'mongosh', undefined, 1],
+  ])('%s handles a root password with a newline', (tag, shell, exitCode, loginCode) => {
+    const variables = { MONGO_INITDB_ROOT_USERNAME: 'boss', MONGO_INITDB_ROOT_PASSWORD: 'p\n' }
+    const { c, server } = bootWithScripts(`mongo:${tag}`, variables, {})
+    expect(server.code).toBe(exitCode)
+    expect(server.stdout.includes('U_STRINGPREP_PROHIBITED_ERROR')).toBe(loginCode === 1)
+    if (exitCode) expect(c.boot(undefined, { ...slowStart, variables }).code).toBeUndefined()
+    expect(c.run([shell, '-u', 'boss', '-p', 'p\n', '--eval', 'show dbs']).code).toBe(loginCode)
+  })
+
   it('accepts the ways in which probes and setup scripts call mongosh', () => {
     const c = newComputer('mongo', '7')
     c.boot(['--replSet', 'rs0'], slowStart)

@@ -96,7 +96,14 @@ function mongo({ version }: ImageTag): ImageContents {
     ports: [27_017],
     volumes: ['/data/db', '/data/configdb'],
     isComplete: true,
-    programs: { entrypoint: mongoEntrypoint, mongod, mongosh, mongo: mongosh, gosu, numactl },
+    programs: {
+      entrypoint: mongoEntrypoint,
+      mongod: (process) => mongod(process, major),
+      mongosh,
+      mongo: mongosh,
+      gosu,
+      numactl,
+    },
   }
 }
 

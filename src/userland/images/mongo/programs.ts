@@ -36,8 +36,30 @@ const publicCommand =
 /** Splits each `--flag=value` into two words. */
 const splitFlags = (args: readonly string[]) => args.flatMap((arg) => arg.split(/(?<=^--\w+)=/))
 
-/** The MongoDB server. It evaluates mongosh input itself. */
-export function* mongod(process: Process): Task<number> {
+const saslPrepError = 'Error preflighting normalization: U_STRINGPREP_PROHIBITED_ERROR'
+
+/**
+ * Fails the entrypoint's `createUser` for a password with a control character, which SASLprep
+ * prohibits since MongoDB 4. Returns whether the entrypoint continues: the legacy shell exits with
+ * 1, but mongosh exits with 0 after an error in its standard input.
+ */
+function* checkRootPassword(process: Process, storage: MongoStorage, major: number): Task<boolean> {
+  const password = readEnvOrFile(process, 'MONGO_INITDB_ROOT_PASSWORD')
+  if (major < 4 || ![...password].some((char) => char < ' ' || char === '\x7f')) return true
+  storage.disableRoot()
+  const isLegacy = major < 6
+  const prefix = isLegacy
+    ? "uncaught exception: Error: couldn't add user"
+    : 'Uncaught MongoServerError[Location50692]'
+  yield* process.print(`${prefix}: ${saslPrepError}${isLegacy ? ' :' : ''}\n`)
+  return !isLegacy
+}
+
+/**
+ * The MongoDB server. It evaluates mongosh input itself. `major` is the official image's version,
+ * and undefined in other images.
+ */
+export function* mongod(process: Process, major?: number): Task<number> {
   const { computer, pid } = process
   const args = splitFlags(process.args)
   const flagValue = (name: string) =>
@@ -65,6 +87,8 @@ export function* mongod(process: Process): Task<number> {
     const attr = { lockFile: storage.lockFile }
     yield* process.print(logLine('Detected unclean shutdown - Lock file is not empty', attr))
   }
+  const isAfterEntrypoint = major && args.includes('--auth') && process.files.user.uid !== 0
+  if (isNew && isAfterEntrypoint && !(yield* checkRootPassword(process, storage, major))) return 1
   const hasAuthFlag = args.some((arg) => /^(--auth|--keyFile|--config|-f)$/.test(arg))
   let isOpenToAll = true
   let count = 0

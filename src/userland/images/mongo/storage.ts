@@ -71,6 +71,13 @@ export class MongoStorage {
     return undefined
   }
 
+  /** Makes every login of the root user fail, also if a script creates other users. */
+  disableRoot(): void {
+    const { root } = this.#contents
+    if (root) this.#contents = { ...this.#contents, root: { ...root, hash: '' } }
+    this.save()
+  }
+
   allowOtherUsers(): void {
     this.#contents = { ...this.#contents, hasOtherUsers: true }
   }

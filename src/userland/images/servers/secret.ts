@@ -8,7 +8,7 @@ import type { Process } from '../../shell/process'
 export function readEnvOrFile({ variables, files }: Process, name: string): string {
   const path = variables.get(`${name}_FILE`)
   const read = path === undefined ? undefined : files.read(path)
-  return variables.get(name) || (read?.ok ? read.value.replace(/\n$/, '') : '')
+  return variables.get(name) || (read?.ok ? read.value.replace(/\n+$/, '') : '')
 }
 
 /** Returns the error of the entrypoints' `file_env` for the first unusable variable, or undefined. */
