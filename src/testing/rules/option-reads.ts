@@ -27,7 +27,7 @@ export function unreadOptions(simulated: string, places: readonly string[]): str
     .replace(/^\s*(\/\/|\/?\*).*$/gm, '')
   const uses = code.matchAll(/'-{0,2}([\w./-]+)'|\.(\w+)|^\s*(\w+)[:(]/gm)
   const read = new Set(Array.from(uses, ([, text, property, key]) => text ?? property ?? key))
-  return optionNames(simulated).filter((name) => !read.has(name))
+  return optionNames(simulated).filter((name) => !read.has(name.replace(/=.*/, '')))
 }
 
 /**

@@ -3,6 +3,7 @@ import { type Task, wait } from '../../sim/task'
 import { millis } from '../../sim/time'
 import type { Computer, Fallback, Process, Program } from '../shell/process'
 import { type Image, isPartial } from './image'
+import { bindsLoopback } from './servers/bind-options'
 import { timeUntilStart, withCalls } from './servers/calls'
 import { guess } from './servers/guess'
 import { guessedPorts, guessedService, guessNotice } from './servers/guessed-service'
@@ -43,7 +44,8 @@ export class ImageFallback implements Fallback {
   gapCount = 0
   /** The value of `gapCount` when one of the image's own programs last failed. */
   #gapCountAtFailure = 0
-  #hasScriptGuessed = false
+  /** The start script's latest guessed command, which may be its server. Undefined if it has none. */
+  #scriptGuess: Process | undefined
   #hasOverriddenProbe = false
   /** The command line that was guessed last, and how many times in a row. */
   #lastGuess = { line: '', count: 0 }
@@ -109,12 +111,13 @@ export class ImageFallback implements Fallback {
     if (!mayHaveGap || this.#isDescribed(program) || program === this.unknownProgram)
       return undefined
     if (code > signalCodeBase || failsUnconditionally(args)) return undefined
-    const isCausedByGap = code === 0 ? this.#hasScriptGuessed && !isTask : this.#hasGapSince(0)
+    const isCausedByGap = code === 0 ? this.#scriptGuess && !isTask : this.#hasGapSince(0)
     if (!isCausedByGap) return undefined
+    const command = this.#scriptGuess
     return function* (process) {
       const outcome = isTask ? 'succeeds' : 'keeps running'
       yield* process.errors.write(guessNotice(`the command ${outcome} with the real image's files`))
-      return yield* guess(process)
+      return yield* guess(process, command)
     }
   }
 
@@ -158,9 +161,9 @@ export class ImageFallback implements Fallback {
 
   *#runCommand(process: Process): Task<number> {
     this.gapCount++
-    if (this.isPartial && !this.#hasScriptGuessed && this.#isPartOfScript(process)) {
-      this.#hasScriptGuessed = true
-      this.#openPorts(process)
+    if (this.isPartial && this.#isPartOfScript(process)) {
+      if (!this.#scriptGuess) this.#openPorts(process)
+      this.#scriptGuess = process
     }
     yield* process.errors.write(guessNotice(`${process.args[0]} succeeds. It isn't simulated`))
     yield* wait(process.computer.sleep(commandTime))
@@ -190,12 +193,14 @@ export class ImageFallback implements Fallback {
   }
 
   /** Opens the pod's ports for a script, which may have started its server in the background. */
-  #openPorts({ computer, args }: Process): void {
+  #openPorts(process: Process): void {
+    const { computer, args } = process
     computer.noteGuess?.()
     const named = guessedPorts(computer, args)
     const others = named.length > 0 ? (computer.declared?.servicePorts ?? []) : []
     for (const port of new Set([...named, ...others])) {
-      const service = { ...guessedService(computer, port), isPreemptible: true }
+      const isLoopbackOnly = bindsLoopback(process, port)
+      const service = { ...guessedService(computer, port), isPreemptible: true, isLoopbackOnly }
       const open = () => computer.network.listen(port, this.initPid, withCalls(computer, service))
       const delay = timeUntilStart(computer)
       if (delay > 0) computer.sleep(delay).onDone(open)

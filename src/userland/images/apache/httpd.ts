@@ -3,6 +3,7 @@ import { textOf } from '../../../std/bytes'
 import { errorNumber, errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
 import { readAccess } from '../../files/user'
+import { isLoopbackList } from '../../net/bind-address'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process, Program } from '../../shell/process'
@@ -125,6 +126,7 @@ export function httpdOf(options: ApacheOptions): Program {
     }
     const isBound = server.listen(port, {
       name: 'httpd',
+      isLoopbackOnly: isLoopbackList(text.match(/(?<=^[ \t]*Listen[ \t]+)\S+/gim)?.join()),
       // `MaxKeepAliveRequests` is 100, and doesn't count the first.
       connectionRequestsMax: 101,
       http: (request, from) => {

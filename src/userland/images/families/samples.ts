@@ -161,7 +161,7 @@ const goHttpbin = textServer({
   portVariable: 'PORT',
   isGraceful: true,
   started: 'go-httpbin listening on http://0.0.0.0:PORT',
-  flags: ['max-duration'],
+  flags: ['host', 'max-duration'],
   text: goHttpbinResponse,
   delay: httpbinDelay,
 })

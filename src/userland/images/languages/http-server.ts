@@ -1,8 +1,10 @@
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import { encodeUrlPath } from '../../../std/url-query'
+import { boundAddress } from '../../net/bind-address'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
+import { bindsLoopback } from '../servers/bind-options'
 import { pathOf } from '../servers/http'
 import { mimeType } from '../servers/mime'
 import { Server, simulateStartup } from '../servers/server'
@@ -46,8 +48,9 @@ export function* pythonHttpServer(process: Process, args: readonly string[]): Ta
   // message usually doesn't reach the container's log.
   const isUnbuffered =
     process.terminal !== undefined || (process.variables.get('PYTHONUNBUFFERED') ?? '') !== ''
+  const host = boundAddress(bindsLoopback(process, port))
   if (isUnbuffered)
-    yield* process.print(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`)
+    yield* process.print(`Serving HTTP on ${host} port ${port} (http://${host}:${port}/) ...\n`)
   process.handle('INT', () => {
     server.print('\nKeyboard interrupt received, exiting.\n')
     server.exit(0)

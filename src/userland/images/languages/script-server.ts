@@ -1,5 +1,7 @@
 import type { Task } from '../../../sim/task'
+import { isLoopbackList } from '../../net/bind-address'
 import type { Process } from '../../shell/process'
+import { bindsLoopback } from '../servers/bind-options'
 import { guess } from '../servers/guess'
 import { describedProgramName } from '../servers/guessed-service'
 import { textResponse } from '../servers/http'
@@ -12,6 +14,9 @@ const portPatterns = [
   /HTTPServer\(\(['"][^'"]*['"],\s*(\d+)/,
   /ListenAndServe\(\s*["'`][^"'`]*:(\d+)/,
 ]
+/** Matches the literal address in a call that starts a server. */
+const addressPattern =
+  /(?:\.listen\(\s*\w+,|\.run\([^()]*\bhost\s*=|HTTPServer\(\(|ListenAndServe\()\s*['"`]([^'"`]*)/g
 const responsePatterns = [
   /\bres(?:ponse)?\.(?:end|send|write)\(\s*(['"`])([\s\S]*?)\1/,
   /wfile\.write\(\s*b(['"])([\s\S]*?)\1/,
@@ -39,7 +44,12 @@ export function* serveScript(process: Process, code: string, explicitPort = 0): 
     .replace(/\$\{[^}]*hostname[^}]*\}|\{[^}]*hostname[^}]*\}/gi, hostname)
   yield* simulateStartup(process, 20, 300)
   const server = new Server(process)
-  if (!server.listenWithCalls(port, { name: 'script', http: () => textResponse(body) })) {
+  // A server such as gunicorn imports the script, and so skips the script's own call.
+  const isLoopbackOnly = explicitPort
+    ? bindsLoopback(process, port)
+    : isLoopbackList([...code.matchAll(addressPattern)].map(([, address]) => address).join())
+  const http = () => textResponse(body)
+  if (!server.listenWithCalls(port, { name: 'script', isLoopbackOnly, http })) {
     yield* process.errors.write(`Error: listen EADDRINUSE: address already in use :::${port}\n`)
     return 1
   }

@@ -1,6 +1,7 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { encodeBase64 } from '../../../std/base64'
+import { isLoopbackList } from '../../net/bind-address'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { jsonResponse, pathOf, textResponse } from '../servers/http'
@@ -79,8 +80,10 @@ export function* mongoExpress(process: Process): Task<number> {
     })
     return response
   }
+  const host = process.variables.get('VCAP_APP_HOST') || '0.0.0.0'
   const isBound = server.listen(port, {
     name: 'mongo-express',
+    isLoopbackOnly: isLoopbackList(host),
     http: (request) => {
       const path = pathOf(request)
       if (path === '/status') return jsonResponse({ status: 'ok' })
@@ -92,11 +95,12 @@ export function* mongoExpress(process: Process): Task<number> {
     },
   })
   if (!isBound) {
-    yield* process.errors.write(`Address http://0.0.0.0:${port} already in use!\n`)
+    yield* process.errors.write(`Address http://${host}:${port} already in use!\n`)
     return 1
   }
-  yield* process.print(`Mongo Express server listening at http://0.0.0.0:${port}\n`)
-  yield* process.errors.write('Server is open to allow connections from anyone (0.0.0.0)\n')
+  yield* process.print(`Mongo Express server listening at http://${host}:${port}\n`)
+  if (host === '0.0.0.0')
+    yield* process.errors.write('Server is open to allow connections from anyone (0.0.0.0)\n')
   server.exitOnSignal(['TERM', 'INT'], 0)
   return yield* server.run()
 }

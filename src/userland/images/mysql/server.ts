@@ -3,6 +3,7 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { errorText } from '../../files/errno'
+import { isLoopbackList } from '../../net/bind-address'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process, Program } from '../../shell/process'
 import { lastValueOf, readConfigFiles, settingsIn } from '../servers/config-files'
@@ -18,7 +19,7 @@ import { Server, simulateStartup } from '../servers/server'
 import { isoTime } from '../servers/times'
 import { bindSocket } from '../servers/unix-socket'
 import { SqlData, type SqlRequest } from '../sql/server'
-import { configPaths, serverSocketOf } from './option-files'
+import { configPaths, readOptions, serverSocketOf } from './option-files'
 
 /** The names and version that distinguish a MySQL server from a MariaDB server. */
 export interface MysqlProduct {
@@ -160,8 +161,10 @@ function listen(
   const limitFor = (user: string) =>
     sessions.limits.get('max_connections')! + Number(user === 'root')
   const tooMany = '1040 (08004): Too many connections'
+  const options = [...readOptions(server.process, 'server'), ...flagsOf(server.process.args)]
   return server.listen(port, {
     name: daemon,
+    isLoopbackOnly: isLoopbackList(lastValueOf(options, 'bind_address')),
     admit: (connection, from) =>
       sessions.admit(connection, limitFor('root'), ['root', '', from]) ? undefined : tooMany,
     onMessage: ({ protocol, text, connection }, from) => {

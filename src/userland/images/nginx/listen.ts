@@ -1,10 +1,13 @@
 // Parses the `listen` directives of a `server` block, like nginx's `ngx_http_core_listen`.
+
+import { isLoopbackList } from '../../net/bind-address'
 import { type Directive, throwConfigError } from './syntax'
 
 export interface Listen {
   readonly port: number
   readonly tls: boolean
   readonly isDefault: boolean
+  readonly isLoopback?: boolean
 }
 
 const parameter =
@@ -33,6 +36,6 @@ export function listensOf(server: readonly Directive[]): readonly Listen[] {
     if (sockets.has(socket)) throwConfigError(`a duplicate listen ${socket}`, at)
     sockets.add(socket)
     const isDefault = options.includes('default_server') || options.includes('default')
-    return [{ port, tls: options.includes('ssl'), isDefault }]
+    return [{ port, tls: options.includes('ssl'), isDefault, isLoopback: isLoopbackList(host) }]
   })
 }

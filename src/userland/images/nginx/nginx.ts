@@ -291,6 +291,9 @@ function* serve(
       ({ port }) =>
         !server.listen(port, {
           name: 'nginx',
+          isLoopbackOnly: site.servers.every(({ listens }) =>
+            listens.every((one) => one.port !== port || one.isLoopback),
+          ),
           connectionRequestsMax: keepaliveRequestsMax,
           http: (request, from) => respond({ server, worker, site, port }, request, from),
         }),

@@ -17,7 +17,7 @@ import { type Podinfo, podinfoRoutes } from './routes'
 
 export const podinfoFlags: OptionSupport = {
   simulated: `port port-metrics grpc-port grpc-service-name ui-color ui-message unhealthy unready
-    random-error stress-memory`,
+    random-error stress-memory host`,
   redundant: 'level cert-path',
 }
 

@@ -3,6 +3,7 @@
 import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import type { Task } from '../../../sim/task'
 import { errorText } from '../../files/errno'
+import { boundAddress, isLoopbackList } from '../../net/bind-address'
 import { keepaliveTimeout } from '../../net/connection'
 import type { PortService } from '../../net/network'
 import type { Process } from '../../shell/process'
@@ -59,6 +60,13 @@ function readFileSettings(process: Process): readonly GivenOption[] {
   const main = lastValueOf(settingsOf(process.args), 'config_file')
   const paths = [main ?? `${directory}/postgresql.conf`, `${directory}/postgresql.auto.conf`]
   return settingsIn(readConfigFiles(process.files, paths))
+}
+
+function isLoopbackOnly(process: Process): boolean {
+  const settings = [...readFileSettings(process), ...settingsOf(process.args)]
+  return isLoopbackList(
+    settings.findLast(([name = '']) => /^(-h|listen.addresses)$/.test(name))?.[1],
+  )
 }
 
 /** Returns the notices for the flags, settings and authentication rules that have no effect. */
@@ -125,7 +133,7 @@ export function* postgres(process: Process): Task<number> {
     return 1
   }
   const lines = [
-    `listening on IPv4 address "0.0.0.0", port ${port}`,
+    `listening on IPv4 address "${boundAddress(isLoopbackOnly(process))}", port ${port}`,
     ...socketsOf(process, port).map((socket) => `listening on Unix socket "${socket}"`),
     ...describePreviousRun(process),
     'database system is ready to accept connections',
@@ -239,7 +247,8 @@ function start(
 ): readonly LogEntry[] {
   const { process } = server
   if (!data.load()) return [['FATAL', 'invalid page in block 0 of relation base/tables']]
-  if (!server.listen(port, newService(server, data, limits))) {
+  const service = { ...newService(server, data, limits), isLoopbackOnly: isLoopbackOnly(process) }
+  if (!server.listen(port, service)) {
     return [
       ['LOG', 'could not bind IPv4 address "0.0.0.0": Address already in use'],
       [

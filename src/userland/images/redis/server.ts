@@ -4,6 +4,7 @@ import { millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
 import { globMatcher } from '../../../std/regex/glob'
 import { errorText } from '../../files/errno'
+import { isLoopbackList } from '../../net/bind-address'
 import type { Connection } from '../../net/connection'
 import type { Process } from '../../shell/process'
 import { changeOwnerRecursively } from '../servers/data-files'
@@ -143,6 +144,7 @@ export function redisServer(version: string) {
     const partialCommands = new Map<string, string>()
     const isBound = server.listen(port, {
       name: 'redis',
+      isLoopbackOnly: isLoopbackList(settings.get('bind')),
       // `anetKeepAlive` waits for this time, and then sends three probes within the same time.
       keepaliveTimeout: () =>
         seconds(2 * Number(settings.get('tcp-keepalive'))) || Number.POSITIVE_INFINITY,

@@ -1,8 +1,10 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { boundAddress } from '../../net/bind-address'
 import { machineProgramPrefix } from '../../shell/execute'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
+import { bindsLoopback } from './bind-options'
 import { GoFlags } from './go'
 import { jsonResponse, pathOf, textResponse } from './http'
 import { flagsOf, standaloneEtcdSupport, unsimulatedNames } from './option-support'
@@ -65,7 +67,7 @@ export function* etcd(process: Process): Task<number> {
   yield* process.errors.write(
     logLine('ready to serve client requests') +
       logLine('serving client traffic insecurely; this is strongly discouraged!', {
-        address: `0.0.0.0:${port}`,
+        address: `${boundAddress(bindsLoopback(process, port))}:${port}`,
       }),
   )
   server.exitOnSignal(['TERM', 'INT'], 0, 50, () =>

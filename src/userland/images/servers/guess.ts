@@ -2,6 +2,7 @@ import { wordsIn } from '../../../lab/calls/products'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
+import { bindsLoopback } from './bind-options'
 import { startCalls, startDelay } from './calls'
 import { describedProgramName, guessedPorts, guessedResponse } from './guessed-service'
 import { Server, simulateStartup, simulateWork } from './server'
@@ -34,9 +35,9 @@ function isJavaOrDatabase({ args: [command = ''], variables }: Process, image: s
 /**
  * Stands in for an unknown program, unless the user has described it. Runs as a generic server on
  * the pod's declared ports, or as a short batch job that succeeds. Its output states that it is
- * simulated.
+ * simulated. The arguments and variables of `command` give its bind address.
  */
-export function* guess(process: Process): Task<number> {
+export function* guess(process: Process, command = process): Task<number> {
   const { computer } = process
   const described = computer.program(describedProgramName)
   if (described) return yield* described(process)
@@ -65,6 +66,7 @@ export function* guess(process: Process): Task<number> {
       name: process.args[0] ?? 'server',
       // Only the first declared port is certain enough to conflict with another container's.
       isPreemptible: port !== ports[0],
+      isLoopbackOnly: bindsLoopback(command, port),
       http: (request, from) => {
         const { method, path } = request
         const response = guessedResponse(computer, port, request)

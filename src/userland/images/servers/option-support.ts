@@ -1,6 +1,7 @@
 // Which directives, settings and flags of the servers in images have an effect. A server logs the
 // names of all others when it starts.
 import { type OptionSupport, silentOptions } from '../../../api/machinery/not-simulated'
+import { isLoopbackList } from '../../net/bind-address'
 
 /** The redundant directives tune buffers, hash tables and workers, which don't change a response. */
 export const nginxSupport: OptionSupport = {
@@ -29,16 +30,18 @@ export const httpdSupport: OptionSupport = {
 
 export const redisSupport: OptionSupport = {
   simulated: `appendonly dbfilename dir masterauth maxclients maxmemory maxmemory-policy port
-    replicaof requirepass save stop-writes-on-bgsave-error tcp-keepalive unixsocket unixsocketperm`,
+    replicaof requirepass save stop-writes-on-bgsave-error tcp-keepalive unixsocket unixsocketperm
+    bind=localhost`,
   redundant: `appendfsync bind=* bind=0.0.0.0 daemonize=no databases=16 logfile= loglevel=notice
     protected-mode=no tcp-backlog timeout=0`,
 }
 
 const postgresSettings = `max_connections reserved_connections superuser_reserved_connections
-  tcp_keepalives_count tcp_keepalives_idle tcp_keepalives_interval unix_socket_directories`
+  tcp_keepalives_count tcp_keepalives_idle tcp_keepalives_interval unix_socket_directories
+  listen_addresses=localhost`
 
 export const postgresSupport: OptionSupport = {
-  simulated: `-k -p config_file port ${postgresSettings} ${postgresSettings.replaceAll('_', '-')}`,
+  simulated: `-h=localhost -k -p config_file port ${postgresSettings} ${postgresSettings.replaceAll('_', '-')}`,
   redundant: 'listen_addresses=* listen_addresses=0.0.0.0',
 }
 
@@ -53,7 +56,8 @@ export const postgresFileSupport: OptionSupport = {
  * the official image and of Bitnami's charts.
  */
 export const mysqlFileSupport: OptionSupport = {
-  simulated: 'max-connections max_connections server-id server_id socket',
+  simulated: `bind-address=localhost bind_address=localhost max-connections max_connections
+    server-id server_id socket`,
   redundant: `!includedir=/etc/mysql/conf.d !includedir=/etc/mysql/conf.d/ authentication_policy=*
     basedir bind-address=* bind-address=0.0.0.0 binlog_expire_logs_seconds=2592000
     character-set-server=UTF8 collation-server=utf8_general_ci datadir=/bitnami/mariadb/data
@@ -64,12 +68,13 @@ export const mysqlFileSupport: OptionSupport = {
 }
 
 export const mysqlSupport: OptionSupport = {
-  simulated: '--max-connections --max_connections --port --server-id --server_id --socket',
+  simulated: `--bind-address=localhost --bind_address=localhost --max-connections --max_connections
+    --port --server-id --server_id --socket`,
   redundant: '--bind-address=0.0.0.0 --datadir=/var/lib/mysql --skip-name-resolve --user',
 }
 
 export const mongodSupport: OptionSupport = {
-  simulated: '--auth --dbpath --nounixsocket --port --replSet',
+  simulated: '--auth --bind_ip=localhost --dbpath --nounixsocket --port --replSet',
   redundant: '--bind_ip=0.0.0.0 --bind_ip_all',
 }
 
@@ -90,18 +95,19 @@ export const standaloneEtcdSupport: OptionSupport = {
   redundant: '--advertise-client-urls',
 }
 
-export const memcachedSupport: OptionSupport = { simulated: '-p' }
+export const memcachedSupport: OptionSupport = { simulated: '--listen=localhost -l=localhost -p' }
 
 /** An option's name, followed by its values. */
 export type GivenOption = readonly string[]
 
 /**
  * Returns the names of the options that have no effect. A table can make an option redundant only
- * for its first values, as in `bind=0.0.0.0`.
+ * for its first values, as in `bind=0.0.0.0`. There, `localhost` stands for any loopback address.
  */
 export function unsimulatedNames(given: readonly GivenOption[], support: OptionSupport): string[] {
   const silent = silentOptions(support)
-  return given.flatMap((words) => {
+  return given.flatMap((option) => {
+    const words = option.map((word) => (isLoopbackList(word) ? 'localhost' : word))
     const isIgnored = ![1, 2, 3].some((count) => silent.has(words.slice(0, count).join('=')))
     return isIgnored ? words.slice(0, 1) : []
   })

@@ -1,5 +1,7 @@
+import { boundAddress } from '../../net/bind-address'
 import type { PortService } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
+import { bindsLoopback } from './bind-options'
 import { reportBindError } from './go'
 import { runUnknownProgram } from './guess'
 import { goNotFound } from './http'
@@ -106,7 +108,8 @@ export function plainServer(options: PlainServerOptions): Program {
       server.close()
       return yield* reportBindError(process, port)
     }
-    if (started) yield* process.errors.write(started)
+    const host = (_: string, port: string) => boundAddress(bindsLoopback(process, Number(port)))
+    if (started) yield* process.errors.write(started.replace(/0\.0\.0\.0(?=:(\d+))/g, host))
     server.exitOnSignal(['TERM', 'INT', 'QUIT', 'USR1'], options.exitCode ?? 0, 100)
     return yield* server.run()
   }

@@ -4,6 +4,7 @@ import { type Bytes, bytesOf } from '../../../std/bytes'
 import type { PortService, Transport } from '../../net/network'
 import type { Process } from '../../shell/process'
 import type { Signal } from '../../shell/signals'
+import { bindsLoopback } from './bind-options'
 import { timeUntilStart, withCalls } from './calls'
 import {
   describedProgramName,
@@ -33,11 +34,15 @@ export class Server {
     this.process = process
   }
 
-  /** Listens on a port. Returns false if the port is already in use. */
+  /**
+   * Listens on a port, by default at the address that the process's arguments or variables give.
+   * Returns false if the port is already in use.
+   */
   listen(port: number, service: PortService): boolean {
     const { computer, pid } = this.process
     const handlers = computer.fallback?.isPartial ? this.#guessPaths(port, service) : service
-    if (!computer.network.listen(port, pid, handlers)) return false
+    const { isLoopbackOnly = bindsLoopback(this.process, port) } = service
+    if (!computer.network.listen(port, pid, { ...handlers, isLoopbackOnly })) return false
     this.#ports.push({ port, protocol: service.protocol })
     return true
   }

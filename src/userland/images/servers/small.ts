@@ -3,6 +3,7 @@ import type { Micros } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process, Program } from '../../shell/process'
+import { bindsLoopback } from './bind-options'
 import { GoFlags, reportBindError, unsimulatedGoFlags } from './go'
 import { clientPort, textResponse } from './http'
 import { Server, simulateStartup } from './server'
@@ -99,8 +100,10 @@ export function textServer(options: TextServerOptions): Program {
       return delayed
     }
     if (!server.listen(port, { name: 'server', http })) return yield* reportBindError(process, port)
-    if (options.started)
-      server.printError(`${time()} ${options.started.replace('PORT', String(port))}\n`)
+    const started = bindsLoopback(process, port)
+      ? options.started?.replace(/(0\.0\.0\.0)?:PORT/, '127.0.0.1:PORT')
+      : options.started
+    if (started) server.printError(`${time()} ${started.replace('PORT', String(port))}\n`)
     // Go's runtime installs its own handlers, so SIGTERM and SIGINT terminate the program even as
     // PID 1.
     if (options.isGraceful) server.finishOnSignal(['TERM', 'INT'], 0, 5)

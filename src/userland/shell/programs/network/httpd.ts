@@ -1,5 +1,6 @@
 import { Future, type Task, wait } from '../../../../sim/task'
 import { absolute } from '../../../files/walk'
+import { isLoopbackList } from '../../../net/bind-address'
 import type { HttpResponse } from '../../../net/network'
 import { parseOptions } from '../../options'
 import type { Process } from '../../process'
@@ -41,6 +42,7 @@ export function* httpd(process: Process): Task<number> {
   const program = function* (server: Process): Task<number> {
     const isListening = network.listen(port, server.pid, {
       name: 'httpd',
+      isLoopbackOnly: isLoopbackList(options.value('p')),
       connectionRequestsMax: 1,
       http: ({ path }, from) => {
         const response = serve(path)

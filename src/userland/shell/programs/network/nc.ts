@@ -3,10 +3,11 @@ import { Channel, Future, type Task, wait } from '../../../../sim/task'
 import { millis, seconds } from '../../../../sim/time'
 import type { Bytes } from '../../../../std/bytes'
 import { portMax } from '../../../../std/ports'
+import { boundAddress, isLoopbackList } from '../../../net/bind-address'
 import type { HttpResponse, NetworkError } from '../../../net/network'
 import { formatHttpRequest, parseHttpResponse } from '../../../net/raw-http'
 import type { Options } from '../../getopt'
-import { parseOptions, reportUsageError } from '../../options'
+import { parseOptions, reportUnsimulated, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { findAddress, isAddress } from './addresses'
@@ -16,7 +17,7 @@ import { relayConnection } from './relay'
 const rules = {
   short: 'lkp:w:i:s:uvnzo:e:',
   gnu: { short: '46CDdFhNrStUZI:M:m:O:P:q:T:V:W:X:x:' },
-  unsimulated: 'i s o C D d F h r S t U Z I M m O P T V W X x',
+  unsimulated: 'i o C D d F h r S t U Z I M m O P T V W X x',
   redundant: 'n N q',
   usage: `[OPTIONS] HOST PORT  - connect
 nc [OPTIONS] -l -p PORT [HOST] [PORT]  - listen
@@ -52,6 +53,7 @@ export function* nc(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   if (options.has('l')) return yield* listen(process, options)
+  if (options.has('s')) yield* reportUnsimulated(process, ['-s'])
   const [host, ports] = options.operands
   if (host === undefined || ports === undefined) {
     if (process.style !== 'gnu') return yield* reportUsageError(process, rules)
@@ -132,8 +134,12 @@ function* listen(process: Process, options: Options): Task<number> {
     return reply
   }
   const isUdp = options.has('u')
+  // For busybox, the operands name the client that may connect.
+  const host = options.value('s') ?? (process.style === 'gnu' ? options.operands[0] : undefined)
+  const isLoopbackOnly = isLoopbackList(host)
   const isListening = network.listen(port, process.pid, {
     name: 'nc',
+    isLoopbackOnly,
     protocol: isUdp ? 'udp' : 'tcp',
     http: (request) => {
       const response = new Future<HttpResponse>()
@@ -153,8 +159,8 @@ function* listen(process: Process, options: Options): Task<number> {
   if (options.has('v')) {
     yield* process.errors.write(
       process.style === 'gnu'
-        ? `Listening on 0.0.0.0 ${port}\n`
-        : `listening on [::]:${port} ...\n`,
+        ? `Listening on ${boundAddress(isLoopbackOnly)} ${port}\n`
+        : `listening on ${isLoopbackOnly ? '127.0.0.1' : '[::]'}:${port} ...\n`,
     )
   }
   try {
