@@ -115,3 +115,12 @@ it('offers no second coordinator, and states what a second replica assumes', () 
     "With the fix, none remains. That assumes that web can run as two copies, which wasn't checked.",
   )
 })
+
+it('advises on each flaw of a weak spot without a fix', () => {
+  const object = { spec: { template: { spec: { containers: [{ name: 'c' }] } } } }
+  const workload = { kind: 'Deployment', object, pods: [{}], ports: [], services: ['web'] } as never
+  const rows = [row('a', {}), row('b', { flaw: 'early stop' }, { flaw: 'no probe' }), row('c', {})]
+  expect(adviceFor({ ...reportOf(rows).weakSpots[0]!, workload }, [])).toMatch(
+    /^Run a second replica[^.]*\. Add a readiness probe\. [^.]*preStop sleep\.$/,
+  )
+})

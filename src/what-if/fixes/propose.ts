@@ -158,7 +158,7 @@ const adviceByFlaw: { readonly [flaw in Flaw]?: string } = {
   'no budget': 'Add a PodDisruptionBudget, so that a drain waits for the new pod.',
   'no probe': 'Add a readiness probe.',
   'early probe': 'Let the readiness probe check the port that gets the requests.',
-  'early stop': 'Let it serve for a few more seconds, as with a preStop sleep.',
+  'early stop': 'Let a stopping pod serve for a few more seconds, as with a preStop sleep.',
   'stops first': 'If two versions can run together, use a rolling update with maxUnavailable: 0.',
   'strict budget': 'The budget must allow one pod to be unavailable.',
   'stuck rollout':
@@ -196,13 +196,19 @@ export function adviceFor(spot: WeakSpot, stores: readonly Store[]): string {
   const instead = flaw === 'one pod' ? insteadOfReplicas(workload, store) : undefined
   if (!fix && loss && workload.pods.length > 1 && workload.kind === 'Deployment')
     return `Run one pod, or set up replication in a StatefulSet. ${loss.advice}`
-  if (!fix) return loss?.advice ?? instead ?? adviceByFlaw[flaw] ?? ''
+  const adviceOn = (one: Flaw) =>
+    (one === 'one pod' && insteadOfReplicas(workload, store)) || adviceByFlaw[one]
+  // A budget would block the drain of a pod that stays alone, and no sleep keeps a store up.
+  const others = [...new Set(evidence.map((one) => one.flaw))]
+    .filter((one) => one !== flaw && !(instead && (store || one === 'no budget')))
+    .map(adviceOn)
+  if (!fix) return loss?.advice ?? [adviceOn(flaw), ...others].join(' ')
   const kinds = fix.changes.map(({ kind }) => kind)
   const losesData = evidence.some(({ outcome }) => outcome.lostData.includes(workload.id))
   const isFromChart = workload.manifest?.manager === 'helm'
   const replacesPods = kinds.some((kind) => templateChanges.includes(kind))
   return [
-    instead,
+    ...(instead ? [instead, ...others] : []),
     ...kinds.map((kind) => cautions[kind]),
     isFromChart &&
       (addsSecondCopy(spot)
