@@ -5,12 +5,12 @@ import { shortImage } from '../../lab/explanations/pod-names'
 import type { Evidence } from '../../lab/explanations/story'
 import type { Micros } from '../../sim/time'
 import { unknownActor } from '../captions/narrator'
-import { shorten } from '../stories/names'
+import { shortenMessage } from '../stories/names'
 import { type InferredStep, labelFor, timeOf } from './inferred-step'
 
 type Wording = Pick<InferredStep, 'type' | 'text' | 'plural' | 'variant'>
 
-const messageLengthMax = 200
+const messageStartLength = 200
 
 /** The Events that are only evidence for a step of a dependent, or that repeat another Event. */
 const skippedReasons: ReadonlySet<string> = new Set([
@@ -56,7 +56,7 @@ export function eventEvidence(event: Event): Evidence {
 }
 
 export function quote(message: string): string {
-  return `“${shorten(message, messageLengthMax)}”`
+  return `“${shortenMessage(message, messageStartLength)}”`
 }
 
 export function eventSteps(object: KubeObject, events: readonly Event[]): InferredStep[] {

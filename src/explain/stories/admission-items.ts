@@ -2,10 +2,10 @@
 import type { AdmissionEntry } from '../../api/request-trace'
 import { capitalize, formatList } from '../../lab/explanations/words'
 import { changedPaths } from './field-changes'
-import { shorten } from './names'
+import { shortenMessage } from './names'
 import { formatFields } from './write-clauses'
 
-const messageLengthMax = 200
+const messageStartLength = 200
 /** The number of plugins, policies or webhooks that a sentence names. */
 const namesMax = 8
 
@@ -18,7 +18,7 @@ function labelOf({ type, name }: AdmissionEntry): string {
 function effectOf(entry: AdmissionEntry): string | undefined {
   const { outcome, before, after, message = '' } = entry
   const subject = capitalize(labelOf(entry))
-  const quoted = `“${shorten(message, messageLengthMax)}”`
+  const quoted = `“${shortenMessage(message, messageStartLength)}”`
   if (outcome === 'denied') return `${subject} stopped the request.`
   if (outcome === 'ignored') return `${subject} failed, but its failurePolicy is Ignore: ${quoted}`
   if (outcome === 'warned') return `${subject} added a warning${message ? `: ${quoted}` : '.'}`

@@ -1,5 +1,6 @@
 // How a story's sentences name objects.
 import type { StepObject } from '../../sim/causes'
+import { shortenMiddle } from '../../std/shorten-middle'
 
 /** A ReplicaSet's pod-template-hash in the name of one of its pods, followed by the pod's suffix. */
 const templateHash = /-[4-9bcdf]{7,10}(-[a-z0-9]{5})\b/g
@@ -40,7 +41,13 @@ export function countOf(count: number, kind: string, adjective?: string): string
     .join(' ')
 }
 
-/** Shortens a message to at most `lengthMax` characters on one line. */
+const messageEndLength = 80
+
+/** Shortens a message to its first `startLength` characters and its end, on one line. */
+export const shortenMessage = (text: string, startLength: number): string =>
+  shortenMiddle(text.replaceAll('\n', ' ').trim(), startLength, messageEndLength)
+
+/** Shortens a text to at most `lengthMax` characters on one line. */
 export function shorten(text: string, lengthMax: number): string {
   const line = text.replaceAll('\n', ' ').trim()
   return line.length > lengthMax ? `${line.slice(0, lengthMax - 1)}…` : line

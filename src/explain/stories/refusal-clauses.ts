@@ -2,10 +2,10 @@
 import type { Refusal } from '../../client/causes'
 import type { CauseStep } from '../../sim/causes'
 import type { Clause } from './clause'
-import { countOf, labelOf, shorten, shortenPodNames } from './names'
+import { countOf, labelOf, shortenMessage, shortenPodNames } from './names'
 
-/** The longest part of the API server's message that a sentence quotes. */
-const messageLengthMax = 130
+/** The longest beginning of the API server's message that a sentence quotes. */
+const messageStartLength = 130
 
 /** The requests to subresources that kubectl has a verb for. */
 const subresourceVerbs: ReadonlyMap<string, string> = new Map([
@@ -20,7 +20,7 @@ const subresourceVerbs: ReadonlyMap<string, string> = new Map([
 
 export function describeRefusal(step: CauseStep, refusal: Refusal): Clause {
   const request = requestText(step, refusal)
-  const message = shorten(shortenPodNames(refusal.status.message ?? ''), messageLengthMax)
+  const message = shortenMessage(shortenPodNames(refusal.status.message ?? ''), messageStartLength)
   const machine = step.actor === 'kubelet' ? step.machine : undefined
   const topic = `refuse ${request} ${refusal.trace.stage}`
   const text = `tried to ${request}. ${outcomeText(refusal)}: “${message}”`

@@ -3,9 +3,9 @@ import type { Lease } from '../../api/generated/coordination-v1'
 import { type Write, writeOf } from '../../client/causes'
 import type { CauseStep } from '../../sim/causes'
 import type { Clause } from './clause'
-import { labelOf, shorten, shortenPodNames } from './names'
+import { labelOf, shortenMessage, shortenPodNames } from './names'
 
-const messageLengthMax = 200
+const messageStartLength = 200
 
 /** Adapts `clause`, which is worded for a built-in component. */
 export function describeScriptStep(step: CauseStep, clause: Clause): Clause {
@@ -17,7 +17,7 @@ export function describeScriptStep(step: CauseStep, clause: Clause): Clause {
   const base = { ...clause, omitsDecision, weight: undefined }
   const reworded = { ...base, machine: undefined, effect: undefined }
   if (verb === 'reconcileFailed') {
-    const text = `${step.text} ${label}: “${shorten(`${step.detail}`, messageLengthMax)}”`
+    const text = `${step.text} ${label}: “${shortenMessage(`${step.detail}`, messageStartLength)}”`
     return { ...reworded, kind: 'object', text, isRetried: true }
   }
   if (verb === 'bind') return { ...base, plural: (counted) => `chose nodes for ${counted}` }

@@ -13,10 +13,10 @@ import { stepObject } from '../../client/causes'
 import { formatList } from '../../lab/explanations/words'
 import type { CauseStep, StepObject } from '../../sim/causes'
 import type { WriteClause } from './clause'
-import { countOf, labelOf, shorten } from './names'
+import { countOf, labelOf, shortenMessage } from './names'
 
-/** The longest message of a condition that a sentence quotes. */
-const messageLengthMax = 160
+/** The longest beginning of a condition's message that a sentence quotes. */
+const messageStartLength = 160
 
 /** The kinds whose conditions change with every pod, and so are bookkeeping. */
 const countingKinds: ReadonlySet<string> = new Set([
@@ -50,7 +50,7 @@ interface Reporting extends KubeObject {
 }
 
 function quote(message: string | undefined): string {
-  return message ? `: “${shorten(message, messageLengthMax)}”` : ''
+  return message ? `: “${shortenMessage(message, messageStartLength)}”` : ''
 }
 
 /** Describes an update of a pod. Undefined if the pod's state is the same. */

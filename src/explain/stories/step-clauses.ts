@@ -6,14 +6,14 @@ import { isComponent } from './actors'
 import type { Clause } from './clause'
 import { describeCommand } from './command-clauses'
 import { describeRevision, writtenRevision } from './helm-steps'
-import { labelOf, shorten } from './names'
+import { labelOf, shortenMessage } from './names'
 import { describeRefusal } from './refusal-clauses'
 import { describeScriptStep } from './script-clauses'
 import type { Topology } from './topology'
 import { describeWrite } from './write-clauses'
 
-/** The longest error that a sentence quotes. */
-const errorLengthMax = 200
+/** The longest beginning of an error that a sentence quotes. */
+const errorStartLength = 200
 
 /** Without a `topology`, the clause omits what depends on the kind of cluster. */
 export function describeStep(step: CauseStep, topology?: Topology): Clause {
@@ -67,7 +67,7 @@ function describeAction(step: CauseStep, topology: Topology | undefined): Clause
     const isRoutine = detail.reason === 'ReadinessProbePassed'
     const container = `container ${detail.container} of ${labelOf(object)}`
     const error =
-      detail.error === undefined ? '' : ` ${shorten(`(${detail.error})`, errorLengthMax)}`
+      detail.error === undefined ? '' : ` ${shortenMessage(`(${detail.error})`, errorStartLength)}`
     return {
       ...subject,
       topic: `${text} ${detail.container} ${detail.error}`,

@@ -6,9 +6,9 @@ import { storageAnnotations } from '../../api/storage/claims'
 import type { Write } from '../../client/causes'
 import type { CauseStep } from '../../sim/causes'
 import type { WriteClause } from './clause'
-import { shorten } from './names'
+import { shortenMessage } from './names'
 
-const errorLengthMax = 160
+const errorStartLength = 160
 
 /** Describes a component's write to a storage object. Undefined if the generic clause is enough. */
 export function describeStorage(
@@ -151,7 +151,7 @@ function describeAttachment(
   for (const verb of ['attach', 'detach'] as const) {
     const message = after?.status?.[`${verb}Error`]?.message
     if (message === undefined || message === before.status?.[`${verb}Error`]?.message) continue
-    const text = `couldn't ${verb} ${volume}: “${shorten(message, errorLengthMax)}”`
+    const text = `couldn't ${verb} ${volume}: “${shortenMessage(message, errorStartLength)}”`
     return { ...standalone(`${verb} error`, text), isRetried: true }
   }
   return routine(`the VolumeAttachment of ${volume}`)

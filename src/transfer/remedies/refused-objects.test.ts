@@ -20,3 +20,17 @@ it("finds the refused objects in a terminal's text", () => {
     'Service db was refused: spec.ports: Required value.',
   ])
 })
+
+const denied =
+  'Error from server: error when creating "a.yaml": admission webhook "a.test" denied the request:'
+
+it.each([
+  ['a long value', `${denied} path /${'a'.repeat(5_000)} needs a type`],
+  ['a line break', `${denied} \n\nrule one:\n  the path needs a type`],
+  ['an example', `The Pod "a" is invalid: [name: bad (e.g. 'a', regex is '(a)?'), b needs a type`],
+])('keeps the reason after %s', (_, error) => {
+  expect(describeRefused(`${error}\n${denied} no\n`)).toEqual([
+    expect.stringMatching(/^.{1,700} needs a type\.$/),
+    expect.stringMatching(/request: no\.$/),
+  ])
+})

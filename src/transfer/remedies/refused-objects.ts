@@ -1,6 +1,8 @@
 // Shortens the errors of `kubectl apply` and Helm to one sentence for each object.
+import { shortenMiddle } from '../../std/shorten-middle'
 
-const reasonLengthMax = 140
+/** The characters that remain at each end of a long reason. */
+const keptLength = 300
 
 /** The forms of an error, the most specific first. */
 const forms = [
@@ -23,7 +25,9 @@ export function describeRefused(errors: string): readonly string[] {
   const messages = errors
     .replace(/\nensure CRDs are installed first/g, '')
     .replace(/error when applying patch:\n.*?\nfor: /gs, '')
-    .replace(/(denied the request:.*)((\n(?!error|The |resource mapping).+)+)/gi, '$1')
+    .replace(/denied the request:.*(\n+(?!error|The \w+ "|resource mapping).+)+/gi, (lines) =>
+      lines.replace(/\s*\n\s*/g, ' '),
+    )
     .replace(/ *\n[*+\-\s]+/g, ' ')
     .split(/\n| && (?=server-side)|, (?=resource mapping)/)
   return messages.filter(Boolean).map((message) => {
@@ -38,7 +42,7 @@ export function describeRefused(errors: string): readonly string[] {
 
 function shorten(reason: string): string {
   const core = reason
-    .replace(/Invalid value: \S*\{.*?\}: | \(e\.g\. .*/g, '')
+    .replace(/Invalid value: \S*\{.*?\}: | \(e\.g\. .*?'\)/g, '')
     .replace(/[.\s]+$/, '')
-  return core.length > reasonLengthMax ? `${core.slice(0, reasonLengthMax)}…` : `${core}.`
+  return `${shortenMiddle(core, keptLength, keptLength)}.`
 }
