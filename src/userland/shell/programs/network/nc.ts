@@ -4,7 +4,7 @@ import { millis, seconds } from '../../../../sim/time'
 import type { Bytes } from '../../../../std/bytes'
 import { portMax } from '../../../../std/ports'
 import { boundAddress, isLoopbackList } from '../../../net/bind-address'
-import type { HttpResponse, NetworkError } from '../../../net/network'
+import type { HttpResponse } from '../../../net/network'
 import { formatHttpRequest, parseHttpResponse } from '../../../net/raw-http'
 import type { Options } from '../../getopt'
 import { parseOptions, reportUnsimulated, reportUsageError } from '../../options'
@@ -12,6 +12,7 @@ import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { findAddress, isAddress } from './addresses'
 import { captureOutput } from './child'
+import { connectErrorText } from './connect-errors'
 import { relayConnection } from './relay'
 
 const rules = {
@@ -35,15 +36,6 @@ nc [OPTIONS] -l -p PORT [HOST] [PORT]  - listen
 	-v	Verbose
 	-o FILE	Hex dump traffic
 	-z	Zero-I/O mode (scanning)`,
-}
-
-const errorMessages: { readonly [error in NetworkError]: string } = {
-  refused: 'Connection refused',
-  reset: 'Connection reset by peer',
-  unreachable: 'Host is unreachable',
-  timeout: 'Operation timed out',
-  name: 'bad address',
-  again: 'bad address',
 }
 
 /** Roughly how long Linux retries a TCP SYN before `connect` times out. */
@@ -94,7 +86,7 @@ function* connect(process: Process, options: Options, host: string, port: number
     : yield* wait(network.connect(address, port, timeout))
   const printsErrors = options.has('v') || !isGnu
   if (!outcome.ok) {
-    const reason = errorMessages[outcome.fault]
+    const reason = connectErrorText(process, outcome.fault)
     const kind = `port ${port} (tcp)`
     const text = isGnu
       ? outcome.fault === 'timeout'

@@ -2,11 +2,12 @@
 import type { Task } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
 import { errorText } from '../../../../files/errno'
-import { headerOf, type NetworkError } from '../../../../net/network'
+import { headerOf } from '../../../../net/network'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
 import { parseOptions, reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { resolveAddress } from '../addresses'
+import { connectErrorText } from '../connect-errors'
 import { verifyServerCertificate } from '../trust'
 import { defaultFileName, sendWgetRequest, statusLine } from './request'
 
@@ -35,15 +36,6 @@ const rules = {
 const redirectsMax = 5
 /** The default timeout of busybox's `wget`, which `-T` overrides. */
 const defaultTimeoutSeconds = 900
-
-const errorMessages: { readonly [error in NetworkError]: string } = {
-  refused: 'Connection refused',
-  reset: 'Connection reset by peer',
-  unreachable: 'Host is unreachable',
-  timeout: 'Operation timed out',
-  name: '',
-  again: '',
-}
 
 export function* busyboxWget(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
@@ -77,7 +69,7 @@ export function* busyboxWget(process: Process): Task<number> {
         yield* process.reportError(
           hasTimedOut
             ? 'download timed out'
-            : `can't connect to remote host (${address}): ${errorMessages[response]}`,
+            : `can't connect to remote host (${address}): ${connectErrorText(process, response)}`,
         )
         return 1
       }
