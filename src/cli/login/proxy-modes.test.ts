@@ -166,7 +166,7 @@ it('nftables mode creates a kube-proxy table', () => {
 it('kube-proxy fails to start in an unknown mode and logs the reason', () => {
   switchMode('iptable')
   const pods = type('kubectl -n kube-system get pods').stdout
-  const [, broken = ''] = /^(kube-proxy-\w+) .* CrashLoopBackOff /m.exec(pods) ?? []
+  const [, broken = ''] = /^(kube-proxy-\w+) .* (Error|CrashLoopBackOff) /m.exec(pods) ?? []
   expect(type(`kubectl -n kube-system logs ${broken}`).stdout).toContain(
     'KubeProxyConfiguration.Mode.ProxyMode: Invalid value: \\"iptable\\": must be iptables, ipvs, nftables or blank',
   )

@@ -107,9 +107,13 @@ describe('a kubelet', () => {
     expect(events(api, 'bad')).toContain(
       `BackOff: Back-off restarting failed container c in pod bad_default(${uid})`,
     )
+    // The exit's reason stays until the next sync, which is at the end of the back-off.
     api.advance(seconds(17))
-    expect(state(api, 'bad')?.restartCount).toBe(2)
-    api.advance(seconds(10))
+    expect(state(api, 'bad')).toMatchObject({
+      restartCount: 2,
+      state: { terminated: { reason: 'Error' } },
+    })
+    api.until(() => state(api, 'bad')?.state?.waiting !== undefined)
     expect(state(api, 'bad')?.state?.waiting?.message).toContain('back-off 20s')
   })
 
@@ -153,7 +157,7 @@ describe('a kubelet', () => {
     run(api, 'typo', { containers: [{ name: 'c', image: 'nginx:1.161' }] })
     api.until(() => state(api, 'typo')?.state?.waiting?.reason === 'ErrImagePull')
     const name = 'docker.io/library/nginx:1.161'
-    const why = `failed to pull and unpack image "${name}": failed to resolve reference "${name}": ${name}: not found`
+    const why = `failed to pull and unpack image "${name}": failed to resolve image: ${name}: not found`
     expect(state(api, 'typo')?.state?.waiting?.message).toContain(why)
     api.until(() => state(api, 'typo')?.state?.waiting?.reason === 'ImagePullBackOff')
     expect(state(api, 'typo')?.state?.waiting?.message).toContain(
@@ -181,7 +185,7 @@ describe('a kubelet', () => {
     const reported = events(api, 'probed')
     expect(reported).toContain('Killing: Container c failed liveness probe, will be restarted')
     expect(reported).toContain(
-      "Unhealthy: Readiness probe failed: cat: can't open '/tmp/ok': No such file or directory",
+      "Unhealthy: Readiness probe failed: cat: can't open '/tmp/ok': No such file or directory\n",
     )
   })
 
@@ -435,8 +439,8 @@ describe('a kubelet', () => {
       return conditions?.find(({ type }) => type === 'Ready')?.message
     }
     expect(messageAfter(29)).toBe('kubelet is posting ready status')
-    expect(messageAfter(2)).toBe('container runtime is down')
-    expect(messageAfter(148)).toBe('container runtime is down')
+    expect(messageAfter(12)).toBe('container runtime is down')
+    expect(messageAfter(138)).toBe('container runtime is down')
     expect(messageAfter(12)).toMatch(
       /^\[container runtime is down, PLEG is not healthy: pleg was last seen active 3m[\d.]+s ago; threshold is 3m0s]$/,
     )
@@ -447,6 +451,7 @@ describe('a kubelet', () => {
       })
       machine.host(machine.bootOwner).start('containerd', factory)
     })
+    expect(messageAfter(2)).toContain('container runtime is down')
     api.until(() => isReady(get<Node>(api, NODES, nodeName)))
     api.until(() => pod(api, 'brief')?.status?.phase === 'Failed')
     expect(state(api, 'brief')?.state?.terminated).toMatchObject({ exitCode: 3, reason: 'Error' })
@@ -454,6 +459,22 @@ describe('a kubelet', () => {
     expect(state(api, 'web')).toEqual(before)
     api.runTask(api.client.delete(PODS, { namespace: 'default', name: 'web' }))
     api.until(() => pod(api, 'web') === undefined, seconds(5))
+  })
+
+  it('goes on with the next pod address after a boot, and removes old init containers', () => {
+    const { api, machine } = cluster()
+    const initContainers = shell('true', { name: 'init' }).containers
+    run(api, 'web', { initContainers, ...shell('sleep 999') })
+    api.advance(seconds(20))
+    expect(pod(api, 'web')?.status?.podIP).toBe('10.244.1.2')
+    api.sim.inject('test', () => machine.powerOff('abrupt'))
+    api.sim.inject('test', () => machine.powerOn())
+    api.advance(seconds(30))
+    expect(pod(api, 'web')?.status).toMatchObject({
+      podIP: '10.244.1.3',
+      initContainerStatuses: [{ restartCount: 1, lastState: { terminated: { exitCode: 0 } } }],
+    })
+    expect(machine.disk.list('containerd/container/')).toHaveLength(3)
   })
 
   it('restarts the containers of a shim that was killed', () => {

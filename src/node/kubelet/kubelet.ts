@@ -13,6 +13,7 @@ import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import { whileRunning } from '../../sim/while-running'
 import type { Cri } from '../runtime/cri'
+import { containersOnDisk } from '../runtime/record-files'
 import { admitPod } from './admission'
 import { AllocationManager } from './allocation-manager'
 import { Backoff } from './backoff'
@@ -118,9 +119,11 @@ export class Kubelet implements Process, ShutdownInhibitor {
     )
     const allocatable = () => this.#nodeStatus.node.status?.allocatable ?? {}
     const pods = () => (this.#pods.store.synced ? [...this.#workers.values()] : undefined)
+    const isRestart = env.host.bootCount > 1 || containersOnDisk(env).length > 0
     this.#context = {
       env,
       options,
+      restartedAt: isRestart ? env.clock.monotonic() : undefined,
       client,
       recorder,
       puller: new ImagePuller(env, recorder, serializeImagePulls ? 1 : maxParallelImagePulls),
@@ -463,15 +466,16 @@ export class Kubelet implements Process, ShutdownInhibitor {
   }
 
   #onRuntimeUp(cri: Cri): void {
-    this.#runtimeState?.stop()
-    this.#runtimeState = new RuntimeState(this.#env, cri)
+    const isFirst = !this.#runtimeState
+    this.#runtimeState ??= new RuntimeState(this.#env, cri)
     this.#eviction.onRuntimeUp(cri)
     cri.subscribe(({ podUid }) => this.#context.pleg.markChanged(podUid))
     const node = this.#nodes.store.get(this.#options.nodeName)
     const podCidr = podCidrsOf(node) ?? this.#options.podCidr
     if (podCidr) cri.updatePodCidr(podCidr)
     this.#wakeAll()
-    this.#nodeStatus.syncNow()
+    if (isFirst) this.#nodeStatus.syncNow()
+    else this.#nodeStatus.recordChange()
     if (this.#pods.store.synced) this.#cleanUpOrphans()
   }
 
@@ -480,8 +484,16 @@ export class Kubelet implements Process, ShutdownInhibitor {
     // start it when the puller is reset.
     for (const worker of this.#workers.values()) worker.interrupt()
     this.#context.puller.reset()
-    this.#runtimeState?.markLost(() => this.#nodeStatus.sync())
-    this.#nodeStatus.syncNow()
+    this.#runtimeState?.markLost({
+      tryRecover: () => {
+        const { cri } = this.#runtime
+        if (cri) this.#runtimeState = new RuntimeState(this.#env, cri)
+        return cri !== undefined
+      },
+      onDown: () => this.#nodeStatus.recordChange(),
+      onGcFailure: (error) =>
+        this.#context.recorder.event(this.#nodeStatus.node, 'Warning', 'ContainerGCFailed', error),
+    })
   }
 
   #wakeAll(): void {

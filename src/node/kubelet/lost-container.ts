@@ -19,12 +19,42 @@ const unknownReason = 'ContainerStatusUnknown'
 const inferredReasons: readonly string[] = [unknownReason, restartingAllReason]
 
 /** The state of a container that was still waiting when its pod failed. See `TerminatePod`. */
-export const neverStarted = {
+const neverStarted = {
   terminated: {
     reason: unknownReason,
     message: 'The container could not be located when the pod was terminated',
     exitCode: 137,
   },
+}
+
+/**
+ * Ends the containers that still wait when their pod has stopped, except those whose turn hadn't come.
+ * The status manager's `TerminatePod`.
+ */
+export function endWaitingContainers(status: PodStatus): PodStatus {
+  const { initContainerStatuses: inits, containerStatuses: mains, conditions } = status
+  const end = (one: ApiContainerStatus) =>
+    one.state?.waiting ? { ...one, state: neverStarted } : one
+  const hasBegun = ({ state, lastState }: ApiContainerStatus) =>
+    !state?.waiting || lastState?.terminated
+  const reached = Math.max(0, inits?.findLastIndex(hasBegun) ?? 0)
+  const isInitialized = conditions?.some(
+    (one) => one.type === 'Initialized' && one.status === 'True',
+  )
+  return {
+    ...status,
+    initContainerStatuses: inits?.map((one, index) => (index <= reached ? end(one) : one)),
+    containerStatuses: isInitialized ? mains?.map(end) : mains,
+  }
+}
+
+/** Returns the end of a container's previous run from the last status, as v1.36 does without its record. */
+export function reportedLastState(
+  reported: ApiContainerStatus | undefined,
+  id: string,
+): ApiContainerStatus['lastState'] {
+  const isEarlierRun = reported?.state?.terminated && !reported.containerID?.endsWith(`://${id}`)
+  return isEarlierRun ? reported.state : reported?.lastState
 }
 
 export function reportedContainer(

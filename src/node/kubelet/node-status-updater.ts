@@ -47,9 +47,12 @@ export class NodeStatusUpdater {
   #registered: Node | undefined
   #reportedAt: Micros = -1
   #reporting = false
+  #hasFailed = false
   /** Resolves when the next status sync has ended. Undefined if no caller waits for that. */
   #nextSync: Future<void> | undefined
   #wasCordoned = false
+  /** The cause of a change of readiness that the next periodic sync will find. */
+  #changeCause = unknownCause
   /**
    * The Node status in the API server and the machine's state when they were last found to match.
    * Undefined until the first match.
@@ -102,6 +105,11 @@ export class NodeStatusUpdater {
     const synced = this.#nextSync
     this.syncNow()
     return synced
+  }
+
+  /** Keeps the current cause for the periodic sync that reports the Node's new readiness. */
+  recordChange(): void {
+    this.#changeCause = this.#env.causes.current
   }
 
   *#register(): Task<void> {
@@ -168,11 +176,16 @@ export class NodeStatusUpdater {
     const recordEvent = (reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal') =>
       this.#recorder.event(this.node, type, reason, message)
     recordEvent('Starting', 'Starting kubelet.')
-    for (const reason of healthyReasons) this.#recordStatusEvent(reason)
-    recordEvent('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
     const { bootID } = nodeStatus(this.#options, this.#facts(), undefined).nodeInfo ?? {}
     const previousBootId = before?.status?.nodeInfo?.bootID
-    if (!previousBootId || previousBootId === bootID) return
+    const hasRebooted = previousBootId && previousBootId !== bootID
+    const hasCreatedNode = this.#reportedAt >= 0
+    // A runtime that has just started has no figures for its file system yet.
+    if (hasRebooted || hasCreatedNode)
+      recordEvent('InvalidDiskCapacity', 'invalid capacity 0 on image filesystem', 'Warning')
+    for (const reason of healthyReasons) this.#recordStatusEvent(reason)
+    recordEvent('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
+    if (!hasRebooted) return
     recordEvent('Rebooted', `Node ${nodeName} has been rebooted, boot id: ${bootID}`, 'Warning')
   }
 
@@ -193,7 +206,12 @@ export class NodeStatusUpdater {
     this.#reporting = true
     const synced = this.#nextSync
     this.#nextSync = undefined
-    const before = this.#nodes.get(this.#options.nodeName)?.status ?? this.#registered?.status
+    const name = this.#options.nodeName
+    // A retry reads the Node from the API server, because the watch may have failed too.
+    const fetched = this.#hasFailed ? yield* this.#client.get<Node>(NODES, { name }) : undefined
+    if (fetched?.ok) this.#hasFailed = false
+    const before = (fetched?.ok ? fetched.value : (this.#nodes.get(name) ?? this.#registered))
+      ?.status
     const facts = this.#facts()
     const now = this.#env.clock.monotonic()
     const due = this.#reportedAt < 0 || now - this.#reportedAt >= this.#reportInterval
@@ -223,9 +241,9 @@ export class NodeStatusUpdater {
     const status = nodeStatus(this.#options, facts, before)
     if (due || !sameStatus(before, status)) {
       const { causes, self } = this.#env
-      // The runtime's network is the only part of readiness that is polled, and so has no cause.
+      // The runtime and its network are polled, so their changes come without a cause.
       if (causes.current.steps.length === 0 && readyOf(before) !== readyOf(status))
-        causes.current = causes.find(settingKey(self.machine, 'cni'))
+        causes.current = laterCause(this.#changeCause, causes.find(settingKey(self.machine, 'cni')))
       const where = { name: nodeName, subresource: 'status' }
       const body = { status: changedFields(before, status) }
       const patched = yield* this.#client.patch<Node>(NODES, where, 'strategic-merge', body)
@@ -235,6 +253,7 @@ export class NodeStatusUpdater {
         this.#recordPressureEvents(before, status)
         this.#recordReadinessEvent(before, status)
       } else {
+        this.#hasFailed = true
         const error = `failed to patch status ${goQuote(JSON.stringify(body))} for node "${nodeName}": ${patched.error.message}`
         this.#logError('kubelet_node_status.go:474', statusFailure, error)
       }
@@ -244,7 +263,7 @@ export class NodeStatusUpdater {
   #recordPressureEvents(before: NodeStatus | undefined, { conditions = [] }: NodeStatus): void {
     for (const { type, status, reason = '' } of conditions) {
       const old = before?.conditions?.find((condition) => condition.type === type)
-      const hasChanged = (old?.status === 'True') !== (status === 'True')
+      const hasChanged = (old?.status ?? 'False') !== status
       if (type !== 'Ready' && hasChanged) this.#recordStatusEvent(reason.replace('Kubelet', 'Node'))
     }
   }

@@ -2,6 +2,7 @@ import type { Node } from '../../api/generated/core-v1'
 import type { ApiClient } from '../../client/api-client'
 import type { EventRecorder } from '../../client/event-recorder'
 import type { ProcessEnv } from '../../sim/process'
+import type { Micros } from '../../sim/time'
 import type { AllocationManager } from './allocation-manager'
 import type { Backoff } from './backoff'
 import type { ConfigWatch } from './config-watch'
@@ -17,6 +18,8 @@ import type { LazyVolumeManager } from './volumes/lazy-volume-manager'
 export interface PodContext {
   readonly env: ProcessEnv
   readonly options: KubeletOptions
+  /** When this kubelet started. Undefined for the first kubelet of a new machine. */
+  readonly restartedAt: Micros | undefined
   readonly client: ApiClient
   readonly recorder: EventRecorder
   readonly puller: ImagePuller

@@ -68,10 +68,12 @@ function* killContainer(
   if (hook && container) {
     const target = { cri, container, status, podIp: podIpOf(cri.pod(status.podUid)) }
     const done = context.env.spawn(runHook(context.env, pod, target, hook))
-    yield* waitWithinGrace(kill, done)
-    if (done.done && done.value !== undefined) {
+    // A hook that outlasts the grace period fails when its container is killed.
+    done.onDone((error) => {
+      if (error === undefined) return
       context.recorder.event(pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', path)
-    }
+    })
+    yield* waitWithinGrace(kill, done)
   }
   for (const exit of predecessors) yield* waitWithinGrace(kill, exit)
   yield* context.runtime.guard(

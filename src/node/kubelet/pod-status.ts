@@ -18,7 +18,12 @@ import type { ContainerStatus } from '../runtime/cri'
 import type { ResizeStatus } from './allocation-manager'
 import { statusTotals } from './containers/pod-resources'
 import { terminationMessage } from './containers/termination-message'
-import { inferHistory, neverStarted, reportedContainer } from './lost-container'
+import {
+  endWaitingContainers,
+  inferHistory,
+  reportedContainer,
+  reportedLastState,
+} from './lost-container'
 import {
   addressesOf,
   containersOf,
@@ -103,10 +108,21 @@ export function podStatus(view: PodView, context: StatusContext): PodStatus {
   const previousIps = wasTerminal || context.terminal ? context.previous?.podIPs : undefined
   const podIPs = currentIps.length > 0 ? currentIps : previousIps
   const { allocatedResources, resources } = statusTotals(pod, phase)
-  return {
+  // A pod that is deleted while it is pending fails only after its conditions have been computed.
+  const isCutShort =
+    context.terminal &&
+    !failure &&
+    phaseOf(view, initContainerStatuses, containerStatuses, false) === 'Pending'
+  const status = {
     observedGeneration: generation,
     phase,
-    conditions: conditionsOf(view, phase, initContainerStatuses, containerStatuses, context),
+    conditions: conditionsOf(
+      view,
+      isCutShort ? 'Pending' : phase,
+      initContainerStatuses,
+      containerStatuses,
+      context,
+    ),
     hostIP: context.hostIps[0],
     hostIPs: context.hostIps.map((ip) => ({ ip })),
     startTime,
@@ -120,6 +136,7 @@ export function podStatus(view: PodView, context: StatusContext): PodStatus {
     allocatedResources,
     resources: context.resize?.inProgress ? context.previous?.resources : resources,
   }
+  return context.terminal && phase === 'Failed' ? endWaitingContainers(status) : status
 }
 
 /**
@@ -150,9 +167,10 @@ function containerStatus(
     const reported = reportedContainer(context.previous, container.name)
     if (reported?.state?.terminated && !removedStatus(context.previous, reported)) return reported
     const hasInit = initContainersOf(pod).length > 0
-    const lastFailure = view.waiting.get(container.name)
+    const lastFailure = pod.metadata.deletionTimestamp
+      ? undefined
+      : view.waiting.get(container.name)
     const waiting = lastFailure ?? { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' }
-    const isLost = context.failure && context.terminal && (init || !hasInit)
     const removed = removedStatus(context.previous, reported)
     const { restartCount, lastState } = removed ?? inferHistory(pod, reported)
     return {
@@ -161,7 +179,7 @@ function containerStatus(
       imageID: '',
       ready: false,
       started: false,
-      state: removed?.state ?? (isLost ? neverStarted : { waiting: omitEmptyMessage(waiting) }),
+      state: removed?.state ?? { waiting: omitEmptyMessage(waiting) },
       restartCount,
       lastState,
       ...(container.volumeMounts && { volumeMounts: container.volumeMounts.map(mountStatus) }),
@@ -174,6 +192,8 @@ function containerStatus(
     containerState(instance, terminationMessage(view, container, instance), context.runtime)
   let state = stateOf(status)
   let lastState = previous ? stateOf(previous) : undefined
+  if (!previous && status.config.attempt > 0)
+    lastState = reportedLastState(reportedContainer(context.previous, container.name), status.id)
   const waiting = view.waiting.get(container.name)
   const restarts = status.state === 'exited' && restartsAfter(pod, container, status.exitCode)
   const isCompletedInit = init && !isSidecar(container) && status.exitCode === 0

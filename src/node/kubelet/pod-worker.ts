@@ -5,16 +5,14 @@ import type { Timer } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
-import { settingKey } from '../../userland/linux/kernel'
 import type { ContainerStatus, Cri } from '../runtime/cri'
 import { type Footprint, footprintOf } from './admission'
 import { addJitter, crashBackoffKey, syncRetryDelay } from './backoff'
 import { periodOf } from './configuration'
 import { ContainerStarter } from './containers/container-starter'
 import { prepareDynamicResources } from './containers/dynamic-resources'
+import { purgeInitContainers, runSandbox, stopSandboxes } from './containers/pod-sandbox'
 import { checkPullSecrets } from './containers/pull-secrets'
-import { lookUpRuntimeHandler } from './containers/runtime-handler'
-import { sandboxConfig } from './containers/sandbox-config'
 import { nodeAddresses } from './options'
 import { computePodActions, type PodActions } from './pod-actions'
 import type { PodContext } from './pod-context'
@@ -49,7 +47,7 @@ interface Termination {
 /**
  * A pod worker: one task that does all the kubelet's work for one pod. Each sync compares the pod
  * with the runtime's state and acts on the difference; between syncs the worker waits to be woken,
- * without a periodic resync. The kubelet's `podWorkerLoop` and `syncPod`.
+ * and resyncs periodically only while that has an effect. The kubelet's `podWorkerLoop` and `syncPod`.
  */
 export class PodWorker {
   readonly uid: string
@@ -67,6 +65,7 @@ export class PodWorker {
   #cleanedUp: Future<void> | undefined
   /**
    * Why the last start of each container failed, by container name. Most pods share one empty map.
+   * The kubelet's `reasonCache`: a sync reports the status before it acts, so a reason shows one sync later.
    */
   #waiting: ReadonlyMap<string, WaitingReason> = noneWaiting
   #pod: Pod
@@ -249,7 +248,7 @@ export class PodWorker {
       () => termination.graceSeconds,
     )
     if (this.#running(cri).length > 0 && this.#context.runtime.cri === cri) return this.wake()
-    yield* this.#stopSandboxes(cri)
+    yield* stopSandboxes(this.#context, cri, this.uid)
     this.#probes.stop()
     const unmounted = this.#volumes.unmountManaged()
     if (unmounted) {
@@ -269,6 +268,8 @@ export class PodWorker {
       return
     }
     this.#reportStatus(cri, false)
+    if (this.#probes.awaitsSync) this.#wakeAfter(this.#resyncDelay())
+    this.#volumes.onSync()
     this.#resize(cri)
     if (shouldRestartAll(this.#view(cri))) yield* this.#removeAllContainers(cri)
     let actions = computePodActions(this.#view(cri))
@@ -315,7 +316,7 @@ export class PodWorker {
     const grace = this.#failure?.graceSeconds ?? this.#pod.spec.terminationGracePeriodSeconds ?? 30
     if (running.length > 0)
       yield* killContainers(this.#context, cri, this.#pod, running, () => grace)
-    yield* this.#stopSandboxes(cri)
+    yield* stopSandboxes(this.#context, cri, this.uid)
     this.#probes.stop()
     this.#reportStatus(cri, true)
     this.#volumes.unmountManaged()
@@ -368,44 +369,27 @@ export class PodWorker {
   }
 
   *#createSandbox(cri: Cri, attempt: number): Task<boolean> {
-    const { client, recorder, runtime } = this.#context
+    const context = this.#context
     if (!(yield* this.#mount())) return false
-    const last = sandboxOf(cri.pod(this.uid))
-    if (last) {
+    this.#probes.start()
+    if (sandboxOf(cri.pod(this.uid))) {
       const text = 'Pod sandbox changed, it will be killed and re-created.'
-      recorder.event(this.#pod, 'Normal', 'SandboxChanged', text)
-      yield* this.#stopSandboxes(cri)
+      context.recorder.event(this.#pod, 'Normal', 'SandboxChanged', text)
+      yield* stopSandboxes(context, cri, this.uid)
+      purgeInitContainers(cri, this.#pod)
     }
-    if (!(yield* prepareDynamicResources(this.#context, this.#pod))) {
-      const { options, env } = this.#context
-      this.#wakeAfter(addJitter(periodOf(options.configuration.syncFrequency), env.random))
+    if (!(yield* prepareDynamicResources(context, this.#pod))) {
+      this.#wakeAfter(this.#resyncDelay())
       return false
     }
-    const handler = yield* lookUpRuntimeHandler(client, this.#pod)
-    const missing = `RuntimeClass "${this.#pod.spec?.runtimeClassName}" not found`
-    const config =
-      handler === undefined ? missing : sandboxConfig(this.#pod, attempt, this.#context, handler)
-    const created =
-      typeof config === 'string'
-        ? { ok: false as const, error: config }
-        : yield* runtime.guard(cri.runPodSandbox(config))
-    this.#removeOldSandboxes(cri)
-    if (created?.ok) return !this.#interrupt.done
-    if (created) {
-      const text = `Failed to create pod sandbox: ${created.error}`
-      recorder.event(this.#pod, 'Warning', 'FailedCreatePodSandBox', text)
-      const action = {
-        text: "couldn't create the sandbox for {pod}",
-        error: created.error.replace(/^rpc error.*(desc =|\(add\):) /, ''),
-        reason: 'FailedCreatePodSandBox',
-      }
-      const { causes, self } = this.#context.env
-      if (created.error.includes('/opt/cni/'))
-        causes.current = mergeCauses(causes.find(settingKey(self.machine, 'cni')), causes.current)
-      recordPodAction(this.#context.env, this.#pod, { verb: 'startFailed', ...action })
-    }
-    this.#wakeAfter(syncRetryDelay([], this.#context.env.random))
+    if (yield* runSandbox(context, cri, { pod: this.#pod, attempt })) return !this.#interrupt.done
+    this.#wakeAfter(syncRetryDelay([], context.env.random))
     return false
+  }
+
+  #resyncDelay(): Micros {
+    const { options, env } = this.#context
+    return addJitter(periodOf(options.configuration.syncFrequency), env.random)
   }
 
   *#mount(): Task<boolean> {
@@ -456,24 +440,9 @@ export class PodWorker {
       if (waiting) this.#setWaiting(container.name, waiting)
       if (outcome.backOff !== undefined) backOffs.push(outcome.backOff)
       this.#wakeAfter(syncRetryDelay(backOffs, this.#context.env.random))
-      this.#reportStatus(cri, false)
       if (initContainersOf(this.#pod).includes(container)) return hasStartedAny
     }
     return hasStartedAny
-  }
-
-  *#stopSandboxes(cri: Cri): Task<void> {
-    for (const sandbox of cri.pod(this.uid).sandboxes) {
-      if (sandbox.ready) yield* this.#context.runtime.guard(cri.stopPodSandbox(sandbox.id))
-    }
-  }
-
-  #removeOldSandboxes(cri: Cri): void {
-    const { sandboxes, containers } = cri.pod(this.uid)
-    for (const sandbox of sandboxes.slice(0, -1)) {
-      if (containers.some((status) => status.sandboxId === sandbox.id)) continue
-      cri.removePodSandbox(sandbox.id)
-    }
   }
 
   #cleanUp(cri: Cri): void {
@@ -579,7 +548,9 @@ export class PodWorker {
  */
 function needsSync(before: Pod, after: Pod): boolean {
   if (after.spec?.readinessGates?.length) return true
-  const { generation } = after.metadata
+  const { generation, labels, annotations } = after.metadata
+  if (!jsonEqual(before.metadata.labels, labels)) return true
+  if (!jsonEqual(before.metadata.annotations, annotations)) return true
   if (generation !== undefined) return generation !== before.metadata.generation
   return !jsonEqual(before.spec, after.spec)
 }

@@ -1,4 +1,4 @@
-import type { ProcessEnv, Timer } from '../../sim/process'
+import type { ProcessEnv } from '../../sim/process'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import { formatGoDuration } from '../../std/go-duration'
 import { goQuote } from '../../std/go-text'
@@ -8,6 +8,16 @@ import { type Cri, dialError, type ImageStatus } from '../runtime/cri'
 const runtimeThreshold: Micros = seconds(30)
 const plegThreshold: Micros = minutes(3)
 const checkInterval: Micros = seconds(5)
+const containerGcPeriod: Micros = minutes(1)
+
+interface RuntimeListener {
+  /** Replaces the state if a runtime runs again, and returns whether one does. */
+  tryRecover(): boolean
+  /** Called when the runtime begins to count as down. */
+  onDown(): void
+  /** Called for each garbage collection of containers that the runtime misses. */
+  onGcFailure(error: string): void
+}
 
 /** Joins errors as apimachinery's `Aggregate` does. Undefined if there are none. */
 export const aggregate = (errors: readonly string[]): string | undefined =>
@@ -22,7 +32,6 @@ export class RuntimeState {
   readonly #cri: Cri
   /** When the runtime exited, and its last `#networkCondition`. Undefined while it runs. */
   #lost: { readonly at: Micros; readonly networkCondition: string | undefined } | undefined
-  #checkTimer: Timer | undefined
 
   constructor(env: ProcessEnv, cri: Cri) {
     this.#env = env
@@ -44,21 +53,21 @@ export class RuntimeState {
     return network ? [...errors, `container runtime network not ready: ${network}`] : errors
   }
 
-  /** Logs failed checks until `stop`, and calls `onDown` once the runtime counts as down. */
-  markLost(onDown: () => void): void {
+  /** Checks the runtime periodically until it is back, and logs each failure. */
+  markLost(listener: RuntimeListener): void {
+    if (this.#lost) return
     const { clock } = this.#env
     const at = clock.monotonic()
     this.#lost = { at, networkCondition: this.#networkCondition }
     const check = () => {
+      if (listener.tryRecover()) return
       this.#logFailedCheck()
-      if (clock.monotonic() - at === runtimeThreshold) onDown()
-      this.#checkTimer = clock.after(checkInterval, check, 'kubelet.runtime')
+      const now = clock.monotonic()
+      if (now - at === runtimeThreshold) listener.onDown()
+      if (now % containerGcPeriod < checkInterval) listener.onGcFailure(dialError(this.#cri.socket))
+      clock.after(checkInterval, check, 'kubelet.runtime')
     }
-    this.#checkTimer = clock.after(checkInterval, check, 'kubelet.runtime')
-  }
-
-  stop(): void {
-    this.#checkTimer?.cancel()
+    clock.after(checkInterval, check, 'kubelet.runtime')
   }
 
   logNetworkError(): void {

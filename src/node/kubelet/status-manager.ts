@@ -125,6 +125,20 @@ function conditionsPatch(
   return patch
 }
 
+/** Puts the conditions that the kubelet doesn't own before its own. Part of `mergePodStatus`. */
+function withConditionOrder(
+  patch: object,
+  stored: PodStatus | undefined,
+  desired: PodStatus,
+): object {
+  const own = desired.conditions ?? []
+  const isForeign = ({ type }: PodCondition) =>
+    !type.startsWith('PodResize') && !own.some((condition) => condition.type === type)
+  if (!('conditions' in patch) || !stored?.conditions?.some(isForeign)) return patch
+  const order = [...stored.conditions.filter(isForeign), ...own].map(({ type }) => ({ type }))
+  return { ...patch, '$setElementOrder/conditions': order }
+}
+
 /**
  * Whether `before` already has every condition of `after`. It may also have conditions that other
  * components own.
@@ -253,7 +267,8 @@ export class StatusManager {
       if (cause !== unknownCause) this.#env.causes.current = cause
       entry.cause = unknownCause
       const body = statusPatch(entry.written ?? pod.status, desired)
-      const patched = body && (yield* this.#patch(pod, body))
+      const patched =
+        body && (yield* this.#patch(pod, withConditionOrder(body, pod.status, desired)))
       const error = patched && !patched.ok ? patched.error : undefined
       if (patched?.ok) entry.version = Number(patched.value.metadata.resourceVersion)
       if (error && isPermanent(error)) {

@@ -101,15 +101,16 @@ export class KubeProxy implements Process {
     log(`I server_linux.go:194] "Using ${mode} Proxier"`)
     const linux = linuxKernel(this.#env)
     for (const name of ['nf_tables', 'nf_nat']) linux.loadModule(name)
+    const { nodeName: name } = this.#options
+    const recorder = new EventRecorder(this.#env, this.#client, 'kube-proxy', name)
+    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name, uid: name } }
     if (mode === 'ipvs') {
       for (const name of ['ip_vs', `ip_vs_${this.#settings.scheduler}`]) linux.loadModule(name)
       linux.setSysctl(forwardingSysctls.ipv4, '1')
       log(`E server_linux.go:196] "${deprecation}"`)
-      const { nodeName: name } = this.#options
-      const recorder = new EventRecorder(this.#env, this.#client, 'kube-proxy', name)
-      const node = { apiVersion: 'v1', kind: 'Node', metadata: { name, uid: name } }
       recorder.event(node, 'Warning', 'IPVSDeprecation', deprecation)
     }
+    recorder.event(node, 'Normal', 'Starting', '')
     this.#cleanUp()
     this.#slices.addIndex(serviceIndex, (slice) => owningServiceKey(slice))
     const stats = newProxyStats()

@@ -22,6 +22,8 @@ const offsetMax = 2 ** 24
  * bridge's.
  */
 const firstUsable = 2
+/** Has the pod CIDR and the next offset, so that addresses go on after a boot. */
+const nextAddressFile = 'cni/last_reserved_ip'
 
 /**
  * A node's CNI plugin, combining `bridge`, `host-local` and `portmap`. It allocates the next free
@@ -36,6 +38,7 @@ export class PodNetwork {
   readonly #portsOf = new Map<string, readonly string[]>()
   #range: AddressRange | undefined
   #secondRange: AddressRange | undefined
+  #podCidr = ''
   #next = firstUsable
 
   constructor(env: ProcessEnv) {
@@ -56,7 +59,9 @@ export class PodNetwork {
     const [first = '', second] = podCidr.split(',')
     this.#range = parseRange(first)
     this.#secondRange = second === undefined ? undefined : parseRange(second)
-    this.#next = firstUsable
+    const [storedCidr, next] = this.#env.disk.read(nextAddressFile) ?? []
+    this.#podCidr = podCidr
+    this.#next = storedCidr === podCidr ? (next as number) : firstUsable
     const { machine, ip } = this.#env.self
     this.#kernel.routes.set(machine, ip, podCidr.split(','))
   }
@@ -156,6 +161,7 @@ export class PodNetwork {
       const ip = addressAt(range, offset)
       if (this.#kernel.pods.has(ip)) continue
       this.#next = offset + 1
+      this.#env.disk.put(nextAddressFile, [this.#podCidr, this.#next])
       return second ? [ip, addressAt(second, offset)] : [ip]
     }
     return undefined

@@ -47,7 +47,7 @@ export function execSync(
   process.exited.onDone((exitCode) => {
     timer.cancel()
     const isOverridden = exitCode !== 0 && !process.terminatedBy && overrideFailure?.()
-    result.resolve({ exitCode: isOverridden ? 0 : exitCode, output: textOf(output).trimEnd() })
+    result.resolve({ exitCode: isOverridden ? 0 : exitCode, output: textOf(output) })
   })
   return result
 }

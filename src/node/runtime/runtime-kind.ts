@@ -61,7 +61,7 @@ const containerd: RuntimeKind = {
   formatImage: (name) => name,
   pullError: (name, { kind, why }) => {
     const full = fullImageName(name)
-    const step = kind === 'rate-limited' ? 'copy' : `resolve reference "${full}"`
+    const step = kind === 'rate-limited' ? 'copy' : 'resolve image'
     const text = `failed to pull and unpack image "${full}": failed to ${step}: ${why}`
     // The message includes the gRPC code unless it is `Unknown`, and only a missing image has
     // another code.

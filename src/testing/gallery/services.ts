@@ -123,7 +123,7 @@ export const services: ExampleChecks = {
     const [failed] = learner.events('forgetful').filter(({ reason }) => reason === 'Unhealthy')
     expect(failed).toMatchObject({
       count: 3,
-      message: "Liveness probe failed: cat: can't open '/tmp/healthy': No such file or directory",
+      message: "Liveness probe failed: cat: can't open '/tmp/healthy': No such file or directory\n",
     })
     expect(learner.shell('forgetful', 'cat /tmp/healthy').code).toBe(0)
   },

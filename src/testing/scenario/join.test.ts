@@ -28,7 +28,7 @@ it('workers join after the control plane is up, and no object is created twice',
   expect([...metrics.matchAll(podCreations)].map(([, code]) => code)).toEqual(['201'])
 })
 
-it('a joining node records only healthy events, including NodeReady', () => {
+it('a joining node records the events of a healthy start', () => {
   const c = scenario({ masters: 1, workers: 1 })
   c.boot()
   c.advance(seconds(5))
@@ -39,6 +39,7 @@ it('a joining node records only healthy events, including NodeReady', () => {
     })
     .map(({ reason }) => reason)
   expect(reasons.sort()).toEqual([
+    'InvalidDiskCapacity',
     'NodeAllocatableEnforced',
     'NodeHasNoDiskPressure',
     'NodeHasSufficientMemory',

@@ -122,7 +122,9 @@ it.each<[readonly ChangeKind[], Case, string]>([
   const { time } = await engine.state()
   await type(engine, `${fault}; sleep ${promised.outageSeconds + 45}`)
   const { lastFailure } = (await engine.state()).traffic![0]!
-  expect(promised.outageSeconds).toBeLessThan(before.outageSeconds)
+  // All visits can miss the second in which a stopped pod still gets requests.
+  if (before.failed === 0) expect(promised.findings.length).toBeLessThan(before.findings.length)
+  else expect(promised.outageSeconds).toBeLessThan(before.outageSeconds)
   if (promised.failed === 0) expect(lastFailure).toBeUndefined()
   // A Node's heartbeats are ten seconds apart, and it is checked every five.
   else expect(Math.abs((lastFailure!.at - time) / 1e6 - promised.outageSeconds)).toBeLessThan(20)

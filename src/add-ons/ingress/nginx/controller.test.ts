@@ -100,7 +100,9 @@ describe('ingress-nginx', () => {
 
     const notice = "Kubarium doesn't simulate the annotation ssl-passthrough, so it has no effect"
     expect(log.match(/Kubarium.*/g)).toEqual([notice, notice])
-    const warnings = c.list(EVENTS, 'default').filter(({ type }) => type === 'Warning')
+    const warnings = c
+      .list(EVENTS, 'default')
+      .filter(({ type, involvedObject }) => type === 'Warning' && involvedObject.kind !== 'Node')
     expect(warnings.map(({ message }) => message)).toEqual([notice])
 
     c.delete(PODS, 'default/tea')

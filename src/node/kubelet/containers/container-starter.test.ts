@@ -13,6 +13,9 @@ const metadata = { namespace: 'default', name: 'settings' }
 api.runTask(api.client.create(CONFIGMAPS, { metadata, data: { 'a.conf': 'a' } }))
 api.runTask(api.client.create(SECRETS, { metadata }))
 
+/** A failure after an init container shows only in the sync that retries it. */
+const retryDelayMax = seconds(15)
+
 let count = 0
 /** Creates a pod, and returns its name once the kubelet has tried to start it. */
 function start(spec: object): string {
@@ -93,6 +96,7 @@ describe('an emptyDir that an init container has prepared', () => {
   ])('gives a subPath no way out through a symlink: %s', (subPath, message) => {
     const volumeMounts = [{ name: 'v', mountPath: '/m', subPath }]
     const name = start(prepared('cd /v; ln -s /etc out; mkdir d; ln -s d in', { volumeMounts }))
+    api.advance(retryDelayMax)
     expect(state(api, name)?.state?.waiting?.message).toBe(message)
     expect(state(api, name)?.ready).toBe(message === undefined)
   })
@@ -103,7 +107,9 @@ describe('an emptyDir that an init container has prepared', () => {
       return start(prepared(`echo "MOOD='calm'" > /v/e`, { env }))
     }
     expect(execIn(node, withKey('MOOD'), ['sh', '-c', 'echo $A']).shown).toBe('calm\n')
-    expect(state(api, withKey('NONE'))?.state?.waiting?.message).toContain('"NONE" not found')
+    const name = withKey('NONE')
+    api.advance(retryDelayMax)
+    expect(state(api, name)?.state?.waiting?.message).toContain('"NONE" not found')
   })
 })
 

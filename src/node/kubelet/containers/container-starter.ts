@@ -10,7 +10,7 @@ import { fieldNotice, unsimulatedPodFields } from '../../../api/kinds/pod/unsimu
 import type { ResourceRef } from '../../../api/object'
 import { CONFIGMAPS, SECRETS } from '../../../api/resources'
 import type { Future, Task } from '../../../sim/task'
-import { type Micros, seconds } from '../../../sim/time'
+import type { Micros } from '../../../sim/time'
 import { machineFiles, readInstalledFile } from '../../../userland/files/machine-files'
 import type { ContainerStatus, Cri, CriResult, SandboxStatus } from '../../runtime/cri'
 import { containerStartKey } from '../../runtime/cri'
@@ -65,11 +65,6 @@ export type Interruptible = <T>(future: Future<T>) => Task<T | undefined>
 
 const servicesNotSyncedMessage =
   'services have not yet been read at least once, cannot construct envvars'
-/**
- * How long an OOM-killed container's status stays `OOMKilled`. The real kubelet reports a back-off
- * only in a later sync, and users watch for this reason in `kubectl get pods`.
- */
-const oomReportPeriod = seconds(10)
 const interrupted: StartOutcome = { ok: false, waiting: undefined }
 
 /**
@@ -234,8 +229,6 @@ export class ContainerStarter {
     const where = `container=${container.name} pod=${name}_${namespace}(${uid})`
     const text = `Back-off restarting failed container ${container.name} in pod ${name}_${namespace}(${uid})`
     recorder.event(pod, 'Warning', 'BackOff', text, fieldPathOf(pod, container))
-    const reportLeft = latest.reason === 'OOMKilled' ? latest.finishedAt + oomReportPeriod - now : 0
-    if (reportLeft > 0) return { ok: false, waiting: undefined, backOff: reportLeft }
     const message = `back-off ${formatGoSeconds(crashBackoff.delay(key))} restarting failed ${where}`
     return { ok: false, waiting: { reason: 'CrashLoopBackOff', message }, backOff: remaining }
   }

@@ -84,7 +84,7 @@ describe("a container's command", () => {
   })
 
   it('is retried with back-off after a failed start', () => {
-    const { status } = runOne({ command: ['nothing'] }, {}, seconds(60))
+    const { status } = runOne({ command: ['nothing'] }, {}, seconds(600))
     expect(status?.state?.waiting?.reason).toBe('CrashLoopBackOff')
     expect(status?.lastState?.terminated?.reason).toBe('StartError')
   })
@@ -229,7 +229,7 @@ describe('container termination', () => {
     const { status, phase } = runOne(
       { command, restartPolicy: 'Never', restartPolicyRules },
       never,
-      seconds(60),
+      seconds(600),
     )
     expect(status?.state?.waiting?.reason).toBe('CrashLoopBackOff')
     expect(phase).toBe('Running')

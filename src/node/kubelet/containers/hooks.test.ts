@@ -8,7 +8,7 @@ const image = 'busybox:1.36'
 const sleeper = { name: 'c', image, command: ['sleep', '3600'] }
 
 describe('a postStart hook', () => {
-  /** Runs a pod with this postStart hook until two seconds after its container has started. */
+  /** Runs a pod with this postStart hook until three seconds after its container has started. */
   function runWithPostStart(postStart: NonNullable<Container['lifecycle']>['postStart']) {
     const { api } = cluster()
     const lifecycle = { postStart, preStop: { exec: { command: ['true'] } } }
@@ -16,7 +16,7 @@ describe('a postStart hook', () => {
     run(api, 'it', { terminationGracePeriodSeconds: 1, containers: [server] })
     api.until(() => eventsOf(api, 'Started').length > 0)
     // The entrypoint ignores SIGTERM this early, so wait for the SIGKILL after the grace period.
-    api.advance(seconds(2))
+    api.advance(seconds(3))
     return { status: state(api, 'it'), uid: pod(api, 'it')?.metadata.uid, said: events(api, 'it') }
   }
 

@@ -1,7 +1,9 @@
-import type { Container, Pod } from '../../../api/generated/core-v1'
+import type { Container, Pod, Probe } from '../../../api/generated/core-v1'
 import { apiOutageCause } from '../../../client/causes'
 import type { Cause } from '../../../sim/causes'
+import { type Micros, seconds } from '../../../sim/time'
 import type { ContainerStatus, Cri, PodRuntimeStatus } from '../../runtime/cri'
+import { reportedContainer } from '../lost-container'
 import type { PodContext } from '../pod-context'
 import { type PodAction, recordPodAction } from '../pod-steps'
 import {
@@ -9,15 +11,17 @@ import {
   fieldPathOf,
   initContainersOf,
   isSidecar,
+  latestContainer,
   type ProbeState,
   podIpOf,
+  sandboxOf,
 } from '../pod-view'
 import { isStatic } from '../static-pods/static-pods'
-import { type ProbeSummary, probesOf, summarizeProbe } from './probe-summary'
-import { ContainerProbes, initialProbeState, type ProbeVerdict } from './prober'
+import { type ProbeKind, type ProbeSummary, probesOf, summarizeProbe } from './probe-summary'
+import { type ProbeListener, type ProbeStreak, ProbeWorker } from './probe-worker'
 
-/** An empty map that is shared by all pods without probes. */
-const noProbes: ReadonlyMap<string, ContainerProbes> = new Map()
+/** An empty list that is shared by all pods without probes. */
+const noWorkers: readonly ProbeWorker[] = []
 const notRunningState: ProbeState = { started: true, ready: false, unhealthy: undefined }
 const unprobedState: ProbeState = { started: true, ready: true, unhealthy: undefined }
 
@@ -28,76 +32,89 @@ interface ProbeOwner {
 }
 
 /**
- * Runs the probes of one pod's running containers. The per-pod part of the kubelet's probe manager
+ * Runs the probes of one pod's containers. The per-pod part of the kubelet's probe manager
  * (`pkg/kubelet/prober`).
  */
-export class PodProbes {
+export class PodProbes implements ProbeListener {
   readonly #context: PodContext
   readonly #owner: ProbeOwner
-  #byId: ReadonlyMap<string, ContainerProbes> = noProbes
+  /** Undefined until `start`. */
+  #workers: readonly ProbeWorker[] | undefined
   /** The pod's containers as of the last `reconcile`. */
   #containers: readonly ContainerStatus[] = []
-  #terminating = false
 
   constructor(context: PodContext, owner: ProbeOwner) {
     this.#context = context
     this.#owner = owner
   }
 
+  /** Whether a sync of the pod would run a readiness probe. */
+  get awaitsSync(): boolean {
+    return this.#workers?.some((worker) => worker.isTriggeredBySync) ?? false
+  }
+
   state(containerId: string): ProbeState {
-    const probes = this.#byId.get(containerId)
-    if (probes) return probes.state
-    return this.#isRunning(containerId) ? unprobedState : notRunningState
-  }
-
-  #isRunning(containerId: string): boolean {
-    return this.#containers.some(({ id, state }) => id === containerId && state === 'running')
-  }
-
-  /**
-   * Returns the state of a container's probes for the lab, or their initial state if they are not
-   * running.
-   */
-  summaries(container: Container): ProbeSummary[] {
-    for (const probes of this.#byId.values()) {
-      if (probes.container === container.name) return probes.summaries()
+    if (!this.#containers.some(({ id, state }) => id === containerId && state === 'running'))
+      return notRunningState
+    if (!this.#workers?.length) return unprobedState
+    const startup = this.#result(containerId, 'Startup')
+    const isDead = this.#result(containerId, 'Liveness') === false
+    return {
+      started: startup === true,
+      ready: startup === true && this.#result(containerId, 'Readiness') === true,
+      unhealthy: isDead ? 'liveness' : startup === false ? 'startup' : undefined,
     }
+  }
+
+  /** True if the container has no such probe, and undefined if that has no result yet. */
+  #result(id: string, kind: ProbeKind): boolean | undefined {
+    const worker = this.#workers?.find((one) => one.kind === kind && one.containerId === id)
+    return worker ? worker.isPassing : true
+  }
+
+  /** Returns the state of a container's probes for the lab. */
+  summaries(container: Container): ProbeSummary[] {
+    const own = this.#workers?.filter((worker) => worker.container.name === container.name)
+    if (own?.length) return own.map(({ summary }) => summary)
     const notStarted = { nextAt: undefined, streak: undefined }
     return probesOf(container).map((declared) => summarizeProbe(container, declared, notStarted))
   }
 
-  /** Starts probes for running containers, and stops the probes of all other containers. */
+  /** Starts the tickers of all probes, once. The probe manager's `AddPod`. */
+  start(): void {
+    if (this.#workers) return
+    const { pod } = this.#owner
+    const containers = [...initContainersOf(pod).filter(isSidecar), ...containersOf(pod)]
+    const workers = containers.flatMap((container) =>
+      probesOf(container).map(([kind, probe]) => {
+        const options = { container, kind, probe, startAt: this.#tickerStart(container, probe) }
+        return new ProbeWorker(this.#context.env.clock, this, options)
+      }),
+    )
+    this.#workers = workers.length > 0 ? workers : noWorkers
+  }
+
+  /** A kubelet that has just restarted spreads its first probes over their period. */
+  #tickerStart({ startupProbe }: Container, { periodSeconds = 10 }: Probe): Micros {
+    const { env, restartedAt = Number.NEGATIVE_INFINITY } = this.#context
+    const now = env.clock.monotonic()
+    if (this.#isPreinstalled()) return now + seconds(startupProbe?.initialDelaySeconds ?? 0)
+    const period = seconds(periodSeconds)
+    return now - restartedAt < period ? now + env.random.below(period) : now
+  }
+
+  /** Passes the pod's containers to their probes. Called at the start of each sync. */
   reconcile(cri: Cri, runtime: PodRuntimeStatus): void {
     this.#containers = runtime.containers
-    for (const status of runtime.containers) {
-      if (status.state !== 'running') continue
-      const existing = this.#byId.get(status.id)
-      if (existing?.cri === cri) {
-        existing.probeReadinessNow()
-        continue
-      }
-      existing?.stop()
-      const container = this.#findContainer(status.config.name)
-      if (!container || !hasProbes(container)) continue
-      const target = { cri, container, status, podIp: podIpOf(runtime) }
-      const probes = new ContainerProbes(
-        this.#context.env.clock,
-        target,
-        {
-          onChange: (verdict) => this.#onChange(container, status.id, verdict),
-          onFailure: (message) => this.#recordFailure(container, message),
-          onWarning: (message) => this.#recordEvent(container, 'ProbeWarning', message),
-        },
-        existing?.state ??
-          initialProbeState(container, this.#wasReady(status.id) || this.#isPreinstalled()),
-      )
-      this.#byId = new Map([...this.#byId, [status.id, probes]])
-      if (this.#terminating) probes.terminate()
-    }
-    for (const [id, probes] of this.#byId) {
-      if (this.#isRunning(id)) continue
-      probes.stop()
-      this.#byId = new Map([...this.#byId].filter(([other]) => other !== id))
+    if (sandboxOf(runtime)?.ready) this.start()
+    for (const worker of this.#workers ?? noWorkers) {
+      const { container, kind } = worker
+      const status = latestContainer(runtime, container.name)
+      if (!status || status.state === 'created') continue
+      // A container's startup probe comes first in the list, so its result is current here.
+      const hasStarted = this.#result(status.id, 'Startup') === true
+      const hasPassed = worker.containerId === undefined && this.#hasPassed(status, kind)
+      worker.update({ cri, container, status, podIp: podIpOf(runtime) }, hasStarted, hasPassed)
     }
   }
 
@@ -106,24 +123,21 @@ export class PodProbes {
    * them.
    */
   terminate(): void {
-    this.#terminating = true
-    for (const probes of this.#byId.values()) probes.terminate()
+    for (const worker of this.#workers ?? noWorkers) if (worker.kind !== 'Readiness') worker.stop()
   }
 
   stop(): void {
-    for (const probes of this.#byId.values()) probes.stop()
-    this.#byId = noProbes
+    for (const worker of this.#workers ?? noWorkers) worker.stop()
+    this.#workers = noWorkers
     this.#containers = []
   }
 
-  /**
-   * Whether the last reported status has this container as ready. After a kubelet restart, it stays
-   * ready until its probe fails.
-   */
-  #wasReady(containerId: string): boolean {
-    const status = this.#context.statusManager.status(this.#owner.pod.metadata.uid ?? '')
-    const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]
-    return all.some((s) => s.containerID?.endsWith(`://${containerId}`) && s.ready)
+  /** After a restart of the kubelet, a container keeps its reported state until a probe fails. */
+  #hasPassed({ id, podUid, config }: ContainerStatus, kind: ProbeKind): boolean {
+    if (this.#isPreinstalled()) return true
+    const reported = reportedContainer(this.#context.statusManager.status(podUid), config.name)
+    if (!reported?.containerID?.endsWith(`://${id}`)) return false
+    return kind === 'Startup' ? reported.started === true : reported.ready
   }
 
   /**
@@ -133,17 +147,16 @@ export class PodProbes {
   #isPreinstalled(): boolean {
     const { host } = this.#context.env
     const isInstalling = host.bootCount === 1 && host.process('kubeadm')?.status === 'running'
-    return isInstalling && isStatic(this.#owner.pod) && this.#containers.length === 1
+    return isInstalling && isStatic(this.#owner.pod) && this.#containers.length <= 1
   }
 
-  #onChange(container: Container, id: string, verdict: ProbeVerdict | undefined): void {
+  onAssumedResult(): void {
+    this.#context.pleg.markChanged(this.#owner.pod.metadata.uid ?? '')
+  }
+
+  onChange({ container, kind, containerId: id = '' }: ProbeWorker, streak: ProbeStreak): void {
     const { env, runtime } = this.#context
-    const wake = () => this.#owner.wake()
-    if (!verdict) {
-      wake()
-      return
-    }
-    const { kind, ok, length } = verdict
+    const { ok, length } = streak
     const times = length > 1 ? ` ${length} times in a row` : ''
     const isThrottled = !ok && runtime.cri?.containerUsage(id).isThrottled
     const when = isThrottled ? ' while its CPU limit throttled it' : ''
@@ -152,7 +165,7 @@ export class PodProbes {
     const action = { verb: 'probe', text, container, reason, isThrottled } as const
     env.causes.within(
       ok ? recordPodAction(env, this.#owner.pod, action) : this.#explain(action),
-      wake,
+      () => this.#owner.wake(),
     )
   }
 
@@ -165,7 +178,11 @@ export class PodProbes {
     return outage?.steps.length ? env.causes.within(outage, record) : record()
   }
 
-  #recordFailure(container: Container, message: string): void {
+  onWarning(container: Container, message: string): void {
+    this.#recordEvent(container, 'ProbeWarning', message)
+  }
+
+  onFailure(container: Container, message: string): void {
     const { namespace, name } = this.#owner.pod.metadata
     this.#recordEvent(container, 'Unhealthy', message)
     this.#context.env.note('probe.fail', `${namespace}/${name} ${message}`)
@@ -180,17 +197,4 @@ export class PodProbes {
     const { pod } = this.#owner
     this.#context.recorder.event(pod, 'Warning', reason, message, fieldPathOf(pod, container))
   }
-
-  #findContainer(name: string): Container | undefined {
-    const pod = this.#owner.pod
-    return (
-      containersOf(pod).find((container) => container.name === name) ??
-      initContainersOf(pod).find((container) => container.name === name && isSidecar(container))
-    )
-  }
-}
-
-function hasProbes(container: Container): boolean {
-  const { livenessProbe, readinessProbe, startupProbe } = container
-  return Boolean(livenessProbe ?? readinessProbe ?? startupProbe)
 }

@@ -17,6 +17,8 @@ export interface ProbeSummary {
    * has not started.
    */
   readonly nextAt?: Micros
+  /** Whether the probe has checked the container's current run. */
+  readonly hasRun: boolean
   readonly periodMicros: Micros
   /**
    * The number of consecutive equal results. Before the first result it is 0, and `passing` is the
@@ -54,6 +56,7 @@ export function summarizeProbe(
   [kind, probe]: readonly [ProbeKind, Probe],
   progress: {
     readonly nextAt: Micros | undefined
+    readonly hasRun?: boolean
     readonly streak: { readonly ok: boolean; readonly length: number } | undefined
   },
 ): ProbeSummary {
@@ -62,6 +65,7 @@ export function summarizeProbe(
     type: kind.toLowerCase() as ProbeSummary['type'],
     check: describeAction(probe, container),
     ...(progress.nextAt === undefined ? {} : { nextAt: progress.nextAt }),
+    hasRun: progress.hasRun === true,
     periodMicros: (probe.periodSeconds ?? 10) * 1_000_000,
     streak: progress.streak?.length ?? 0,
     passing,

@@ -99,7 +99,7 @@ describe('a container that the kubelet kills', () => {
     const livenessProbe = { ...get('/nothing'), initialDelaySeconds: 15, failureThreshold: 1 }
     const containers = [{ name: 'c', image: 'nginx', livenessProbe }]
     run(api, 'unhealthy', { restartPolicy: 'OnFailure', containers })
-    api.advance(seconds(40))
+    api.advance(seconds(45))
     const lastState = { terminated: { exitCode: 0 } }
     expect(state(api, 'unhealthy')).toMatchObject({ restartCount: 2, ready: true, lastState })
   })

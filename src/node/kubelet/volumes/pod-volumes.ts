@@ -4,6 +4,7 @@ import type { Future, Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { jsonEqual } from '../../../std/json-equal'
 import { machineFiles } from '../../../userland/files/machine-files'
+import { addJitter } from '../backoff'
 import { periodOf } from '../configuration'
 import { nodeAddresses } from '../options'
 import type { PodContext } from '../pod-context'
@@ -21,6 +22,9 @@ import { type ConfigVolumes, mountVolumes } from './volumes'
  */
 const updateDelayMax = ({ options }: PodContext): Micros =>
   Math.round(1.5 * periodOf(options.configuration.syncFrequency))
+
+/** After this many periods with jitter, the time of a pod's next sync is random. */
+const drawnSyncsMax = 20
 
 /** The pod worker that the volumes belong to. */
 interface Owner {
@@ -40,6 +44,10 @@ export class PodVolumes {
   #retryDelay: Micros = mountRetryMin
   #updateTimer: Timer | undefined
   #updateAt: Micros = 0
+  /** Whether a source has changed since the files were last written. */
+  #isStale = false
+  /** The pod's last sync, or the next periodic one once a source has changed. */
+  #syncAt: Micros = 0
   #unsubscribes: readonly (() => void)[] | undefined
 
   constructor(context: PodContext, owner: Owner) {
@@ -151,9 +159,22 @@ export class PodVolumes {
     }
   }
 
+  /** Each sync of the pod updates its files, and starts a new period. */
+  onSync(): void {
+    this.#syncAt = this.#context.env.clock.monotonic()
+    if (this.#isStale) this.#scheduleUpdate(0)
+  }
+
   #onSourceChange(): void {
-    if (this.#configVolumes)
-      this.#scheduleUpdate(this.#context.env.random.below(updateDelayMax(this.#context)))
+    if (!this.#configVolumes) return
+    const { env, options } = this.#context
+    const now = env.clock.monotonic()
+    const period = periodOf(options.configuration.syncFrequency)
+    // Periodic syncs without an effect don't run, so their times are drawn only now.
+    this.#syncAt = Math.max(this.#syncAt, now - drawnSyncsMax * period)
+    while (this.#syncAt <= now) this.#syncAt += addJitter(period, env.random)
+    this.#isStale = true
+    this.#scheduleUpdate(this.#syncAt - now)
   }
 
   /** Schedules a volume update after `delay`, unless one is already scheduled sooner. */
@@ -178,6 +199,7 @@ export class PodVolumes {
    * had when the container started.
    */
   *#update(): Task<void> {
+    this.#isStale = false
     const retryDelay = yield* this.mount()
     const cri = this.#context.runtime.cri
     const pod = this.#owner.pod

@@ -45,7 +45,7 @@ describe('registries', () => {
   it.each([
     [
       'nginx:nope',
-      /^rpc error: code = NotFound desc = failed to pull and unpack image "docker.io\/library\/nginx:nope": failed to resolve reference "docker.io\/library\/nginx:nope": docker.io\/library\/nginx:nope: not found$/,
+      /^rpc error: code = NotFound desc = failed to pull and unpack image "docker.io\/library\/nginx:nope": failed to resolve image: docker.io\/library\/nginx:nope: not found$/,
     ],
     ['nginx:1.161', /: not found$/],
     ['nginx:1.99', /: not found$/],

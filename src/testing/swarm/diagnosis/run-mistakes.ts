@@ -190,7 +190,9 @@ class MistakesRun {
     c.advance(seconds(2))
     // As upstream, a StatefulSet doesn't replace a pod that has never become ready.
     const isBlocking = (pod: Pod) =>
-      pod.metadata.ownerReferences?.[0]?.kind === 'StatefulSet' && !isReady(pod)
+      pod.metadata.ownerReferences?.[0]?.kind === 'StatefulSet' &&
+      !isReady(pod) &&
+      !pod.metadata.deletionTimestamp
     for (const pod of c.list(PODS).filter(isBlocking)) c.delete(PODS, keyOf(pod))
   }
 }
