@@ -1,4 +1,13 @@
-import type { Container, ContainerRestartRule, PodSpec } from '../generated/core-v1'
+import type {
+  Container,
+  ContainerRestartRule,
+  ContainerStateTerminated,
+  ContainerStatus,
+  Pod,
+  PodSpec,
+} from '../generated/core-v1'
+import { isPodTerminal } from './pod-phase'
+import { parseTime } from './time'
 
 export const restartAllContainers = 'RestartAllContainers'
 
@@ -36,4 +45,29 @@ export function mayRestartAll({ initContainers = [], containers = [] }: PodSpec)
   const hasRule = ({ restartPolicyRules }: Container) =>
     restartPolicyRules?.some(({ action }) => action === restartAllContainers) ?? false
   return initContainers.some(hasRule) || containers.some(hasRule)
+}
+
+/** The kubelet forgets a container's back-off after a run of this length. */
+const backOffResetMicros = 600_000_000
+
+/**
+ * Returns the exit after which a container waits in a crash loop. Undefined if it doesn't. A kubelet
+ * reports `CrashLoopBackOff` only at its next sync, up to 90 s later, so a repeated exit counts too.
+ */
+export function crashLoopExit(
+  pod: Pod,
+  { name, state, lastState }: ContainerStatus,
+): ContainerStateTerminated | undefined {
+  const [exit, earlier] = [state?.terminated, lastState?.terminated]
+  if (state?.waiting?.reason === 'CrashLoopBackOff') return earlier
+  if (!exit || !earlier || pod.metadata.deletionTimestamp || isPodTerminal(pod)) return undefined
+  // A reboot has ended the run, and the new kubelet has no back-offs.
+  if (exit.reason?.endsWith('Unknown')) return undefined
+  const init = pod.spec.initContainers?.find((one) => one.name === name)
+  if (init && init.restartPolicy !== 'Always' && exit.exitCode === 0) return undefined
+  const container = init ?? pod.spec.containers.find((one) => one.name === name)
+  if (!container || !containerShouldRestart(pod.spec, container, exit.exitCode)) return undefined
+  // A container that couldn't be started has the start time 0.
+  const [start, end = 0] = [exit.startedAt, exit.finishedAt].map((time) => parseTime(time ?? ''))
+  return end - (start || end) <= backOffResetMicros ? exit : undefined
 }

@@ -39,6 +39,13 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
   const { sim, spec } = sources
   const machineOf = ({ spec }: Pod) => sim.machine(spec.nodeName ?? '')
   const sandboxes = new Map<Machine, ReturnType<typeof sandboxesOn>>()
+  const summaryOf = (pod: Pod, container: string) => {
+    const machine = machineOf(pod)
+    const kubelet = machine && programOf<Kubelet>(machine, 'kubelet')
+    return kubelet
+      ?.containerSummaries(pod.metadata.uid ?? '')
+      ?.find(({ name }) => name === container)
+  }
   const sandboxOf = (pod: Pod) => {
     const machine = machineOf(pod)
     if (machine && !sandboxes.has(machine)) sandboxes.set(machine, sandboxesOn(machine))
@@ -91,6 +98,9 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
           .get(container)
       return found && { lastOutput: found.lastOutput, isGuessed: found.source === 'guessed' }
     },
+    restartAt: (pod, container) => summaryOf(pod, container)?.backOffUntil,
+    firstProbeAt: (pod, container, type) =>
+      summaryOf(pod, container)?.probes.find((one) => one.type === type && !one.hasRun)?.nextAt,
     openPorts: (pod) =>
       (sandboxOf(pod)?.sockets.all ?? []).map((socket) => ({
         port: socket.port,

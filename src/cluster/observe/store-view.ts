@@ -1,6 +1,7 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { crashLoopExit } from '../../api/machinery/container-restart'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import { advanceDigest } from '../../control-plane/etcd/mvcc/store'
 import type { KeyValue } from '../../control-plane/etcd/rpc'
@@ -33,6 +34,7 @@ const activityPrefixes = [
 
 const backOffReasons = new Set([
   'CrashLoopBackOff',
+  'RunContainerError',
   'ImagePullBackOff',
   'ErrImageNeverPull',
   'InvalidImageName',
@@ -150,8 +152,8 @@ function isSteady(pod: Pod): boolean {
   if (phase === 'Succeeded' || phase === 'Failed') return true
   if (!pod.spec.nodeName) return conditions.some((c) => c.type === 'PodScheduled')
   if (isReady(pod)) return true
-  return [...initContainerStatuses, ...containerStatuses].some(({ state }) =>
-    backOffReasons.has(state?.waiting?.reason ?? ''),
+  return [...initContainerStatuses, ...containerStatuses].some(
+    (one) => backOffReasons.has(one.state?.waiting?.reason ?? '') || crashLoopExit(pod, one),
   )
 }
 

@@ -50,6 +50,8 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   readonly failedProbes = new Map<string, FailedProbe>()
   /** Whose memory had run out at the latest OOM kill, by the key of an existing pod. */
   readonly oomScopes = new Map<string, ContainerDetail['oom']>()
+  /** When the latest crash back-off ends, by the key of an existing pod and its container's name. */
+  readonly backOffEnds = new Map<string, Map<string, Micros>>()
   /** Why each container last exited, if that is known, by the key of an existing pod and its name. */
   readonly crashReasons = new Map<string, Map<string, CrashReason | undefined>>()
   /** The time and the id of the step that is being narrated. */

@@ -1,6 +1,7 @@
 // Words for a caption why a pod doesn't run, from the status that its kubelet or the scheduler wrote.
 
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/generated/core-v1'
+import { crashLoopExit } from '../../api/machinery/container-restart'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { keyOf } from '../../api/object'
 import { parseDuration } from '../../lab/commands/duration'
@@ -76,17 +77,17 @@ function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined 
   return { kind: 'config', cause }
 }
 
-/** Detects a container in CrashLoopBackOff. */
+/** Detects a container in a crash loop. */
 function crashTrouble(container: ContainerStatus, pod: Pod, context: Context): Trouble | undefined {
   const { state, lastState, name } = container
-  const isLooping = state?.waiting?.reason === 'CrashLoopBackOff'
-  const last = isLooping ? lastState?.terminated : undefined
+  const cannotRun = state?.waiting?.reason === 'RunContainerError' && container.restartCount > 0
+  const last = cannotRun ? lastState?.terminated : crashLoopExit(pod, container)
   if (!last) return undefined
   const missing = missingProgram(last.message)
   if (missing) {
     return { kind: 'program', cause: `The image ${shortImage(container.image)} has no ${missing}` }
   }
-  const ahead = nextTry(container, last, context)
+  const ahead = nextTry(pod, container, context)
   if (last.reason === 'OOMKilled') {
     // A status doesn't show whether the container reached its limit, or the node was full.
     if (!context.facts) return { kind: 'memory', cause: 'runs out of memory', ahead }
@@ -120,14 +121,15 @@ export function failedProbeOf(
 
 /** Forecasts a container's next restart. The kubelet's back-off starts when the last run ended. */
 function nextTry(
-  { state }: ContainerStatus,
-  last: ContainerStateTerminated,
+  pod: Pod,
+  { name, state, lastState }: ContainerStatus,
   context: Context,
 ): Forecast | undefined {
   const [, backOff = ''] = /^back-off (\S+) /.exec(state?.waiting?.message ?? '') ?? []
-  const [delay, ended] = [parseDuration(backOff), context.timeOf(last.finishedAt)]
-  if (delay === undefined || ended === undefined) return undefined
-  return { text: 'The next try is', endMicros: ended + delay }
+  const [delay, ended] = [parseDuration(backOff), context.timeOf(lastState?.terminated?.finishedAt)]
+  const reportedEnd = delay === undefined || ended === undefined ? undefined : ended + delay
+  const endMicros = reportedEnd ?? context.backOffEnds.get(keyOf(pod))?.get(name) ?? 0
+  return endMicros > context.now ? { text: 'The next try is', endMicros } : undefined
 }
 
 /** Returns the sentence for a problem that keeps a container from starting. */

@@ -1,4 +1,5 @@
 import type { ContainerStatus, Pod } from '../../api/generated/core-v1'
+import { crashLoopExit } from '../../api/machinery/container-restart'
 import { keyOf } from '../../api/object'
 import type { ContainerDetail } from '../../client/causes'
 import { formatCount } from '../../lab/explanations/words'
@@ -25,11 +26,19 @@ export class RestartNarrator implements Narrator {
 
   onAction(step: CauseStep): void {
     const { verb, object, detail, time } = step
-    const { index, failedProbes, crashReasons } = this.#context
-    if (verb !== 'exit' && verb !== 'probe') return
+    const { index, failedProbes, crashReasons, backOffEnds } = this.#context
+    if (verb !== 'exit' && verb !== 'probe' && verb !== 'backOff') return
     const key = `${object?.namespace}/${object?.name}`
     if (!index.pods.has(key)) return
-    const { container, reason = '', isThrottled, lastOutput } = detail as ContainerDetail
+    const {
+      container,
+      reason = '',
+      isThrottled,
+      lastOutput,
+      backOffMicros,
+    } = detail as ContainerDetail
+    if (backOffMicros)
+      backOffEnds.set(key, new Map(backOffEnds.get(key)).set(container, time + backOffMicros))
     const probe = killingProbes.get(reason)
     if (probe) failedProbes.set(key, { probe, time, isThrottled })
     if (verb !== 'exit') return
@@ -64,6 +73,7 @@ export class RestartNarrator implements Narrator {
     const { before, after: pod } = change as Change<Pod>
     if (!pod) {
       context.failedProbes.delete(keyOf(change.object))
+      context.backOffEnds.delete(keyOf(change.object))
       context.oomScopes.delete(keyOf(change.object))
       context.crashReasons.delete(keyOf(change.object))
     }
@@ -111,7 +121,7 @@ function findRestartedContainer(before: Pod, after: Pod): ContainerStatus | unde
   return after.status?.containerStatuses?.find((status) => {
     const old = before.status?.containerStatuses?.find(({ name }) => name === status.name)
     const isNew = old !== undefined && old.restartCount < status.restartCount
-    const isLooping = old?.state?.waiting?.reason === 'CrashLoopBackOff'
+    const isLooping = old && crashLoopExit(before, old)
     return isNew && status.state?.running && status.lastState?.terminated && !isLooping
   })
 }

@@ -32,12 +32,12 @@ interface Ending {
 
 /** Explains a container that has ended, and waits for its restart or gets none. */
 export function crashVerdict(context: DiagnosisContext, container: PodContainer): Verdict {
-  const { spec, status } = container
+  const { pod, spec, status } = container
   const run = status?.state?.terminated ?? status?.lastState?.terminated ?? { exitCode: 0 }
   const [, backOff = ''] = /^back-off (\S+) /.exec(status?.state?.waiting?.message ?? '') ?? []
   const delay = parseDuration(backOff)
-  const until =
-    delay === undefined ? undefined : context.ifAhead(context.timeOf(run.finishedAt) + delay)
+  const reportedEnd = delay === undefined ? undefined : context.timeOf(run.finishedAt) + delay
+  const until = context.ifAhead(context.machinery?.restartAt(pod, spec.name) ?? reportedEnd)
   const retry: Cause = { type: 'retrying', what: `start container ${spec.name}` }
   const ending = endingOf(context, container, run)
   if (!ending) return waiting(retry, 'backOff', until)
@@ -74,7 +74,10 @@ export function recurringVerdict(
   if (!run) return undefined
   const length = Math.max(0, context.timeOf(run.finishedAt) - context.timeOf(run.startedAt))
   const age = context.now - context.timeOf(state?.running?.startedAt)
-  if (length > runLengthMax || age > 1.25 * length + seconds(10)) return undefined
+  // A probe's ticks don't follow the container's start, so runs that it ends vary by a period.
+  const { livenessProbe, startupProbe } = container.spec
+  const slack = Math.max(10, livenessProbe?.periodSeconds ?? 0, startupProbe?.periodSeconds ?? 0)
+  if (length > runLengthMax || age > 1.25 * length + seconds(slack)) return undefined
   const { verdict, countMin = 0 } = endingOf(context, container, run) ?? {}
   const failure = context.latestEvent(
     container.pod,

@@ -93,6 +93,10 @@ export interface Machinery {
   /** Whether a pod's sandbox has this address. One that was created again has a new one. */
   hasAddress(pod: Pod, ip: string): boolean
   lastRun(pod: Pod, container: string): RunFacts | undefined
+  /** When the kubelet next tries to start a container. Undefined unless that is in a back-off. */
+  restartAt(pod: Pod, container: string): Micros | undefined
+  /** When a probe first checks a container's current run. Undefined if it has, or isn't scheduled. */
+  firstProbeAt(pod: Pod, container: string, type: string): Micros | undefined
   /** Without the ports of add-ons such as CoreDNS, which only `componentListens` finds. */
   openPorts(pod: Pod): readonly OpenPort[]
   componentListens(pod: Pod, port: number): boolean

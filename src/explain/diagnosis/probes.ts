@@ -17,6 +17,9 @@ export const answerTime = seconds(5)
 /** A program that shows no sign of life gets this long to start. */
 export const silenceTime = seconds(90)
 
+/** The kubelet syncs a pod again after this long or more, which restarts a readiness probe's ticker. */
+const resyncSeconds = 60
+
 /** Whether an Event is about this container. */
 export const isAbout = ({ spec }: PodContainer, { involvedObject }: Event): boolean =>
   involvedObject.fieldPath?.endsWith(`{${spec.name}}`) === true
@@ -68,7 +71,10 @@ export function probeFailure(
     const command = probe.exec?.command?.join(' ').slice(0, 60)
     return found(false, isSlow ? ', which times out' : command ? ` (${command})` : '')
   }
-  const open = context.machinery?.openPorts(pod).map((one) => one.port) ?? []
+  const sockets = context.machinery?.openPorts(pod) ?? []
+  if (sockets.some((one) => one.port === port && one.isLoopbackOnly))
+    return found(true, `, because port ${port} is open only for localhost`)
+  const open = sockets.map((one) => one.port)
   const declared = spec.ports?.map(({ containerPort }) => containerPort) ?? []
   const others = open.length > 0 && pod.spec.containers.length === 1 ? open : declared
   if (others.length === 0 || others.includes(port as number)) {
@@ -90,8 +96,14 @@ export function unreadyVerdict(
   const figures = { container: spec.name, probe: kind } as const
   const startedAt = context.timeOf(status?.state?.running?.startedAt)
   const firstAt = startedAt + seconds(initialDelaySeconds)
-  if (context.now < firstAt)
-    return waiting({ type: 'probeDelay', ...figures }, 'probeDelay', firstAt)
+  // The delay only skips ticks of the pod's own, so the first probe can be up to a period later.
+  const tickAt = context.ifAhead(context.machinery?.firstProbeAt(pod, spec.name, kind))
+  const mayShift =
+    kind === 'readiness' && context.now < firstAt && initialDelaySeconds > resyncSeconds
+  if (tickAt !== undefined || context.now < firstAt) {
+    const until = (!mayShift && tickAt) || firstAt + seconds(periodSeconds)
+    return waiting({ type: 'probeDelay', ...figures }, 'probeDelay', until)
+  }
   const { verdict, isCertain } = probeFailure(context, container, kind)
   const dependency = isCertain ? undefined : dependencyVerdict(context, container)
   if (dependency) return dependency

@@ -1,6 +1,7 @@
 // Decides how the copy reproduces each pod that isn't ready in the real cluster.
 import type { Pod, PodSpec } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { crashLoopExit } from '../../api/machinery/container-restart'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { allContainersOf } from './pod-spec'
 
@@ -48,14 +49,15 @@ export const pulledImages = (pods: readonly Pod[]): ReadonlySet<string> =>
  */
 export function faultOf(pod: Pod, pulled: ReadonlySet<string>): PodFault | undefined {
   if (!pod.spec.nodeName || !pod.status?.phase || isReady(pod)) return undefined
-  for (const { name, ready, state, lastState } of containerStatusesOf(pod)) {
+  for (const status of containerStatusesOf(pod)) {
+    const { name, ready, state, lastState } = status
     const image = imageOf(pod.spec, name)
     if (!name || !image) continue
     const reason = state?.waiting?.reason ?? ''
     if (pullReasons.includes(reason) && !pulled.has(image)) return { type: 'pull', image }
     const isBackingOff = reason === 'CrashLoopBackOff'
     const exit = isBackingOff ? lastState?.terminated : state?.terminated
-    if (!ready && (isBackingOff || exit?.exitCode)) {
+    if (!ready && (isBackingOff || exit?.exitCode || crashLoopExit(pod, status))) {
       return { type: 'crash', container: name, image, exitCode: (exit?.exitCode ?? 1) & 0xff }
     }
   }
