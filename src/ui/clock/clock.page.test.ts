@@ -68,7 +68,7 @@ it('steps through the captions of a crash loop, and jumps to the next restart', 
 it('announces no restart on a machine that is off', async () => {
   await page.apply(crashingPod)
   await page.until(() => expect(page.text('narrator')).toContain('exit code 3'))
-  await page.until(() => expect(page.get('pod').dataset.word).toBe('CrashLoopBackOff'))
+  await page.until(() => expect(page.get('pod').dataset.state).toBe('backing-off'))
   await page.act(page.machine(page.get('pod').dataset.node!), 'Power off')
   await page.press('j')
   expect(page.text('notice')).toContain('becomes NotReady')

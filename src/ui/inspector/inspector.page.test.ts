@@ -136,9 +136,7 @@ describe('objects', () => {
 
   it('shows the log of a crashing container and counts down its back-off', async () => {
     await page.apply(crashingPod)
-    await inspect(
-      await page.until(() => page.get('pod', { name: 'crash', word: 'CrashLoopBackOff' })),
-    )
+    await inspect(await page.until(() => page.get('pod', { name: 'crash', state: 'backing-off' })))
     await showTab('overview')
     expect(inspector.text('next')).toContain('restarts container main in')
     expect(inspector.text('container')).toContain('exit code 3')
@@ -152,7 +150,7 @@ describe('objects', () => {
   it("gives a known crash's reason and fix, except in an exercise", async () => {
     setExercise(page.owner, 0)
     await page.apply(postgresWithoutPassword)
-    await inspect(await page.until(() => page.get('pod', { name: 'db', word: 'CrashLoopBackOff' })))
+    await inspect(await page.until(() => page.get('pod', { name: 'db', state: 'backing-off' })))
     await showTab('overview')
     const reason = 'because PostgreSQL has no password. Set POSTGRES_PASSWORD'
     await page.shows(() => expect(inspector.text('container')).toContain('Next restart'))

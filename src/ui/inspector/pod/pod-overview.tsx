@@ -50,10 +50,13 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
   const machine = useMachine(pod.spec?.nodeName ?? '')
   const volumeWait = useValue(volumeWaitsOf(session))[subject.key]
   const view = podView(pod, { nodeReady, volumeWait })
-  // The status has the crash's time in whole seconds, so its countdown can differ from the kubelet's.
+  // The status has the back-off late, and without its jitter, so the kubelet's own timer comes first.
   const { backOffUntil } = inspection?.containers.find((one) => one.backOffUntil) ?? {}
-  const restartTime = view.word.endsWith('CrashLoopBackOff') &&
-    backOffUntil && { endMs: (session.lab.get()?.epochMs ?? 0) + backOffUntil / 1000 }
+  const endMs = backOffUntil && (session.lab.get()?.epochMs ?? 0) + backOffUntil / 1000
+  const countdown =
+    endMs && view.state === 'backing-off'
+      ? { startMs: endMs, endMs, label: 'Next try' }
+      : view.countdown
   const mismatch = podMismatch({
     pod,
     gone: isDeleted,
@@ -73,10 +76,10 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
         }
       >
         {readVerdict(view.sentence).summary}
-        {view.countdown && !isDeleted && (
+        {countdown && !isDeleted && (
           <>
             {' '}
-            <CountdownText countdown={{ ...view.countdown, ...restartTime }} />
+            <CountdownText countdown={countdown} />
           </>
         )}
         {!isDeleted && <DiagnosedCause object={pod} after={view.sentence} />}
@@ -123,8 +126,8 @@ function PodNext({
 }) {
   const now = useNow(1)
   const crashed = new Set(
-    containerViews(pod).flatMap(({ word, container }) =>
-      word === 'CrashLoopBackOff' ? [container.name] : [],
+    containerViews(pod).flatMap(({ isInCrashLoop, container }) =>
+      isInCrashLoop ? [container.name] : [],
     ),
   )
   const restartSteps = (inspection?.containers ?? []).flatMap(({ name, backOffUntil }) =>

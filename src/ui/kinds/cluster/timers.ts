@@ -14,8 +14,8 @@ import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teac
 import { viewStore } from '../../session/view/view-settings'
 import type { LabTimer } from '../kind'
 import { isSystemNamespace } from '../objects/system-namespaces'
+import { backOffsOf } from '../pod/back-offs'
 import { offMachinesOf } from '../pod/off'
-import { trackPullBackOffs } from '../pod/pull-back-offs'
 import { podTimers, pullTimers } from '../pod/timers'
 import { deadlineTimer, declaredEvictions, isSupported } from './deadlines'
 import { diagnosisOf } from './diagnosis'
@@ -52,7 +52,7 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
   const views = viewsOf(session)
   const { pods, nodes, deployments, jobs, cronJobs } = cluster
   const epochMs = () => lab.get()?.epochMs ?? 0
-  const backOffs = trackPullBackOffs(session)
+  const backOffs = backOffsOf(session)
   const offMachines = offMachinesOf(session)
   const hasKubelet = ({ subject }: LabTimer) =>
     !offMachines.get().includes(pods.get(subject.key)?.spec?.nodeName ?? '')

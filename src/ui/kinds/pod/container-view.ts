@@ -1,4 +1,5 @@
 import type { Container, ContainerStatus, Pod } from '../../../api/generated/core-v1'
+import { crashLoopExit } from '../../../api/machinery/container-restart'
 import { registryTrouble } from '../../../lab/commands/registries'
 import type { Tone } from '../kind'
 
@@ -12,6 +13,7 @@ export interface ContainerView {
   readonly word: string
   /** The kubelet's message for a waiting or terminated container. */
   readonly message?: string
+  readonly isInCrashLoop: boolean
   readonly ready: boolean
   readonly restarts: number
   /** The timestamp at which the container started. Undefined while it isn't running. */
@@ -31,7 +33,8 @@ export interface ContainerView {
  * Returns a view of each container of a pod, in start order: init containers, regular containers,
  * then ephemeral containers.
  */
-export function containerViews({ spec, status }: Pod): readonly ContainerView[] {
+export function containerViews(pod: Pod): readonly ContainerView[] {
+  const { spec, status } = pod
   const statuses = [
     ...(status?.initContainerStatuses ?? []),
     ...(status?.containerStatuses ?? []),
@@ -39,10 +42,13 @@ export function containerViews({ spec, status }: Pod): readonly ContainerView[] 
   ]
   const view = (container: Container, role: ContainerView['role']): ContainerView => {
     const containerStatus = statuses.find(({ name }) => name === container.name)
+    const isInCrashLoop = !!containerStatus && !!crashLoopExit(pod, containerStatus)
     return {
       container,
       role,
       ...stateOf(containerStatus),
+      ...(isInCrashLoop && { state: 'backing-off', tone: 'red' }),
+      isInCrashLoop,
       ready: containerStatus?.ready === true,
       restarts: containerStatus?.restartCount ?? 0,
       startedAt: containerStatus?.state?.running?.startedAt,

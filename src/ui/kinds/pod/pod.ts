@@ -4,6 +4,7 @@ import { volumeWait } from '../../../explain/storage/volume-wait'
 import { equalityRow } from '../cluster/comparison'
 import type { Comparison, Kind, RelatedObjects, Tone } from '../kind'
 import { pendingResizeOf } from '../load/pressure'
+import { containerViews } from './container-view'
 import { readyContainers } from './containers'
 import { isNodeNotReady, type PodState, podView } from './state'
 
@@ -145,7 +146,9 @@ function nextSteps(object: Pod, nodeReady: string | undefined): readonly string[
         ? [`It is removed when ${node} responds again, or when you force delete it.`]
         : ['When its containers have stopped, the kubelet removes it.']
     case 'backing-off':
-      return view.countdown ? [] : ['The kubelet tries again when its back-off ends.']
+      return view.countdown || containerViews(object).some((one) => one.isInCrashLoop)
+        ? []
+        : ['The kubelet tries again when its back-off ends.']
     case 'ready': {
       const resize = pendingResizeOf(object)
       return resize ? [resize.next] : []

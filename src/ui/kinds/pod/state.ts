@@ -1,5 +1,6 @@
 import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
+import { crashLoopExit } from '../../../api/machinery/container-restart'
 import type { StorageWait } from '../../../explain/storage/storage-objects'
 import { isSidecar, readyContainers, restartsOf } from './containers'
 
@@ -84,6 +85,8 @@ export interface PodViewContext {
   readonly nodeReady?: string
   /** Undefined if the pod waits for no volume, or the caller needs only the pod's state. */
   readonly volumeWait?: VolumeWaitView | undefined
+  /** The end of a back-off that the status doesn't show. Undefined if the lab hasn't reported one. */
+  readonly nextTry?: Countdown | undefined
 }
 
 interface StateSummary {
@@ -110,6 +113,7 @@ export function podView(pod: Pod, context: PodViewContext): PodView {
     runningSummary(pod)
   const view = { ...summary, restarts: restartsOf(pod) }
   const { volumeWait } = context
+  if (view.state === 'backing-off') view.countdown ??= context.nextTry
   if (!volumeWait || view.state === 'unknown' || view.word === 'SchedulingGated') return view
   const { brief, sentence, countdown, isBlocked } = volumeWait
   return { ...view, sentence, countdown, waitsFor: brief, isBlocked }
@@ -213,7 +217,7 @@ function waitingSummary(pod: Pod): StateSummary | undefined {
   const init = initSummary(pod)
   if (init && !(isInitialized(pod) && containers.some(hasReason))) return init
   for (const status of containers) {
-    const error = containerErrorSummary(status)
+    const error = containerErrorSummary(pod, status)
     if (error) return error
   }
   const total = Math.max(1, pod.spec?.containers?.length ?? 0)
@@ -244,12 +248,13 @@ function hasReason({ state }: ContainerStatus): boolean {
  * Describes the pod's current init container like kubectl's STATUS column: `Init:1/2` or
  * `Init:Error`. Undefined once all init containers are done.
  */
-function initSummary({ spec, status }: Pod): StateSummary | undefined {
+function initSummary(pod: Pod): StateSummary | undefined {
+  const { spec, status } = pod
   const statuses = status?.initContainerStatuses ?? []
   const index = statuses.findIndex((status) => !isInitDone(status, spec))
   const current = statuses[index]
   if (!current) return undefined
-  const error = containerErrorSummary(current)
+  const error = containerErrorSummary(pod, current)
   if (error) return { ...error, word: `Init:${error.word}` }
   const { terminated } = current.state ?? {}
   if (terminated) {
@@ -277,18 +282,18 @@ function isInitDone({ name, state, started }: ContainerStatus, spec: Pod['spec']
   return started === true && isSidecar(spec, name)
 }
 
-function containerErrorSummary(status: ContainerStatus): StateSummary | undefined {
+function containerErrorSummary(pod: Pod, status: ContainerStatus): StateSummary | undefined {
   const wait = status.state?.waiting
   const reason = wait?.reason ?? ''
-  if (reason === 'CrashLoopBackOff') {
-    const last = status.lastState?.terminated
+  const last = crashLoopExit(pod, status)
+  if (last || reason === 'CrashLoopBackOff') {
     const oom = last?.reason === 'OOMKilled' ? ' (out of memory)' : ''
     const how = last ? `ended with exit code ${last.exitCode}${oom}` : 'keeps failing'
     const backOff = /back-off (\S+) restarting/.exec(wait?.message ?? '')?.[1]
     const length = backOff ? `${goDuration(backOff)} ` : ''
     return {
       state: 'backing-off',
-      word: reason,
+      word: reason || last?.reason || 'Error',
       sentence: `Container ${status.name} ${how}, ${restartsText(status.restartCount)} so far. Waiting ${length}before the next restart.`,
       countdown: backOff ? nextTry(last?.finishedAt, backOff) : undefined,
     }

@@ -1,6 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react'
 import { shownPodView } from '../../kinds/cluster/symptoms'
 import { viewsOf } from '../../kinds/cluster/views'
+import { backOffsOf } from '../../kinds/pod/back-offs'
 import { podMarksOf } from '../../kinds/pod/marks'
 import { offMachinesOf, offView } from '../../kinds/pod/off'
 import { useSession } from '../../session/owners/contexts'
@@ -33,9 +34,19 @@ export function usePodView(key: string): Pick<ShownPod, 'pod' | 'view' | 'mark'>
   const marks = podMarksOf(session)
   const mark = useSyncExternalStore(marks.subscribe, () => marks.get()[key])
   const spoilers = spoilersStore.use()
+  const backOffs = backOffsOf(session)
+  const backOff = useSyncExternalStore(backOffs.subscribe, () =>
+    backOffs.get().find(({ subject }) => subject.key === key),
+  )
   return useMemo(() => {
     if (!pod) return undefined
-    const view = shownPodView(spoilers, pod, { nodeReady })
+    const epochMs = session.lab.get()?.epochMs ?? 0
+    const nextTry = backOff && {
+      startMs: epochMs + backOff.startMicros / 1000,
+      endMs: epochMs + backOff.endMicros / 1000,
+      label: 'Next try',
+    }
+    const view = shownPodView(spoilers, pod, { nodeReady, nextTry })
     return { pod, view: isOff ? offView(view) : view, mark }
-  }, [pod, nodeReady, isOff, spoilers, mark])
+  }, [pod, nodeReady, isOff, spoilers, mark, backOff, session])
 }

@@ -1,6 +1,7 @@
 # CrashLoopBackOff: a container that keeps failing
 #
 # Choose the speed Fast. The wait before each restart doubles, from 10 s up to 5 min.
+# The status is Error at first, and CrashLoopBackOff once a wait outlasts about a minute.
 
 apiVersion: apps/v1
 kind: Deployment
