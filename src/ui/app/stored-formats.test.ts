@@ -178,7 +178,7 @@ it('loads the editor tabs and the shell history saved by 50d60180', () => {
   )
 })
 
-it.each(['719c7fdf', 'fb58020e'])('loads the tabs saved by %s', (commit) => {
+it.each(['719c7fdf', 'fb58020e', '2caa2b19'])('loads the tabs saved by %s', (commit) => {
   const read = (file: string) =>
     JSON.parse(readFixture(`../../../../testing/stored/testdata/${commit}/${file}`))
   const saved: Record<string, string> = read('browser.json').localStorage

@@ -86,6 +86,7 @@ describe.each([
   ['a release and a controller', 'testdata/stored/50d60180', '01916c463bfc'],
   ['an app with calls', '../../testing/stored/testdata/719c7fdf', 'e5366a458396'],
   ['the demo and an added worker', '../../testing/stored/testdata/fb58020e', '6a17fb2383e9'],
+  ['a healed app', '../../testing/stored/testdata/2caa2b19', '6ff6966ec33f'],
 ])('the saved run with %s', (_, directory, engine) => {
   const readSaved = (file: string) =>
     fs.readFileSync(path.join(import.meta.dirname, directory, file), 'utf8')

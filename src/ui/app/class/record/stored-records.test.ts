@@ -33,8 +33,9 @@ const bestAttempt = parseRecord(read('record-best-attempt.json')) as RecordFile
 const exam = oneAttempt.rules[0]!.id
 
 /** The CSV without the sentences on rules and versions, which the saved files lack. */
-const csvAsSaved = (record: ClassRecord) =>
-  gradesCsv(record).replace(/ ?Rules: [^"]*| (Recorded by|Checked against) .*?\.(?=[ "])/g, '')
+const csvAsSaved = (record: ClassRecord) => withoutNotes(gradesCsv(record))
+const withoutNotes = (csv: string) =>
+  csv.replace(/ ?Rules: [^"]*| (Recorded by|Checked against) .*?\.(?=[ "])/g, '')
 
 async function load(classId: string): Promise<ClassRecord> {
   const record = new ClassRecord(classId)
@@ -67,6 +68,13 @@ it('CL23 CL25 keeps the scores of both records of fb58020e', async () => {
   ])
   await record.write(bestAttempt.rules)
   expect(csvAsSaved(await load('upgraded'))).toBe(read('record-best-attempt.csv'))
+})
+
+it('keeps the scores of the record of 2caa2b19', async () => {
+  const saved = (name: string) => read(`../../2caa2b19/class/${name}`)
+  const verified = await verify('released', parseRecord(saved('record.json')) as RecordFile)
+  expect(withoutNotes(gradesCsv(verified))).toBe(withoutNotes(saved('record.csv')))
+  expect(gradesCsv(verified)).toContain('Rules: One attempt. Solutions left out.')
 })
 
 it("opens a record of format 2, and its student's progress", async () => {
