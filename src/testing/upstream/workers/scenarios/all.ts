@@ -1,0 +1,14 @@
+import type { Scripts } from '../script'
+import { containerScripts } from './containers'
+import { networkScripts } from './network'
+import { nodeScripts } from './nodes'
+import { whatIfScripts } from './what-if'
+import { workloadScripts } from './workloads'
+
+export const scripts: Scripts = {
+  ...containerScripts,
+  ...workloadScripts,
+  ...networkScripts,
+  ...whatIfScripts,
+  ...nodeScripts,
+}

@@ -1,0 +1,49 @@
+// A scenario for workers, as data that plays on a real cluster and on Kubarium.
+import type { KubeObject, ResourceRef } from '../../../api/object'
+import { ENDPOINTSLICES, EVENTS, NODES, PODS } from '../../../api/resources'
+
+export type Fault = 'power-off' | 'power-on' | 'cut' | 'heal'
+
+/** A string is a shell line with `kubectl`, in the scenario's namespace. Its output is ignored. */
+export type Step =
+  | string
+  /** A shell line whose output is compared. */
+  | { readonly ask: string }
+  /** A line for root's shell on `worker-2`. */
+  | { readonly onNode: string }
+  /** A fault of `worker-2`, or its repair. */
+  | { readonly fault: Fault }
+
+/**
+ * The first time that a pattern matches `SUBJECT TEXT`: a state, an event, or with the subject `step`
+ * the beginning of a step. A timer's end is searched for after its start.
+ */
+type Moment = RegExp
+
+export type Timer = readonly [from: Moment, to: Moment, toleranceSeconds: number]
+
+export interface Script {
+  /** Whether the scenario harms `worker-2`, whose Node is then compared too. */
+  readonly watchesNode?: boolean
+  readonly steps: readonly Step[]
+  readonly timers?: { readonly [name: string]: Timer }
+  /** Steps that restore a real cluster after the recording. */
+  readonly cleanUp?: readonly Step[]
+}
+
+export type Scripts = { readonly [name: string]: Script }
+
+/** The node that faults and `onNode` act on. */
+export const faultyNode = 'worker-2'
+
+export const watchedResources: readonly ResourceRef[] = [PODS, NODES, EVENTS, ENDPOINTSLICES]
+
+/** What a player has observed, at a time in seconds. */
+export type Observation =
+  | { readonly at: number; readonly object: KubeObject; readonly isDeleted: boolean }
+  | { readonly at: number; readonly step: Step; readonly output: string }
+
+export const stepText = (step: Step): string =>
+  typeof step === 'string' ? step : (Object.values(step)[0] as string)
+
+export const shellQuote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`
