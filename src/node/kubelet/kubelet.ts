@@ -12,8 +12,7 @@ import { type ShutdownInhibitor, shutdownInhibitorName } from '../../sim/process
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import { whileRunning } from '../../sim/while-running'
-import type { Cri } from '../runtime/cri'
-import { containersOnDisk } from '../runtime/record-files'
+import { type Cri, criServiceName } from '../runtime/cri'
 import { admitPod } from './admission'
 import { AllocationManager } from './allocation-manager'
 import { Backoff } from './backoff'
@@ -119,7 +118,8 @@ export class Kubelet implements Process, ShutdownInhibitor {
     )
     const allocatable = () => this.#nodeStatus.node.status?.allocatable ?? {}
     const pods = () => (this.#pods.store.synced ? [...this.#workers.values()] : undefined)
-    const isRestart = env.host.bootCount > 1 || containersOnDisk(env).length > 0
+    const hasPods = Boolean(env.host.find<Cri>(criServiceName)?.podUids().length)
+    const isRestart = env.host.bootCount > 1 || hasPods
     this.#context = {
       env,
       options,

@@ -51,7 +51,10 @@ describe('registries', () => {
     ['nginx:1.99', /: not found$/],
     ['nginx:latst', /: not found$/],
     ['wordpress:no-php', /: not found$/],
-    ['ngnix', /"docker.io\/library\/ngnix:latest": pull access denied, repository does not exist/],
+    [
+      'ngnix',
+      /"docker.io\/library\/ngnix:latest": failed to resolve image: pull access denied, repository does not exist/,
+    ],
     ['webserver:404', /pull access denied/],
     ['my-app', /pull access denied/],
     ['busybox:9.9', /: not found$/],

@@ -49,5 +49,5 @@ messages:
     - the first condition is DisruptionTarget
 outputs:
   ask#1:
-    - "error when evicting pods/\"web#1\" -n \"drain-with-a-budget\" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget."
+    - 'error when evicting pods/"web#1" -n "drain-with-a-budget" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
 timers: {}
