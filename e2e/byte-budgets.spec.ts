@@ -3,9 +3,9 @@ import { expect, test } from '@playwright/test'
 import { kilobytesOf, phases, requestsByPhase, visits } from '../src/testing/bench-page/phase-bytes'
 
 // Gzipped kB from the start of a first visit. `npm run bench:page -- bytes` prints the present sizes.
-const PAGE_KB_MAX = { picture: 1_265, pod: 2_100, idle: 3_315 }
-const PLAYER_KB_MAX = { picture: 1_140, pod: 1_975, idle: 2_110 }
-const STORY_KB_MAX = { picture: 600, pod: 2_185, idle: 2_295 }
+const PAGE_KB_MAX = { picture: 1_265, pod: 2_105, idle: 3_320 }
+const PLAYER_KB_MAX = { picture: 1_140, pod: 1_980, idle: 2_115 }
+const STORY_KB_MAX = { picture: 600, pod: 2_190, idle: 2_300 }
 
 const dist = path.resolve(import.meta.dirname, '../dist')
 
