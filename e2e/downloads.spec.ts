@@ -36,7 +36,8 @@ const test = base.extend<{ site: Site }>({
       response.end(configMap(path.basename(url, '.yaml')))
     })
     const proxy = http.createServer(({ url = '', socket }) => {
-      proxied.push(url)
+      // Chromium itself asks its autofill service about each page with a form.
+      if (url !== 'content-autofill.googleapis.com:443') proxied.push(url)
       socket.destroy()
     })
     proxy.on('connect', (request) => proxy.emit('request', request))
@@ -144,11 +145,11 @@ test('downloads need consent, and no link, run file or lesson contacts another o
     await expect(page.getByRole('tab', { name: 'lemon.yaml' })).toBeVisible()
   })
 
-  const counts = () => [mirrored.length, foreign.length, proxied.length]
+  const counts = () => [mirrored.length, foreign.length, proxied]
   const run = JSON.parse(await sharedRun(page))
   const withNote = (note: string, engine = run.engine) =>
     JSON.stringify({ ...run, engine, page: { ...run.page, note } })
-  expect(counts()).toEqual([3, 2, 0])
+  expect(counts()).toEqual([3, 2, []])
 
   await test.step('a reload, a link and a run file fetch nothing', async () => {
     await waitForSave(page)
@@ -165,16 +166,16 @@ test('downloads need consent, and no link, run file or lesson contacts another o
     await expect(page.getByTestId('task')).toHaveText('From a file')
     await expect(page.getByTestId('notice')).toContainText(/version/)
     await expectDownloaded()
-    expect(counts()).toEqual([3, 2, 0])
+    expect(counts()).toEqual([3, 2, []])
   })
 
   await test.step("a lesson's Start asks even for an allowed site", async () => {
     await page.goto(`/#lesson=1.${pack(lesson)}`)
     await expect(dialog('Download from github.com?')).toContainText('lesson.yaml')
-    expect(counts()).toEqual([3, 2, 0])
+    expect(counts()).toEqual([3, 2, []])
     await press('Allow site')
     await expect(page.getByTestId('lesson')).toHaveAttribute('data-phase', 'doing')
-    await expect.poll(counts).toEqual([3, 3, 0])
+    await expect.poll(counts).toEqual([3, 3, []])
   })
 
   await test.step('Settings revokes a site', async () => {
