@@ -400,10 +400,11 @@ export class Cluster {
 
   #createDiagnoser(): Diagnoser {
     const { sim, spec } = this
-    const { extras, writes } = this.#machineDeps
+    const { extras, writes, requests } = this.#machineDeps
     this.#diagnoser ??= new (extras().Diagnoser)({
       sim,
       spec,
+      requests,
       lastWriter: () => writes.lastMember,
       state: () => {
         const machines = this.#machineStates()

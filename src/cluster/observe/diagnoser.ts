@@ -62,14 +62,16 @@ export class Diagnoser {
    */
   recent(health: unknown): Diagnosis {
     const { causes, now } = this.#sources.sim
-    const inputs = [causes.lastId, health]
+    // Requests are evidence too, but not steps.
+    const hasBadRequests = now < this.#sources.requests.lastTroubleAt + steadyAgeMax
+    const inputs = [causes.lastId, health, hasBadRequests]
     const last = this.#latest
     const isQuiet = last && jsonEqual(last.inputs, inputs)
     if (isQuiet && now < last.expiresAt) return last.diagnosis
     const fresh = this.diagnose()
     const diagnosis = last && jsonEqual(last.diagnosis, fresh) ? last.diagnosis : fresh
     const isWaiting = fresh.entries.some(({ state }) => state === 'waiting')
-    const ageMax = isWaiting ? waitingAgeMax : steadyAgeMax
+    const ageMax = isWaiting || hasBadRequests ? waitingAgeMax : steadyAgeMax
     if (!isQuiet) this.#changedAt = now
     const isSettled = now >= this.#changedAt + responseTime
     this.#latest = { diagnosis, inputs, expiresAt: now + (isSettled ? ageMax : 1) }

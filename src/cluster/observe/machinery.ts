@@ -10,6 +10,7 @@ import { storageDriverOf } from '../../lab/spec/storage-driver'
 import type { Kubelet } from '../../node/kubelet/kubelet'
 import { kernelNetwork } from '../../node/network/kernel'
 import { isOnLoopback } from '../../node/runtime/network/sockets'
+import { queueOf } from '../../node/runtime/resources/stats'
 import { runtimeProcess } from '../../node/runtime/runtime-kind'
 import { type Shim, shimName } from '../../node/runtime/shim'
 import type { Machine } from '../../sim/machine'
@@ -18,13 +19,14 @@ import { type Micros, minutes } from '../../sim/time'
 import { peekSysctl } from '../../userland/linux/kernel'
 import { forwardingSysctls } from '../../userland/linux/sysctls'
 import { masterNames } from '../addresses'
-import { serviceRulesOf } from '../traffic/request-observer'
+import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
 import { runtimeOf } from './inspection'
 import { leaderInspectors, programOf } from './programs'
 
 export interface MachinerySources {
   readonly sim: Simulation
   readonly spec: ClusterSpec
+  readonly requests: RequestObserver
 }
 
 /** The steps after which components retry: the user's faults and repairs, and etcd's elections. */
@@ -51,6 +53,8 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     if (machine && !sandboxes.has(machine)) sandboxes.set(machine, sandboxesOn(machine))
     return machine && sandboxes.get(machine)?.get(pod.metadata.uid ?? '')
   }
+  const runningIn = (pod: Pod) =>
+    sandboxOf(pod)?.containers.filter(({ exited }) => !exited.done) ?? []
   let disturbedAt: Micros | undefined
   return {
     state,
@@ -117,6 +121,11 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     slicesOn: (machine, service) => serviceRulesOf(sim.machine(machine))?.slices(service) ?? [],
     policyBlock: (from, to, port, protocol) =>
       policyBlock(machineOf(to), { from, to, port, protocol }),
+    requests: () => sources.requests.counts.list(sim.now) ?? [],
+    queueOf: (pod) =>
+      runningIn(pod)
+        .map(({ cpu }) => queueOf(cpu))
+        .find(Boolean),
     isRequeued: ({ metadata }) =>
       masterNames(spec).some((master) =>
         programOf<Partial<KubeScheduler>>(sim.machine(master), 'kube-scheduler')?.isRequeued?.(

@@ -1,5 +1,6 @@
 // Explains a failed test request from the Services and pods in etcd. The network's own error says
 // only where a packet ended, which is often not where the mistake is.
+
 import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import { parseAddress, withPort } from '../../api/machinery/address-range'
 import { resolveServiceHost } from '../../api/machinery/service-host'
@@ -22,6 +23,7 @@ import type { Target } from '../../node/network/target'
 import { parseUrl } from '../../node/network/url'
 import type { Simulation } from '../../sim/simulation'
 import { newestMember } from '../etcd-members'
+import { slowMachineOn } from './slow-path'
 
 export interface DiagnosisObjects {
   services(): readonly Service[]
@@ -32,6 +34,8 @@ export interface DiagnosisObjects {
   entry(service: Service): Entry | undefined
   /** The address of a node, for an example URL. Undefined if there is no node. */
   nodeIp(): string | undefined
+  /** Undefined unless the hops pass a machine whose network can make a request time out. */
+  slowMachine(hops: readonly Hop[]): string | undefined
 }
 
 interface ObservedCluster {
@@ -63,6 +67,7 @@ export function storedObjects(cluster: ObservedCluster): DiagnosisObjects {
       ),
     entry: ({ metadata: { namespace = '', name } }) =>
       cluster.diagnose(objectId({ kind: 'Service', namespace, name })).entries[0],
+    slowMachine: (hops) => slowMachineOn(sim, hops),
     nodeIp: () => (runningAs('worker') ?? (spec.hosted ? undefined : runningAs('master')))?.ip,
   }
 }
@@ -100,6 +105,11 @@ function diagnoseHop(
   if (failed.type === 'name') {
     const caller = before.find((hop) => hop.type === 'call')?.pod
     return diagnoseName(failed, caller?.split('/')[0], objects)
+  }
+  if (failed.type === 'wire' && failed.fault === 'timeout') {
+    const slowMachine = objects.slowMachine([...before, failed])
+    if (slowMachine)
+      return { hop: { ...failed, slowMachine }, mend: `Repair the connections of ${slowMachine}.` }
   }
   const serviceHop = [...before, failed].findLast((hop) => hop.type === 'service')
   if (serviceHop) {

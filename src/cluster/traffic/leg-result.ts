@@ -10,6 +10,8 @@ export interface DestinationLookup {
   serviceAt(target: Target): string | undefined
   podAt(ip: string): string | undefined
   machineName(nameOrIp: string): string
+  /** Undefined unless the leg passed a machine whose network can make it time out. */
+  slowMachine(): string | undefined
 }
 
 type Route = { -readonly [field in keyof RequestRoute]: RequestRoute[field] }
@@ -36,7 +38,13 @@ export function legResult(leg: Leg, lookup: DestinationLookup, stream?: string):
   }
   // A headless Service without ready endpoints has no DNS records.
   const hasNoRecords = named?.isHeadless && failed?.type === 'name' && failed.fault === 'unknown'
-  return { route, outcome: hasNoRecords ? 'no endpoints' : outcomeOf(leg, failed) }
+  const outcome = hasNoRecords ? 'no endpoints' : outcomeOf(leg, failed)
+  const slowMachine = outcome === 'timeout' && failed?.type !== 'server' && lookup.slowMachine()
+  if (!slowMachine) return { route, outcome }
+  // A pod on another machine had no part in the timeout.
+  const lastMachine = leg.hops.findLast((hop) => hop.type === 'wire')?.to ?? ''
+  if (lookup.machineName(lastMachine) !== slowMachine) delete route.pod
+  return { route, outcome, slowMachine }
 }
 
 /**

@@ -110,9 +110,21 @@ export class RequestCounts {
   }
 }
 
-function keyOf({ route, outcome, direction, policies }: RequestResult): string {
+function keyOf({ route, outcome, direction, policies, slowMachine }: RequestResult): string {
   const { caller, stream, balancer, entry, gate, service, pod } = route
-  return [caller, stream, balancer, entry, gate, service, pod, outcome, direction, policies].join()
+  return [
+    caller,
+    stream,
+    balancer,
+    entry,
+    gate,
+    service,
+    pod,
+    outcome,
+    direction,
+    policies,
+    slowMachine,
+  ].join()
 }
 
 function countOf(entry: Entry, now: Micros): RequestCount {

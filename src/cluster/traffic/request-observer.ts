@@ -13,9 +13,11 @@ import { type Micros, seconds } from '../../sim/time'
 import { newestMember } from '../etcd-members'
 import { type DestinationLookup, legResult, unsentResult } from './leg-result'
 import { RequestCounts, type StreamPeriod } from './request-counts'
+import { slowMachineOn } from './slow-path'
 
 const apiService = 'default/kubernetes'
 const podCacheLifetime: Micros = seconds(2)
+const slowLegTime: Micros = seconds(0.5)
 
 /** Returns a machine's Service rules. Undefined if it is off, or kube-proxy has written none. */
 export function serviceRulesOf(machine: Machine | undefined): RuleTable | undefined {
@@ -38,6 +40,8 @@ export class RequestObserver {
   readonly counts = new RequestCounts()
   /** Called when a leg ends, with the time since its request was sent. */
   onLegEnd: ((elapsed: Micros) => void) | undefined
+  /** When the latest leg ended that failed or was slow. */
+  lastTroubleAt: Micros = Number.NEGATIVE_INFINITY
   readonly #sim: Simulation
   readonly #spec: ClusterSpec
   /** All pods by IP address, so that a stream to a dead pod doesn't list them for each request. */
@@ -55,6 +59,8 @@ export class RequestObserver {
     const count = (id: object, result: RequestResult) => {
       if (result.route.service === apiService) return
       this.counts.add(id, result, { period, sentAt, endedAt: this.#sim.now })
+      if (result.outcome !== 'ok' || this.#sim.now - sentAt >= slowLegTime)
+        this.lastTroubleAt = this.#sim.now
       onLeg?.(result.route)
       this.onLegEnd?.(this.#sim.now - sentAt)
     }
@@ -86,6 +92,7 @@ export class RequestObserver {
         return (rule ?? rules?.byAddress(host, port, 'TCP'))?.service
       },
       machineName: (nameOrIp) => sim.machine(nameOrIp)?.id ?? nameOrIp,
+      slowMachine: () => slowMachineOn(sim, hops),
       podAt: (ip) => this.#podAt(ip),
     }
   }

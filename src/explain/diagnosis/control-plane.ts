@@ -2,13 +2,14 @@
 
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
-import { isCutBetween, quorumOf, voters } from '../../lab/quorum'
+import { isCutBetween, type Quorum, quorumOf, voters } from '../../lab/quorum'
 import type { MachineRole } from '../../lab/state'
 import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import type { Machinery, ProcessFacts } from './facts'
 import { outlookOf, willHavePower } from './processes'
-import { inherit, machineSource, ok, stuck, waiting, worst } from './verdict'
+import { slowInControlPlane, slowSource, tooSlowVerdict, unlessTooSlow } from './slow-machines'
+import { inherit, machineSource, ok, remark, stuck, waiting, worst } from './verdict'
 
 /** Each part is undefined if it works, and otherwise has the verdict for entries that need it. */
 export interface ControlPlane {
@@ -55,24 +56,29 @@ function examine(context: DiagnosisContext): ControlPlane {
       outlookOf(context, id, 'kube-apiserver') !== 'down' &&
       (members.includes(id) ? useful.includes(id) : peersOf(id).some((m) => useful.includes(m))),
   )
-  const store =
-    etcdVerdict(context, machinery, leaders.length > 0) ?? serverVerdict(context, masters)
+  const store = unlessTooSlow(
+    context,
+    etcdVerdict(context, machinery, leaders.length > 0) ?? serverVerdict(context, masters),
+  )
   const [balancer] = idsOf(machinery, 'load-balancer')
-  const api = worst([store, balancer !== undefined && balancerVerdict(context, balancer, masters)])
+  const hasNoTarget = state.apiTargets?.every(({ healthy }) => !healthy)
+  const api = worst([
+    store,
+    balancer !== undefined && balancerVerdict(context, balancer, masters),
+    hasNoTarget && context.once(tooSlowVerdict),
+  ])
   const leaderOf = (...components: (keyof typeof roles)[]) => {
-    const leader = leaderVerdict(context, components, masters)
+    const leader = unlessTooSlow(context, leaderVerdict(context, components, masters))
     // No Lease can be taken without a store, so a takeover has no deadline until it is back.
     return store?.state === 'waiting' && leader?.state === 'stuck' ? leader : (store ?? leader)
   }
   const leadership = leaderOf('kube-controller-manager', 'kube-scheduler')
   const verdict =
     (api && leadership?.state !== 'stuck' ? api : worst([api, leadership])) ??
-    clientVerdict(context, machinery, balancer)
-  const { alive: votes, members: count } = quorum
-  const remark: Cause = { type: 'quorumKept', votes, members: count }
+    unlessTooSlow(context, clientVerdict(context, machinery, balancer))
   const part = (one: Verdict | undefined) => inherit(one, 'control-plane')
   return {
-    verdict: verdict ?? (votes < count ? { state: 'ok', cause: remark } : ok),
+    verdict: verdict ?? remarkOn(context, quorum),
     store: part(store),
     api: part(api),
     controllers: part(leaderOf('kube-controller-manager')),
@@ -80,6 +86,12 @@ function examine(context: DiagnosisContext): ControlPlane {
     masters,
     balancer,
   }
+}
+
+function remarkOn(context: DiagnosisContext, { alive: votes, members }: Quorum): Verdict {
+  const slow = slowInControlPlane(context)
+  if (slow) return remark({ type: 'slowRequests', target: 'the API', ...slow }, slowSource(slow))
+  return votes < members ? remark({ type: 'quorumKept', votes, members }) : ok
 }
 
 /** Returns the link between two groups that is cut. Undefined if there is none. */

@@ -24,6 +24,7 @@ import { machineVerdict } from './machines'
 import { unlessApplying } from './open-apply'
 import { routeVerdict } from './routes'
 import { dnsVerdict, serviceVerdict } from './services'
+import { withoutUnsafeDeadline } from './slow-machines'
 import { nameOf } from './verdict'
 import { workloadsOf } from './workload-list'
 import { barePodVerdict, workloadVerdict } from './workloads'
@@ -72,7 +73,7 @@ export function diagnose(facts: Facts, onlyId?: string): Diagnosis {
   ])
   const entries: Entry[] = []
   const add = (id: string, rest: () => Omit<Entry, 'id'>) => {
-    if (id === (onlyId ?? id)) entries.push({ id, ...rest() })
+    if (id === (onlyId ?? id)) entries.push({ id, ...withoutUnsafeDeadline(context, rest()) })
   }
   add('control-plane', () => ({ type: 'control-plane', ...controlPlaneOf(context).verdict }))
   add('dns', () => {

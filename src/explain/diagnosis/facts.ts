@@ -2,7 +2,9 @@
 
 import type { Pod } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import type { RequestQueue } from '../../api/kubelet-stats'
 import type { LabState } from '../../lab/state'
+import type { RequestCount } from '../../lab/traffic/requests'
 import type { Micros } from '../../sim/time'
 import type { ObjectStore } from './object-store'
 
@@ -62,6 +64,7 @@ export interface Machinery {
     | 'etcdVoterCount'
     | 'leases'
     | 'api'
+    | 'apiTargets'
     | 'deadlines'
     | 'rescales'
     | 'detachWaits'
@@ -106,6 +109,10 @@ export interface Machinery {
   slicesOn(machine: string, service: string): readonly EndpointSlice[]
   /** Undefined if the NetworkPolicies allow the connection, or aren't enforced. */
   policyBlock(from: Pod, to: Pod, port: number, protocol: string): PolicyBlock | undefined
+  /** The requests of the last minute, by route and outcome. */
+  requests(): readonly RequestCount[]
+  /** The requests that wait for CPU time in a pod. Undefined if none does. */
+  queueOf(pod: Pod): RequestQueue | undefined
   /** Whether the scheduler is about to try a pod again. */
   isRequeued(pod: Pod): boolean
 }

@@ -68,7 +68,11 @@ function outcomeOf(context: DiagnosisContext, pod: Pod, trouble: Verdict): Outco
   const tolerated = toleratedSeconds(taints[0] ? taints : [unreachable], pod.spec.tolerations)
   if (tolerated === Number.POSITIVE_INFINITY) return ['tolerated']
   if (!hasOtherNode(context, pod)) return ['noWorker']
-  if (!isReady(node)) return evictionOutcome(context, pod)
+  if (!isReady(node)) {
+    const [fate, ...wait] = evictionOutcome(context, pod)
+    const mayBeHeard = fate === 'replaced' && trouble.cause?.type === 'slowHeartbeats'
+    return [mayBeHeard ? 'replacedUnlessHeard' : fate, ...wait]
+  }
   const wait = notReadyWait(context, name)
   return wait ? ['unnoticed', wait.type, wait.until] : ['stillHeard']
 }

@@ -12,6 +12,7 @@ import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
 import { outlookOf, willHavePower } from './processes'
+import { slowAmong, slowInControlPlane, slowMachineRemark, slowSource } from './slow-machines'
 import { fieldSource, machineSource, ok, stuck, waiting, worst } from './verdict'
 
 /** A kubelet that can reach the API has a Ready Node this long after its start or a repair. */
@@ -41,7 +42,10 @@ export function machineVerdict(context: DiagnosisContext, id: string): Verdict {
       ]
     : []
   return (
-    worst([...others, own, pressureVerdict(context, context.node(id))]) ?? drainRemark(context, id)
+    worst([...others, own, pressureVerdict(context, context.node(id))]) ??
+    drainRemark(context, id) ??
+    slowMachineRemark(context, id) ??
+    ok
   )
 }
 
@@ -158,6 +162,8 @@ function reportedVerdict(context: DiagnosisContext, machine: string): Verdict {
     ? now < context.timeOf(lastTransitionTime) + joinTime / 3
     : now < since + joinTime
   const isDeleted = !node && machinery?.hasRegistered(machine)
+  const slow = !isDeleted && status !== 'False' && slowNodeVerdict(context, machine, isJoining)
+  if (slow) return slow
   if (isJoining && !isDeleted) return { ...waiting({ type: 'joining', machine }, 'boot'), source }
   if (!node) return stuck({ type: 'noNode', machine }, source)
   return stuck(
@@ -165,6 +171,24 @@ function reportedVerdict(context: DiagnosisContext, machine: string): Verdict {
     source,
     message,
   )
+}
+
+/** Undefined unless a Node's heartbeats pass a severely slow machine. */
+function slowNodeVerdict(
+  context: DiagnosisContext,
+  node: string,
+  isJoining: boolean,
+): Verdict | undefined {
+  const own = slowAmong(context, (id) => id === node)
+  const slow = own ?? slowInControlPlane(context)
+  if (!slow) return undefined
+  const cause: Cause = { type: 'slowHeartbeats', node, ...slow }
+  const source = slowSource(slow)
+  const startedAt = context.machinery?.process(node, 'kubelet')?.startedAt ?? 0
+  const silentSince = context.timeOf(readyCondition(context.node(node))?.lastTransitionTime)
+  // A kubelet that was running when its Node became NotReady has already failed to get through.
+  const mayJoin = isJoining && (!own || startedAt > silentSince)
+  return mayJoin ? { ...waiting(cause, 'boot'), source } : stuck(cause, source)
 }
 
 function componentVerdict(context: DiagnosisContext, machine: MachineState): Verdict | undefined {
@@ -231,8 +255,8 @@ export function forwardingVerdict(context: DiagnosisContext, machine: string): V
 }
 
 /** A cordoned node does its job, but a drain of it may never end. */
-function drainRemark(context: DiagnosisContext, machine: string): Verdict {
-  if (!context.node(machine)?.spec?.unschedulable) return ok
+function drainRemark(context: DiagnosisContext, machine: string): Verdict | undefined {
+  if (!context.node(machine)?.spec?.unschedulable) return undefined
   const pods = context.objects.podsOn(machine).filter(isPodActive)
   const budget = context.objects
     .list<PodDisruptionBudget>('PodDisruptionBudget')
@@ -245,7 +269,7 @@ function drainRemark(context: DiagnosisContext, machine: string): Verdict {
             selectorMatches(spec?.selector, pod.metadata.labels),
         ),
     )
-  if (!budget) return ok
+  if (!budget) return undefined
   const source = fieldSource(budget, ['spec', 'minAvailable'], ['spec', 'maxUnavailable'])
   return {
     state: 'ok',

@@ -24,6 +24,7 @@ import {
 } from './endpoints'
 import { examinePod } from './pods'
 import { policyVerdict } from './policies'
+import { slowServiceVerdict } from './slow-machines'
 import { fieldSource, ok, stuck, waiting, worst } from './verdict'
 
 /** kubeadm has installed CoreDNS this long after the cluster's first objects. */
@@ -52,7 +53,11 @@ export function serviceVerdict(context: DiagnosisContext, service: Service): Ver
   const lacksAddress = type === 'LoadBalancer' && !service.status?.loadBalancer?.ingress?.length
   const verdict = worst(verdicts)
   if (verdict && verdicts.includes(undefined)) return { ...verdict, isPartial: true }
-  return verdict ?? (lacksAddress ? { state: 'ok', cause: { type: 'noAddress' } } : ok)
+  return (
+    verdict ??
+    slowServiceVerdict(context, service) ??
+    (lacksAddress ? { state: 'ok', cause: { type: 'noAddress' } } : ok)
+  )
 }
 
 function portVerdict(

@@ -8,6 +8,13 @@ import type { Micros } from '../../sim/time'
 
 export const ok: Verdict = { state: 'ok' }
 
+/** The verdict of something that still does its job. */
+export const remark = (cause: Cause, source?: Source): Verdict => ({
+  state: 'ok',
+  cause,
+  ...(source && { source }),
+})
+
 export function waiting(cause: Cause, type: WaitType, until?: Micros): Verdict {
   return { state: 'waiting', cause, wait: until === undefined ? { type } : { type, until } }
 }

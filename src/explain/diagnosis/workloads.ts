@@ -12,6 +12,7 @@ import { brokenCallVerdict } from './calls'
 import { podContainers } from './containers'
 import { type DiagnosisContext, timeTolerance } from './context'
 import { controlPlaneOf } from './control-plane'
+import { overloadVerdict } from './overload'
 import { examinePod, type PodFinding } from './pods'
 import { refusalVerdict } from './refusals'
 import { fieldSource, ok, stuck, waiting, worst } from './verdict'
@@ -167,7 +168,12 @@ export function workloadVerdict(context: DiagnosisContext, object: KubeObject): 
     return { ...controllerWait(context, workload), counts }
   const verdict = progressVerdict(context, { workload, wanted, pods, findings, old, update })
   const call = failedCallVerdict(context, findings.findLast((one) => !old.includes(one))?.pod)
-  return { ...(worst([verdict, call]) ?? remarkOn(context, workload)), counts }
+  return {
+    ...(worst([verdict, call]) ??
+      servingVerdict(context, workload, findings) ??
+      remarkOn(context, workload)),
+    counts,
+  }
 }
 
 interface Progress {
@@ -250,6 +256,16 @@ function availabilityWait(
     : undefined
 }
 
+/** Returns what is wrong with a workload that has all its pods. Undefined if nothing is. */
+function servingVerdict(
+  context: DiagnosisContext,
+  workload: KubeObject,
+  findings: readonly PodFinding[],
+): Verdict | undefined {
+  const pods = findings.filter(({ standing }) => standing === 'ready').map(({ pod }) => pod)
+  return overloadVerdict(context, workload, pods)
+}
+
 function remarkOn(context: DiagnosisContext, workload: Workload): Verdict {
   if (workload.spec.paused) return { state: 'ok', cause: { type: 'paused' } }
   if (workload.kind !== 'DaemonSet' || workload.status?.desiredNumberScheduled) return ok
@@ -268,5 +284,8 @@ export function barePodVerdict(context: DiagnosisContext, pod: Pod): WorkloadVer
     isPodActive(pod) ? [finding] : [],
   )
   const call = isPodActive(pod) ? failedCallVerdict(context, pod) : undefined
-  return { ...(worst([finding.verdict, call]) ?? ok), counts }
+  return {
+    ...(worst([finding.verdict, call]) ?? servingVerdict(context, pod, [finding]) ?? ok),
+    counts,
+  }
 }

@@ -2,22 +2,12 @@
 // tables, so no cause can lack its words.
 
 import { capitalize, formatCount, formatList, pluralize } from '../explanations/words'
+import { slownessCauses } from './slowness'
+import { type Names, names, namesMax, type Table, type Words } from './wording'
 
-/** A few words for a card, and complete sentences. */
-export type Words = readonly [short: string, long: string]
-
-/** Words a cause. `when` is ` in 4:10` if the wait has a deadline, and otherwise empty. */
-type Wording = (figures: never, when: string) => Words
-type Table = { readonly [type: string]: Wording }
-type Names = readonly string[]
 type On = { readonly machine: string }
 type In = { readonly container: string }
 
-/** The most names that a sentence lists. */
-const namesMax = 3
-
-const names = (all: Names, noun: string) =>
-  all.length > namesMax ? formatCount(all.length, noun) : formatList(all)
 const be = (all: Names) => pluralize(all.length, 'is')
 const quote = (message: string) => `“${message.replace(/\.\s*$/, '')}”`
 
@@ -157,6 +147,7 @@ export type Fate =
   | 'unnoticed'
   | 'untainted'
   | 'replaced'
+  | 'replacedUnlessHeard'
   | 'evicted'
   | 'returning'
   | 'stopping'
@@ -199,6 +190,7 @@ function lostText(figures: LostFigures, first: string): string {
     unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
     untainted: `${lost}. The countdown to eviction begins${first || " with the Node's taint"}.`,
     replaced: `${lost}, and will be replaced${when}.${when && ' Kubernetes waits in case the machine returns.'}`,
+    replacedUnlessHeard: `${lost}, and will be replaced${when}, unless a heartbeat gets through first.`,
     evicted: `${lost}, and will be evicted${when}.`,
     returning: isRunning
       ? `Kubernetes waits for the status of ${formatCount(count, 'running pod')} on ${where}.`
@@ -525,6 +517,7 @@ const referenceCauses = {
 const causes = {
   ...controlPlaneCauses,
   ...machineCauses,
+  ...slownessCauses,
   ...workloadCauses,
   ...schedulingCauses,
   ...containerCauses,

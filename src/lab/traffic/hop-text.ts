@@ -154,7 +154,8 @@ const linkFaultTexts: { readonly [fault in NonNullable<LinkHop['fault']>]: strin
   'no route': "can't be reached",
 }
 
-function linkText({ machine, to, fault }: LinkHop): string {
+function linkText({ machine, to, fault, slowMachine }: LinkHop): string {
+  if (slowMachine) return `The request timed out in the slow network of ${slowMachine}.`
   if (fault) return `${to} ${linkFaultTexts[fault]}.`
   if (machine === 'outside') return `The shell runs on ${to}.`
   if (machine === 'internet') return `The request entered the cluster at ${to}.`

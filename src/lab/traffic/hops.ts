@@ -219,6 +219,8 @@ export interface LinkHop extends HopBase {
   /** The destination machine's name, or its address if it never responded. */
   readonly to: string
   readonly fault?: 'timeout' | 'refused' | 'reset' | 'no route'
+  /** The machine whose slow or lossy network explains the timeout. Undefined if none does. */
+  readonly slowMachine?: string
 }
 
 /** The request reached its destination port, where a program may or may not be listening. */

@@ -51,6 +51,8 @@ export interface RequestResult {
   readonly policies?: readonly string[]
   /** Whether `policies` isolate the destination (`ingress`) or the caller (`egress`). */
   readonly direction?: 'ingress' | 'egress'
+  /** The machine whose slow or lossy network made the leg time out. Undefined if none did. */
+  readonly slowMachine?: string
 }
 
 /** The legs that had the same route and outcome. An entry is kept for a minute after `lastAt`. */

@@ -80,7 +80,7 @@ function podStats(shim: Shim, pod: PodRuntimeStatus, now: Micros): PodStats | un
 }
 
 /** Undefined unless a container has more requests than CPUs. */
-function queueOf(cpu: ContainerCpu): RequestQueue | undefined {
+export function queueOf(cpu: ContainerCpu): RequestQueue | undefined {
   if (cpu.waitingCount < 2) return undefined
   const { granted, demand } = cpu.cgroup
   const count = cpu.waitingCount - Math.ceil(granted)

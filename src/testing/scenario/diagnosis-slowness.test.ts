@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest'
+import { formatDiagnosis } from '../../lab/diagnosis/text'
+import { hopText } from '../../lab/traffic/hop-text'
+import { failedHopsOf } from '../../lab/traffic/hops'
+import { seconds } from '../../sim/time'
+import { typistAt } from '../workstation/typist'
+import { scenario } from './scenario'
+
+const c = scenario({ masters: 1, workers: 2 }, { freezes: false })
+c.boot()
+const { run } = typistAt(c)
+run('kubectl create deployment web --image=nginx:1.27 --replicas=2')
+run('kubectl expose deployment web --port=80; sleep 30')
+const line = (id: string) => formatDiagnosis(c.cluster.diagnose(id), c.now)
+
+it('remarks on a slow link only at the machine that has it', () => {
+  run('lab slowLinks worker-2 --latency 50ms')
+  expect(line('machine/worker-2')).toMatch(/ok +The network of worker-2 adds 50 ms\./)
+  for (const id of ['machine/worker-1', 'service/web']) expect(line(id)).toMatch(/ok\n/)
+})
+
+it('blames a lossy link for timeouts, and not the healthy worker behind it', () => {
+  run('lab slowLinks worker-2 --latency 2s --loss-permille 990')
+  expect(line('service/web')).toMatch(/ok .*can time out/)
+  const send = () => failedHopsOf(c.request('worker-2', 'http://web.default').hops ?? [])
+  const texts = Array.from({ length: 6 }, send).flat().map(hopText)
+  expect([...new Set(texts)]).toEqual(['The request timed out in the slow network of worker-2.'])
+  c.advance(seconds(1))
+  expect(line('service/web')).toMatch(/stuck .*99% of packets.*\[machine\/worker-2\]/)
+  expect(c.state.requests?.filter((one) => one.outcome === 'timeout' && one.route.pod)).toEqual([])
+})
+
+it('names the link of a NotReady Node, and makes the eviction conditional', () => {
+  c.advance(seconds(65))
+  expect(line('machine/worker-2')).toMatch(/stuck +The network of worker-2 .* NotReady/)
+  expect(line('deployment/web')).toContain('unless a heartbeat gets through')
+  run('lab reconnect worker-2; sleep 60')
+})
+
+it('remarks on overload, which is stuck once requests time out', () => {
+  run('kubectl create deployment api --image=registry.k8s.io/hpa-example')
+  run('kubectl set resources deployment api --limits=cpu=200m')
+  run('kubectl expose deployment api --port=80; sleep 60')
+  c.perform({ type: 'startTraffic', from: 'outside', url: 'http://api.default', perSecond: 10 })
+  c.advance(seconds(3))
+  expect(line('deployment/api')).toMatch(/ok +Requests to api wait .*CPU limit.*limits\.cpu\]/)
+  c.advance(seconds(15))
+  expect(line('deployment/api')).toMatch(/stuck .*some time out/)
+  c.perform({ type: 'stopTraffic' })
+})
+
+it('promises no takeover while the disk of etcd is slow', () => {
+  run('lab slowDisk master-1 --latency 600ms; lab crashProcess master-1 kube-scheduler; sleep 8')
+  expect(c.cluster.diagnose('control-plane').entries[0]?.wait).toEqual({ type: 'leaseExpiry' })
+  run('lab slowDisk master-1 --latency 3s')
+  for (let sample = 0; sample < 5; sample++) {
+    c.advance(seconds(20))
+    expect(line('control-plane')).toMatch(/stuck +The disk of master-1 takes 3 s .* etcd/)
+  }
+})
