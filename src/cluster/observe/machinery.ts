@@ -21,6 +21,7 @@ import { forwardingSysctls } from '../../userland/linux/sysctls'
 import { masterNames } from '../addresses'
 import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
 import { runtimeOf } from './inspection'
+import { containerLogTail, processLogTail } from './log-tails'
 import { leaderInspectors, programOf } from './programs'
 
 export interface MachinerySources {
@@ -93,15 +94,21 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
       const pods = machine?.alive && kernelNetwork(machine.host(machine.bootOwner)).pods
       return pod.spec.hostNetwork === true || (!!pods && pods.get(ip)?.name === pod.metadata.name)
     },
-    lastRun(pod, container) {
+    lastRun(pod, container, state) {
       const machine = machineOf(pod)
       const found =
         machine &&
         runtimeOf(machine)
-          ?.diagnosePod(pod.metadata.uid ?? '')
+          ?.diagnosePod(pod.metadata.uid ?? '', state)
           .get(container)
       return found && { lastOutput: found.lastOutput, isGuessed: found.source === 'guessed' }
     },
+    logTail: (pod, name, state) =>
+      containerLogTail(machineOf(pod), { podUid: pod.metadata.uid ?? '', name, state }),
+    serverCalls: (pod, container) => sandboxOf(pod)?.callLogs.get(container)?.all ?? [],
+    failsLiveness: (pod, container) =>
+      !!summaryOf(pod, container)?.probes.some((one) => one.type === 'liveness' && !one.passing),
+    isStopping: (pod) => runningIn(pod).some((one) => one.isTerminating),
     restartAt: (pod, container) => summaryOf(pod, container)?.backOffUntil,
     firstProbeAt: (pod, container, type) =>
       summaryOf(pod, container)?.probes.find((one) => one.type === type && !one.hasRun)?.nextAt,
@@ -163,7 +170,8 @@ function processFacts(machine: Machine | undefined, name: string): ProcessFacts 
   const kubelet = status === 'running' ? undefined : programOf<Kubelet>(machine, 'kubelet')
   const { node, pods } = (kubelet?.inspect() ?? {}) as { node?: string; pods?: string[] }
   const lacksStaticPod = pods?.includes(`kube-system/${name}-${node}`) === false
-  return { isRunning, startedAt, endedAt, hasFailed, willRestart, lacksStaticPod }
+  const logTail = () => (hasFailed ? processLogTail(machine, process.name) : undefined)
+  return { isRunning, startedAt, endedAt, hasFailed, willRestart, lacksStaticPod, logTail }
 }
 
 /** A process belongs to a systemd unit, or else to a pod in kube-system. */

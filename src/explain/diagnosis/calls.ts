@@ -1,7 +1,6 @@
 // The Services that a container is known to call, and whether those calls can work.
 
-import type { Container, Pod, Service } from '../../api/generated/core-v1'
-import { isReady, readyCondition } from '../../api/machinery/conditions'
+import type { Container, Service } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { callsAnnotation } from '../../lab/calls/annotation'
 import type { Call, CallSource } from '../../lab/calls/call'
@@ -12,8 +11,11 @@ import type { Micros } from '../../sim/time'
 import { missingObject } from './broken-references'
 import { commandLineOf, mountedFiles, type PodContainer } from './containers'
 import type { DiagnosisContext } from './context'
+import { serverCallVerdict } from './failed-calls'
 import type { ObjectStore } from './object-store'
-import { fieldSource, inherit, stuck, worst } from './verdict'
+import { readySince } from './ready-since'
+import { callerOf, variableSource } from './variables'
+import { inherit, stuck, worst } from './verdict'
 
 /**
  * The calls of each container's spec, with the lists of objects that they were found in. Keyed weakly,
@@ -30,21 +32,12 @@ export function requiredCalls(
   { objects }: DiagnosisContext,
   container: PodContainer,
 ): readonly Call[] {
-  const { pod, spec } = container
-  const { namespace = 'default' } = pod.metadata
+  const { spec } = container
   const services = objects.list<Service>('Service')
   const lists = [services, objects.list('ConfigMap'), objects.list('Secret')]
   const cached = callsCache.get(spec)
   if (cached?.lists.every((list, index) => list === lists[index])) return cached.calls
-  const caller = {
-    namespace,
-    metadata: pod.metadata,
-    spec: pod.spec,
-    container: spec,
-    configMap: (name: string) => objects.get('ConfigMap', `${namespace}/${name}`),
-    secret: (name: string) => objects.get('Secret', `${namespace}/${name}`),
-  }
-  const found = findCalls(caller, services).filter(
+  const found = findCalls(callerOf(objects, container), services).filter(
     ({ isOptional, target }) => !isOptional && target.type !== 'not simulated',
   )
   const isNew = (call: Call) => !found.some(({ host }) => host.split('.')[0] === call.host)
@@ -104,19 +97,13 @@ export function serviceOf({ objects }: DiagnosisContext, { target }: Call): Serv
   return 'name' in target ? objects.get('Service', `${target.namespace}/${target.name}`) : undefined
 }
 
-function callSource(
-  context: DiagnosisContext,
-  { pod, path }: PodContainer,
-  { source }: Call,
-): Source {
+function callSource(context: DiagnosisContext, container: PodContainer, { source }: Call): Source {
+  const { pod, path } = container
   if (source.type === 'annotation') {
     return context.podSource(pod, ['metadata', 'annotations', callsAnnotation])
   }
   if (source.type === 'demo') return context.podSource(pod, [...path, 'image'])
-  const { from } = source
-  const config = from && context.objects.get(from.kind, `${pod.metadata.namespace}/${from.name}`)
-  if (from && config) return fieldSource(config, ['data', from.key])
-  return context.podSource(pod, [...path, ...source.path, 'value'])
+  return variableSource(context, container, source)
 }
 
 /** Finds a call to a Service or a port that doesn't exist. Undefined if there is none. */
@@ -152,6 +139,7 @@ export function dependencyVerdict(
   const dns = services.length > 0 ? dnsService(context) : undefined
   return worst(
     [
+      serverCallVerdict(context, container),
       brokenCallVerdict(context, container),
       ...services.map((service) => context.inheritFrom(service)),
       dns && inherit(context.verdictOf(dns), 'dns'),
@@ -164,19 +152,4 @@ export function dependenciesReadyAt(context: DiagnosisContext, container: PodCon
   const called = requiredCalls(context, container).flatMap((call) => serviceOf(context, call) ?? [])
   const dns = called.length > 0 ? dnsService(context) : undefined
   return Math.max(...[...called, ...(dns ? [dns] : [])].map((one) => readySince(context, one)))
-}
-
-/** Returns since when a Service has had its present spec, and a ready pod if it has one. */
-export function readySince(context: DiagnosisContext, service: KubeObject): Micros {
-  const { objects } = context
-  const since = objects
-    .slicesOf(service)
-    .flatMap(({ endpoints }) => endpoints ?? [])
-    .map(({ targetRef }) => objects.get<Pod>('Pod', `${targetRef?.namespace}/${targetRef?.name}`))
-    .filter(isReady)
-    .map((pod) => context.timeOf(readyCondition(pod)?.lastTransitionTime))
-  return Math.max(
-    context.writtenAt(service),
-    since.length > 0 ? Math.min(...since) : Number.NEGATIVE_INFINITY,
-  )
 }

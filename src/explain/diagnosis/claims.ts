@@ -102,6 +102,7 @@ export function claimVerdict(context: DiagnosisContext, claim: Claim): Verdict {
   const storageClass = objects.storageClass(classNameOf(claim))
   const volumes = context.objects.list<PersistentVolume>('PersistentVolume')
   const hasMatch = !claim.spec.volumeName && matchingVolumes(claim, volumes).length > 0
+  if (claim.spec.volumeName && !wait.isBlocked) return normal
   if (waitsForConsumer(claim, objects) && !wait.isBlocked) {
     if (users.length === 0) return { state: 'ok', cause: causeOf(wait) }
     if (hasMatch || storageClass?.provisioner !== noProvisioner) {
@@ -156,6 +157,12 @@ function mismatchVerdict(
           : selector
             ? [['selector'], 'has other labels']
             : [['volumeMode'], 'has another volume mode']
+  if (volumeName && field[0] === 'volumeMode' && near.spec.volumeMode === claim.spec.volumeMode) {
+    return (
+      controlPlaneOf(context).controllers ??
+      waiting({ type: 'binding', claim: claim.metadata.name }, 'volume')
+    )
+  }
   const cause: Cause = {
     type: 'volumeMismatch',
     claim: claim.metadata.name,

@@ -61,7 +61,7 @@ function examine(context: DiagnosisContext): ControlPlane {
     etcdVerdict(context, machinery, leaders.length > 0) ?? serverVerdict(context, masters),
   )
   const [balancer] = idsOf(machinery, 'load-balancer')
-  const hasNoTarget = state.apiTargets?.every(({ healthy }) => !healthy)
+  const hasNoTarget = state.apiTargets?.every(({ isHealthy }) => !isHealthy)
   const api = worst([
     store,
     balancer !== undefined && balancerVerdict(context, balancer, masters),

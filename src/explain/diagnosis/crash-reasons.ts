@@ -129,7 +129,7 @@ const rules: readonly Rule[] = [
     /Unable to lock (?:\S+ibdata1|the lock file)/,
     'another server has locked its data',
     'Give each replica its own claim with a StatefulSet. For one replica, use the strategy Recreate.',
-    [],
+    ['volumes'],
     'may pass',
   ],
   [

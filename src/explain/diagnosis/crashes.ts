@@ -1,6 +1,8 @@
 // Why a container ends, and whether it will again.
 
 import type { ContainerStateTerminated } from '../../api/generated/core-v1'
+import { isPodActive } from '../../api/machinery/pod-phase'
+import { claimKeysOf } from '../../api/storage/claims'
 import { parseDuration } from '../../lab/commands/duration'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
@@ -12,6 +14,7 @@ import { dependenciesReadyAt, dependencyVerdict } from './calls'
 import { commandFields, commandLineOf, mountedFiles, type PodContainer } from './containers'
 import { type DiagnosisContext, timeTolerance } from './context'
 import { type CrashReason, crashReasonOf } from './crash-reasons'
+import { lastWordsOf, shortenLine } from './log-lines'
 import { isAbout, probeFailure } from './probes'
 import { startErrorVerdict } from './starting-pods'
 import { fieldSource, stuck, waiting } from './verdict'
@@ -22,7 +25,6 @@ const runLengthMax = minutes(4)
 export const crashesMin = 3
 /** A kill by a probe or for memory can be a single event. */
 const killsMin = 2
-const quotedLengthMax = 200
 
 /** The verdict for a container's exit, and the number of consecutive exits that confirm it. */
 interface Ending {
@@ -119,7 +121,7 @@ function endingOf(
   // Only the user, or the stop of a machine, sends other signals.
   if (!killer && (exitCode === 137 || exitCode === 143)) return undefined
   const probe = killer && probeFailure(context, container, killer)
-  const output = context.machinery?.lastRun(pod, spec.name)?.lastOutput ?? message
+  const output = context.machinery?.lastRun(pod, spec.name, 'exited')?.lastOutput ?? message
   const known = probe ? undefined : crashReasonOf(output)
   const isCertain = probe ? probe.isCertain : known && !known.mayPass
   const dependency =
@@ -176,7 +178,9 @@ function knownEnding(
 ): Ending | undefined {
   const { pod, spec, path } = container
   const { cause: reason, fix, fields, subject, mayPass } = known
+  const sharing = fields.includes('volumes') && sharedClaimSource(context, container)
   const source =
+    sharing ||
     (fields.includes('config') && configSource(context, container, subject)) ||
     context.podSource(
       pod,
@@ -196,7 +200,22 @@ function knownEnding(
     if (context.writtenAt(service) + timeTolerance > startedAt) return undefined
   }
   const verdict = stuck({ type: 'crashesBecause', container: spec.name, reason, fix }, source)
-  return { verdict, countMin: mayPass ? crashesMin : 1 }
+  // A container that runs again may have got past the reason.
+  const isCertain = sharing || (!mayPass && !container.status?.state?.running)
+  return { verdict, countMin: isCertain ? 1 : crashesMin }
+}
+
+/** Returns the field that gives another pod the same claim. Undefined if no other pod has it. */
+function sharedClaimSource(context: DiagnosisContext, { pod }: PodContainer): Source | undefined {
+  const { objects } = context
+  const other = claimKeysOf(pod)
+    .flatMap((key) => objects.podsOfClaim(key))
+    .find((one) => one !== pod && isPodActive(one))
+  if (!other) return undefined
+  const workload = context.workloadOf(pod)
+  if (context.workloadOf(other) !== workload) return context.podSource(pod, ['spec', 'volumes'])
+  const isUpdate = objects.controllerOf(other) !== objects.controllerOf(pod)
+  return fieldSource(workload, ['spec', isUpdate ? 'strategy' : 'replicas'])
 }
 
 /** Returns the key of a mounted ConfigMap that has a text or a file's name, or else the only key. */
@@ -235,7 +254,15 @@ function plainEnding(
   const isOrdered = !hasBranches && new Set(line.match(/\bexit \d+\b/g)).has(`exit ${exitCode}`)
   if (exitCode === 0 || isOrdered) {
     return {
-      verdict: stuck({ type: 'commandEnds', container: spec.name, exitCode }, command),
+      verdict: stuck(
+        {
+          type: 'commandEnds',
+          container: spec.name,
+          exitCode,
+          logLine: lastWordsOf(context, container),
+        },
+        command,
+      ),
       countMin: isOrdered ? 1 : crashesMin,
     }
   }
@@ -249,7 +276,7 @@ function plainEnding(
     container: spec.name,
     exitCode,
     isRepeated: true,
-    logLine: (error ?? lastLine).slice(0, quotedLengthMax),
+    logLine: shortenLine(error ?? lastLine) || lastWordsOf(context, container),
   }
   const [, file] = /(\/\S+?):\d+\b/.exec(lastLine) ?? []
   const config = file === undefined ? undefined : configSource(context, container, file)

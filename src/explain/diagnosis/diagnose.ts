@@ -22,6 +22,7 @@ import type { Facts } from './facts'
 import { cronJobVerdict, jobVerdict } from './jobs'
 import { machineVerdict } from './machines'
 import { unlessApplying } from './open-apply'
+import { standInOf } from './remarks'
 import { routeVerdict } from './routes'
 import { dnsVerdict, serviceVerdict } from './services'
 import { withoutUnsafeDeadline } from './slow-machines'
@@ -101,6 +102,7 @@ function describeObject(context: DiagnosisContext, object: KubeObject): Omit<Ent
   const name = nameOf(object)
   const { counts, ...verdict } = context.verdictOf(object) as Verdict & Pick<Entry, 'counts'>
   const type = entryTypes[name.kind] ?? 'workload'
-  const own = type === 'workload' && { counts }
+  const standIn = type === 'workload' && standInOf(context, object)
+  const own = type === 'workload' && { counts, ...(standIn && { standIn }) }
   return { type, object: name, ...unlessApplying(context, verdict), ...own }
 }

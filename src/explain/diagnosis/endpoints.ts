@@ -10,6 +10,7 @@ import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
+import { kubeletEvictionVerdict } from './eviction'
 import type { Machinery } from './facts'
 import {
   apiAccess,
@@ -231,7 +232,10 @@ function deafVerdict(
   const machinery = context.machinery as Machinery
   const { pod, targetPort = 0 } = backend as Backend & { readonly pod: Pod }
   const { name, deletionTimestamp } = pod.metadata
-  if (deletionTimestamp) return waiting({ type: 'stopping', pod: name }, 'controller')
+  if (deletionTimestamp || machinery.isStopping(pod))
+    return (
+      kubeletEvictionVerdict(context, pod) ?? waiting({ type: 'stopping', pod: name }, 'controller')
+    )
   const open = machinery.openPorts(pod)
   const starts = (pod.status.containerStatuses ?? []).map(({ state }) =>
     context.timeOf(state?.running?.startedAt),

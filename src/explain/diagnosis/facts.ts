@@ -3,6 +3,7 @@
 import type { Pod } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
+import type { ServerCall } from '../../lab/calls/call'
 import type { LabState } from '../../lab/state'
 import type { RequestCount } from '../../lab/traffic/requests'
 import type { Micros } from '../../sim/time'
@@ -33,6 +34,8 @@ export interface ProcessFacts {
   readonly willRestart: boolean
   /** Whether it has exited, and the machine's running kubelet has no static pod for it. */
   readonly lacksStaticPod: boolean
+  /** Its last log lines. Undefined unless it has failed. */
+  logTail(): string | undefined
 }
 
 /** The latest run of a container. */
@@ -95,7 +98,16 @@ export interface Machinery {
   runs(pod: Pod): boolean
   /** Whether a pod's sandbox has this address. One that was created again has a new one. */
   hasAddress(pod: Pod, ip: string): boolean
-  lastRun(pod: Pod, container: string): RunFacts | undefined
+  /** With `exited`, it skips a run that hasn't ended. */
+  lastRun(pod: Pod, container: string, state?: 'exited'): RunFacts | undefined
+  /** The last log lines of a container's latest run in a state. Undefined for a stand-in. */
+  logTail(pod: Pod, container: string, state: 'running' | 'exited'): string | undefined
+  /** The latest call to each address, from the container's latest run that made any. */
+  serverCalls(pod: Pod, container: string): readonly ServerCall[]
+  /** Whether the latest liveness probe of a container's current run has failed. */
+  failsLiveness(pod: Pod, container: string): boolean
+  /** Whether one of a pod's containers runs on after its stop signal. */
+  isStopping(pod: Pod): boolean
   /** When the kubelet next tries to start a container. Undefined unless that is in a back-off. */
   restartAt(pod: Pod, container: string): Micros | undefined
   /** When a probe first checks a container's current run. Undefined if it has, or isn't scheduled. */

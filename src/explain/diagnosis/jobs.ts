@@ -11,6 +11,7 @@ import { minutes } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf } from './control-plane'
 import { crashesMin } from './crashes'
+import { failureLineOf } from './log-lines'
 import { examinePod } from './pods'
 import { fieldSource, ok, stuck, waiting, worst } from './verdict'
 import {
@@ -51,6 +52,7 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
     )
     .at(-1)
   const known = last && lastingFailure(context, last)
+  const logLine = last && failureLineOf(context, last)
   if (failure) {
     const { reason, message = '' } = failure
     const template = context.workloadOf(job) === job ? [] : ['spec', 'jobTemplate']
@@ -61,7 +63,7 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
     ])
     const source = reason === 'DeadlineExceeded' ? deadline : undefined
     return {
-      ...((!source && known) || stuck({ type: 'jobFailed', message }, source, message)),
+      ...((!source && known) || stuck({ type: 'jobFailed', message, logLine }, source, message)),
       counts,
     }
   }
@@ -69,7 +71,7 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
   const isShort = findings.length < wanted
   const blocking = isShort && job.spec.podReplacementPolicy === 'Failed' ? leaving : []
   const own = podsVerdict(wanted, [...findings, ...blocking.map((pod) => examinePod(context, pod))])
-  const retry = last && retryVerdict(job, last)
+  const retry = last && retryVerdict(job, last, logLine)
   const missing =
     isShort &&
     (creationVerdict(context, job) ??
@@ -80,12 +82,12 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
 }
 
 /** Explains the back-off after a pod whose failure has no known cause. */
-function retryVerdict({ status }: Job, last: Pod): Verdict {
+function retryVerdict({ status }: Job, last: Pod, logLine: string | undefined): Verdict {
   const crashed = containerStatusesOf(last).find(({ state }) => state?.terminated?.exitCode)
   const isLoop = (status?.failed ?? 0) >= crashesMin && !status?.succeeded
   if (!crashed || !isLoop) return waiting({ type: 'retrying', what: 'run its pod' }, 'backOff')
   const { exitCode = 0 } = crashed.state?.terminated ?? {}
-  return stuck({ type: 'crashes', container: crashed.name, exitCode, isRepeated: true })
+  return stuck({ type: 'crashes', container: crashed.name, exitCode, isRepeated: true, logLine })
 }
 
 /** Returns a failed pod's cause, if the next pod is going to have it too. */

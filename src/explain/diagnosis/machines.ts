@@ -11,6 +11,7 @@ import type { MachineState } from '../../lab/state'
 import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
+import { lastErrorIn } from './log-lines'
 import { outlookOf, willHavePower } from './processes'
 import { slowAmong, slowInControlPlane, slowMachineRemark, slowSource } from './slow-machines'
 import { fieldSource, machineSource, ok, stuck, waiting, worst } from './verdict'
@@ -101,7 +102,16 @@ function processVerdict(
   const name = names.find((one) => outlookOf(context, machine, one) !== 'running')
   if (name === undefined) return undefined
   const isReturning = outlookOf(context, machine, name) === 'returning'
-  const cause: Cause = { type: 'processDown', machine, process: processTitles[name]!, isReturning }
+  const logLine = isReturning
+    ? undefined
+    : lastErrorIn(context.machinery?.process(machine, name)?.logTail())
+  const cause: Cause = {
+    type: 'processDown',
+    machine,
+    process: processTitles[name]!,
+    isReturning,
+    logLine,
+  }
   const source = machineSource(machine)
   return isReturning ? { ...waiting(cause, 'boot'), source } : stuck(cause, source)
 }

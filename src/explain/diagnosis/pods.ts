@@ -11,6 +11,8 @@ import { type PodContainer, podContainers, statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf } from './control-plane'
 import { crashVerdict, failureVerdict, recurringVerdict } from './crashes'
+import { kubeletEvictionVerdict } from './eviction'
+import { failureLineOf } from './log-lines'
 import { lostPodVerdict } from './lost-pods'
 import { nodeTrouble } from './machines'
 import { pendingPodVerdict } from './pending-pods'
@@ -66,7 +68,9 @@ function examineClosely(context: DiagnosisContext, pod: Pod): PodFinding {
     const recurring = podContainers(pod).map((one) => !one.isInit && recurringVerdict(context, one))
     return found('ready', worst(recurring) ?? ok)
   }
-  const own = nodeName ? boundVerdict(context, pod) : unboundVerdict(context, pod)
+  const own = nodeName
+    ? (kubeletEvictionVerdict(context, pod) ?? boundVerdict(context, pod))
+    : unboundVerdict(context, pod)
   // Without the API, a pod's progress isn't reported, and no Service learns of it.
   const { api } = controlPlaneOf(context)
   return found('starting', nodeName && api && own.state !== 'stuck' ? api : own)
@@ -179,6 +183,10 @@ function endedVerdict(context: DiagnosisContext, pod: Pod): Verdict {
   const message = pod.status.message ?? pod.status.reason ?? `exit code ${exitCode}`
   return (
     known ??
-    stuck({ type: 'podFailed', pod: pod.metadata.name, message }, undefined, pod.status.message)
+    stuck(
+      { type: 'podFailed', pod: pod.metadata.name, message, logLine: failureLineOf(context, pod) },
+      undefined,
+      pod.status.message,
+    )
   )
 }

@@ -1,7 +1,6 @@
 // Finds the NetworkPolicies that keep a known caller from a Service.
 
 import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
-import type { NetworkPolicy } from '../../api/generated/networking-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { keyOf } from '../../api/object'
@@ -14,6 +13,7 @@ import { isRequired } from './broken-references'
 import { dnsService, requiredCalls, serviceOf } from './calls'
 import { podContainers } from './containers'
 import type { DiagnosisContext } from './context'
+import { blockingPolicy } from './dropped-requests'
 import { type Backend, backendsOf } from './endpoints'
 import type { PolicyBlock } from './facts'
 import { fieldSource, stuck } from './verdict'
@@ -96,15 +96,14 @@ export function policyVerdict(
 function blockVerdict(
   context: DiagnosisContext,
   { pod, isGuess }: Caller,
-  { block: { direction, policies }, target }: { block: PolicyBlock; target: string },
+  { block, target }: { block: PolicyBlock; target: string },
 ): Verdict | undefined {
-  const found = policies.flatMap(
-    (key) => context.objects.get<NetworkPolicy>('NetworkPolicy', key) ?? [],
-  )
-  // Beside a policy that denies everything, the one with rules was meant to allow the call.
-  const policy = found.find(({ spec }) => spec?.[direction]?.length) ?? found[0]
+  const policy = blockingPolicy(context, block)
   if (!policy) return undefined
   const caller = context.workloadOf(pod).metadata.name
   const cause = { type: 'policyBlocks', policy: policy.metadata.name, caller, target } as const
-  return { ...stuck(cause, fieldSource(policy, ['spec', direction])), ...(isGuess && { isGuess }) }
+  return {
+    ...stuck(cause, fieldSource(policy, ['spec', block.direction])),
+    ...(isGuess && { isGuess }),
+  }
 }

@@ -8,6 +8,7 @@ import { seconds } from '../../sim/time'
 import { dependenciesReadyAt, dependencyVerdict } from './calls'
 import { commandFields, commandLineOf, type PodContainer, statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
+import { lastErrorIn, shortenLine } from './log-lines'
 import { stuck, waiting } from './verdict'
 
 export type ProbeKind = 'readiness' | 'liveness' | 'startup'
@@ -134,7 +135,9 @@ export function initVerdict(context: DiagnosisContext, container: PodContainer):
   if (dependency) return dependency
   const since = Math.max(startedAt, dependenciesReadyAt(context, container))
   const isLate = context.now > since + statedDelay(pod, [spec]) + silenceTime
-  return isLate
-    ? stuck(cause, context.podSource(pod, ...commandFields(container)))
-    : waiting(cause, 'start')
+  if (!isLate) return waiting(cause, 'start')
+  const [, test] = /\b(?:until|while !) ([^;\n]+)/.exec(commandLineOf(spec)) ?? []
+  const log = isPolling ? context.machinery?.logTail(pod, spec.name, 'running') : undefined
+  const evidence = { condition: test && shortenLine(test), logLine: lastErrorIn(log) }
+  return stuck({ ...cause, ...evidence }, context.podSource(pod, ...commandFields(container)))
 }

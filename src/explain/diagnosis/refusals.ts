@@ -9,10 +9,10 @@ import { seconds } from '../../sim/time'
 import { templateOf } from '../references/pod-template'
 import { itemsAt } from '../references/reference'
 import { missingObject } from './broken-references'
-import { readySince } from './calls'
 import { containerFields, resourceFields } from './containers'
 import type { DiagnosisContext } from './context'
 import { nodeTrouble } from './machines'
+import { readySince } from './ready-since'
 import { fieldSource, stuck } from './verdict'
 
 export interface Refusal {

@@ -12,9 +12,12 @@ import { brokenCallVerdict } from './calls'
 import { podContainers } from './containers'
 import { type DiagnosisContext, timeTolerance } from './context'
 import { controlPlaneOf } from './control-plane'
+import { dropRemarks } from './dropped-requests'
+import { serverCallVerdict } from './failed-calls'
 import { overloadVerdict } from './overload'
 import { examinePod, type PodFinding } from './pods'
 import { refusalVerdict } from './refusals'
+import { livenessRemark, rootPasswordRemark } from './remarks'
 import { fieldSource, ok, stuck, waiting, worst } from './verdict'
 
 export type WorkloadVerdict = Verdict & { readonly counts: Counts }
@@ -32,8 +35,29 @@ export function countsOf(wanted: number, findings: readonly PodFinding[]): Count
   const ready = count('ready')
   const reported = findings.reduce((sum, { pod }) => sum + Number(isReady(pod)), 0)
   const belief = reported === ready ? undefined : { reportedReady: reported }
-  return { wanted, ready, starting: count('starting'), lost: count('lost'), ...belief }
+  const crashing = findings.filter(
+    ({ pod, standing }) => standing === 'starting' && isCrashing(pod),
+  ).length
+  return {
+    wanted,
+    ready,
+    starting: count('starting'),
+    lost: count('lost'),
+    ...belief,
+    ...(crashing > 0 && { crashing }),
+  }
 }
+
+const isCrashing = (pod: Pod) =>
+  podContainers(pod).some(({ isInit, status }) => {
+    const { waiting, terminated } = status?.state ?? {}
+    const isDone = terminated?.exitCode === 0 && (isInit || pod.spec.restartPolicy !== 'Always')
+    // A reboot ends a container with the reason Unknown.
+    return (
+      waiting?.reason === 'CrashLoopBackOff' ||
+      (terminated && !isDone && terminated.reason !== 'Unknown')
+    )
+  })
 
 /** Returns the most serious of the pods' verdicts. One for lost pods counts all with the same fate. */
 export function podsVerdict(wanted: number, findings: readonly PodFinding[]): Verdict | undefined {
@@ -263,7 +287,16 @@ function servingVerdict(
   findings: readonly PodFinding[],
 ): Verdict | undefined {
   const pods = findings.filter(({ standing }) => standing === 'ready').map(({ pod }) => pod)
-  return overloadVerdict(context, workload, pods)
+  const callers = pods.filter((pod) =>
+    pod.spec.containers.some(({ name }) => context.machinery?.serverCalls(pod, name)[0]),
+  )
+  return (
+    worst(callers.flatMap(podContainers).map((one) => serverCallVerdict(context, one))) ??
+    overloadVerdict(context, workload, pods) ??
+    livenessRemark(context, pods) ??
+    context.once(dropRemarks).get(workload) ??
+    rootPasswordRemark(context, pods[0])
+  )
 }
 
 function remarkOn(context: DiagnosisContext, workload: Workload): Verdict {

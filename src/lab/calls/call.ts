@@ -81,3 +81,19 @@ export interface Call {
   readonly target: CallTarget
   readonly source: CallSource
 }
+
+/** A call that a simulated server really made, for a request or a probe. */
+export interface ServerCall {
+  /** A name, or the address that the program resolved earlier. */
+  readonly host: string
+  readonly port: number
+  /** When it was sent, in virtual microseconds. */
+  readonly at: number
+  readonly isDatabase: boolean
+  /** Undefined while the call is under way. */
+  readonly hasSucceeded?: boolean
+  /** The network's error, such as `name` or `refused`. Undefined if it had none. */
+  readonly error?: string
+  /** The database's message. Undefined unless it refused the login. */
+  readonly refusal?: string
+}

@@ -6,10 +6,13 @@ import { slownessCauses } from './slowness'
 import { type Names, names, namesMax, type Table, type Words } from './wording'
 
 type On = { readonly machine: string }
+/** `logLine` is undefined if the log is empty, or can't be read. */
+type Logged = { readonly logLine?: string | undefined }
 type In = { readonly container: string }
 
 const be = (all: Names) => pluralize(all.length, 'is')
 const quote = (message: string) => `“${message.replace(/\.\s*$/, '')}”`
+const logText = (line: string | undefined) => (line ? ` Its log has ${quote(line)}.` : '')
 
 interface QuorumFigures {
   readonly members: number
@@ -111,9 +114,9 @@ const machineCauses = {
     `${machine} can't reach ${names(others, 'machine')}.`,
   ],
   /** `process` is such as `the kubelet`. */
-  processDown: (down: On & { process: string; isReturning: boolean }) => [
+  processDown: (down: On & Logged & { process: string; isReturning: boolean }) => [
     down.isReturning ? 'restarting' : 'stopped',
-    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? "isn't ready yet" : "isn't running"}.`,
+    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? "isn't ready yet" : "isn't running"}.${logText(down.logLine)}`,
   ],
   noForwarding: ({ machine }: On) => [
     'no IP forwarding',
@@ -225,6 +228,10 @@ const workloadCauses = {
     `${machine} is pulling ${image}.`,
   ],
   stopping: ({ pod }: { pod: string }) => ['stopping', `${pod} is still stopping.`],
+  evicting: ({ pod, message }: { pod: string; message: string }) => [
+    'Evicted',
+    `The kubelet evicts ${pod} with ${quote(message)}.`,
+  ],
   held: ({ name, finalizer }: { name: string; finalizer: string }) => [
     'Terminating',
     `The finalizer ${finalizer} keeps ${name} from being deleted.`,
@@ -240,14 +247,14 @@ const workloadCauses = {
   ],
   /** A remark. */
   noEligibleNode: () => ['no node fits', 'No node matches it, so it needs no pods.'],
-  jobFailed: ({ message }: { message: string }) => [
+  jobFailed: ({ message, logLine }: Logged & { message: string }) => [
     'failed',
-    `The Job has failed with ${quote(message)}.`,
+    `The Job has failed with ${quote(message)}.${logText(logLine)}`,
   ],
   firstRun: (_: object, when: string) => ['scheduled', `Its first Job starts${when}.`],
-  podFailed: ({ pod, message }: { pod: string; message: string }) => [
+  podFailed: ({ pod, message, logLine }: Logged & { pod: string; message: string }) => [
     'failed',
-    `${pod} has failed with ${quote(message)}, and isn't restarted.`,
+    `${pod} has failed with ${quote(message)}, and isn't restarted.${logText(logLine)}`,
   ],
   quotaExceeded: (quota: { name: string; resource: string; needs: string; hard: string }) => [
     'quota exceeded',
@@ -365,18 +372,15 @@ const containerCauses = {
     'crashing',
     `Container ${container} crashes because ${reason}. ${fix}`,
   ],
-  crashes: (
-    crash: In & { exitCode: number; isRepeated: boolean; logLine?: string },
-    when: string,
-  ) => [
+  crashes: (crash: In & Logged & { exitCode: number; isRepeated: boolean }, when: string) => [
     'crashing',
     crash.isRepeated
-      ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}. ${crash.logLine ? `Its log has ${quote(crash.logLine)}` : 'Its log may show why'}.`
+      ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}.${logText(crash.logLine) || ' Its log may show why.'}`
       : `Container ${crash.container} ended with exit code ${crash.exitCode}, and gets another try${when}.`,
   ],
-  commandEnds: ({ container, exitCode }: In & { exitCode: number }) => [
+  commandEnds: ({ container, exitCode, logLine }: In & Logged & { exitCode: number }) => [
     `exits with ${exitCode}`,
-    `The command of container ${container} ends with exit code ${exitCode}${exitCode === 0 ? ', so the kubelet keeps restarting it' : ''}.`,
+    `The command of container ${container} ends with exit code ${exitCode}${exitCode === 0 ? ', so the kubelet keeps restarting it' : ''}.${logText(logLine)}`,
   ],
   /** The cause is gone, or was a single event. */
   retrying: ({ what }: { what: string }, when: string) => [
@@ -387,6 +391,23 @@ const containerCauses = {
     `${probe} probe fails`,
     `Container ${container} fails its ${probe} probe${detail}.${probe === 'readiness' ? '' : ' The kubelet kills it for that.'}`,
   ],
+  /** A remark. */
+  livenessFails: (probe: { workload: string; detail: string; threshold: number }) => [
+    'liveness probe fails',
+    `A container of ${probe.workload} fails its liveness probe${probe.detail}, and is killed after ${formatCount(probe.threshold, 'failure')} in a row.`,
+  ],
+  /** `withNewline` is the variable whose value ends in one. */
+  loginRefused: (
+    login: In & { host: string; message: string; withNewline: string | undefined },
+  ) => [
+    'login refused',
+    `${login.host} refused the latest login of container ${login.container} with ${quote(login.message)}.${login.withNewline ? ` ${login.withNewline} ends in a newline.` : ''}`,
+  ],
+  /** A remark. */
+  rootPasswordNewline: ({ workload }: { workload: string }) => [
+    'newline in password',
+    `The root password of ${workload} ends in a newline, with which MongoDB creates no root user. Encode passwords with echo -n.`,
+  ],
   probeDelay: ({ container, probe }: Omit<ProbeFigures, 'detail'>, when: string) => [
     'starting',
     `The ${probe} probe of container ${container} first runs${when}.`,
@@ -395,9 +416,14 @@ const containerCauses = {
     'not ready yet',
     `Container ${container} has yet to pass its ${probe} probe.`,
   ],
-  initializing: ({ container }: In) => [
+  /** `condition` is the command that its loop repeats. */
+  initializing: ({
+    container,
+    condition,
+    logLine,
+  }: In & Logged & { condition?: string | undefined }) => [
     'initializing',
-    `Init container ${container} hasn't finished.`,
+    `Init container ${container} ${condition ? `still waits for ${quote(condition)}` : "hasn't finished"}.${logText(logLine)}`,
   ],
   readinessGate: ({ condition }: { condition: string }) => [
     'readiness gate',
@@ -473,6 +499,11 @@ const referenceCauses = {
   }) => [
     'blocked by policy',
     `NetworkPolicy ${policy} blocks the calls of ${caller} to ${target}.`,
+  ],
+  /** A remark. */
+  policyDropped: (drop: { policy: string; caller: string; target: string | undefined }) => [
+    'request dropped',
+    `NetworkPolicy ${drop.policy} has dropped a request from ${drop.caller}${drop.target ? ` to ${drop.target}` : ''}.`,
   ],
   noIngressClass: () => [
     'no class',

@@ -61,6 +61,8 @@ export interface Counts {
   readonly ready: number
   /** The pods that aren't ready and aren't lost, whether or not they will ever start. */
   readonly starting: number
+  /** How many of those have a container that has exited. Undefined if none has. */
+  readonly crashing?: number | undefined
   /** The pods on machines that are off, cut off or NotReady, until they are evicted. */
   readonly lost: number
   /** The number of pods that are Ready in the API. Undefined if that is the same as `ready`. */
@@ -110,6 +112,8 @@ export interface Entry extends Verdict {
   readonly object?: StepObject | undefined
   /** Undefined unless the entry is a workload's. */
   readonly counts?: Counts | undefined
+  /** The image for which a workload runs a stand-in. Undefined if its programs are known. */
+  readonly standIn?: string
 }
 
 /** The control plane comes first, then DNS, the machines, and the user's objects. */

@@ -259,6 +259,7 @@ export class ContainerComputer implements Computer {
       cpu: this.#options.cpu,
       processes: () => this.processes,
       computer: this,
+      onCallLog: (log) => this.#options.callLogs?.set(this.#config.name, log),
       now: () => host.env.clock.monotonic(),
       hosts: () => this.#readFile('/etc/hosts'),
       resolvConf: () => this.#readFile('/etc/resolv.conf'),

@@ -10,6 +10,7 @@ import type { PidNamespace, PidsCgroup } from '../../userland/shell/process-tabl
 import type { ProcessProgramFactory, ProcessService } from './component'
 import type { ContainerLogs } from './container-logs'
 import type { ContainerConfig, SandboxStatus } from './cri'
+import type { CallLog } from './network/call-log'
 import type { PodNetworkPlugin } from './network/pod-network'
 import type { Sockets } from './network/sockets'
 import type { PodProgram } from './pod-program'
@@ -68,6 +69,7 @@ export interface ContainerOptions {
   readonly sandbox: SandboxStatus
   readonly sandboxFiles: SandboxFiles
   readonly sockets: Sockets
+  readonly callLogs?: Map<string, CallLog> | undefined
   readonly cpu: ContainerCpu
   /** Returns the PID namespace that the container joins. Undefined if it has its own. */
   readonly pidNamespace: (() => PidNamespace) | undefined

@@ -117,6 +117,11 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     return this.#isGuess || this.#options.image.isStandIn ? 'guessed' : undefined
   }
 
+  /** Whether it has been sent its stop signal. */
+  get isTerminating(): boolean {
+    return this.#isTerminating
+  }
+
   noteGuess(): void {
     this.#isGuess = true
   }

@@ -213,10 +213,12 @@ export class Containerd implements Process, Cri {
   }
 
   /** Diagnoses the latest run of each container of a pod, by the container's name. */
-  diagnosePod(podUid: string): ReadonlyMap<string, ContainerDiagnosis> {
+  diagnosePod(podUid: string, state?: 'exited'): ReadonlyMap<string, ContainerDiagnosis> {
     const { containers } = this.#records.pod(podUid)
     return new Map(
-      containers.map((one) => [one.config.name, diagnose(one, this.#shim, this.#images)]),
+      containers
+        .filter((one) => !state || one.state === state)
+        .map((one) => [one.config.name, diagnose(one, this.#shim, this.#images)]),
     )
   }
 

@@ -27,6 +27,7 @@ import type { ContainerHost, ContainerOptions, SystemProcesses } from './contain
 import { type LogMounter, logMounterName, type SandboxStatus } from './cri'
 import { mountLogDirectories } from './log-files'
 import { machineSystem } from './machine-system'
+import type { CallLog } from './network/call-log'
 import { cniFiles } from './network/cni'
 import { dispatchPayload } from './network/dispatch'
 import type { PodNetworkPlugin } from './network/pod-network'
@@ -72,6 +73,8 @@ export interface ShimSandbox {
   readonly firstHostId: SandboxStatus['firstHostId']
   containers: readonly RunningContainer[]
   readonly sockets: Sockets
+  /** By container name. A log outlives its container, which a probe may kill for a failed call. */
+  readonly callLogs: Map<string, CallLog>
   readonly cgroup: PodCgroup
   /** Undefined until the first container is created. */
   files?: SandboxFiles
@@ -186,6 +189,7 @@ export class Shim implements Process {
       firstHostId,
       containers: [],
       sockets,
+      callLogs: new Map(),
       cgroup,
     })
   }
@@ -230,6 +234,7 @@ export class Shim implements Process {
       sandbox,
       sandboxFiles,
       sockets: found?.sockets ?? new Sockets(),
+      callLogs: found?.callLogs,
       cpu: new ContainerCpu(pod, profile, config),
       pidNamespace: undefined,
       pidsCgroup: found?.pids,

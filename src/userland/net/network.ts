@@ -1,6 +1,8 @@
 // The network as programs use it: HTTP requests and responses, other protocols' messages, and
 // listening ports.
+
 import type { Certificate } from '../../api/pki/certificate'
+import type { ServerCall } from '../../lab/calls/call'
 import type { HopSink } from '../../lab/traffic/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
@@ -252,6 +254,8 @@ export interface Network {
     protocolMessage: ProtocolMessage,
     timeout: Micros,
   ): Future<NetworkResult<string>>
+  /** Records for the diagnosis that a database call has failed in a way that the network can't see. */
+  noteFailedCall?(call: Pick<ServerCall, 'host' | 'port' | 'error' | 'refusal'>): void
   /** Returns a new connection for a process to keep. Its first request connects it. */
   openConnection(pid: number): Connection
   /** Closes the kept connections of a server's clients, and resolves when it owes no response. */

@@ -1,3 +1,4 @@
+import type { ServerCall } from '../../../lab/calls/call'
 import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { bytesOf, textOf } from '../../../std/bytes'
@@ -25,6 +26,7 @@ import type { Computer } from '../../../userland/shell/process'
 import type { ProcessTable } from '../../../userland/shell/process-table'
 import type { ContainerCpu } from '../resources/container-cpu'
 import { serveOnCpu } from '../resources/request-cpu'
+import { CallLog } from './call-log'
 import { CallTracer } from './call-tracer'
 import { isPacket, type ServedPort } from './dispatch'
 import { OpenConnections } from './open-connections'
@@ -51,10 +53,13 @@ export interface ContainerNetworkDeps extends StubResolverDeps {
   readonly processes?: () => ProcessTable
   /** The power of the container's machine. Absent outside containers. */
   readonly computer?: Pick<Computer, 'watchPower'>
+  /** Receives the log at the container's first call. Absent outside containers. */
+  readonly onCallLog?: (log: CallLog) => void
 }
 
 type RequestContext = Pick<HttpRequest, 'chain' | 'trace'>
 
+const databaseProtocols = ['mysql', 'redis', 'mongodb']
 const connectionsMax = 256
 const loopMessage =
   'kubarium: dropped a request that servers forward in a loop. Check where this one sends its requests.'
@@ -71,6 +76,7 @@ export class ContainerNetwork implements Network {
    */
   #context: RequestContext | undefined
   #lazyTracer: CallTracer | undefined
+  #lazyCallLog: CallLog | undefined
   /** The connections of each process, by PID. */
   #connections: Map<number, OpenConnections> | undefined
   #connectionCount = 0
@@ -111,6 +117,18 @@ export class ContainerNetwork implements Network {
       servedTrace: () => this.#context?.trace,
     })
     return this.#lazyTracer
+  }
+
+  get #callLog(): CallLog {
+    if (!this.#lazyCallLog) {
+      this.#lazyCallLog = new CallLog()
+      this.#deps.onCallLog?.(this.#lazyCallLog)
+    }
+    return this.#lazyCallLog
+  }
+
+  noteFailedCall(call: Pick<ServerCall, 'host' | 'port' | 'error' | 'refusal'>): void {
+    this.#callLog.end({ ...call, at: this.#deps.now(), isDatabase: true, hasSucceeded: false })
   }
 
   resolve(
@@ -340,6 +358,14 @@ export class ContainerNetwork implements Network {
       return Future.resolved({ ok: false, fault: 'reset' })
     }
     const result = new Future<NetworkResult<T>>()
+    if (this.#context && !payload.http?.call) {
+      const isDatabase = databaseProtocols.includes(payload.protocolMessage?.protocol ?? '')
+      const call = { host, port, isDatabase, at: this.#deps.now() }
+      this.#callLog.begin(call)
+      result.onDone((end) =>
+        this.#callLog.end({ ...call, hasSucceeded: end.ok, ...(!end.ok && { error: end.fault }) }),
+      )
+    }
     if (kept) result.onDone(({ ok }) => ok || kept.close())
     this.hasSentRequests = true
     const resolve = this.#resolveInContext(result)

@@ -78,7 +78,14 @@ function query(
   const [host = '', port = '3306'] = address.split(':')
   const socket = host === '' || host === 'localhost' ? path : undefined
   const target = findEndpoint(process, socket, { host, port: Number(port) })
-  if (!target.ok) return Future.resolved(databaseErrorPage)
+  if (!target.ok) {
+    process.computer.network.noteFailedCall?.({
+      host: 'localhost',
+      port: Number(port),
+      error: 'refused',
+    })
+    return Future.resolved(databaseErrorPage)
+  }
   const request: SqlRequest = {
     user: setting(process, 'USER', 'example username'),
     password: setting(process, 'PASSWORD', 'example password'),

@@ -1,0 +1,36 @@
+// Picks the line of a log that a cause quotes.
+
+import type { Pod } from '../../api/generated/core-v1'
+import { shortenMiddle } from '../../std/shorten-middle'
+import { type PodContainer, podContainers } from './containers'
+import type { DiagnosisContext } from './context'
+
+const quotedStartLength = 70
+const quotedEndLength = 130
+const errorWords =
+  /error|fatal|fail|can't|cannot|could ?n.t|unable|refused|denied|timed out|not found|bad |no response/i
+
+export const shortenLine = (line: string): string =>
+  shortenMiddle(line.trim(), quotedStartLength, quotedEndLength)
+
+/** Returns the last line that reads like an error, or else the last line. Undefined if there is none. */
+export function lastErrorIn(log = ''): string | undefined {
+  const lines = log.split('\n').filter((one) => /\w/.test(one))
+  const line = lines.findLast((one) => errorWords.test(one)) ?? lines.at(-1)
+  // klog's header has the time, which would change the cause with every restart.
+  return (
+    line && shortenLine(line.replace(/^[IWEF]\d{4} .*?\] (?:"command failed" err="(.*)"$)?/, '$1'))
+  )
+}
+
+/** Quotes the latest run of a container that has ended. Undefined if it logged nothing. */
+export const lastWordsOf = (
+  { machinery }: DiagnosisContext,
+  { pod, spec }: PodContainer,
+): string | undefined => lastErrorIn(machinery?.logTail(pod, spec.name, 'exited'))
+
+/** Quotes the container that made a pod fail. Undefined if there is none, or if it logged nothing. */
+export function failureLineOf(context: DiagnosisContext, pod: Pod): string | undefined {
+  const failed = podContainers(pod).find(({ status }) => status?.state?.terminated?.exitCode)
+  return failed && !pod.status.reason ? lastWordsOf(context, failed) : undefined
+}

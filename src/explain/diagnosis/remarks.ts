@@ -1,0 +1,63 @@
+// What is worth knowing about a workload that has all its pods.
+
+import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
+import type { KubeObject } from '../../api/object'
+import { isStandIn } from '../../lab/calls/stand-in-images'
+import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import { podContainers } from './containers'
+import type { DiagnosisContext } from './context'
+import { probeFailure } from './probes'
+import { variableSource, variablesIn } from './variables'
+import { remark } from './verdict'
+
+/** The official image since version 4, whose SASLprep prohibits control characters. */
+const strictMongo = /(^|\/)mongo($|@|:(?![23]\b))/
+
+/** Finds a liveness probe that fails, before the kubelet kills its container. */
+export function livenessRemark(
+  context: DiagnosisContext,
+  pods: readonly Pod[],
+): Verdict | undefined {
+  const container = pods
+    .filter((pod) =>
+      context.objects.eventsOf(pod).some(({ message }) => message?.startsWith('Liveness')),
+    )
+    .flatMap(podContainers)
+    .find(({ pod, spec }) => context.machinery?.failsLiveness(pod, spec.name))
+  if (!container) return undefined
+  const { cause, source } = probeFailure(context, container, 'liveness').verdict
+  const detail = cause?.type === 'probeFails' ? cause.detail : ''
+  const workload = context.workloadOf(container.pod).metadata.name
+  const threshold = container.spec.livenessProbe?.failureThreshold ?? 3
+  return remark({ type: 'livenessFails', workload, detail, threshold }, source)
+}
+
+/** Finds a MongoDB whose entrypoint goes on although it can't create the root user. */
+export function rootPasswordRemark(
+  context: DiagnosisContext,
+  pod: Pod | undefined,
+): Verdict | undefined {
+  const container = pod && podContainers(pod).find(({ spec }) => strictMongo.test(spec.image ?? ''))
+  const password =
+    container &&
+    variablesIn(context, container).find(({ key }) => key === 'MONGO_INITDB_ROOT_PASSWORD')
+  if (!container || !password?.value.endsWith('\n')) return undefined
+  const workload = context.workloadOf(container.pod).metadata.name
+  return remark(
+    { type: 'rootPasswordNewline', workload },
+    variableSource(context, container, password),
+  )
+}
+
+/** Returns the image of a workload whose program is guessed. Undefined if it has none that has run. */
+export function standInOf(
+  { objects, machinery }: DiagnosisContext,
+  workload: KubeObject,
+): string | undefined {
+  const pods = objects.podsOf(workload)
+  const pod = pods.findLast((one) => isReady(one) || one.status?.phase === 'Succeeded')
+  return pod?.spec.containers.find(
+    (one) => isStandIn(one) && machinery?.lastRun(pod, one.name)?.isGuessed,
+  )?.image
+}
