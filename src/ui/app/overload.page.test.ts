@@ -58,7 +58,7 @@ it('makes the back tier heavy in Details, and names it as the bottleneck', async
   ])
   expect(page.text('queue')).toMatch(/^Bottleneck, \d+ waiting$/)
   expect(page.text('narrator')).toContain(
-    'api is the bottleneck. Its requests wait because 1 pod is at its CPU limit.',
+    'Requests to api wait because 1 pod is at its CPU limit.',
   )
   expect(page.texts('phase').join()).toContain('api overloaded')
 

@@ -1,15 +1,14 @@
 // The status line of a session's cluster.
 
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import { NODES, PODS } from '../../../api/resources'
 import { alarmTexts, appAlarms } from '../../../lab/diagnosis/alarms'
+import type { Cause } from '../../../lab/diagnosis/causes'
 import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
 import { longText } from '../../../lab/diagnosis/text'
 import { fitLine } from '../../../lab/explanations/result'
 import { quorumOf } from '../../../lab/quorum'
 import { type LabState, recentSeconds } from '../../../lab/state'
 import { clockText } from '../../base/time'
-import { formatList } from '../../base/words'
 import { supports } from '../../session/capabilities'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
@@ -17,7 +16,7 @@ import { derive } from '../../session/sources/derive'
 import { isHostedMaster } from '../machine/state'
 import { NODE_HIDDEN } from '../pod/state'
 import { slowTimeOf } from '../traffic/traffic'
-import { diagnosisOf, entryFor } from './diagnosis'
+import { diagnosisOf } from './diagnosis'
 import { labFaults } from './lab-faults'
 import { podSymptoms } from './symptoms'
 import { viewsOf } from './views'
@@ -32,7 +31,7 @@ export interface CurrentStatus {
   readonly settings?: readonly string[]
   /** Whether a part of the app is stuck, or visits fail or are slow, whatever the machines do. */
   readonly isAppBroken?: boolean
-  /** Whether a statement names a bottleneck. */
+  /** Always undefined, because overload is a cause of the diagnosis. */
   readonly hasBottleneck?: boolean
 }
 
@@ -81,14 +80,23 @@ export function statusText({ statements }: CurrentStatus): string {
 function diagnosedStatus(session: Session, diagnosis: Diagnosis, silence = ''): CurrentStatus {
   const lab = session.lab.get()!
   const settings = [...labFaults(lab), silence].filter(Boolean)
-  const bottleneck = bottleneckText(lab, diagnosis, session.cluster.horizontalPodAutoscalers.all())
-  const visits = visitsText(lab)
+  const remarksOf = (type: Cause['type']) =>
+    diagnosis.entries
+      .filter(({ state, cause }) => state === 'ok' && cause?.type === type)
+      .map((entry) => longText(entry, lab.time))
+  const overloads = remarksOf('overloaded')
+  const visits = overloads[0] ? '' : visitsText(lab)
   const alarms = alarmTexts(diagnosis.entries, lab.time)
-  const statements = [bottleneck, ...alarms, ...settings, bottleneck ? '' : visits].filter(Boolean)
+  const statements = [
+    ...alarms,
+    ...overloads,
+    ...remarksOf('slowMachine'),
+    ...settings,
+    visits,
+  ].filter(Boolean)
   const isStuck = appAlarms(diagnosis.entries)[0]?.state === 'stuck'
-  const isAppBroken = isStuck || bottleneck !== '' || visits !== ''
-  const tone = statements[0] ? 'degraded' : 'calm'
-  return { tone, statements, settings, isAppBroken, hasBottleneck: bottleneck !== '' }
+  const isAppBroken = isStuck || overloads.length > 0 || visits !== ''
+  return { tone: statements[0] ? 'degraded' : 'calm', statements, settings, isAppBroken }
 }
 
 function readinessOf(session: Session): readonly string[] {
@@ -127,32 +135,4 @@ function visitsText({ traffic = [] }: LabState): string {
     ? 'failed'
     : traffic.some(({ recent, waiting }) => waiting || slowTimeOf(recent)) && 'been slow'
   return how ? `Requests to the app have ${how} in the last ${recentSeconds} s.` : ''
-}
-
-/** Empty if there is no bottleneck. */
-function bottleneckText(
-  { bottlenecks = [], time }: LabState,
-  diagnosis: Diagnosis,
-  autoscalers: readonly HorizontalPodAutoscaler[],
-): string {
-  const [first, ...others] = bottlenecks
-  if (!first) return ''
-  const names =
-    others.length > 2
-      ? `${others.length} other workloads`
-      : formatList(others.map(({ name }) => name))
-  const autoscaler = autoscalers.find(
-    ({ metadata, spec: { scaleTargetRef: target } }) =>
-      first.workload === `${target.kind} ${metadata.namespace}/${target.name}`,
-  )
-  const entry = autoscaler && entryFor(diagnosis, autoscaler)
-  // One that only waits for a measurement scales before it updates its conditions.
-  const stalled = entry?.state === 'stuck' && entry
-  return [
-    first.text,
-    others[0] && `Requests to ${names} also wait.`,
-    stalled && longText(stalled, time),
-  ]
-    .filter(Boolean)
-    .join(' ')
 }

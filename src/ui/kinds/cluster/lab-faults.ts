@@ -1,22 +1,18 @@
 // The faults that the user has set in the lab, which have no entry in the diagnosis.
 
 import { describeRegistry } from '../../../lab/commands/registries'
-import { machineNames } from '../../../lab/diagnosis/alarms'
 import type { LabState } from '../../../lab/state'
 import { durationText } from '../../base/time'
 import { etcdFaults } from '../machine/etcd'
-import { slowLinkOf } from '../machine/reach'
 import { splitText } from '../machine/split'
 
 /** Returns a sentence for each. */
 export function labFaults(lab: LabState): readonly string[] {
-  const { machines, registries = [], storage, split } = lab
-  const slow = machines.filter((machine) => slowLinkOf(machine, machines)).map(({ id }) => id)
+  const { registries = [], storage, split } = lab
   const delay = storage?.attachDelayMicros
   return [
     ...(split ? [`The network is split, so ${splitText(split)}.`] : []),
     ...etcdFaults(lab),
-    ...(slow.length > 0 ? [`The connection of ${machineNames(slow)} is slow.`] : []),
     ...registries.map((one) => `${describeRegistry(one).join(' ')}.`),
     ...(storage?.isFailing
       ? ["The storage API is failing, so disks can't be created or moved."]
