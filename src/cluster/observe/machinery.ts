@@ -5,6 +5,7 @@ import { type Systemd, systemdName } from '../../cli/login/systemd'
 import type { ApiServer } from '../../control-plane/apiserver/server'
 import type { KubeScheduler } from '../../control-plane/scheduler/kube-scheduler'
 import type { Machinery, PolicyBlock, ProcessFacts } from '../../explain/diagnosis/facts'
+import { type CommandTypeOf, commandRoles } from '../../lab/commands/command-roles'
 import { type ClusterSpec, managedOf } from '../../lab/spec/spec'
 import { storageDriverOf } from '../../lab/spec/storage-driver'
 import type { Kubelet } from '../../node/kubelet/kubelet'
@@ -30,9 +31,21 @@ export interface MachinerySources {
   readonly requests: RequestObserver
 }
 
+/** The faults that interrupt no component. */
+const podFaults: readonly string[] = [
+  'crashContainer',
+  'setRegistry',
+  'slowAttach',
+] satisfies CommandTypeOf<'fault'>[]
 /** The steps after which components retry: the user's faults and repairs, and etcd's elections. */
-const disturbances =
-  /^(power.*|restart|isolate|reconnect|.*(Link|Links|Network|Worker|Instance)|crashProcess|set(Cloud|Storage).*|elect|markHealthy|initCluster)$/
+const disturbances = new Set([
+  ...Object.entries(commandRoles).flatMap(([type, role]) =>
+    role === 'neither' || podFaults.includes(type) ? [] : type,
+  ),
+  'elect',
+  'markHealthy',
+  'initCluster',
+])
 /** Every component has retried by then. */
 const disturbanceAgeMax = minutes(6)
 /** The exit codes of SIGKILL and SIGTERM. */
@@ -153,7 +166,7 @@ function latestDisturbance({ causes, now }: Simulation): Micros {
     const step = causes.step(id)
     if (!step || step.time < now - disturbanceAgeMax) break
     const isTakeover = step.object?.kind === 'Lease' && step.object.namespace === 'kube-system'
-    if (isTakeover || disturbances.test(step.verb)) return step.time
+    if (isTakeover || disturbances.has(step.verb)) return step.time
   }
   return Number.NEGATIVE_INFINITY
 }

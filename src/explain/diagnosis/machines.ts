@@ -7,6 +7,7 @@ import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorMatches } from '../../api/machinery/selectors'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict, Wait } from '../../lab/diagnosis/diagnosis'
+import { hasGrade } from '../../lab/diagnosis/slowness'
 import type { MachineState } from '../../lab/state'
 import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
@@ -67,7 +68,9 @@ function findNodeTrouble(context: DiagnosisContext, id: string): Verdict | undef
     const cause: Cause = { type: 'noMachine', machine: id }
     // The cloud controller manager deletes the Node of an instance that is gone.
     const isRemoved = !node || (node.spec?.providerID && machinery.state.provider?.api === 'ok')
-    const isStuck = !isRemoved || controlPlaneOf(context).controllers?.state === 'stuck'
+    const { controllers, masters } = controlPlaneOf(context)
+    const isCloudCutOff = node && masters.every((one) => isIsolated(context, context.machine(one)!))
+    const isStuck = !isRemoved || isCloudCutOff || controllers?.state === 'stuck'
     return isStuck ? stuck(cause, source) : { ...waiting(cause, 'controller'), source }
   }
   if (machine.isReset) return stuck({ type: 'reset', machine: id }, source)
@@ -102,6 +105,11 @@ function processVerdict(
   const name = names.find((one) => outlookOf(context, machine, one) !== 'running')
   if (name === undefined) return undefined
   const isReturning = outlookOf(context, machine, name) === 'returning'
+  // An API server fails its probes while its etcd member is too slow.
+  const slow =
+    name === 'kube-apiserver' &&
+    slowAmong(context, (id, one) => id === machine && hasGrade(one, 'disabling'))
+  if (slow && !isReturning) return stuck({ type: 'slowApiServer', ...slow }, slowSource(slow))
   const logLine = isReturning
     ? undefined
     : lastErrorIn(context.machinery?.process(machine, name)?.logTail())

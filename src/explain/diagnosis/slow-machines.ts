@@ -5,7 +5,7 @@ import { keyOf } from '../../api/object'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict, WaitType } from '../../lab/diagnosis/diagnosis'
 import { hasGrade, type SlowMachines, type Slowness } from '../../lab/diagnosis/slowness'
-import { quorumOf, voters } from '../../lab/quorum'
+import { isCutBetween, quorumOf, voters } from '../../lab/quorum'
 import type { MachineState } from '../../lab/state'
 import { jsonEqual } from '../../std/json-equal'
 import type { DiagnosisContext } from './context'
@@ -90,15 +90,17 @@ export function tooSlowVerdict(context: DiagnosisContext): Verdict | undefined {
       (id) =>
         context.machine(id)?.role !== 'worker' && outlookOf(context, id, process) === 'running',
     )
-  const members = voters(state).map(({ machine }) => machine)
-  const needs = [
-    [running('etcd', members), quorumOf(state).needed],
-    [running('kube-apiserver'), 1],
-    [running('load-balancer'), 1],
-  ] as const
-  const blockers = needs.flatMap(([ids, min]) =>
-    ids.filter((id) => !isTooSlow(id)).length < min ? ids : [],
+  const members = running(
+    'etcd',
+    voters(state).map(({ machine }) => machine),
   )
+  const fast = members.filter((id) => !isTooSlow(id))
+  const votesOf = (id: string) => fast.filter((other) => !isCutBetween(state, id, other)).length
+  const servers = [running('kube-apiserver'), running('load-balancer')]
+  const blockers = [
+    ...(fast.some((id) => votesOf(id) >= quorumOf(state).needed) ? [] : members),
+    ...servers.filter((ids) => ids.every(isTooSlow)).flat(),
+  ]
   const slow = slowAmong(context, (id) => isTooSlow(id) && blockers.includes(id))
   return slow && stuck({ type: 'slowControlPlane', ...slow }, slowSource(slow))
 }

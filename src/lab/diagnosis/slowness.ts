@@ -60,6 +60,10 @@ export const slownessCauses = {
     shortOf(slow),
     `${slowText(slow)}. That is too slow for ${slow.diskLatencyMicros ? 'etcd, so the control plane fails' : 'the control plane'}.`,
   ],
+  slowApiServer: (slow: SlowMachines) => [
+    shortOf(slow),
+    `${slowText(slow)}. Its API server isn't ready.`,
+  ],
   /** A remark. `target` is such as `the API` or `Service web`. */
   slowRequests: (slow: SlowMachines & { target: string }) => [
     shortOf(slow),

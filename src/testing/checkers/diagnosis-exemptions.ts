@@ -1,7 +1,7 @@
-// Everything that the checks of the diagnosis let pass, although a rule's words forbid it. Where
-// either answer is true, `Health` and `PodCounts` say so.
+// Everything that the checks of the diagnosis let pass, although a rule's words forbid it.
+import type { Pod } from '../../api/generated/core-v1'
 import type { Entry } from '../../lab/diagnosis/diagnosis'
-import { type Micros, seconds } from '../../sim/time'
+import { type Micros, minutes, seconds } from '../../sim/time'
 
 /**
  * DG4: a request may fail this long after the last input, or after its entry became `ok`.
@@ -27,3 +27,35 @@ export const deadlineTolerance: Micros = seconds(6)
 /** DG6: a try can fail between two samples, so a back-off with a later deadline is another wait. */
 export const isNextBackOff = ({ wait }: Entry, later: Entry): boolean =>
   wait?.type === 'backOff' && (later.wait?.until ?? 0) > (wait.until ?? 0) + deadlineTolerance
+
+/**
+ * DG4, DG5: chance decides whether a request gets through a slow machine in time. An entry that names
+ * such a machine may be `ok` although a request fails, and `stuck` although the checker's succeed.
+ */
+export const blamesSlowMachine = ({ source, cause }: Entry, slow: readonly string[]): boolean =>
+  source?.type === 'machine' && slow.includes(source.machine) && !!cause?.type.startsWith('slow')
+
+/**
+ * DG5, DG8: a pod may count as ready or as lost while its kubelet's way to the API has a fault, because
+ * the checker can't see whether its status gets through. Its workload then isn't healthy either.
+ */
+export function mayCountAsLost(
+  { spec: { nodeName } }: Pod,
+  hasFault: (machine: string) => boolean,
+  slow: readonly string[],
+): boolean {
+  if (!nodeName) return false
+  return (
+    [nodeName, 'lb-1'].some(hasFault) ||
+    slow.some((id) => id === nodeName || !id.startsWith('worker'))
+  )
+}
+
+/**
+ * DG5: to save time, all bursts of a seed but one are followed only this long. That grows while
+ * something `stuck` is healthy.
+ */
+export const shortHorizon: Micros = minutes(2)
+
+/** DG4: a period in which everything is `ok` is followed only this long. */
+export const quietMin: Micros = seconds(45)

@@ -6,6 +6,7 @@ import { groupBy } from '../../std/group-by'
 import { formatSeconds } from '../scenario/failure'
 import type { Scenario } from '../scenario/scenario'
 import {
+  blamesSlowMachine,
   deadlineTolerance,
   isNextBackOff,
   propagationTime,
@@ -49,11 +50,17 @@ export class DiagnosisRules {
     })
   }
 
-  /** Checks the counts, and records each entry with its subject's health. It sends requests. */
-  sample({ entries }: Diagnosis): void {
+  /**
+   * Checks the counts and sources, and records each entry with its subject's health. It sends requests.
+   * `harmed` is the machine of the only fault so far, or its link's ends. Undefined after other inputs.
+   */
+  sample({ entries }: Diagnosis, harmed?: readonly string[]): void {
     this.health.refresh()
     const time = this.#c.now
+    const missing = this.health.expectedIds().filter((id) => !entries.some((one) => one.id === id))
+    this.#reporter.assert(missing.length === 0, 'DG4', `there is no entry for ${missing}`)
     for (const entry of entries) {
+      if (harmed) this.#checkSource(entry, harmed)
       if (entry.counts) this.#checkCounts(entry)
       this.#samples.push({ time, entry, health: this.health.check(entry) })
       this.#reporter.assert(entry.state !== 'unknown', 'DG4', () => describeEntry(entry, time))
@@ -85,6 +92,7 @@ export class DiagnosisRules {
   #checkOk({ time, entry, health: { failure, failedAt } }: Sample, all: readonly Sample[]): void {
     if (failure === undefined) return
     if (failedAt !== undefined) {
+      if (blamesSlowMachine(entry, this.health.slowMachines())) return
       // A request takes time, so the entry must have been `ok` from before it until after it.
       const from = all.findLastIndex((one) => one.time <= time - propagationTime(entry))
       const to = all.findIndex((one) => one.time >= failedAt)
@@ -98,6 +106,7 @@ export class DiagnosisRules {
   #checkStuck({ time, entry }: Sample, later: readonly Sample[]): void {
     if (entry.type === 'control-plane') this.#reporter.sometimes('the control plane was stuck')
     if (entry.object) this.#reporter.sometimes('a part of the app was stuck')
+    if (blamesSlowMachine(entry, this.health.slowMachines())) return
     let since: Micros | undefined
     for (const sample of later.filter((one) => one.time <= time + stuckHorizon)) {
       since = sample.health.isWhole ? (since ?? sample.time) : undefined
@@ -121,6 +130,17 @@ export class DiagnosisRules {
     if (same.time > until - seconds(5)) this.#reporter.sometimes('a wait lasted until its deadline')
     const last = lastWhile(() => true)
     this.#reporter.assert(last.time - time < waitMax, 'DG7', both(last))
+  }
+
+  #checkSource(entry: Entry, harmed: readonly string[]): void {
+    const { source } = entry
+    if (!source || source.type === 'object') return
+    const isHarmed =
+      source.type === 'machine'
+        ? harmed.includes(source.machine)
+        : harmed.every((id) => id === source.from || id === source.to)
+    const message = () => `${describeEntry(entry, this.#c.now)}, but the fault is at ${harmed}`
+    this.#reporter.assert(isHarmed, 'DG16', message)
   }
 
   #checkCounts(entry: Entry): void {

@@ -1,5 +1,6 @@
 // Finds out whether the subject of a diagnosis' entry works, from the API's objects, the machines
 // and real requests. It uses only the entry's id and object, and none of the diagnosis' code.
+
 import type { DaemonSet, Deployment } from '../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { Job } from '../../api/generated/batch-v1'
@@ -17,9 +18,11 @@ import type { TrafficResponse } from '../../lab/commands/commands'
 import { type Entry, objectId } from '../../lab/diagnosis/diagnosis'
 import { kernelNetwork } from '../../node/network/kernel'
 import type { Machine } from '../../sim/machine'
+import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import type { Scenario } from '../scenario/scenario'
+import { mayCountAsLost } from './diagnosis-exemptions'
 import { runtimeOf } from './runtime-rules'
 
 /** Filled in as the requests end. Between `failure` and `isWhole`, either state is true. */
@@ -40,12 +43,24 @@ export interface PodCounts {
   readonly running: readonly Pod[]
   /** The pods on machines that are off or isolated, and those on NotReady Nodes that don't run. */
   readonly lost: readonly Pod[]
-  /** The other pods whose machine has a fault, or whose load balancer has. They may count as lost. */
+  /** The other pods that `mayCountAsLost`. */
   readonly doubtful: readonly Pod[]
 }
 
 export const idOf = ({ kind = '', metadata: { namespace = '', name = '' } }: KubeObject): string =>
   objectId({ kind, namespace, name })
+
+/** Whether a machine's own network is slow, so that its link to the user's computer is too. */
+export function hasSlowLinks(sim: Simulation, name: string): boolean {
+  const machine = sim.machine(name)
+  return sim.machines.some((to) => {
+    const fault = machine && (to.spec.role ?? 'client') === 'client' && sim.links.fault(machine, to)
+    return fault && (fault.extraLatencyMicros || fault.lossPermille)
+  })
+}
+
+const entryKinds =
+  /^(Deployment|StatefulSet|DaemonSet|Job|Pod|Service|Ingress|PersistentVolumeClaim)$/
 
 const failsIf = (fails: boolean, failure: string, isWhole = !fails): Health =>
   fails ? { failure, isWhole: false } : { isWhole }
@@ -91,19 +106,44 @@ export class HealthCheck {
     return this.#objects.get(id) as T | undefined
   }
 
+  /** The ids that a diagnosis must have: those of the machinery, and of the objects in `default`. */
+  expectedIds(): readonly string[] {
+    const machines = this.#c.sim.machines.filter(({ spec }) =>
+      /^(master|worker|load-balancer)$/.test(spec.role ?? ''),
+    )
+    const objects = [...this.#objects.values()]
+      .filter((one) => entryKinds.test(one.kind ?? '') && !controllerOf(one))
+      .filter(({ metadata }) => metadata.namespace === 'default' && metadata.name !== 'kubernetes')
+    return [
+      'control-plane',
+      'dns',
+      ...machines.map(({ id }) => `machine/${id}`),
+      ...objects.map(idOf),
+    ]
+  }
+
+  /** The machines whose links or disk are slow. */
+  slowMachines(): readonly string[] {
+    const { sim } = this.#c
+    return sim.machines
+      .filter(({ id, disk }) => disk.slowness > 1 || hasSlowLinks(sim, id))
+      .map(({ id }) => id)
+  }
+
   counts(id: string): PodCounts {
     const pods = this.#pods.get(id) ?? []
     const running = pods.filter((pod) => isReady(pod) && this.#runs(pod))
     const lost = pods.filter((pod) => this.#isLost(pod, running.includes(pod)))
-    const hasFault = ({ spec }: Pod) =>
-      spec.nodeName && [spec.nodeName, 'lb-1'].some((name) => !this.#machine(name).isWhole)
+    const hasFault = (name: string) => !this.#machine(name).isWhole
     return {
       wanted: this.#wanted(this.get(id)),
       total: pods.length,
       reportedReady: pods.filter(isReady).length,
       running,
       lost,
-      doubtful: pods.filter((pod) => !lost.includes(pod) && hasFault(pod)),
+      doubtful: pods.filter(
+        (pod) => !lost.includes(pod) && mayCountAsLost(pod, hasFault, this.slowMachines()),
+      ),
     }
   }
 

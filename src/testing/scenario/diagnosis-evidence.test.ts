@@ -48,7 +48,7 @@ const mongo = `image: "mongo:7", ${env('MONGO_INITDB_ROOT_', { USERNAME: 'a', PA
 const init = `initContainers: [{ name: hold, ${script('until wget -q web/up; do sleep 9; done')} }]`
 const liveness = 'livenessProbe: { exec: { command: [cat, /up] }, failureThreshold: 90 }'
 
-const cases: readonly (readonly [name: string, container: string, RegExp, pod?: string])[] = [
+const cases: readonly [name: string, container: string, RegExp, pod?: string][] = [
   ['sound', blog({}), /ok\n/],
   ['external', blog({ HOST: 'db.example.com' }), /ok\n/],
   ['host', blog({ HOST: 'bd' }), /stuck +Service bd doesn't exist.*env\[0\]/],

@@ -2,7 +2,6 @@
 // listening ports.
 
 import type { Certificate } from '../../api/pki/certificate'
-import type { ServerCall } from '../../lab/calls/call'
 import type { HopSink } from '../../lab/traffic/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
@@ -209,6 +208,14 @@ export interface ResolveOptions extends DialOptions {
   readonly trace?: HopSink | undefined
 }
 
+export interface FailedCall {
+  readonly host: string
+  readonly port: number
+  readonly error?: NetworkError
+  /** The database's message. Undefined unless it refused the login. */
+  readonly refusal?: string
+}
+
 export interface Socket {
   readonly protocol: Transport
   readonly address: string
@@ -255,7 +262,7 @@ export interface Network {
     timeout: Micros,
   ): Future<NetworkResult<string>>
   /** Records for the diagnosis that a database call has failed in a way that the network can't see. */
-  noteFailedCall?(call: Pick<ServerCall, 'host' | 'port' | 'error' | 'refusal'>): void
+  noteFailedCall?(call: FailedCall): void
   /** Returns a new connection for a process to keep. Its first request connects it. */
   openConnection(pid: number): Connection
   /** Closes the kept connections of a server's clients, and resolves when it owes no response. */

@@ -1,4 +1,3 @@
-import type { ServerCall } from '../../../lab/calls/call'
 import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { bytesOf, textOf } from '../../../std/bytes'
@@ -8,6 +7,7 @@ import {
   closedError,
   connectionOf,
   type DialOptions,
+  type FailedCall,
   type HttpRequest,
   type HttpResponse,
   type Network,
@@ -127,7 +127,7 @@ export class ContainerNetwork implements Network {
     return this.#lazyCallLog
   }
 
-  noteFailedCall(call: Pick<ServerCall, 'host' | 'port' | 'error' | 'refusal'>): void {
+  noteFailedCall(call: FailedCall): void {
     this.#callLog.end({ ...call, at: this.#deps.now(), isDatabase: true, hasSucceeded: false })
   }
 

@@ -1,10 +1,13 @@
 // The faults, repairs and edits of the diagnosis swarm. None is undone unless a later action does it.
+
 import type { Pod } from '../../../api/generated/core-v1'
 import { type KubeObject, resourcePath } from '../../../api/object'
 import { NODES, PODS } from '../../../api/resources'
 import type { ApiRequest } from '../../../client/request'
+import type { CommandTypeOf } from '../../../lab/commands/command-roles'
 import type { LabCommand } from '../../../lab/commands/commands'
 import type { Random } from '../../../sim/random'
+import { hasSlowLinks } from '../../checkers/health'
 import { refOf, type Scenario } from '../../scenario/scenario'
 import { pick } from '../faults'
 import { patchRequest } from '../workload'
@@ -14,7 +17,7 @@ import { containerPaths, withField, withValueAt } from './plant'
 
 export type Input = LabCommand | ApiRequest
 type Target = Pick<Scenario, 'cluster' | 'sim' | 'spec'>
-type Action = (c: Target, random: Random) => Input | readonly Input[]
+type Draw = (c: Target, random: Random) => Input | readonly Input[]
 
 const job = withField(workload('Job', 'report'), 'spec.template.spec.containers', [
   { name: 'main', image: 'busybox:1.36', command: ['sleep', '150'] },
@@ -93,46 +96,101 @@ function plantMistake(_: Target, random: Random): readonly ApiRequest[] {
 const masterProcesses = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 const nodeProcesses = ['kubelet', 'kube-proxy', 'containerd']
 
-export const faults: readonly Action[] = [
-  (c, random) => powerOff(anyWorker(c, random), random),
-  (c, random) => powerOff(anyWorker(c, random), random),
-  (c, random) => powerOff(anyMaster(c, random), random),
-  (c, random) => powerOff(anyMaster(c, random), random),
-  (_, random) => powerOff('lb-1', random),
-  (c, random) => ({ type: 'restart', machine: anyMachine(c, random) }),
-  (c, random) => ({ type: 'isolate', machine: anyMachine(c, random) }),
-  (c, random) => ({ type: 'isolate', machine: anyMaster(c, random), from: 'peers' }),
-  (c, random) => ({
-    type: 'isolate',
-    machine: anyWorker(c, random),
-    direction: pick(random, ['in', 'out'] as const),
-  }),
-  (c, random) => ({ type: 'cutLink', from: anyMachine(c, random), to: anyMachine(c, random) }),
-  split,
-  (c, random) => ({
-    type: 'crashProcess',
-    machine: anyMaster(c, random),
-    process: pick(random, masterProcesses),
-  }),
-  (c, random) => ({
-    type: 'crashProcess',
-    machine: anyWorker(c, random),
-    process: pick(random, nodeProcesses),
-  }),
-  (c, random) => ({ type: 'crashContainer', pod: anyPod(c, random) }),
-  () => ({ type: 'setRegistry', state: 'down' }),
+/** The draws of each command with a role, or the reason why it has none. */
+type Draws<Role extends 'fault' | 'repair'> = {
+  readonly [type in CommandTypeOf<Role>]: readonly Draw[] | string
+}
+
+const drawsIn = (table: { readonly [type: string]: readonly Draw[] | string }) =>
+  Object.values(table).flatMap((draws) => (typeof draws === 'string' ? [] : draws))
+
+const anyLatency = (random: Random) => pick(random, ['50ms', '200ms', '800ms', '3s'])
+
+const machineDraws = {
+  powerOff: [anyWorker, anyWorker, anyMaster, anyMaster, () => 'lb-1'].map(
+    (choose): Draw =>
+      (c, random) =>
+        powerOff(choose(c, random), random),
+  ),
+  restart: [(c, random) => ({ type: 'restart', machine: anyMachine(c, random) })],
+  isolate: [
+    (c, random) => ({ type: 'isolate', machine: anyMachine(c, random) }),
+    (c, random) => ({ type: 'isolate', machine: anyMaster(c, random), from: 'peers' }),
+    (c, random) => ({
+      type: 'isolate',
+      machine: anyWorker(c, random),
+      direction: pick(random, ['in', 'out'] as const),
+    }),
+  ],
+  slowLinks: [anyMachine, anyWorker].map(
+    (choose): Draw =>
+      (c, random) => ({
+        type: 'slowLinks',
+        machine: choose(c, random),
+        latency: anyLatency(random),
+        lossPermille: pick(random, [0, 0, 20, 300, 990]),
+      }),
+  ),
+  slowDisk: [anyMachine, anyMaster].map(
+    (choose): Draw =>
+      (c, random) => ({
+        type: 'slowDisk',
+        machine: choose(c, random),
+        latency: anyLatency(random),
+      }),
+  ),
+  cutLink: [
+    (c, random) => ({ type: 'cutLink', from: anyMachine(c, random), to: anyMachine(c, random) }),
+  ],
+  crashProcess: [
+    (c, random) => ({
+      type: 'crashProcess',
+      machine: anyMaster(c, random),
+      process: pick(random, masterProcesses),
+    }),
+    (c, random) => ({
+      type: 'crashProcess',
+      machine: anyWorker(c, random),
+      process: pick(random, nodeProcesses),
+    }),
+  ],
+} satisfies Partial<Draws<'fault'>>
+
+const inCloudFaults = 'Only for a cloud, in `cloudFaults`'
+
+const faultDraws: Draws<'fault'> = {
+  ...machineDraws,
+  splitNetwork: [split],
+  crashContainer: [(c, random) => ({ type: 'crashContainer', pod: anyPod(c, random) })],
+  setRegistry: [() => ({ type: 'setRegistry', state: 'down' })],
+  slowAttach: [() => ({ type: 'slowAttach', delay: '40s' })],
+  setStorageBackend: [() => ({ type: 'setStorageBackend', state: 'failing' })],
+  stopInstance: inCloudFaults,
+  deleteInstance: inCloudFaults,
+  setCloudApi: inCloudFaults,
+  removeWorker: 'The other draws need a worker',
+  setCloudQuota: 'The app has no load balancer, and the cluster no autoscaler',
+  upgradeMasters: 'No cluster of this swarm has hosted masters',
+}
+
+/** The faults that harm one machine or one link. */
+export const machineFaults: readonly Draw[] = drawsIn(machineDraws)
+
+export const faults: readonly Draw[] = [
+  ...drawsIn(faultDraws),
   (c, random) => cordon(anyWorker(c, random), true),
   drain,
   (c, random) => ({ method: 'DELETE', path: pathOf(workload('Pod', anyPod(c, random))) }),
 ]
 
-export const cloudFaults: readonly Action[] = [
+export const cloudFaults: readonly Draw[] = [
   (c, random) => ({ type: 'stopInstance', machine: anyWorker(c, random) }),
   (c, random) => ({ type: 'deleteInstance', machine: anyWorker(c, random) }),
+  (_, random) => ({ type: 'setCloudApi', state: pick(random, ['failing', 'ok'] as const) }),
   () => ({ type: 'addWorker' }),
 ]
 
-export const edits: readonly Action[] = [
+export const edits: readonly Draw[] = [
   plantMistake,
   plantMistake,
   (_, random) => {
@@ -146,14 +204,38 @@ export const edits: readonly Action[] = [
   },
 ]
 
-export const repairs: readonly Action[] = [
-  (c, random) => {
-    const off = allMachines(c).filter((id) => c.sim.machine(id)?.power === 'off')
-    const type = c.spec.provider === 'cloud' ? 'startInstance' : 'powerOn'
-    return off.filter(() => random.chance(700)).map((machine) => ({ type, machine }))
-  },
-  () => ({ type: 'healNetwork' }),
-  () => ({ type: 'setRegistry', state: 'up' }),
+const repairDraws: Draws<'repair'> = {
+  powerOn: [
+    (c, random) => {
+      const off = allMachines(c).filter((id) => c.sim.machine(id)?.power === 'off')
+      const type = c.spec.provider === 'cloud' ? 'startInstance' : 'powerOn'
+      return off.filter(() => random.chance(700)).map((machine) => ({ type, machine }))
+    },
+  ],
+  healNetwork: [() => ({ type: 'healNetwork' })],
+  reconnect: [
+    (c) =>
+      allMachines(c)
+        .filter((id) => hasSlowLinks(c.sim, id))
+        .map((machine) => ({ type: 'reconnect', machine })),
+  ],
+  healLink: [
+    (c, random) => ({ type: 'healLink', from: anyMachine(c, random), to: anyMachine(c, random) }),
+  ],
+  startInstance: 'Takes the place of `powerOn` in a cloud',
+  addWorker: inCloudFaults,
+}
+
+export const repairs: readonly Draw[] = [
+  ...drawsIn(repairDraws),
+  (c) =>
+    allMachines(c)
+      .filter((id) => c.sim.machine(id)?.disk.slowness !== 1)
+      .map((machine) => ({ type: 'slowDisk', machine, latency: '0ms' })),
+  () => [
+    { type: 'setRegistry', state: 'up' },
+    { type: 'setStorageBackend', state: 'ok' },
+  ],
   (c) => machines(c, 'worker').map((name) => cordon(name, false)),
   () => [...edited, ...baseObjects.filter(({ kind }) => kind === 'Service')].map(put),
 ]

@@ -2,12 +2,13 @@
 // which the diagnosis is sampled, and which shows whether it was true.
 
 import { createNarration } from '../../../cluster/create-narration'
+import type { LabCommand } from '../../../lab/commands/commands'
 import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
 import type { HistoryInspection } from '../../../lab/inspections/history'
 import type { ClusterSpec } from '../../../lab/spec/spec'
 import { type Random, randomStream } from '../../../sim/random'
 import { type Micros, millis, minutes, seconds } from '../../../sim/time'
-import { deadlineTolerance } from '../../checkers/diagnosis-exemptions'
+import { deadlineTolerance, quietMin, shortHorizon } from '../../checkers/diagnosis-exemptions'
 import { DiagnosisRules, stuckHorizon, waitMax } from '../../checkers/diagnosis-rules'
 import { InvariantReporter, Violation } from '../../checkers/reporter'
 import { ResultRules } from '../../checkers/result-rules'
@@ -16,13 +17,9 @@ import { formatSeconds } from '../../scenario/failure'
 import { type Scenario, scenario } from '../../scenario/scenario'
 import { pick } from '../faults'
 import { reportOf, type SeedReport } from '../run-seed'
-import { app, cloudFaults, edits, faults, type Input, repairs } from './actions'
+import { app, cloudFaults, edits, faults, type Input, machineFaults, repairs } from './actions'
 
 const burstCount = 3
-/** A quiet period in which everything is `ok` ends after this long. */
-const quietMin: Micros = seconds(45)
-/** The horizon of all bursts but one, to save time. It grows while something `stuck` is healthy. */
-const shortHorizon: Micros = minutes(2)
 
 const clusters: readonly Partial<ClusterSpec>[] = [
   { masters: 5 },
@@ -38,11 +35,18 @@ const clusters: readonly Partial<ClusterSpec>[] = [
 /** Runs one seed. Throws if the diagnosis says something false. */
 export function runDiagnosisSeed(seed: number): SeedReport {
   const run = new DiagnosisRun({ seed, ...clusters[seed % clusters.length] })
+  run.harmOneMachine()
+  run.observe(shortHorizon)
   for (let burst = 0; burst < burstCount; burst++) {
     run.burst(burst)
     run.observe(burst === seed % burstCount ? stuckHorizon : shortHorizon)
   }
   return run.report()
+}
+
+function machinesOf(command: LabCommand): readonly string[] | undefined {
+  if (command.type === 'cutLink') return [command.from, command.to]
+  return 'machine' in command && command.machine ? [command.machine] : undefined
 }
 
 export class DiagnosisRun {
@@ -55,6 +59,8 @@ export class DiagnosisRun {
   readonly #narration: ReturnType<typeof createNarration>
   readonly #inputs: { readonly time: Micros; readonly text: string }[] = []
   #openRequestCount = 0
+  /** The machines that the only input so far names. Undefined after a second input. */
+  #harmed: readonly string[] | undefined
 
   constructor(spec: Partial<ClusterSpec>) {
     const c = scenario({ storage: true, calls: true, ...spec }, { freezes: false })
@@ -69,6 +75,12 @@ export class DiagnosisRun {
     c.apply(app)
     c.advance(minutes(1))
     c.perform({ type: 'startTraffic', from: 'outside', url: 'http://web.default', perSecond: 1 })
+  }
+
+  /** Sends a single fault, after which DG16 applies. */
+  harmOneMachine(): void {
+    for (const input of [pick(this.#random, machineFaults)(this.#c, this.#random)].flat())
+      this.send(input)
   }
 
   /** Sends a few actions, seconds or a minute apart. Later bursts also have repairs. */
@@ -92,6 +104,7 @@ export class DiagnosisRun {
     this.#rules.health.refresh()
     const isCommand = 'type' in input
     const text = isCommand ? JSON.stringify(input) : `${input.method} ${input.path}`
+    this.#harmed = isCommand && this.#inputs.length === 0 ? machinesOf(input) : undefined
     this.#inputs.push({ time: c.now, text })
     if (isCommand) return void c.inject('swarm.command', () => c.tryPerform(input))
     this.#openRequestCount++
@@ -144,7 +157,7 @@ export class DiagnosisRun {
     const diagnosis = cluster.diagnose()
     const after = `${sim.traceHash()} ${sim.nextEventTime}`
     this.#reporter.assert(before === after, 'DG10', 'the diagnosis has changed the run')
-    this.#rules.sample(diagnosis)
+    this.#rules.sample(diagnosis, this.#harmed)
     const history = this.#narration.inspect({ kind: 'history' }, now) as HistoryInspection
     this.#visits.checkTotals(history)
     const result = cluster.results.report(diagnosis)

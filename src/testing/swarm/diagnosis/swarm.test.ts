@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest'
+import type { LabCommand } from '../../../lab/commands/commands'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import { minutes, seconds } from '../../../sim/time'
 import { scenario } from '../../scenario/scenario'
 import { app, type Input } from './actions'
@@ -24,6 +26,33 @@ it.each(incidents)('DG4–DG9: the diagnosis is true after %s', (_, bursts) => {
     for (const input of inputs) run.send(input)
     run.observe(minutes(1))
   }
+})
+
+it.each<[string, Partial<ClusterSpec>, string, readonly LabCommand[]]>([
+  [
+    'a quorum that needs a slow member',
+    { masters: 3 },
+    'control-plane',
+    [
+      { type: 'slowDisk', machine: 'master-2', latency: '3s' },
+      { type: 'isolate', machine: 'master-3' },
+    ],
+  ],
+  [
+    "a deleted instance that the master can't ask about",
+    { masters: 1, provider: 'cloud' },
+    'machine/worker-1',
+    [
+      { type: 'isolate', machine: 'master-1' },
+      { type: 'deleteInstance', machine: 'worker-1' },
+    ],
+  ],
+])('DG7: %s is stuck', (_, spec, id, commands) => {
+  const c = scenario({ workers: 1, ...spec }, { freezes: false })
+  c.boot()
+  for (const command of commands) c.perform(command)
+  c.advance(minutes(1))
+  expect(c.cluster.diagnose(id).entries[0]?.state).toBe('stuck')
 })
 
 it('DG1: the diagnosis names the field of one mistake', () => {
