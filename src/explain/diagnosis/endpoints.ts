@@ -10,7 +10,6 @@ import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
-import { kubeletEvictionVerdict } from './eviction'
 import type { Machinery } from './facts'
 import {
   apiAccess,
@@ -233,9 +232,7 @@ function deafVerdict(
   const { pod, targetPort = 0 } = backend as Backend & { readonly pod: Pod }
   const { name, deletionTimestamp } = pod.metadata
   if (deletionTimestamp || machinery.isStopping(pod))
-    return (
-      kubeletEvictionVerdict(context, pod) ?? waiting({ type: 'stopping', pod: name }, 'controller')
-    )
+    return waiting({ type: 'stopping', pod: name }, 'controller')
   const open = machinery.openPorts(pod)
   const starts = (pod.status.containerStatuses ?? []).map(({ state }) =>
     context.timeOf(state?.running?.startedAt),

@@ -1,10 +1,7 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { parseTime } from '../../api/machinery/time'
 import { noExecuteTaints, toleratedSeconds } from '../../api/machinery/toleration'
-import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { type Micros, seconds } from '../../sim/time'
-import type { DiagnosisContext } from './context'
-import { waiting } from './verdict'
 
 /**
  * Returns when a pod's toleration of its Node's NoExecute taints began, and when it ends. This is for
@@ -21,11 +18,4 @@ export function evictionTime(
   const since = Math.min(...added) - epochMs * 1000
   const at = since + toleratedSeconds(taints, pod.spec?.tolerations) * seconds(1)
   return Number.isFinite(at) && !pod.metadata.deletionTimestamp ? { since, at } : undefined
-}
-
-/** Explains a pod that its kubelet evicts, which its status shows only once it has ended. */
-export function kubeletEvictionVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefined {
-  const event = context.latestEvent(pod, ({ reason }) => reason === 'Evicted')
-  const [message = ''] = event?.message?.split('. ') ?? []
-  return event && waiting({ type: 'evicting', pod: pod.metadata.name, message }, 'controller')
 }

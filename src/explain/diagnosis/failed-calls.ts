@@ -11,6 +11,7 @@ import {
   commandLineOf,
   mountedFiles,
   type PodContainer,
+  podContainers,
   statedDelay,
 } from './containers'
 import type { DiagnosisContext } from './context'
@@ -18,7 +19,7 @@ import { readySince } from './ready-since'
 import { variableSource, variablesIn } from './variables'
 import { fieldSource, stuck, worst } from './verdict'
 
-/** A server in the same pod listens this long after the pod's start. */
+/** A server in the same pod listens this long after its start. */
 const neighborStartTime = seconds(90)
 
 /** Undefined unless the latest call to an address failed for a reason that still holds. */
@@ -60,21 +61,15 @@ function callVerdict(
     (call.isDatabase ? context.podSource(pod, [...path, 'env']) : undefined)
   if (!source) return undefined
   if (isLocal) {
-    const open = machinery?.openPorts(pod).map((one) => `${one.port}`) ?? []
-    const starts = (pod.status.containerStatuses ?? []).map(({ state }) =>
-      context.timeOf(state?.running?.startedAt),
+    const others = machinery?.openPorts(pod).map((one) => `${one.port}`) ?? []
+    const startedAt = Math.max(
+      ...podContainers(pod).map(({ status }) => context.timeOf(status?.state?.running?.startedAt)),
     )
-    const isLate =
-      starts.length === 1 ||
-      (starts.every(Number.isFinite) &&
-        context.now > Math.max(...starts) + statedDelay(pod) + neighborStartTime)
-    const cause = {
-      type: 'notListening',
-      pod: pod.metadata.name,
-      port: `${port}`,
-      others: open,
-    } as const
-    return error && isLate && !open.includes(`${port}`) ? stuck(cause, source) : undefined
+    const mayOpen =
+      pod.spec.containers.length > 1 &&
+      context.now < startedAt + statedDelay(pod) + neighborStartTime
+    if (!error || mayOpen || others.includes(`${port}`)) return undefined
+    return stuck({ type: 'notListening', pod: pod.metadata.name, port: `${port}`, others }, source)
   }
   if (!service) {
     // A host on the internet may exist, although the simulator doesn't resolve it.

@@ -7,7 +7,6 @@ import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorMatches } from '../../api/machinery/selectors'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict, Wait } from '../../lab/diagnosis/diagnosis'
-import { hasGrade } from '../../lab/diagnosis/slowness'
 import type { MachineState } from '../../lab/state'
 import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
@@ -105,14 +104,12 @@ function processVerdict(
   const name = names.find((one) => outlookOf(context, machine, one) !== 'running')
   if (name === undefined) return undefined
   const isReturning = outlookOf(context, machine, name) === 'returning'
-  // An API server fails its probes while its etcd member is too slow.
-  const slow =
-    name === 'kube-apiserver' &&
-    slowAmong(context, (id, one) => id === machine && hasGrade(one, 'disabling'))
-  if (slow && !isReturning) return stuck({ type: 'slowApiServer', ...slow }, slowSource(slow))
-  const logLine = isReturning
-    ? undefined
-    : lastErrorIn(context.machinery?.process(machine, name)?.logTail())
+  const process = context.machinery?.process(machine, name)
+  // An API server fails its probes while its etcd member, or etcd's leader, is too slow.
+  const slow = name === 'kube-apiserver' && !process?.lacksStaticPod && slowInControlPlane(context)
+  if (slow && !isReturning)
+    return stuck({ type: 'slowApiServer', machine, ...slow }, slowSource(slow))
+  const logLine = isReturning ? undefined : lastErrorIn(process?.logTail())
   const cause: Cause = {
     type: 'processDown',
     machine,

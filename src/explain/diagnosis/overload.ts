@@ -2,10 +2,8 @@
 
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { Pod } from '../../api/generated/core-v1'
-import type { RequestQueue } from '../../api/kubelet-stats'
 import { type KubeObject, keyOf } from '../../api/object'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
-import { names } from '../../lab/diagnosis/wording'
 import { seconds } from '../../sim/time'
 import { resourceFields } from './containers'
 import type { DiagnosisContext } from './context'
@@ -15,8 +13,6 @@ import { fieldSource, remark, stuck } from './verdict'
 const queueTimeMin = seconds(1)
 /** Fewer than half of a workload's pods overload it only with such a queue. */
 const longQueueTime = seconds(3)
-
-type PodQueue = RequestQueue & { readonly pod: Pod }
 
 /** `pods` are the workload's ready pods. Undefined if they keep up. */
 export function overloadVerdict(
@@ -32,19 +28,11 @@ export function overloadVerdict(
   const [first] = queues
   if (!first || (2 * queues.length < pods.length && long.length === 0)) return undefined
   const keys = new Set(long.map(({ pod }) => keyOf(pod)))
-  const hasTimeouts = !!context.machinery
-    ?.requests()
-    .some(
-      ({ route, outcome, recent }) =>
-        outcome === 'timeout' && recent > 0 && keys.has(route.pod ?? ''),
-    )
+  const timeouts = context.machinery?.requests().filter(({ outcome }) => outcome === 'timeout')
+  const hasTimeouts = !!timeouts?.some(({ route, recent }) => recent && keys.has(route.pod ?? ''))
   const { name, namespace } = workload.metadata
-  const cause = {
-    type: 'overloaded',
-    workload: name,
-    reason: queueReason(queues),
-    hasTimeouts,
-  } as const
+  const behind = queues.map(({ pod, heldBy }) => ({ machine: pod.spec.nodeName ?? '', heldBy }))
+  const cause = { type: 'overloaded', workload: name, pods: behind, hasTimeouts } as const
   const source =
     first.heldBy === 'limit'
       ? context.podSource(first.pod, ...resourceFields(first.pod.spec, 'cpu', ['limits']))
@@ -53,14 +41,4 @@ export function overloadVerdict(
     .listIn<HorizontalPodAutoscaler>('HorizontalPodAutoscaler', namespace)
     .some(({ spec }) => spec.scaleTargetRef.name === name && spec.maxReplicas > pods.length)
   return (hasTimeouts && !mayScaleUp ? stuck : remark)(cause, source)
-}
-
-/** Continues “Its requests wait” with what holds all of the pods back, if that is the same. */
-function queueReason(queues: readonly PodQueue[]): string {
-  if (queues.every(({ heldBy }) => heldBy === 'limit')) {
-    return `because ${queues.length === 1 ? '1 pod is at its' : `${queues.length} pods are at their`} CPU limit`
-  }
-  if (queues.some(({ heldBy }) => heldBy !== 'node')) return 'for CPU time'
-  const nodes = new Set(queues.map(({ pod }) => pod.spec.nodeName ?? ''))
-  return `because the CPU of ${names([...nodes].sort(), 'node')} is full`
 }

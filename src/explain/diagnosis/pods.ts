@@ -11,7 +11,6 @@ import { type PodContainer, podContainers, statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf } from './control-plane'
 import { crashVerdict, failureVerdict, recurringVerdict } from './crashes'
-import { kubeletEvictionVerdict } from './eviction'
 import { failureLineOf } from './log-lines'
 import { lostPodVerdict } from './lost-pods'
 import { nodeTrouble } from './machines'
@@ -68,9 +67,7 @@ function examineClosely(context: DiagnosisContext, pod: Pod): PodFinding {
     const recurring = podContainers(pod).map((one) => !one.isInit && recurringVerdict(context, one))
     return found('ready', worst(recurring) ?? ok)
   }
-  const own = nodeName
-    ? (kubeletEvictionVerdict(context, pod) ?? boundVerdict(context, pod))
-    : unboundVerdict(context, pod)
+  const own = nodeName ? boundVerdict(context, pod) : unboundVerdict(context, pod)
   // Without the API, a pod's progress isn't reported, and no Service learns of it.
   const { api } = controlPlaneOf(context)
   return found('starting', nodeName && api && own.state !== 'stuck' ? api : own)

@@ -4,12 +4,10 @@ import type { Pod, Service } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict, WaitType } from '../../lab/diagnosis/diagnosis'
-import { hasGrade, type SlowMachines, type Slowness } from '../../lab/diagnosis/slowness'
-import { isCutBetween, quorumOf, voters } from '../../lab/quorum'
-import type { MachineState } from '../../lab/state'
+import { controlPlaneBlockers, severeParts, slownessOf } from '../../lab/diagnosis/find-slowness'
+import type { SlowMachines, Slowness } from '../../lab/diagnosis/slowness'
 import { jsonEqual } from '../../std/json-equal'
 import type { DiagnosisContext } from './context'
-import { outlookOf } from './processes'
 import { machineSource, remark, stuck } from './verdict'
 
 /** The troubles of a control plane that slowness can cause. */
@@ -24,38 +22,10 @@ const symptoms: readonly Cause['type'][] = [
 /** The waits that end without the pod's kubelet. */
 const controllerWaits: readonly WaitType[] = ['nodeNotReady', 'nodeTaint', 'podEviction', 'detach']
 
-const slowLinksOf = (machine: MachineState | undefined) =>
-  machine?.links.filter((link) => link.extraLatencyMicros || link.lossPermille) ?? []
-
-/** Returns the slow machines that are on. A link counts for the end that has more slow links. */
-function findSlowness(context: DiagnosisContext): ReadonlyMap<string, Slowness> {
-  const machines = context.machinery?.state.machines ?? []
-  const counts = new Map(machines.map((one) => [one.id, slowLinksOf(one).length]))
-  const countOf = (id: string) => counts.get(id) ?? Number.MAX_SAFE_INTEGER
-  const found = new Map<string, Slowness>()
-  for (const machine of machines) {
-    const { id, power, diskLatencyMicros } = machine
-    const [link] = slowLinksOf(machine)
-      .filter(({ to }) => countOf(to) <= countOf(id))
-      .sort((a, b) => countOf(a.to) - countOf(b.to))
-    const { extraLatencyMicros, lossPermille } = link ?? {}
-    if (power === 'on' && (link || diskLatencyMicros))
-      found.set(id, { extraLatencyMicros, lossPermille, diskLatencyMicros })
-  }
-  return found
-}
-
-/** Like `findSlowness`, with only what can make requests time out. Only etcd waits for its disk. */
-function findSevere(context: DiagnosisContext): ReadonlyMap<string, Slowness> {
-  const found = new Map<string, Slowness>()
-  for (const [id, { diskLatencyMicros, ...network }] of context.once(findSlowness)) {
-    const hasEtcd = context.machinery?.state.etcd.some(({ machine }) => machine === id)
-    const parts = [network, hasEtcd ? { diskLatencyMicros } : {}]
-    const severe = parts.filter((part) => hasGrade(part, 'severe'))
-    if (severe[0]) found.set(id, { ...severe[0], ...severe[1] })
-  }
-  return found
-}
+const findSlowness = ({ machinery }: DiagnosisContext) =>
+  slownessOf(machinery?.state.machines ?? [])
+const findSevere = (context: DiagnosisContext) =>
+  severeParts(context.once(findSlowness), context.machinery?.state.etcd ?? [])
 
 /** Returns the first severely slow machine that matches, with its equals. Undefined if there is none. */
 export function slowAmong(
@@ -83,25 +53,8 @@ export function slowMachineRemark(context: DiagnosisContext, id: string): Verdic
 /** Undefined unless the control plane can't do without machines that are too slow for it. */
 export function tooSlowVerdict(context: DiagnosisContext): Verdict | undefined {
   const state = context.machinery?.state
-  const isTooSlow = (id: string) => hasGrade(context.once(findSevere).get(id), 'disabling')
-  if (!state || !slowInControlPlane(context)) return undefined
-  const running = (process: string, ids = state.machines.map(({ id }) => id)) =>
-    ids.filter(
-      (id) =>
-        context.machine(id)?.role !== 'worker' && outlookOf(context, id, process) === 'running',
-    )
-  const members = running(
-    'etcd',
-    voters(state).map(({ machine }) => machine),
-  )
-  const fast = members.filter((id) => !isTooSlow(id))
-  const votesOf = (id: string) => fast.filter((other) => !isCutBetween(state, id, other)).length
-  const servers = [running('kube-apiserver'), running('load-balancer')]
-  const blockers = [
-    ...(fast.some((id) => votesOf(id) >= quorumOf(state).needed) ? [] : members),
-    ...servers.filter((ids) => ids.every(isTooSlow)).flat(),
-  ]
-  const slow = slowAmong(context, (id) => isTooSlow(id) && blockers.includes(id))
+  const blockers = state ? controlPlaneBlockers(state, context.once(findSevere)) : []
+  const slow = slowAmong(context, (id) => blockers.includes(id))
   return slow && stuck({ type: 'slowControlPlane', ...slow }, slowSource(slow))
 }
 

@@ -3,6 +3,7 @@
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { findCondition, isReady, readyCondition } from '../../api/machinery/conditions'
+import { crashLoopExit } from '../../api/machinery/container-restart'
 import { isPodActive, isPodTerminal } from '../../api/machinery/pod-phase'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { isStandIn } from '../../lab/calls/stand-in-images'
@@ -35,29 +36,14 @@ export function countsOf(wanted: number, findings: readonly PodFinding[]): Count
   const ready = count('ready')
   const reported = findings.reduce((sum, { pod }) => sum + Number(isReady(pod)), 0)
   const belief = reported === ready ? undefined : { reportedReady: reported }
-  const crashing = findings.filter(
-    ({ pod, standing }) => standing === 'starting' && isCrashing(pod),
-  ).length
-  return {
-    wanted,
-    ready,
-    starting: count('starting'),
-    lost: count('lost'),
-    ...belief,
-    ...(crashing > 0 && { crashing }),
-  }
+  const crashing = findings.filter(isCrashing).length
+  const optional = { ...belief, ...(crashing > 0 && { crashing }) }
+  return { wanted, ready, starting: count('starting'), lost: count('lost'), ...optional }
 }
 
-const isCrashing = (pod: Pod) =>
-  podContainers(pod).some(({ isInit, status }) => {
-    const { waiting, terminated } = status?.state ?? {}
-    const isDone = terminated?.exitCode === 0 && (isInit || pod.spec.restartPolicy !== 'Always')
-    // A reboot ends a container with the reason Unknown.
-    return (
-      waiting?.reason === 'CrashLoopBackOff' ||
-      (terminated && !isDone && terminated.reason !== 'Unknown')
-    )
-  })
+const isCrashing = ({ pod, standing }: PodFinding) =>
+  standing === 'starting' &&
+  podContainers(pod).some(({ status }) => status && crashLoopExit(pod, status))
 
 /** Returns the most serious of the pods' verdicts. One for lost pods counts all with the same fate. */
 export function podsVerdict(wanted: number, findings: readonly PodFinding[]): Verdict | undefined {

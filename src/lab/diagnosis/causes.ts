@@ -228,10 +228,6 @@ const workloadCauses = {
     `${machine} is pulling ${image}.`,
   ],
   stopping: ({ pod }: { pod: string }) => ['stopping', `${pod} is still stopping.`],
-  evicting: ({ pod, message }: { pod: string; message: string }) => [
-    'Evicted',
-    `The kubelet evicts ${pod} with ${quote(message)}.`,
-  ],
   held: ({ name, finalizer }: { name: string; finalizer: string }) => [
     'Terminating',
     `The finalizer ${finalizer} keeps ${name} from being deleted.`,

@@ -61,7 +61,7 @@ export interface Counts {
   readonly ready: number
   /** The pods that aren't ready and aren't lost, whether or not they will ever start. */
   readonly starting: number
-  /** How many of those have a container that has exited. Undefined if none has. */
+  /** How many of those have a container in a crash loop. Undefined if none has. */
   readonly crashing?: number | undefined
   /** The pods on machines that are off, cut off or NotReady, until they are evicted. */
   readonly lost: number

@@ -49,6 +49,22 @@ function slowText(slow: SlowMachines): string {
 const shortOf = (slow: Slowness) =>
   slow.lossPermille ? 'packet loss' : slow.extraLatencyMicros ? 'slow network' : 'slow disk'
 
+interface Overload {
+  readonly workload: string
+  /** The pods that are behind, each with what gives it less CPU time than it could use. */
+  readonly pods: readonly { machine: string; heldBy: 'limit' | 'node' | undefined }[]
+  readonly hasTimeouts: boolean
+}
+
+function queueReason({ pods }: Overload): string {
+  if (pods.every(({ heldBy }) => heldBy === 'limit')) {
+    return `because ${pods.length === 1 ? '1 pod is at its' : `${pods.length} pods are at their`} CPU limit`
+  }
+  if (pods.some(({ heldBy }) => heldBy !== 'node')) return 'for CPU time'
+  const nodes = new Set(pods.map(({ machine }) => machine))
+  return `because the CPU of ${names([...nodes].sort(), 'node')} is full`
+}
+
 export const slownessCauses = {
   /** A remark. */
   slowMachine: (slow: SlowMachines) => [shortOf(slow), `${slowText(slow)}.`],
@@ -60,9 +76,9 @@ export const slownessCauses = {
     shortOf(slow),
     `${slowText(slow)}. That is too slow for ${slow.diskLatencyMicros ? 'etcd, so the control plane fails' : 'the control plane'}.`,
   ],
-  slowApiServer: (slow: SlowMachines) => [
+  slowApiServer: (slow: SlowMachines & { machine: string }) => [
     shortOf(slow),
-    `${slowText(slow)}. Its API server isn't ready.`,
+    `${slowText(slow)}. The API server on ${slow.machine} isn't ready.`,
   ],
   /** A remark. `target` is such as `the API` or `Service web`. */
   slowRequests: (slow: SlowMachines & { target: string }) => [
@@ -73,9 +89,9 @@ export const slownessCauses = {
     shortOf(slow),
     `${slowText(slow)}, so requests to ${slow.target} have timed out.`,
   ],
-  /** `reason` is such as `because 1 pod is at its CPU limit`. A remark until requests time out. */
-  overloaded: (load: { workload: string; reason: string; hasTimeouts: boolean }) => [
+  /** A remark until requests time out. */
+  overloaded: (load: Overload) => [
     'overloaded',
-    `Requests to ${load.workload} wait ${load.reason}${load.hasTimeouts ? ', and some time out' : ''}.`,
+    `Requests to ${load.workload} wait ${queueReason(load)}${load.hasTimeouts ? ', and some time out' : ''}.`,
   ],
 } as const satisfies Table

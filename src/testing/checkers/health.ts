@@ -182,7 +182,8 @@ export class HealthCheck {
       return (workload as DaemonSet).status?.desiredNumberScheduled ?? 0
     if (workload?.kind === 'Job') {
       const job = workload as Job
-      return job.status?.succeeded || hasCondition(job, 'FailureTarget') ? 0 : 1
+      const isOver = ['FailureTarget', 'SuccessCriteriaMet'].some((one) => hasCondition(job, one))
+      return job.status?.succeeded || isOver ? 0 : 1
     }
     return (workload as Deployment | undefined)?.spec.replicas ?? 1
   }

@@ -135,7 +135,7 @@ it('forgets a budget as soon as it is deleted', () => {
 
 it("doesn't take an eviction for a wrong port", () => {
   run('kubectl uncordon worker-1; sleep 5; kubectl exec deploy/web -- fallocate -l 90G /tmp/big')
-  expectNotStuckUntil('service/web', /evicts .*ephemeral-storage/, millis(20))
+  expectNotStuckUntil('service/web', /waiting .*is still stopping/, millis(20))
 })
 
 it('quotes the error of a unit, and of a static pod', () => {
