@@ -402,9 +402,7 @@ export class Cluster {
     const { sim, spec } = this
     const { extras, writes, requests } = this.#machineDeps
     this.#diagnoser ??= new (extras().Diagnoser)({
-      sim,
-      spec,
-      requests,
+      ...{ sim, spec, requests },
       lastWriter: () => writes.lastMember,
       state: () => {
         const machines = this.#machineStates()

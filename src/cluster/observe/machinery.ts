@@ -142,6 +142,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     policyBlock: (from, to, port, protocol) =>
       policyBlock(machineOf(to), { from, to, port, protocol }),
     requests: () => sources.requests.counts.list(sim.now) ?? [],
+    hasTimedOut: (service, machine) => sources.requests.hasTimedOut(service, machine),
     queueOf: (pod) =>
       runningIn(pod)
         .map(({ cpu }) => queueOf(cpu))

@@ -47,6 +47,8 @@ export class RequestObserver {
   /** All pods by IP address, so that a stream to a dead pod doesn't list them for each request. */
   readonly #podCache = new Map<string, string>()
   #podCacheExpiry: Micros = 0
+  /** The links' `faultsVersion` at the latest timeout, by Service and slow machine. */
+  readonly #slowTimeouts = new Map<string, number>()
 
   constructor(sim: Simulation, spec: ClusterSpec) {
     this.#sim = sim
@@ -61,6 +63,11 @@ export class RequestObserver {
       this.counts.add(id, result, { period, sentAt, endedAt: this.#sim.now })
       if (result.outcome !== 'ok' || this.#sim.now - sentAt >= slowLegTime)
         this.lastTroubleAt = this.#sim.now
+      if (result.slowMachine)
+        this.#slowTimeouts.set(
+          `${result.route.service} ${result.slowMachine}`,
+          this.#sim.links.faultsVersion,
+        )
       onLeg?.(result.route)
       this.onLegEnd?.(this.#sim.now - sentAt)
     }
@@ -73,6 +80,11 @@ export class RequestObserver {
       },
       onDiscard: (leg) => this.counts.remove(leg),
     })
+  }
+
+  /** Whether a slow machine has made a request to a Service time out, since any link last changed. */
+  hasTimedOut(service: string, machine: string): boolean {
+    return this.#slowTimeouts.get(`${service} ${machine}`) === this.#sim.links.faultsVersion
   }
 
   #lookupFor({ caller, hops }: Leg): DestinationLookup {

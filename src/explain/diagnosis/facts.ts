@@ -123,6 +123,8 @@ export interface Machinery {
   policyBlock(from: Pod, to: Pod, port: number, protocol: string): PolicyBlock | undefined
   /** The requests of the last minute, by route and outcome. */
   requests(): readonly RequestCount[]
+  /** Whether a slow machine has made a request to a Service time out, since any link last changed. */
+  hasTimedOut(service: string, machine: string): boolean
   /** The requests that wait for CPU time in a pod. Undefined if none does. */
   queueOf(pod: Pod): RequestQueue | undefined
   /** Whether the scheduler is about to try a pod again. */

@@ -78,12 +78,8 @@ export function slowServiceVerdict(
     .slicesOf(service)
     .flatMap(({ endpoints }) => endpoints ?? [])
     .map(({ nodeName }) => nodeName)
-  const timedOutAt = (id: string) =>
-    !!machinery
-      ?.requests()
-      .some((one) => one.route.service === keyOf(service) && one.slowMachine === id)
   const target = `Service ${service.metadata.name}`
-  const blamed = slowAmong(context, timedOutAt)
+  const blamed = slowAmong(context, (id) => !!machinery?.hasTimedOut(keyOf(service), id))
   if (blamed)
     return {
       ...stuck({ type: 'slowTimeouts', target, ...blamed }, slowSource(blamed)),

@@ -214,12 +214,8 @@ export class Containerd implements Process, Cri {
 
   /** Diagnoses the latest run of each container of a pod, by the container's name. */
   diagnosePod(podUid: string, state?: 'exited'): ReadonlyMap<string, ContainerDiagnosis> {
-    const { containers } = this.#records.pod(podUid)
-    return new Map(
-      containers
-        .filter((one) => !state || one.state === state)
-        .map((one) => [one.config.name, diagnose(one, this.#shim, this.#images)]),
-    )
+    const runs = this.#records.pod(podUid).containers.filter((one) => !state || one.state === state)
+    return new Map(runs.map((one) => [one.config.name, diagnose(one, this.#shim, this.#images)]))
   }
 
   runPodSandbox(config: SandboxConfig): Future<CriResult<SandboxStatus>> {

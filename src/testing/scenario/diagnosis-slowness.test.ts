@@ -33,6 +33,7 @@ it('blames a lossy link for timeouts, and not the healthy worker behind it', () 
 it('names the link of a NotReady Node, and makes the eviction conditional', () => {
   c.advance(seconds(65))
   expect(line('machine/worker-2')).toMatch(/stuck +The network of worker-2 .* NotReady/)
+  expect(line('service/web')).toContain('have timed out')
   expect(line('deployment/web')).toContain('unless a heartbeat gets through')
   run('lab reconnect worker-2; sleep 60')
 })
