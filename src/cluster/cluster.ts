@@ -400,10 +400,11 @@ export class Cluster {
 
   #createDiagnoser(): Diagnoser {
     const { sim, spec } = this
-    const { extras, writes, requests } = this.#machineDeps
-    this.#diagnoser ??= new (extras().Diagnoser)({
-      ...{ sim, spec, requests },
-      lastWriter: () => writes.lastMember,
+    this.#diagnoser ??= new (this.#machineDeps.extras().Diagnoser)({
+      sim,
+      spec,
+      requests: this.requestObserver,
+      lastWriter: () => this.#machineDeps.writes.lastMember,
       state: () => {
         const machines = this.#machineStates()
         const deadlines = pendingDeadlines(sim, spec, machines)

@@ -49,7 +49,7 @@ function slowText(slow: SlowMachines): string {
 const shortOf = (slow: Slowness) =>
   slow.lossPermille ? 'packet loss' : slow.extraLatencyMicros ? 'slow network' : 'slow disk'
 
-interface Overload {
+type Overload = {
   readonly workload: string
   /** The pods that are behind, each with what gives it less CPU time than it could use. */
   readonly pods: readonly { machine: string; heldBy: 'limit' | 'node' | undefined }[]

@@ -57,9 +57,7 @@ it('makes the back tier heavy in Details, and names it as the bottleneck', async
     expect.stringMatching(/^api-/),
   ])
   expect(page.text('queue')).toMatch(/^Bottleneck, \d+ waiting$/)
-  expect(page.text('narrator')).toContain(
-    'Requests to api wait because 1 pod is at its CPU limit.',
-  )
+  expect(page.text('narrator')).toContain('Requests to api wait because 1 pod is at its CPU limit.')
   expect(page.texts('phase').join()).toContain('api overloaded')
 
   await send(1)
