@@ -19,7 +19,7 @@ const removesDemo = ({ actor, verb }: CauseStep) => actor === 'kubarium' && verb
 
 /**
  * Replaces the captions of a script that writes without a pause, and of its effects, with one. The
- * demo's removal and its effects get none.
+ * demo's removal and its effects get one too.
  */
 export class HotLoopFilter {
   readonly #context: Context
@@ -32,6 +32,10 @@ export class HotLoopFilter {
   /** Call it for each step, before the narrators. */
   add(step: CauseStep): void {
     const { mutedSteps } = this.#context
+    if (removesDemo(step) && step.object?.kind === 'Deployment') {
+      const text = `Kubarium removed its demo app ${step.object.name}, to make room for yours.`
+      this.#context.add({ tone: 'plain', reason: 'Demo removed', isMinor: true, text })
+    }
     const isMuted = step.pod
       ? this.#countWrite(step, step.pod)
       : removesDemo(step) || mutedSteps.has(step.because[0] ?? 0)

@@ -110,30 +110,34 @@ it("shares the demo's tab while the demo runs, and counts an added worker", asyn
   expect(shared().texts).toEqual([])
 })
 
-it('makes way for the Kubernetes Basics tutorial, and comes back with Undo', async () => {
+it('stays for typed commands, makes way for an Apply, and comes back with Undo', async () => {
   const page = await firstVisit()
   await page.apply(demoManifest.replace('replicas: 3', 'replicas: 2'))
   expect(page.text('messages')).not.toMatch(/Warning/)
   await type(page, 'kubectl create configmap page --from-literal=text="welcome to our shop"')
-  await type(page, 'kubectl run once --image=busybox --restart=Never --rm -i -- true')
-  expect(hasDemo(page)).toBe(true)
+  await type(page, 'kubectl label $(kubectl get pod -o name | head -1) app=debug --overwrite')
+  await type(page, 'kubectl run client --image=busybox -- sleep 3600')
+  await type(page, 'kubectl create deployment typed --image=nginx')
+  expect(page.readyPods('welcome-')).toHaveLength(3)
+  expect(page.text('visitors')).toContain('All succeed')
 
-  const image = 'gcr.io/google-samples/kubernetes-bootcamp:v1'
-  await type(page, `kubectl create deployment kubernetes-bootcamp --image=${image}`)
-  expect(captionsOf(page)).not.toMatch(/welcome.* deleted|stop|fail/)
-  expect(page.session.lab.get()?.traffic ?? []).toEqual([])
-  const names = await type(page, 'kubectl get pods,services -o name')
-  expect(names).toMatch(/^pod\/kubernetes-bootcamp-\S+\nservice\/kubernetes\n$/)
+  await type(page, 'kubectl delete pod -l app=debug')
+  await page.click(page.role('button', 'Scale welcome to 3'))
+  await page.click(page.role('button', 'Scale welcome to 2'))
+  await page.apply(web(1, 'nginx:1.27'))
+  await page.untilReady('web-', 1)
+  expect(hasDemo(page)).toBe(false)
   expect(page.session.cluster.configMaps.get('default/page')).toBeDefined()
 
   await page.click('more-messages')
   await page.click(page.get('demo').closest('li')!.querySelector('button')!)
   await page.untilReady('welcome-', 2)
-  await type(page, 'kubectl create deployment second --image=nginx')
+  await page.apply(web(1, 'nginx:1.27').replaceAll('web', 'second'))
+  await page.untilReady('second-', 1)
   expect(hasDemo(page)).toBe(true)
 })
 
-it('leaves without a caption before an Apply that creates a workload, and moves its visitors', async () => {
+it('leaves with one caption before an Apply that creates a workload, and moves its visitors', async () => {
   const page = await firstVisit()
   const { session } = page
   const app = demoManifest.replaceAll('welcome', 'shop')
@@ -170,7 +174,9 @@ it('leaves without a caption before an Apply that creates a workload, and moves 
     { url: `http://any-worker:${nodePort}/`, perSecond: 20, failed: 0 },
   ])
   expect(seen.join('\n')).not.toMatch(/shop.*welcome/)
-  expect(captionsOf(page, since)).not.toMatch(/welcome|traffic|request/i)
+  expect(captionsOf(page, since).match(/.*(welcome|traffic|request).*/gi)).toEqual([
+    'Kubarium removed its demo app welcome, to make room for yours.',
+  ])
 })
 
 it("starts an example's visitors at its rate, also without a demo and beside another app", async () => {
@@ -191,14 +197,20 @@ it("starts an example's visitors at its rate, also without a demo and beside ano
 })
 
 const reference = '{ apiVersion: v1, kind: ConfigMap, metadata: { name: a }, data: { a: welcome } }'
+const denyAll = `{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: a },
+  spec: { podSelector: {} } }`
 
 it.each([
   ['stays if its image has changed', demoManifest.replace('1.27', '1.28'), '', true],
   ['stays if its Service has changed', demoManifest.replace('- port: 80', '- port: 81'), '', true],
   ['stays if a later object refers to it', '', `---\n${reference}`, true],
+  ['stays if the text contains it', '', `---\n${demoManifest}`, true],
+  ['stays if the text selects its pods', '', `---\n${denyAll}`, true],
+  ['stays once a typed command has named it', 'kubectl logs deploy/welcome', '', true],
 ])('%s', async (_, change, more, stays) => {
   const page = await firstVisit()
-  if (change) await page.apply(change)
+  if (change.startsWith('kubectl')) await type(page, change)
+  else if (change) await page.apply(change)
   await page.apply(web(1, 'nginx:1.27') + more)
   await page.untilReady('web-', 1)
   for (const by of ['1s', '5s']) await page.advance(by)

@@ -1,11 +1,9 @@
 // Deploys the demo in a running cluster, and removes it when the user's own app arrives.
 import { parseAllDocuments } from 'yaml'
 import type { Deployment } from '../../api/generated/apps-v1'
-import type { Pod, Service } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import type { UserObject } from '../../lab/runs/user-objects'
 import { deleteDemo, deployDemo } from '../../lessons/demo/deploy'
-import { demoName, isDemo } from '../../lessons/demo/manifest'
+import { isDemo } from '../../lessons/demo/manifest'
 import { visitWhenReady } from '../commands/awaited-visit'
 import { runLab } from '../commands/lab'
 import { virtualWait } from '../commands/virtual-wait'
@@ -15,9 +13,7 @@ import type { Session } from '../session/owners/session'
 import { waitFor } from '../session/sources/wait-for'
 import type { Incoming } from '../session/work/editor-link'
 import { DEMO_KEY, isDemoPod, isOwnWorkload } from './demo-objects'
-
-/** A page that says "welcome to" has no reference. */
-const NAME = new RegExp(`(?<![\\w-])${demoName}(?![\\w-]| to\\b)`)
+import { isDemoUsed } from './demo-use'
 
 /** A pod with a finalizer stays, and mustn't hold up the user's Apply. */
 const REMOVAL_TIMEOUT_MS = 1000
@@ -31,27 +27,16 @@ export async function deploy(session: Session, replicas?: number): Promise<void>
   await deployDemo(session.engine, { wait, replicas })
 }
 
-/** Whether the user has changed nothing of the demo but its replicas, and nothing refers to it. */
-function isDemoUnused(objects: readonly UserObject[], incoming: readonly object[]): boolean {
-  const demo = objects.filter(({ live }) => isDemo(live))
-  const service = demo.find(({ live }) => live.kind === 'Service')?.live as Service | undefined
-  const traces = [`${demoName.toUpperCase()}_SERVICE_`, service?.spec?.clusterIP]
-  const others = [...objects.map(({ live }) => live).filter((live) => !isDemo(live)), ...incoming]
-  const text = JSON.stringify(others).replaceAll('\\n', ' ')
-  const isReferredTo = NAME.test(text) || traces.some((trace) => trace && text.includes(trace))
-  return !isReferredTo && demo.every(({ patch }) => isOnlyScaled(patch))
-}
-
-function isOnlyScaled({ spec, metadata, ...rest }: UserObject['patch']): boolean {
-  const { annotations, ...otherMetadata } = (metadata ?? {}) as Pod['metadata']
-  const fields = Object.keys({ ...rest, ...(spec as object), ...otherMetadata, ...annotations })
-  return fields.every(
-    (field) => field === 'replicas' || field.endsWith('/last-applied-configuration'),
-  )
-}
+export const objectsOf = (incoming: Incoming): readonly object[] =>
+  typeof incoming === 'string'
+    ? parseAllDocuments(incoming).flatMap((one) => one.toJS() ?? [])
+    : incoming
 
 /** Whether a dry run creates one of the workloads. A namespace among `objects` doesn't exist yet. */
-async function createsWorkload({ engine }: Session, objects: readonly Partial<KubeObject>[]) {
+export async function createsWorkload(
+  { engine }: Session,
+  objects: readonly Partial<KubeObject>[],
+) {
   const added = objects.filter(({ kind }) => kind === 'Namespace').map((one) => one.metadata?.name)
   for (const object of objects.filter(({ kind = '' }) => WORKLOAD_KIND.test(kind))) {
     const written = object.metadata?.namespace
@@ -74,24 +59,18 @@ async function createsWorkload({ engine }: Session, objects: readonly Partial<Ku
   return false
 }
 
-/**
- * Returns the demo's number of replicas before its removal. Undefined if it stays. Without `incoming`,
- * the user's workload exists already.
- */
+/** Returns the demo's number of replicas before its removal. Undefined if it stays. */
 export async function removeUnusedDemo(
   session: Session,
-  incoming?: Incoming,
+  incoming: readonly object[],
 ): Promise<number | undefined> {
   const { engine, lab, cluster } = session
-  const objects =
-    typeof incoming === 'string'
-      ? parseAllDocuments(incoming).flatMap((one) => one.toJS() ?? [])
-      : incoming
   const own = await engine.lab.inspect({ kind: 'userObjects' })
-  if (own?.kind !== 'userObjects' || !isDemoUnused(own.objects, objects ?? [])) return undefined
+  const { inputs } = await engine.lab.run()
+  if (own?.kind !== 'userObjects' || isDemoUsed(own.objects, incoming, inputs)) return undefined
   const demo = own.objects.map(({ live }) => live).filter(isDemo)
   const deployment = demo.find(({ kind }) => kind === 'Deployment') as Deployment | undefined
-  if (!deployment || (objects && !(await createsWorkload(session, objects)))) return undefined
+  if (!deployment) return undefined
   const visitors = visitorChoiceStore(session)
   const hadVisitors = !!lab.get()?.traffic?.length
   const isGone = () =>
@@ -100,7 +79,7 @@ export async function removeUnusedDemo(
   try {
     await runLab(session, [{ type: 'stopTraffic' }])
     const deletion = deleteDemo(engine, demo)
-    await Promise.all([deletion, incoming && advanceIfPaused(session, deletion)])
+    await Promise.all([deletion, advanceIfPaused(session, deletion)])
     await waitFor([cluster.services, cluster.pods], isGone, AbortSignal.timeout(REMOVAL_TIMEOUT_MS))
   } finally {
     visitors.setState({ isHeld: false })

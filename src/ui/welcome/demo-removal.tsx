@@ -1,6 +1,5 @@
 import { useEffect } from 'react'
 import { demoName, isDemo } from '../../lessons/demo/manifest'
-import { virtualWait } from '../commands/virtual-wait'
 import { statusOf } from '../kinds/cluster/current-status'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
@@ -8,42 +7,28 @@ import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import { useLab } from '../session/sources/hooks'
-import { waitFor } from '../session/sources/wait-for'
 import { Offer } from '../session/view/offer'
 import { impersonationFlags } from '../session/work/acting-user'
 import { editorLinkOf, type Incoming } from '../session/work/editor-link'
 import { DEMO_KEY, isDemoPod, isOwnWorkload } from './demo-objects'
 import { leaveWelcome, startDemo, welcomeStore } from './welcome-state'
 
-/** The rest of a manifest, which may refer to the demo, arrives within this virtual time. */
-const APPLY_MICROS = 200_000
-
 const REMOVED = `Kubarium removed its demo app ${demoName}, to make room for yours.`
 
 /** The replicas of the removed demo, while the narrator offers to undo that. */
 const removalStore = sessionStore<{ readonly replicas?: number | undefined }>(() => ({}))
 
-/** Removes the demo when the user first creates another workload, and reports that. */
+/** Removes the demo before the editor first applies another workload, and reports that. */
 export function DemoRemoval() {
   const session = useSession()
   const { replicas } = removalStore.use()
   const isRemovable = welcomeStore.use((state) => state.isDemoRemovable)
   useEffect(() => {
     if (!isRemovable) return
-    const unmounted = new AbortController()
-    const report = (removed: number | undefined) => {
-      if (removed === undefined) return
-      leaveWelcome(session.page)
-      removalStore(session).setState({ replicas: removed })
-    }
     const { makeRoom } = editorLinkOf(session)
     // If the API fails meanwhile, the demo stays.
-    makeRoom.set((incoming) => makeWayFor(session, incoming).then(report, () => {}))
-    makeWay(session, unmounted.signal).then(report, () => {})
-    return () => {
-      unmounted.abort()
-      makeRoom.set(undefined)
-    }
+    makeRoom.set((incoming) => makeWayFor(session, incoming).catch(() => {}))
+    return () => makeRoom.set(undefined)
   }, [session, isRemovable])
   // Before the user's action has a line, the offer would take it.
   const hasReport = useLab((lab) => lab?.report !== undefined, [])
@@ -68,28 +53,17 @@ export function DemoRemoval() {
 }
 
 /** Removes the demo before an Apply, if a dry run can predict its outcome. */
-async function makeWayFor(session: Session, incoming: Incoming): Promise<number | undefined> {
+async function makeWayFor(session: Session, incoming: Incoming): Promise<void> {
   const isUncertain =
     statusOf(session).get().tone === 'silent' || impersonationFlags(session).length > 0
-  return isUncertain || !demoRuns(session) ? undefined : remove(session, incoming)
-}
-
-/** Removes the demo after the user has created a workload in any other way. */
-async function makeWay(session: Session, signal: AbortSignal): Promise<number | undefined> {
-  const { page } = session
-  const { applying } = editorLinkOf(session)
-  const hasOwnApp = () => demoRuns(session) && hasOtherWorkload(session) && !applying.get()[0]
-  await waitFor([applying, ...workloadTables(session)], hasOwnApp, signal)
-  await virtualWait(session, APPLY_MICROS, signal)
-  if (signal.aborted) return undefined
-  leaveWelcome(page)
-  return remove(session)
-}
-
-async function remove(session: Session, incoming?: Incoming): Promise<number | undefined> {
   // A script that uses a real kubectl expects no objects to vanish.
-  if (kubectlBridgeStore(session.page).getState().isActive) return undefined
-  return (await import('./demo-app')).removeUnusedDemo(session, incoming)
+  const hasOwnKubectl = kubectlBridgeStore(session.page).getState().isActive
+  if (isUncertain || hasOwnKubectl || !demoRuns(session)) return
+  const { createsWorkload, objectsOf, removeUnusedDemo } = await import('./demo-app')
+  const objects = objectsOf(incoming)
+  if (!(await createsWorkload(session, objects))) return
+  leaveWelcome(session.page)
+  removalStore(session).setState({ replicas: await removeUnusedDemo(session, objects) })
 }
 
 export const demoRuns = ({ cluster }: Session): boolean => isDemo(cluster.deployments.get(DEMO_KEY))

@@ -17,7 +17,7 @@ export const welcomeStore = pageStore<Settings['welcome']>(
   (store) => store.subscribe((state) => writeSetting('welcome', state)),
 )
 
-/** Begins the guide, and lets the demo make way for the user's first workload. */
+/** Begins the guide, and lets the demo make way for the editor's first workload. */
 export function beginFirstVisit(session: Session): void {
   const { page } = session
   welcomeStore(page).setState({ seen: true, done: [], isDemoRemovable: true })
