@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { Service } from '../../../api/generated/core-v1'
 import { usesSelector } from '../../../api/machinery/service-selector'
-import { keyOf } from '../../../api/object'
+import { type KubeObject, keyOf } from '../../../api/object'
 import { jsonEqual } from '../../../std/json-equal'
 import { diagnosisOf } from '../../kinds/cluster/diagnosis'
 import { lazyKinds } from '../../kinds/cluster/lazy-kinds'
@@ -63,7 +63,7 @@ export function usePredictions(drafts: readonly Draft[]): Predictions {
       // The first visit has no edit, and so needn't load the API's validation.
       const isUntouched =
         isFirstText(own[0].text ?? '') &&
-        !own.some(({ object }) => lastApplied(live.get(idOf(object)) ?? object))
+        own.every(({ object, manifest }) => isAsApplied(manifest!, live.get(idOf(object))))
       const manifests = own.map(({ manifest }) => manifest!)
       const effects = isUntouched
         ? []
@@ -85,6 +85,13 @@ export function usePredictions(drafts: readonly Draft[]): Predictions {
     }
   }, [session, drafts, isApplying])
   return predictions
+}
+
+/** Also true if nothing was applied yet. kubectl records a manifest with empty annotations. */
+function isAsApplied(manifest: KubeObject, live: KubeObject | undefined): boolean {
+  const applied = live && lastApplied(live)
+  const metadata = { annotations: {}, ...manifest.metadata }
+  return !applied || jsonEqual(applied, { ...manifest, metadata })
 }
 
 /** Returns the counts that a Service's or a Job's note has, and its diagnosis lacks. */
