@@ -6,13 +6,22 @@ test.use({ viewport: tallViewport })
 
 test('the terminal @smoke', async ({ page }) => {
   const playground = new Playground(page)
+  let loadTerminal = () => {}
+  const mayLoad = new Promise<void>((resolve) => (loadTerminal = resolve))
+  await page.route('**/terminal-panel-*.js', (route) => mayLoad.then(() => route.continue()))
   await playground.open('/', minimal)
 
   await test.step('runs commands beside the stage', async () => {
     await page.keyboard.press('Backquote')
     const screen = page.getByTestId('terminal-screen')
+    await page.keyboard.type('echo $((6*')
+    await expect(screen).toHaveCount(0)
+    loadTerminal()
+    await page.keyboard.type('7))nd')
     await expect(screen.getByRole('textbox', { name: 'Type a command' })).toBeFocused()
     await expect(screen).toContainText(/Type help for more\.\s*~ \$/)
+    await page.keyboard.press('Enter')
+    await expect(screen).toContainText(/42nd\s*~ \$/)
     // xterm's viewport must be transparent, so that the padding around the text has the screen's
     // color.
     const margin = screen.locator('.xterm-viewport')

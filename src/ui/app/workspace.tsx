@@ -16,6 +16,7 @@ import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
 import { STAGE_HEIGHT_MIN, terminalHeightStore } from '../terminal/terminal-height'
+import { TypeAhead } from '../terminal/type-ahead'
 import {
   type LeftWork,
   leftPanel,
@@ -235,9 +236,12 @@ function Terminal({ isShown, width }: TerminalProps) {
       style={{ width }}
       hidden={!isShown}
     >
-      <Lazy what="The shell" fallback={placeholder}>
-        <TerminalPanel isShown={isShown} isBesideStage={width !== undefined} />
-      </Lazy>
+      <ErrorBoundary what="The shell">
+        {isShown && <TypeAhead />}
+        <Suspense fallback={placeholder}>
+          <TerminalPanel isShown={isShown} isBesideStage={width !== undefined} />
+        </Suspense>
+      </ErrorBoundary>
     </div>
   )
 }

@@ -136,6 +136,11 @@ export class ShellView implements ShellKeyboard {
     this.#takeFirstLine = take
   }
 
+  /** Handles each character as a key that the user has pressed. */
+  typeKeys(text: string): void {
+    for (const key of text.replaceAll('\n', '\r')) this.#handleInput(key)
+  }
+
   get isIdle(): boolean {
     return this.#prompt.isIdle
   }

@@ -16,6 +16,7 @@ import { spoilersStore } from '../session/teaching/spoilers'
 import { notify } from '../session/view/ui-state'
 import { HeightSeparator } from './height-separator'
 import { ShellView } from './shell-view'
+import { typedAheadOf } from './type-ahead'
 import './terminal.css'
 
 function useTabName({ target }: ShellTab): string {
@@ -147,6 +148,8 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
     view.current = opened
     opened.scriptStart.onChange = setHiddenCount
     opened.typeAtPrompt(() => shellStore(session).getState().takeLine(tab.id))
+    opened.typeKeys(typedAheadOf(session).get(tab.id) ?? '')
+    typedAheadOf(session).delete(tab.id)
     shellKeyboardsStore(session).setState({ [tab.id]: opened })
     return () => {
       shellKeyboardsStore(session).setState({ [tab.id]: undefined })
