@@ -56,3 +56,15 @@ export function isDown(entry: Entry | undefined): boolean {
   if (entry.type === 'service') return !entry.isPartial && entry.cause?.type !== 'policyBlocks'
   return entry.counts?.ready === 0 && !entry.object?.kind.endsWith('Job')
 }
+
+/** Like `isDown`, but an outage lasts while the Service waits for its workload's replacements. */
+export function isServiceDown(
+  diagnosis: Diagnosis | undefined,
+  service: KubeObject,
+  wasDown = false,
+): boolean {
+  const entry = entryFor(diagnosis, service)
+  // Pods that keep being killed serve in between.
+  if (entryOf(diagnosis, entry?.via ?? '')?.counts?.ready) return false
+  return isDown(entry) || (wasDown && entry?.state === 'waiting' && entry.via !== undefined)
+}

@@ -3,7 +3,6 @@
 import { serviceSelects } from '../../../api/machinery/service-selector'
 import { keyOf } from '../../../api/object'
 import { anyWorker, slowVisitSeconds } from '../../../lab/commands/commands'
-import { entryOf } from '../../../lab/diagnosis/diagnosis'
 import type { Entrance } from '../../../lab/entrances/entrances'
 import { findEntrances, isOpen, originOf } from '../../../lab/entrances/entrances'
 import { isSideTool } from '../../../lab/entrances/side-tools'
@@ -16,7 +15,7 @@ import { perSession } from '../../session/owners/stores'
 import { type Derived, derive } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
 import { isLessonRun } from '../../session/teaching/lesson-run'
-import { diagnosisOf, entryFor, isDown } from '../cluster/diagnosis'
+import { diagnosisOf, isServiceDown } from '../cluster/diagnosis'
 import { viewsOf } from '../cluster/views'
 import { responseTimeText, slowTimeOf } from './traffic'
 
@@ -66,13 +65,7 @@ export const servicesDownOf = perSession((session) => {
   const diagnosis = diagnosisOf(session)
   return derive<readonly string[] | undefined>([diagnosis, services], (before) => {
     const down = services.all().filter((service) => {
-      const entry = entryFor(diagnosis.get(), service)
-      // A replacement that is only on its way serves no request yet.
-      const isStillDown =
-        before?.includes(keyOf(service)) && entry?.state === 'waiting' && entry.via
-      if (!isDown(entry) && !isStillDown) return false
-      // Pods that keep being killed serve in between.
-      if (entryOf(diagnosis.get(), entry?.via ?? '')?.counts?.ready) return false
+      if (!isServiceDown(diagnosis.get(), service, before?.includes(keyOf(service)))) return false
       const pod = pods.all().find(({ metadata }) => serviceSelects(service, metadata))
       const images = pod?.spec.containers.map(({ image = '' }) => image) ?? []
       return !isSideTool(service.metadata.name, images)

@@ -30,6 +30,7 @@ import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { spoilersStore } from '../../session/teaching/spoilers'
 import { openDialog } from '../../session/view/ui-state'
 import { offersWhatIf } from '../../session/work/what-if'
+import { MoveButton, useIsAddressGone } from './move-button'
 import { RateSlider } from './rate-slider'
 
 const VisitorsNote = lazyComponent(() => import('../calls/visitors-note'))
@@ -48,6 +49,7 @@ export function VisitorsCard() {
   const [preview, setPreview] = useState<number>()
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
+  const isGone = useIsAddressGone(stream)
   if (!visit) return null
   // Whether the front door works shows in the visits themselves, a moment later.
   const isAhead =
@@ -102,10 +104,13 @@ export function VisitorsCard() {
           <ChevronDown size={13} aria-hidden />
         </MenuButton>
         <RateSlider perSecond={perSecond} onPreview={setPreview} />
-        <span className="visitors-share">{summary?.share ?? 'No requests'}</span>
+        <span className="visitors-share">
+          {isGone ? 'Address gone' : (summary?.share ?? 'No requests')}
+        </span>
         <span className="visitors-detail">{summary?.detail}</span>
+        {stream && isGone && <MoveButton stream={stream} />}
         <Suspense>
-          {stream && (session.spec.calls || down) && (
+          {stream && !isGone && (session.spec.calls || down) && (
             <VisitorsNote
               key={down?.join()}
               stream={stream.name}

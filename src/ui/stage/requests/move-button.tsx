@@ -1,0 +1,41 @@
+import type { TrafficState } from '../../../lab/state'
+import { openEntrances, startVisitors, targetOf } from '../../commands/visitors'
+import { goneAddressesOf } from '../../kinds/traffic/gone-addresses'
+import { addressText, visitSummary } from '../../kinds/traffic/visitors'
+import { useSession } from '../../session/owners/contexts'
+import { useValue } from '../../session/sources/hooks'
+import { isLessonRun } from '../../session/teaching/lesson-run'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
+
+/** Whether visits fail at an address that is gone. False in a lesson, whose goal may be to restore it. */
+export function useIsAddressGone(stream: TrafficState | undefined): boolean {
+  const session = useSession()
+  const gone = useValue(goneAddressesOf(session))
+  const isHidden = spoilersStore.use(hidesExplanations) || isLessonRun(session)
+  if (!stream || isHidden || gone[stream.url] === undefined) return false
+  // A node's rules outlive their Service while kube-proxy is stopped.
+  return ['failing', 'rejected'].includes(visitSummary(stream).state)
+}
+
+/** Offers the new address of the visitors' entrance, or else that of the app's front door. */
+export function MoveButton({ stream: { name, url } }: { readonly stream: TrafficState }) {
+  const session = useSession()
+  const owner = useValue(goneAddressesOf(session))[url]
+  const entrances = openEntrances(session)
+  const entrance = entrances.find(({ id }) => id === owner) ?? entrances[0]
+  if (!entrance) return null
+  const target = targetOf(session, entrance)
+  return (
+    <button
+      type="button"
+      className="visitors-note visitors-move"
+      title={`Send the visitors to ${entrance.id} at ${target.url}`}
+      onClick={() => void startVisitors(session, { name, ...target })}
+    >
+      Move to{' '}
+      <span className="truncate" dir="rtl">
+        <bdi>{addressText(target.url).replace(/\/$/, '')}</bdi>
+      </span>
+    </button>
+  )
+}
