@@ -23,6 +23,8 @@ interface ControlPlane extends TopRow {
 
 /** The extra gap below the masters while the network is split. */
 export const SPLIT_GAP = 26
+/** The extra gap above several rows of masters, for the votes of the upper side. */
+const SPLIT_GAP_ABOVE = 10
 const ETCD_WIDTH_MIN = 104
 /** The height that a narrow etcd machine adds for its component. */
 const ETCD_SECOND_LINE = 24
@@ -58,8 +60,9 @@ export function placeControlPlane(
   if (curtain) bottom = curtain.y + curtain.height
   const masterWidth = widthAt(masterColumns)
   const masterHead = head + masterRows(masterWidth / m).length * componentRow + padding / 2
+  const votesGap = input.isSplit && masters.length > masterColumns ? SPLIT_GAP_ABOVE : 0
   placeGrid(masters, masterColumns, {
-    y: bottom + (bottom > top.bottom ? GAP : wireRow) * m,
+    y: bottom + (votesGap + (bottom > top.bottom ? GAP : wireRow)) * m,
     width: masterWidth,
     height: (masterHead + input.masterLines * MASTER_LINE) * m,
   })

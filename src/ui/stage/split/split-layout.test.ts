@@ -74,3 +74,14 @@ it('tags the cards whose position does not show their side', () => {
   ])
   expect(parts).toHaveLength(1)
 })
+
+it("puts the left side's votes at its own masters if the last row has none of them", () => {
+  const masters = names('master', 5)
+  const at = (count: number) =>
+    place([masters.slice(0, count), masters.slice(count)], { masters: 5, width: 980 })
+  const { layout, leftRow } = at(2)
+  const { x, y } = layout.machines.get('master-1')!
+  expect(leftRow).toMatchObject({ x, y })
+  expect(x + leftRow!.width).toBeLessThan(layout.machines.get('master-3')!.x)
+  expect(at(4).leftRow).toBeUndefined()
+})

@@ -40,6 +40,8 @@ export interface SplitLayout {
   readonly tags: readonly { readonly id: string; readonly rect: Rect; readonly text: string }[]
   /** Where the line crosses the gap that holds the votes and the Heal button. */
   readonly anchor: Point
+  /** The left side's first row of etcd members. Undefined if one of them is right above that gap. */
+  readonly leftRow: Rect | undefined
 }
 
 interface Card {
@@ -82,7 +84,12 @@ export function layOutSplit(
   const above = votesRow?.[0]?.rect ?? layout.curtain ?? { y: 0, height: 0 }
   const neutral = rows.filter(isDivided).flatMap((row) => row.filter(({ side }) => side === 0))
   const topRow = cardsOf([...model.clients, ...model.balancers]).filter(({ side }) => side !== 0)
+  const isLeft = ({ side }: Card) => side < 0
+  const [members = []] = rowsOf(cardsOf(model.etcd[0] ? model.etcd : model.masters).filter(isLeft))
+  const [first, last] = [members[0]?.rect, members.at(-1)?.rect]
+  const isApart = first && last && !votesRow?.some(isLeft)
   return {
+    leftRow: isApart ? { ...first, width: last.x + last.width - first.x } : undefined,
     parts: parts.filter((part) => part.length > 0),
     tags: [...topRow, ...neutral].map(({ id, rect, side }) => {
       return { id, rect, text: side === 0 ? 'both sides' : side < 0 ? 'left side' : 'right side' }

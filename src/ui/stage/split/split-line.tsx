@@ -21,7 +21,7 @@ export function SplitLine() {
   }, [])
   const placed = useMemo(() => split && layOutSplit(layout, model, split), [layout, model, split])
   if (!split || !placed) return null
-  const { parts, tags, anchor } = placed
+  const { parts, tags, anchor, leftRow } = placed
   const [left, right] = model.masters.length > 0 ? (votes ?? []) : []
   const barStyle = {
     left: MARGIN,
@@ -41,12 +41,20 @@ export function SplitLine() {
           {text}
         </span>
       ))}
+      {leftRow && (
+        <div
+          className="split-above"
+          style={{ left: leftRow.x, top: leftRow.y, width: leftRow.width }}
+        >
+          <Votes side="Left" votes={left} />
+        </div>
+      )}
       <section
         className="split-bar"
         style={barStyle}
         aria-label={`Network split: ${splitText(split)}`}
       >
-        <Votes side="Left" votes={left} />
+        {!leftRow && <Votes side="Left" votes={left} />}
         <Button
           className="split-heal nopan"
           aria-label="Heal the network"
