@@ -109,7 +109,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     await page.getByTestId('leave-presenter').click()
   })
 
-  await test.step("a machine's long name takes the room of its zone", async () => {
+  await test.step("a machine's zone is visible despite its long name", async () => {
     await page.setViewportSize({ width: 1280, height: 720 })
     await choose(page, 'cluster-chip', 'new-cluster')
     await page.getByRole('button', { name: 'More presets' }).click()
@@ -117,8 +117,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     await page.getByRole('button', { name: 'Start cluster' }).click()
     await playground.expectNodesReady(3)
     const zone = page.locator('[data-name^="gke-"]').getByText('zone europe').first()
-    await expect(zone).toBeAttached()
-    await expect(zone).not.toBeInViewport()
+    await expect(zone).toBeInViewport({ ratio: 1 })
   })
 })
 

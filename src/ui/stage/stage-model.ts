@@ -11,6 +11,7 @@ import { lazyStorage } from '../kinds/cluster/lazy-storage'
 import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
 import { gapOf } from '../kinds/cluster/visibility'
 import type { ComponentId } from '../kinds/machine/component-catalog'
+import { orphanNodesOf } from '../kinds/machine/orphan-nodes'
 import { byAge } from '../kinds/objects/by-age'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import type { Disk } from '../kinds/storage/disks'
@@ -129,10 +130,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   const focus = focusOf(session)
   const visible = (object: KubeObject) =>
     isInFocus(focus.get(), object) ?? (showSystem || !isSystemObject(object))
-  const machines = derive<MachinesModel>([lab], (before) => {
-    const all = lab.get()?.machines ?? []
-    return before && !lab.get()?.isInferred && sameMachines(before, all) ? before : machinesOf(all)
-  })
+  const machines = machinesSource(session)
   const services = derive<readonly string[]>([cluster.services, focus], () =>
     cluster.services
       .all()
@@ -302,11 +300,27 @@ function workerFaults(session: Session): Derived<boolean> {
   return derive([lab, cluster.nodes], () => lab.get()?.machines.some(hasFault) ?? false)
 }
 
+type CardMachine = Pick<MachineState, 'id' | 'role' | 'zone' | 'runsWorkloads'>
+
+/** A Node without a machine keeps its worker's card. */
+function machinesSource(session: Session): Derived<MachinesModel> {
+  const { lab, cluster } = session
+  const orphans = orphanNodesOf(session)
+  const asWorker = (id: string): CardMachine => {
+    const labels = cluster.nodes.get(id)?.metadata.labels
+    return { id, role: 'worker', zone: labels?.['topology.kubernetes.io/zone'] }
+  }
+  return derive([lab, orphans], (before) => {
+    const all = [...(lab.get()?.machines ?? []), ...orphans.get().map(asWorker)]
+    return before && !lab.get()?.isInferred && sameMachines(before, all) ? before : machinesOf(all)
+  })
+}
+
 /** A master that runs workloads needs a worker's card, which has room for many pods. */
-const cardRoleOf = ({ role, runsWorkloads }: MachineState): MachineRole =>
+const cardRoleOf = ({ role, runsWorkloads }: CardMachine): MachineRole =>
   runsWorkloads ? 'worker' : role
 
-function machinesOf(machines: readonly MachineState[]): MachinesModel {
+function machinesOf(machines: readonly CardMachine[]): MachinesModel {
   const ids = (role: MachineRole) =>
     machines
       .filter((m) => cardRoleOf(m) === role)
@@ -330,7 +344,7 @@ function machinesOf(machines: readonly MachineState[]): MachinesModel {
  */
 function sameMachines(
   { balancers, masters, etcd, workers }: MachinesModel,
-  machines: readonly MachineState[],
+  machines: readonly CardMachine[],
 ): boolean {
   const previousIds = new Set([...balancers, ...masters, ...etcd, ...workers])
   const current = machines.filter((m) => m.role !== 'client')

@@ -59,16 +59,14 @@ function zoneAction(session: Session, zone: string, target: Target): ObjectActio
   }
 }
 
-/** The action for a machine's zone. Offered only if it would affect other machines too. */
+/** The action for a machine's zone. Empty for a machine that has none, or that the provider runs. */
 export function machineZoneActions(
   session: Session,
   { id, zone, power }: MachineState,
 ): ObjectAction[] {
   const target = power === 'off' ? 'on' : 'off'
   const machines = machinesToPower(session, zone ?? '', target)
-  return zone && machines.length > 1 && machines.includes(id)
-    ? [zoneAction(session, zone, target)]
-    : []
+  return zone && machines.includes(id) ? [zoneAction(session, zone, target)] : []
 }
 
 /** The page actions for each zone: Power off if a machine is on, and Power on if one is off. */

@@ -2,16 +2,19 @@
 
 import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'
+import { orphanNodesOf } from '../machine/orphan-nodes'
 import type { PodView } from './state'
 
-/** The machines that run no containers, because they are off or still booting. */
-export const offMachinesOf = perSession(({ lab }) =>
-  derive([lab], () =>
+/** The machines that run no containers, because they are off, still booting or removed. */
+export const offMachinesOf = perSession((session) => {
+  const [{ lab }, orphans] = [session, orphanNodesOf(session)]
+  return derive([lab, orphans], () =>
     (lab.get()?.machines ?? [])
       .filter(({ power }) => power === 'off' || power === 'booting')
-      .map(({ id }) => id),
-  ),
-)
+      .map(({ id }) => id)
+      .concat(orphans.get()),
+  )
+})
 
 /** The API's terms for the states that the page names in its own words. */
 const API_WORDS: { readonly [word: string]: string } = {

@@ -8,6 +8,7 @@ import { useGap } from '../../kinds/cluster/visibility'
 import { type Pressure, pressureOf } from '../../kinds/load/pressure'
 import { cpuText, memoryText } from '../../kinds/machine/capacity'
 import { nodeComponentStatus } from '../../kinds/machine/components'
+import { isLongName } from '../../kinds/machine/names'
 import { nodeMarks } from '../../kinds/machine/node-marks'
 import { isFaultless } from '../../kinds/machine/state'
 import {
@@ -33,6 +34,7 @@ import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
 import { MachineHead } from './machine-head'
 import { OffBadge } from './off-badge'
+import { OrphanNodeCard } from './orphan-node-card'
 
 /**
  * The card of a worker. Shows the Node's status, the machine's actual state, its kubelet, runtime
@@ -40,7 +42,7 @@ import { OffBadge } from './off-badge'
  */
 export const WorkerCard = memo(function WorkerCard({ id, detail }: Props) {
   const facts = useMachine(id)
-  return facts ? <WorkerCardContent facts={facts} detail={detail} /> : null
+  return facts ? <WorkerCardContent facts={facts} detail={detail} /> : <OrphanNodeCard id={id} />
 })
 
 interface Props {
@@ -90,6 +92,11 @@ function WorkerCardContent({ facts, detail }: CardProps) {
         ? DisagreementBadge
         : PowerBadge
   const isOn = isFaultless(view) && (view.physical === 'on' || view.ready === 'True')
+  const hasZone =
+    detail <= 1 && tier?.traitLines !== 0 && !layout.lanes[0] && !(layout.rows && hasSlimWorkers)
+  const zone = hasZone && machine.zone && `zone ${machine.zone}`
+  // A provider's names fill the band.
+  const isZoneAbove = isLongName(name) || isLongName(zone || '')
   return (
     <StageGroup
       subject={{ kind: 'machine', key: machine.id }}
@@ -108,6 +115,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
       <div className="machine-alerts fitting">
         <HeartbeatLabel facts={facts} />
         {!isOn && !hasSlimWorkers && <MachineTimer id={machine.id} view={view} />}
+        {zone && isZoneAbove && <span className="chip tone-grey">{zone}</span>}
       </div>
       <MachineHead machine={machine}>
         <b
@@ -131,16 +139,8 @@ function WorkerCardContent({ facts, detail }: CardProps) {
           ))}
         {isPlain && (xray || !tier || tier.marked.includes(machine.id)) && badge}
         {tier?.hasPods && <OtherPods id={machine.id} />}
-        {detail > 1 ? (
-          <Facts facts={facts} detail={detail} />
-        ) : (
-          machine.zone &&
-          tier?.traitLines !== 0 &&
-          layout.lanes.length === 0 &&
-          !(layout.rows && hasSlimWorkers) && (
-            <span className="ml-auto text-xs text-muted">zone {machine.zone}</span>
-          )
-        )}
+        {detail > 1 && <Facts facts={facts} detail={detail} />}
+        {zone && !isZoneAbove && <span className="ml-auto text-xs text-muted">{zone}</span>}
       </MachineHead>
       <MachineTraits facts={facts} />
       <div className="components">

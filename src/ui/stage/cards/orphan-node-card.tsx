@@ -1,0 +1,34 @@
+import { shortMachineName } from '../../kinds/machine/names'
+import { readyStatusOf } from '../../kinds/machine/state'
+import { useSession } from '../../session/owners/contexts'
+import { useObject } from '../../session/sources/hooks'
+import { StageGroup } from '../stage-item'
+
+/** The outline of a worker of which only the Node is left. It holds the pods that are bound to it. */
+export function OrphanNodeCard({ id }: { readonly id: string }) {
+  const node = useObject(useSession().cluster.nodes, id)
+  if (!node) return null
+  const status = readyStatusOf(node) === 'True' ? 'Ready' : 'NotReady'
+  const sentence = `Node ${id} has no machine, and is ${status}. It stays until it is deleted.`
+  return (
+    <StageGroup
+      subject={{ kind: 'machine', key: id }}
+      aria-label={sentence}
+      title={sentence}
+      data-testid="orphan-node"
+      data-object={`Node/${id}`}
+      data-physical="none"
+      className="machine-card"
+    >
+      <div className="machine-alerts fitting">
+        <span className="chip tone-red">No machine</span>
+      </div>
+      <div className="machine-head fitting text-muted">
+        <b className="machine-name">
+          <bdi>{shortMachineName(id)}</bdi>
+        </b>
+        <span className="text-xs">API says {status}</span>
+      </div>
+    </StageGroup>
+  )
+}
