@@ -3,9 +3,13 @@ import type { RequestCount } from '../../../lab/traffic/requests'
 import type { GraphEdge } from '../../kinds/graph/graph'
 
 /** A failure begins at a workload that is `down`, and spreads to those that are `suffering`. */
-export type Trouble = 'down' | 'suffering'
+export type Trouble = 'down' | 'suffering' | 'unresolved'
 
-export const TROUBLE_WORDS = { down: 'Down', suffering: 'Its calls fail' }
+export const TROUBLE_WORDS = {
+  down: 'Down',
+  suffering: 'Its calls fail',
+  unresolved: 'Name lookup failed',
+}
 
 /** Returns the ids of the edges that are required calls. */
 export function requiredCalls(edges: readonly GraphEdge[]): ReadonlySet<string> {
@@ -29,4 +33,20 @@ export function sufferingIn(
     if (caller && required.has(`${caller} Service ${route.service}`)) suffering.add(caller)
   }
   return [...suffering].sort()
+}
+
+/**
+ * Returns the ids of the workloads that couldn't resolve a name, just now or in their latest call.
+ * A name that is no Service's has no wire that could show this.
+ */
+export function unresolvedIn(
+  counts: readonly RequestCount[],
+  workloadOfPod: (key: string) => string | undefined,
+): readonly string[] {
+  return counts.flatMap(({ route: { caller, service }, outcome, recent, lastAt }) => {
+    if (outcome !== 'no name' || service || !caller.startsWith('pod/')) return []
+    const isOutdated =
+      recent === 0 && counts.some((one) => one.route.caller === caller && one.lastAt > lastAt)
+    return isOutdated ? [] : (workloadOfPod(caller.slice('pod/'.length)) ?? [])
+  })
 }

@@ -15,15 +15,18 @@ import { useValue } from '../../session/sources/hooks'
 import { requestCounts } from '../requests/flow-context'
 import type { ObjectCard } from './app-map'
 import { useLiveObject } from './card-parts'
-import { requiredCalls, sufferingIn, TROUBLE_WORDS, type Trouble } from './trouble'
+import { requiredCalls, sufferingIn, TROUBLE_WORDS, type Trouble, unresolvedIn } from './trouble'
 
 const NO_ROWS: readonly WorkloadRow[] = []
 
-const sufferingOf = perSession((session) => {
+const failedCallsOf = perSession((session) => {
   const { declared, workloadOfPod } = graphOf(session)
   const counts = requestCounts(session)
   const required = deriveAsIs([declared], () => requiredCalls(declared.get().edges))
-  return derive([counts, required], () => sufferingIn(counts.get(), required.get(), workloadOfPod))
+  return derive([counts, required], () => ({
+    suffering: sufferingIn(counts.get(), required.get(), workloadOfPod),
+    unresolved: unresolvedIn(counts.get(), workloadOfPod),
+  }))
 })
 
 /** Returns what a workload's card shows. `object` is undefined unless it is in the cluster. */
@@ -36,10 +39,10 @@ export function useWorkload({ id, node, title, problem }: ObjectCard) {
     useMemo(() => {
       const { pods } = session.cluster
       const off = offMachinesOf(session)
-      const suffering = sufferingOf(session)
+      const failedCalls = failedCallsOf(session)
       const diagnosis = diagnosisOf(session)
       const { nodeReady } = viewsOf(session)
-      return derive([pods, off, nodeReady, suffering, diagnosis], () => {
+      return derive([pods, off, nodeReady, failedCalls, diagnosis], () => {
         if (!object) return undefined
         const views = rows
           .flatMap((row) => row.pods.flatMap((key) => pods.get(key) ?? []))
@@ -52,9 +55,12 @@ export function useWorkload({ id, node, title, problem }: ObjectCard) {
         const epochMs = session.lab.get()?.epochMs ?? 0
         const entry = entryFor(diagnosis.get(), object)
         const facts = { entry, podCount: views.length, epochMs, nodeReady: nodeReady.get() }
-        const trouble: Trouble | false = isDown(entry)
-          ? 'down'
-          : suffering.get().includes(id) && 'suffering'
+        const { suffering, unresolved } = failedCalls.get()
+        const trouble: Trouble | false =
+          (isDown(entry) && 'down') ||
+          (suffering.includes(id) && 'suffering') ||
+          // Without an entry, the page hides causes.
+          (entry !== undefined && unresolved.includes(id) && 'unresolved')
         return {
           state: workloadState(object, facts),
           trouble: trouble || undefined,

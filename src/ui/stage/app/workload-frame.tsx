@@ -11,6 +11,7 @@ import { TROUBLE_WORDS, type Trouble } from './trouble'
 const TROUBLES = {
   down: { Icon: CircleX, title: 'No pod of this workload can serve requests.' },
   suffering: { Icon: TriangleAlert, title: 'A required call of this workload fails.' },
+  unresolved: { Icon: TriangleAlert, title: 'DNS returned no address for a name that it called.' },
 }
 
 interface Props {

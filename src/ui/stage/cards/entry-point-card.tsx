@@ -1,6 +1,10 @@
 import './service.css'
+import { CircleX } from 'lucide-react'
 import { memo, useMemo } from 'react'
 import { splitKey } from '../../../api/object'
+import { entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
+import type { EntryPoint } from '../../../lab/entrances/entry-points'
+import { diagnosisOf, stuckText } from '../../kinds/cluster/diagnosis'
 import { viewsOf } from '../../kinds/cluster/views'
 import { KindIcon } from '../../marks/kind-icon'
 import { subjectOfPath } from '../../session/objects/object-path'
@@ -10,7 +14,7 @@ import { useValue } from '../../session/sources/hooks'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
 
-/** The card of an Ingress or Gateway. Shows its first host, or that it has no address yet. */
+/** The card of an Ingress or Gateway. Shows its first host, or why its requests fail. */
 export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly path: string }) {
   const views = viewsOf(useSession())
   const isDetailed = useZoomLevel() === 'detail'
@@ -19,16 +23,18 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
     [views, path],
   )
   const entryPoint = useValue(source)
+  const problem = useProblem(entryPoint)
   if (!entryPoint) return null
   const { kind, namespace, name, address, backends } = entryPoint
   const host = entryPoint.urls[0]?.split('/')[0] ?? address
   const backendNames =
     backends.map(({ service }) => splitKey(service).name).join(', ') || 'no Service'
+  const note = problem ? `, ${problem}` : ''
   return (
     <StageItem
       subject={subjectOfPath(path)}
-      aria-description={`${kind} ${name}, ${address || 'no address'}, leads to ${backendNames}`}
-      title={`${kind} ${namespace}/${name}: ${address || 'no address'} → ${backendNames}`}
+      aria-description={`${kind} ${name}, ${address || 'no address'}, leads to ${backendNames}${note}`}
+      title={`${kind} ${namespace}/${name}: ${address || 'no address'} → ${backendNames}${note}`}
       data-testid="gate"
       data-kind={kind}
       data-object={`${kind}/${name}`}
@@ -36,7 +42,7 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
       data-state={address ? 'open' : 'closed'}
       className="service-pill entry-point-pill"
     >
-      <KindIcon kind={kind} />
+      {problem ? <CircleX size={15} aria-hidden className="text-red" /> : <KindIcon kind={kind} />}
       {isDetailed ? (
         <div className="service-detail">
           <div className="truncate">
@@ -51,11 +57,31 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
           <span>
             {kind} <b>{name}</b>
           </span>{' '}
-          <span className={`pill-note ${address ? 'text-muted' : 'text-amber'}`}>
-            {address ? host : 'no address'}
-          </span>
+          {problem ? (
+            <span className="pill-note pill-problem">{problem}</span>
+          ) : (
+            <span className={`pill-note ${address ? 'text-muted' : 'text-amber'}`}>
+              {address ? host : 'no address'}
+            </span>
+          )}
         </span>
       )}
     </StageItem>
   )
 })
+
+/** A few words on why one of its routes is stuck. Undefined if none is, or if it has no address. */
+function useProblem(entryPoint: EntryPoint | undefined): string | undefined {
+  const diagnosis = diagnosisOf(useSession())
+  const source = useMemo(() => {
+    const textOf = (owner: string) => {
+      const [kind = '', key = ''] = owner.split(' ')
+      const entry = entryOf(diagnosis.get(), objectId({ kind, ...splitKey(key) }))
+      // An inherited cause is on the card where it begins.
+      return entry?.via ? undefined : stuckText(entry)
+    }
+    const owners = entryPoint?.address ? entryPoint.ruleOwners : []
+    return deriveAsIs([diagnosis], () => owners.map(textOf).find(Boolean))
+  }, [diagnosis, entryPoint])
+  return useValue(source)
+}

@@ -8,13 +8,18 @@ import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teac
 import { connectionTestStore } from '../../session/work/connection-test'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { type Flows, legPath, sumFlows } from './flows'
+import { legLocatorOf } from './link-timeouts'
 
 const NO_COUNTS: readonly RequestCount[] = []
 
 /** The engine's request counts, as a source that ignores the rest of the lab state. */
-export const requestCounts = perSession(({ lab }) =>
-  deriveAsIs([lab], () => lab.get()?.requests ?? NO_COUNTS),
-)
+export const requestCounts = perSession((session) => {
+  const [{ lab }, locator] = [session, legLocatorOf(session)]
+  const counts = deriveAsIs([lab], () => lab.get()?.requests ?? NO_COUNTS)
+  return deriveAsIs([counts, locator], (): readonly RequestCount[] =>
+    counts.get().map(locator.get()),
+  )
+})
 
 const slowStreams = perSession(({ lab }) =>
   derive([lab], () => lab.get()?.traffic?.flatMap(({ name, waiting }) => (waiting ? name : []))),

@@ -13,6 +13,11 @@ export interface RequestFailure {
   readonly outcome?: RequestOutcome
 }
 
+export interface LocatedLeg extends RequestResult {
+  /** True if the leg timed out on the links of its caller's machine. */
+  readonly failsAtCaller?: boolean
+}
+
 /** A leg of a request as the stage draws it. */
 export interface LegPath {
   readonly edges: readonly string[]
@@ -55,7 +60,7 @@ export const UNANSWERED: readonly unknown[] = ['timeout', 'refused', 'no endpoin
 
 /** Maps a leg to its edges. With `hidesCause`, all kinds of failure are drawn the same. */
 export function legPath(
-  { route, outcome, direction }: RequestResult,
+  { route, outcome, direction, failsAtCaller }: LocatedLeg,
   { edgesOf }: Pick<SurfaceGeometry, 'edgesOf'>,
   hidesCause: boolean,
 ): LegPath {
@@ -65,7 +70,7 @@ export function legPath(
   if (hidesCause) return { edges, failure: { word: 'failed', at: 'end' } }
   const phrase = direction && `${word} by NetworkPolicy`
   // An egress policy drops the packet as it leaves the caller.
-  if (direction === 'egress')
+  if (direction === 'egress' || failsAtCaller)
     return { edges: edges.slice(0, 1), failure: { word, phrase, outcome, at: 'start' } }
   return { edges, failure: { word, phrase, outcome, at: outcome === 'denied' ? 'fence' : 'end' } }
 }

@@ -13,6 +13,7 @@ import { prefersReducedMotion } from '../surface/reduced-motion'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { Dots, TRAVEL_MS } from './dots'
 import { failurePlace, legPath } from './flows'
+import { legLocatorOf } from './link-timeouts'
 
 const RADIUS = 3.75
 const CROWDED_RADIUS = 2.5
@@ -41,6 +42,7 @@ interface Stretch {
 /** Draws a sample of the requests as dots on their wires. It must render again when the edges change. */
 export function RequestDots({ geometry, covered }: Props) {
   const { lab } = useSession()
+  const locator = legLocatorOf(useSession())
   const scene = {
     geometry,
     palette: usePalette(),
@@ -49,7 +51,7 @@ export function RequestDots({ geometry, covered }: Props) {
   /** The path of each dot's leg. Saves a tenth of the main thread's time in the benchmark `shop`. */
   const pathCache = new WeakMap<RequestResult, readonly Stretch[]>()
   const pathOf = (leg: RequestResult) => {
-    if (!pathCache.has(leg)) pathCache.set(leg, stretchesOf(leg, scene))
+    if (!pathCache.has(leg)) pathCache.set(leg, stretchesOf(locator.get()(leg), scene))
     return pathCache.get(leg)!
   }
   const dots = useDots((leg) => pathOf(leg).length > 0)

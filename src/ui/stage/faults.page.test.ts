@@ -1,0 +1,94 @@
+// The stage marks a failure where it begins.
+import { expect, it } from 'vitest'
+import { demoManifest } from '../../lessons/demo/manifest'
+import { renderPage, type TestPage } from '../../testing/page/page'
+
+async function type(page: TestPage, line: string, wait = '12s'): Promise<void> {
+  await page.command({ type: 'typeLine', session: 'test', line })
+  await page.advance(wait)
+}
+
+async function openVisitedApp(): Promise<TestPage> {
+  const page = await renderPage({ spec: { masters: 1 } })
+  await page.apply(demoManifest)
+  await page.advance('30s')
+  await page.click('visitors-toggle')
+  return page
+}
+
+it('offers to move visitors whose node port, name or host is gone', async () => {
+  const page = await openVisitedApp()
+  const expectMove = async (address: string) => {
+    expect(page.text('visitors')).toContain('Address gone')
+    await page.click(page.role('button', `Move to ${address}`))
+    await page.advance('3s')
+    expect(page.text('visitors')).toContain('All succeed')
+    expect(page.session.lab.get()?.traffic).toHaveLength(1)
+  }
+  await type(page, 'kubectl delete service welcome')
+  expect(page.text('visitors')).toMatch(/Address gone.*Stop/)
+  expect(page.roles('button', /^Move to/)).toEqual([])
+  await type(page, 'kubectl create configmap other', '40s')
+  expect(page.text('result')).toContain(page.session.lab.get()?.report?.text)
+  await type(page, 'kubectl expose deployment welcome')
+  await expectMove('welcome.default')
+
+  await type(page, 'kubectl delete service welcome; kubectl expose deployment welcome --name=shop')
+  await type(page, 'kubectl create ingress shop --rule="a.example.com/*=shop:80"')
+  await expectMove('a.example.com')
+  await type(
+    page,
+    'kubectl get ingress shop -o yaml | sed s/a.example/b.example/ | kubectl replace -f -',
+  )
+  await expectMove('b.example.com')
+  await type(page, 'kubectl scale deployment welcome --replicas=0')
+  expect(page.text('visitors')).toContain('0% succeed')
+})
+
+it("marks no pod on a healthy worker for another worker's slow links", async () => {
+  const page = await openVisitedApp()
+  const loop = 'while true; do wget -T 1 -qO- $WELCOME_SERVICE_HOST; sleep 0.2; done'
+  const onWorker = `--overrides='{"spec":{"nodeName":"worker-2"}}'`
+  await type(page, `kubectl run client --image=busybox ${onWorker} -- sh -c '${loop}'`)
+  await type(page, 'lab slowLinks worker-2 --latency 800ms --loss-permille 300', '25s')
+  const healthy = page.pods({ node: /[13]$/ }).map(({ dataset }) => `default/${dataset.name}`)
+  const callers = page.session.lab
+    .get()!
+    .requests!.filter(({ outcome, route }) => outcome === 'timeout' && healthy.includes(route.pod!))
+    .map(({ route }) => route.caller)
+  expect(new Set(callers)).toEqual(new Set(['internet', 'pod/default/client']))
+  const edges = page.all('failure-mark').map(({ dataset }) => dataset.edge)
+  expect(edges).toContain('visitors>machine:worker-2')
+  expect(edges).toContain('pod:default/client>default/welcome')
+  for (const pod of healthy) expect(edges.join()).not.toContain(pod)
+})
+
+it('marks an Ingress with a wrong port, and a pod whose lookup failed', async () => {
+  const page = await openVisitedApp()
+  await type(page, 'kubectl create ingress shop --rule="shop.example.com/*=welcome:8080"')
+  expect(page.within('gate').select('.pill-problem').textContent).toContain('8080')
+  await type(page, 'kubectl run client --image=curlimages/curl --command -- sleep 600')
+  await page.press('a', page.get('gate'))
+  await type(page, 'kubectl exec client -- curl missing')
+  expect(page.text('graph')).toContain('Name lookup failed')
+  await type(page, 'kubectl exec client -- curl welcome')
+  expect(page.text('graph')).not.toContain('Name lookup failed')
+})
+
+it("draws a removed worker's Node and its pod until the Node is deleted", async () => {
+  const page = await openVisitedApp()
+  await type(page, 'lab removeWorker worker-3', '1m')
+  expect(page.text('orphan-node')).toMatch(/No machine.*worker-3.*NotReady/)
+  expect(page.pods({ node: 'worker-3' }).map(({ dataset }) => dataset.look)).toEqual(['off'])
+  await page.act(page.get('orphan-node'), 'Delete Node object')
+  await page.until(() => expect(page.has('orphan-node')).toBe(false))
+})
+
+it('names the zone of a managed worker that is alone in it, and offers its outage', async () => {
+  const zones = ['us-central1-a', 'us-central1-b', 'us-central1-c']
+  const page = await renderPage({ spec: { provider: 'cloud', hosted: true, masters: 1, zones } })
+  const [worker] = page.all('machine', { role: 'worker' })
+  expect(worker?.querySelector('.machine-alerts')?.textContent).toBe('zone us-central1-a')
+  await page.act(worker!, 'Power off zone us-central1-a')
+  expect(worker?.dataset.power).toBe('off')
+})

@@ -1,0 +1,44 @@
+// Moves a timeout from its destination to the machine whose network is slow or cut off.
+import { recentSeconds } from '../../../lab/state'
+import type { RequestResult } from '../../../lab/traffic/requests'
+import { SECOND } from '../../base/time'
+import { reachOf, slowLinkOf } from '../../kinds/machine/reach'
+import { offMachinesOf } from '../../kinds/pod/off'
+import { perSession } from '../../session/owners/stores'
+import { derive, deriveAsIs } from '../../session/sources/derive'
+import { hidesMachineFaults, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
+import type { LocatedLeg } from './flows'
+
+/** After a repair, requests still time out, and then count as recent. */
+const AFTERMATH = 2 * recentSeconds * SECOND
+
+/** A function that cuts a leg short if it timed out on the links of the machine where it began. */
+export const legLocatorOf = perSession((session) => {
+  const { lab, cluster, page } = session
+  const lastFaultAt = new Map<string, number>()
+  const faulty = derive([lab, spoilersStore(page)], () => {
+    const { machines = [], time = 0 } = lab.get() ?? {}
+    for (const one of machines) {
+      if (slowLinkOf(one, machines) || reachOf(one, machines).kind === 'nobody')
+        lastFaultAt.set(one.id, time)
+    }
+    for (const [id, at] of lastFaultAt) if (time - at > AFTERMATH) lastFaultAt.delete(id)
+    return hidesMachineFaults(spoilersOf(page)) ? [] : [...lastFaultAt.keys()]
+  })
+  const off = offMachinesOf(session)
+  const nodeOf = (pod: string) => cluster.pods.get(pod)?.spec.nodeName ?? ''
+  return deriveAsIs(
+    [faulty, off],
+    () =>
+      <Leg extends RequestResult>(leg: Leg): Leg & LocatedLeg => {
+        const { pod, ...route } = leg.route
+        if (leg.outcome !== 'timeout' || !pod) return leg
+        const { entry, caller } = route
+        const source =
+          entry ?? (caller.startsWith('pod/') ? nodeOf(caller.slice('pod/'.length)) : caller)
+        const isTargetFaulty = [...faulty.get(), ...off.get()].includes(nodeOf(pod))
+        if (isTargetFaulty || !faulty.get().includes(source)) return leg
+        return entry ? { ...leg, route } : { ...leg, failsAtCaller: true }
+      },
+  )
+})
