@@ -35,7 +35,7 @@ import { AccessOffer } from './access-offer'
 import { paceSession } from './auto-pacing'
 import { ClassButton, ClassCopy } from './class-slots'
 import { DetailsButton, ManifestButton } from './panel-buttons'
-import { isPanelShown, toggleTerminal, useOpenPanels } from './panels'
+import { alternateDrawers, isPanelShown, toggleTerminal, useOpenPanels } from './panels'
 
 const FeedDrawer = lazyComponent(() => import('../timeline/feed-drawer'))
 const ChartDrawer = lazyComponent(() => import('../timeline/chart-drawer'))
@@ -50,6 +50,7 @@ export default function BottomBar() {
   const isPresenting = presenterStore.use((state) => state.on)
   const feedOpen = viewStore.use((state) => state.feedOpen) && !isPresenting
   useEffect(() => (supports(session, 'clock') ? paceSession(session) : undefined), [session])
+  useEffect(() => alternateDrawers(session), [session])
   const isPresent = useRun((run) => run.present === session)
   const isChartOpen = chartStore.use((state) => state.isOpen)
   return (

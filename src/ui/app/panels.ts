@@ -5,6 +5,7 @@ import { closeConnectionTest } from '../commands/connection-test'
 import { shellStore } from '../commands/shell/shell-state'
 import { useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
+import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
@@ -108,4 +109,24 @@ export function toggleTerminal(page: Page): void {
   if (!isOpen || !presenterStore(page).getState().on) toggle()
   else if (isPanelShown(page, 'terminal')) closePresenterPanels(page)
   else raisePanel(page, 'terminal')
+}
+
+/** A lower window leaves the stage too little height between the terminal and the transcript. */
+const TWO_DRAWERS_HEIGHT_MIN = 860
+
+/** In a low window, opening the terminal or the transcript hides the other. Returns its cleanup. */
+export function alternateDrawers(session: Session): () => void {
+  const [shell, view] = [shellStore(session), viewStore(session.page)]
+  const isLow = () =>
+    innerHeight < TWO_DRAWERS_HEIGHT_MIN && !presenterStore(session.page).getState().on
+  const stopShell = shell.subscribe(({ isOpen }, before) => {
+    if (isOpen && !before.isOpen && isLow()) view.setState({ feedOpen: false })
+  })
+  const stopView = view.subscribe(({ feedOpen }, before) => {
+    if (feedOpen && !before.feedOpen && isLow()) shell.getState().hide()
+  })
+  return () => {
+    stopShell()
+    stopView()
+  }
 }

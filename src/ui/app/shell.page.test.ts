@@ -125,3 +125,16 @@ it('saves the Mermaid flowchart as a file if the browser blocks copying', async 
   expect(writeText.mock.lastCall?.[0]).toMatch(/^flowchart/)
   expect(click.mock.contexts[0]).toHaveProperty('download', 'app.mmd')
 })
+
+it('shows the terminal and the transcript together only in a tall window', async () => {
+  const page = await renderPage({ spec: { masters: 1, workers: 1 } })
+  const shown = () => [page.get('terminal-toggle').getAttribute('aria-expanded'), page.has('feed')]
+  await page.click('terminal-toggle')
+  await page.choose('page-menu-toggle', 'events')
+  expect(shown()).toEqual(['false', true])
+  await page.click('terminal-toggle')
+  expect(shown()).toEqual(['true', false])
+  window.innerHeight = 1000
+  await page.choose('page-menu-toggle', 'events')
+  expect(shown()).toEqual(['true', true])
+})

@@ -10,7 +10,7 @@ import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
-import { useStageView } from '../session/view/direction-state'
+import { directionStore, useStageView } from '../session/view/direction-state'
 import { type Panel, scriptTabStore } from '../session/view/panel-order'
 import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
@@ -133,6 +133,7 @@ interface MainProps {
 /** Holds the sizes that several panels share, for `workspace.css`. */
 function Main({ room, hasWideTerminal, children }: MainProps) {
   const needsTyping = lessonTabStore.use((state) => state.isOpen && state.needsTyping)
+  const hasCloseUp = directionStore.use(({ shown }) => shown.open !== undefined)
   const height = terminalHeightStore.use((state) => state.terminalHeight)
   const sizes = {
     '--lesson-width': `${lessonWidthBesideEditor(room)}px`,
@@ -142,7 +143,7 @@ function Main({ room, hasWideTerminal, children }: MainProps) {
     <main
       className="workspace min-h-0 flex-1"
       style={sizes as CSSProperties}
-      data-needs-typing={needsTyping}
+      data-needs-typing={needsTyping && !hasCloseUp}
       data-wide-terminal={hasWideTerminal}
     >
       {children}

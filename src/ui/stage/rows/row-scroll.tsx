@@ -83,7 +83,8 @@ function Edge({ id, hidden, next }: EdgeProps) {
       .flatMap((object) => entryOf(diagnosis, objectId(object)) ?? [])
       .some(isAlarm),
   )
-  const [Icon, side] = id === ROWS_ABOVE ? [ChevronUp, 'above'] : [ChevronDown, 'below']
+  const [Icon, side, end] =
+    id === ROWS_ABOVE ? [ChevronUp, 'above', 'You want'] : [ChevronDown, 'below', 'End of list']
   return (
     <StageButton
       id={id}
@@ -109,7 +110,7 @@ function Edge({ id, hidden, next }: EdgeProps) {
           {broken[0] && <b>{broken.length} broken</b>}
         </>
       ) : (
-        `No more ${side}`
+        end
       )}
     </StageButton>
   )
