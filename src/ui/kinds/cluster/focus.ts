@@ -95,7 +95,8 @@ export const focusOf = perSession((session) => {
     const objects: Record<string, Focus['objects'][string]> = {}
     for (const id of ids) {
       const object = all.get(id)
-      if (!object) continue
+      // A Gateway's card stands for its proxy.
+      if (!object || (controllerOf(object)?.kind === 'Gateway' && !named.has(id))) continue
       objects[id] = named.has(id) ? 'named' : 'related'
       for (const dependent of owned.get(object.metadata.uid ?? '') ?? []) ids.add(idOf(dependent))
       for (const next of ledTo(session, object)) ids.add(next)

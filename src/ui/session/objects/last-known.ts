@@ -31,6 +31,7 @@ export function reflectWithLastKnown<T extends KubeObject>(
   let cancelTimeout: (() => void) | undefined
   let previous: string | undefined
   let generation = lab.get()?.api?.generation
+  let stepCount: number | undefined
   const check = () => {
     const state = lab.get()
     if (!state || !isUp(state)) return
@@ -44,6 +45,9 @@ export function reflectWithLastKnown<T extends KubeObject>(
       reflector.close()
       reflector = reflect(options)
     }
+    // A lesson's setup may have installed the kind during the back-off.
+    if (state.steps?.length !== stepCount) reflector.retryNow()
+    stepCount = state.steps?.length
     const health = state.api?.state
     if (health === previous) return
     previous = health

@@ -31,6 +31,13 @@ const PLANS: readonly (readonly ColumnSpec[])[] = [
   ],
 ]
 
+/** Replaces the second plan if routes would share a column with the Services that they fan out to. */
+const ROUTES_APART: readonly ColumnSpec[] = [
+  ENTRIES,
+  { ...WORKLOADS, roles: ['service', 'workload'], width: [246, 440], gutter: [40, 200] },
+  ATTACHMENTS,
+]
+
 export interface RoleColumn extends Column {
   readonly roles: readonly CardRole[]
 }
@@ -40,11 +47,16 @@ export const clamp = (value: number, min: number, max: number): number =>
   Math.max(min, Math.min(max, value))
 
 /** Returns the columns for the given roles, centered in `width`. */
-export function planColumns(roles: ReadonlySet<CardRole>, width: number): readonly RoleColumn[] {
+export function planColumns(
+  roles: ReadonlySet<CardRole>,
+  width: number,
+  hasRoutes = false,
+): readonly RoleColumn[] {
   const room = width - 2 * MARGIN
   const total = (specs: readonly ColumnSpec[], end: 0 | 1) =>
     sum(specs.map((spec, index) => spec.width[end] + (index > 0 ? spec.gutter[end] : 0)))
-  const plans = PLANS.map((plan) => plan.filter((spec) => spec.roles.some((r) => roles.has(r))))
+  const all = hasRoutes ? PLANS.with(1, ROUTES_APART) : PLANS
+  const plans = all.map((plan) => plan.filter((spec) => spec.roles.some((r) => roles.has(r))))
   const specs = plans.find((plan) => total(plan, 0) <= room) ?? plans.at(-1)!
   const growth = Math.min(1, (room - total(specs, 0)) / (total(specs, 1) - total(specs, 0)))
   const grow = ([min, max]: Range) => Math.floor(min + (max - min) * growth)

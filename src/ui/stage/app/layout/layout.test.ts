@@ -109,6 +109,13 @@ describe('the layout of App', () => {
     expect(ids.filter((id) => id[0] === 'w')).toEqual(['wWeb', 'wApi', 'wDb', 'wCron'])
   })
 
+  it("keeps a Gateway's routes beside their Services in a narrow frame", () => {
+    const frame = { width: 518, height: 322 }
+    const { cards, height } = placeCards(mapOf(['e1>e2>s1>w1', 'e2>s2>w2']), frame)
+    for (const id of ['s1', 's2']) expect(cards.get(id)!.x).toBeGreaterThan(cards.get('e2')!.x)
+    expect(height).toBeLessThanOrEqual(frame.height)
+  })
+
   it('keeps every card in place when hinted calls begin', () => {
     const calls = shop.links.filter(({ type }) => type === 'call')
     const busy = { ...shop, calls: calls.map(({ from, to }) => [from, to] as const) }

@@ -92,7 +92,7 @@ export function placeCards(map: AppMap, frame: Frame): Placement {
   if (spineLength > SHORT_SPINE_MAX) return placeAt(plan, LONG, unbounded)
   // On a phone, scrolling is better than hiding the pods, unless the frame is low.
   const isStacked = plan.columns.some(
-    ({ roles }) => roles.includes('workload') && roles.includes('service'),
+    ({ roles }) => roles.includes('workload') && roles.includes('entry'),
   )
   for (const density of DENSITIES) {
     if (isStacked && density === SCROLLING && frame.height >= LOW_HEIGHT) break
@@ -122,7 +122,9 @@ function planMap(map: AppMap, width: number): Plan {
   const isCrowded = lone.filter(hasPods).length > LONE_WORKLOADS_MAX
   const shelved = new Set(lone.filter((card) => isCrowded || !hasPods(card)))
   const main = cards.filter((card) => !shelved.has(card))
-  const columns = planColumns(new Set(main.map(({ role }) => role)), width)
+  const isEntry = (id: string) => main.some((card) => card.id === id && card.role === 'entry')
+  const hasRoutes = main.some(({ id, role }) => role === 'entry' && related(id).some(isEntry))
+  const columns = planColumns(new Set(main.map(({ role }) => role)), width, hasRoutes)
   const groups = map.cards.filter(({ role }) => role === 'group')
   const called = new Set(map.calls.map(([, service]) => service))
   const plan = { called, columns, groups, shelved: [...shelved], fenced }
