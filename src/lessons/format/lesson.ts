@@ -77,6 +77,8 @@ export interface ShownName {
 export interface Show extends StageDirection {
   /** The player's speed until the step's goals hold. Undefined means 1. */
   readonly speed?: number
+  /** `brief` leaves out the causes, which a later step asks for. Undefined means `full`. */
+  readonly narrator?: 'brief' | 'full'
   /** The names in this list, which the bot checks. */
   readonly names: readonly ShownName[]
 }

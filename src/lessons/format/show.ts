@@ -7,7 +7,7 @@ import type { Problem, Show, ShownName, Step } from './lesson'
 import { isComment, lineOf, type ParseContext } from './markdown'
 import { parseCloseUp, parseTargets, splitNames } from './show-names'
 
-const keys: readonly string[] = ['view', 'focus', 'open', 'speed']
+const keys: readonly string[] = ['view', 'focus', 'open', 'speed', 'narrator']
 const speedMin = 0.01
 const speedMax = 100
 
@@ -58,6 +58,11 @@ function withEntry(show: Partial<Show>, { key, value, line }: Entry): Partial<Sh
     const speed = Number(value.replace(/[x×]$/i, ''))
     const isValid = speed >= speedMin && speed <= speedMax
     return isValid ? { ...show, speed } : fail(`write a speed from ${speedMin} to ${speedMax}`)
+  }
+  if (key === 'narrator') {
+    const narrator = value.toLowerCase()
+    const isValid = narrator === 'brief' || narrator === 'full'
+    return isValid ? { ...show, narrator } : fail('write "narrator: brief" or "narrator: full"')
   }
   if (isNone) return { ...show, open: undefined }
   const { open, targets } = parseCloseUp(value)

@@ -7,6 +7,7 @@ import { showOnStage } from '../commands/go-to'
 import { NoticeText } from '../commands/notice-line'
 import { Spotlight } from '../marks/spotlight'
 import { usePage } from '../session/owners/contexts'
+import { spoilersStore } from '../session/teaching/spoilers'
 import { byUrgency, type Message, offersStore } from '../session/view/offer'
 import { presenterStore } from '../session/view/presenter-mode'
 import { messageListStore } from './message-list-state'
@@ -15,7 +16,7 @@ import { MessageButtons, MessageRow, MessageSign, MessageText } from './message-
 /** Shows the most urgent message, and a button that lists the rest. Its height is fixed. */
 export function Narrator() {
   const page = usePage()
-  const [first, ...rest] = byUrgency(offersStore.use().values())
+  const [first, ...rest] = useMessages()
   const hasButtons = first?.action ?? first?.onClose
   const lenders = rest.filter(({ lendsAction }) => lendsAction)
   const lender = hasButtons ? undefined : lenders.find(({ action }) => action)
@@ -103,4 +104,13 @@ function Sentence({ message }: { readonly message: Message }) {
       {isLit && <Spotlight subjects={subjects} />}
     </button>
   )
+}
+
+/** The most urgent first. A brief narrator keeps only the headline of the cluster's status. */
+function useMessages(): readonly Message[] {
+  const all = byUrgency(offersStore.use().values())
+  if (!spoilersStore.use(({ isBrief }) => isBrief)) return all
+  return all
+    .filter(({ id }) => id !== 'further')
+    .map((message) => (message.id === 'status' ? { ...message, detail: undefined } : message))
 }

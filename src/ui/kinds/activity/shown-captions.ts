@@ -3,8 +3,8 @@ import { hidesMachineFaults, type Spoilers } from '../../session/teaching/spoile
 import type { ActivityItem } from './item'
 
 /**
- * Returns the captions that give nothing away. An open question shows none. A challenge or an
- * exercise shows the user's own actions, failed requests and recoveries, without forecasts.
+ * Returns the captions that give nothing away. An open question shows none. A challenge, an
+ * exercise or a brief narrator shows the user's own actions, failed requests and recoveries, without forecasts.
  */
 export function shownCaptions(
   captions: readonly ActivityItem[],
@@ -12,7 +12,7 @@ export function shownCaptions(
 ): readonly ActivityItem[] {
   if (spoilers.isQuestionOpen) return []
   const isAfterStart = ({ time }: ActivityItem) => time > spoilers.startEndedAt
-  if (hidesMachineFaults(spoilers)) {
+  if (hidesMachineFaults(spoilers) || spoilers.isBrief) {
     const symptoms = captions.filter((caption) => isAfterStart(caption) && isSymptom(caption))
     return symptoms.map((caption) => (caption.ahead ? { ...caption, ahead: undefined } : caption))
   }

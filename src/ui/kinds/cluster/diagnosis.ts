@@ -22,7 +22,8 @@ export const reportOf = perSession(({ page, lab }) =>
   derive([lab, spoilersStore(page)], () => {
     const [report, spoilers] = [lab.get()?.report, spoilersOf(page)]
     const isShown = report && !hidesExplanations(spoilers) && report.actedAt > spoilers.startEndedAt
-    return isShown ? report : undefined
+    if (!isShown) return undefined
+    return spoilers.isBrief ? { ...report, detail: '', more: [], source: undefined } : report
   }),
 )
 

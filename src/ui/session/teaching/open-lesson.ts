@@ -119,3 +119,8 @@ export function isDiagnosing(open: OpenLesson): boolean {
 export function hasSolution(open: OpenLesson): boolean {
   return Boolean(stepOf(open).solutions[0]?.length)
 }
+
+export function hasBriefNarrator(open: OpenLesson): boolean {
+  const { show, whyShow = show } = stepOf(open)
+  return (phaseOf(open) === 'done' ? whyShow : show)?.narrator === 'brief'
+}

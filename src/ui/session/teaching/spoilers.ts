@@ -6,7 +6,7 @@ import { hiddenReasonTexts } from '../../../lab/explanations/hidden-reasons'
 import type { Page } from '../owners/page'
 import { computedStore, pageStore } from '../owners/stores'
 import { notify } from '../view/ui-state'
-import { isDiagnosing, isExamRunning, lessonStore, phaseOf } from './open-lesson'
+import { hasBriefNarrator, isDiagnosing, isExamRunning, lessonStore, phaseOf } from './open-lesson'
 
 /** The reasons to hide something. They outlive a session, because Back opens another one. */
 export interface Spoilers {
@@ -14,6 +14,8 @@ export interface Spoilers {
   readonly isRestoring?: boolean
   /** Whether a lesson waits for a prediction. */
   readonly isQuestionOpen: boolean
+  /** Whether the narrator shows only headlines, because a later step asks for the cause. */
+  readonly isBrief?: boolean
   /** Whether an exam is running, or a challenge is unsolved and the user has taken no hint. */
   readonly isDiagnosing: boolean
   /** Whether a link opened in exercise mode, and the user hasn't revealed the explanations. */
@@ -35,6 +37,7 @@ export const spoilersStore = computedStore([lessonStore, exerciseStore], (page):
   return {
     isRestoring,
     isQuestionOpen: open ? phaseOf(open) === 'question' : isRestoring,
+    isBrief: open && hasBriefNarrator(open),
     isDiagnosing: open ? isDiagnosing(open) || isExamRunning(open) : isRestoring,
     isExercise: from !== undefined,
     startEndedAt: firstStep?.beganAt ?? from ?? 0,
