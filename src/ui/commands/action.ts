@@ -2,7 +2,7 @@ import type { LucideIcon } from 'lucide-react'
 import type { NeedsCapability } from '../session/capabilities'
 
 /** An action that the user can trigger by keyboard, command palette, menu or button. */
-export interface Action extends NeedsCapability {
+export interface UiAction extends NeedsCapability {
   /** The action's id. It must be stable, because the palette saves recently used actions by id. */
   readonly id: string
   readonly label: string
@@ -15,7 +15,7 @@ export interface Action extends NeedsCapability {
 }
 
 /** An action of the page or of one of its features, rather than of a single object. */
-export interface PageAction extends Action {
+export interface PageAction extends UiAction {
   /** The heading under which the page action is listed, such as `Time`. */
   readonly group: string
   /**
@@ -45,7 +45,7 @@ export type ActionSection =
   | 'more'
 
 /** An action on one subject: a machine, a pod or any other object. */
-export interface ObjectAction extends Action {
+export interface ObjectAction extends UiAction {
   readonly icon: LucideIcon
   readonly section: ActionSection
   readonly danger?: boolean

@@ -5,12 +5,16 @@ import { millis } from '../../../sim/time'
 import { parseOptions } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 
-type Action = 'poweroff' | 'reboot'
+type PowerAction = 'poweroff' | 'reboot'
 
 /** The time until the shutdown begins, in which the command returns. */
 const startDelay = millis(100)
 
-export function* requestShutdown(env: ProcessEnv, process: Process, action: Action): Task<number> {
+export function* requestShutdown(
+  env: ProcessEnv,
+  process: Process,
+  action: PowerAction,
+): Task<number> {
   if (process.files.user.uid !== 0) {
     const method = action === 'reboot' ? 'Reboot' : 'PowerOff'
     yield* process.errors.write(`Call to ${method} failed: Access denied\n`)
@@ -23,7 +27,7 @@ export function* requestShutdown(env: ProcessEnv, process: Process, action: Acti
   return 0
 }
 
-export function powerCommand(env: ProcessEnv, action: Action): Program {
+export function powerCommand(env: ProcessEnv, action: PowerAction): Program {
   return function* (process) {
     const rules = { short: 'f', long: { force: 'f' }, unsimulated: 'f', usage: '[OPTIONS...]' }
     const options = yield* parseOptions(process, rules)

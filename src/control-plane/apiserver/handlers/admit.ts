@@ -121,7 +121,7 @@ function* createForPlugin(
 }
 
 /** The attributes that a handler knows, as opposed to those that follow from the request. */
-interface Action {
+interface HandlerAttributes {
   readonly operation: Operation
   /** Defaults to the resource's kind. */
   readonly kind?: GroupVersionKind
@@ -141,7 +141,7 @@ interface Action {
 export function admitAction(
   backend: Backend,
   request: ResourceRequest,
-  action: Action,
+  action: HandlerAttributes,
 ): Task<AdmissionResult> {
   const attributes = attributesOf(request, action)
   const context = new RequestAdmission(backend, request, createForPlugin)
@@ -158,7 +158,7 @@ interface Attempt {
 
 function* runBothPhases(
   { backend, attributes, context }: Attempt,
-  { validate }: Action,
+  { validate }: HandlerAttributes,
 ): Waiting<StepResult> {
   const { mutating, validating } = backend.admission.phasesFor(attributes)
   const mutation = yield* runMutating(mutating, attributes, context)
@@ -187,7 +187,7 @@ function* run(
     : { ok: false, status: result.status, warnings, hasCalledWebhook }
 }
 
-function attributesOf(request: ResourceRequest, action: Action): AdmissionAttributes {
+function attributesOf(request: ResourceRequest, action: HandlerAttributes): AdmissionAttributes {
   const { resource, info, user } = request
   const { operation, object, oldObject, deleteOptions } = action
   return {
@@ -208,7 +208,7 @@ function attributesOf(request: ResourceRequest, action: Action): AdmissionAttrib
 const apiVersion = 'meta.k8s.io/v1'
 
 /** As upstream, a patch has the options of the create or update that it results in. */
-function optionsOf({ query }: ResourceRequest, action: Action): object | undefined {
+function optionsOf({ query }: ResourceRequest, action: HandlerAttributes): object | undefined {
   const { operation, deleteOptions } = action
   if (operation === 'CONNECT') return undefined
   if (operation === 'DELETE') return { ...deleteOptions, kind: 'DeleteOptions', apiVersion }

@@ -5,8 +5,8 @@ import type {
 } from '../../../api/generated/batch-v1'
 import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
 
-type Action = PodFailurePolicyRule['action']
-const actions: readonly Action[] = ['Count', 'FailIndex', 'FailJob', 'Ignore']
+type RuleAction = PodFailurePolicyRule['action']
+const actions: readonly RuleAction[] = ['Count', 'FailIndex', 'FailJob', 'Ignore']
 
 /**
  * The result of matching one failed pod against a Job's `podFailurePolicy`. Upstream's
@@ -17,7 +17,7 @@ export interface FailurePolicyMatch {
    * The action of the first matching `podFailurePolicy` rule. Undefined if no rule matches, in
    * which case the failure counts towards the backoff limit.
    */
-  readonly action?: Action
+  readonly action?: RuleAction
   /** The message for the Job's failure. Set only if the action is FailJob. */
   readonly message?: string
 }

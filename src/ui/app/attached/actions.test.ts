@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import * as extras from '../../../cluster/extras'
 import { Engine } from '../../../hosts/engine/engine'
 import { defaultSpec } from '../../../lab/spec/spec'
-import type { Action, ObjectAction } from '../../commands/action'
+import type { ObjectAction, UiAction } from '../../commands/action'
 import { actionsFor } from '../../commands/actions'
 import { actionDialogStore } from '../../commands/dialog-state'
 import { shellStore } from '../../commands/shell/shell-state'
@@ -104,7 +104,7 @@ function subjectsOf(session: Session): readonly Subject[] {
   ]
 }
 
-const leavesOf = (actions: readonly ObjectAction[]): readonly Action[] =>
+const leavesOf = (actions: readonly ObjectAction[]): readonly UiAction[] =>
   actions.flatMap((action) => (action.children ? leavesOf(action.children) : [action]))
 
 function reset<T>(store: Store<T>): void {
@@ -112,7 +112,7 @@ function reset<T>(store: Store<T>): void {
 }
 
 /** Runs an action and confirms it. Returns whether it used the lab, or opened something that would. */
-async function usesSimulation(session: Session, action: Action): Promise<boolean> {
+async function usesSimulation(session: Session, action: UiAction): Promise<boolean> {
   vi.clearAllMocks()
   reset(uiStore(page.run))
   reset(actionDialogStore(session))

@@ -17,7 +17,7 @@ import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { lessonStore, type OpenLesson, phaseOf, stepOf } from '../../session/teaching/open-lesson'
 import { presenterStore } from '../../session/view/presenter-mode'
 import { teacherOf } from './teacher'
-import { type Action, type Teaching, teachingStore } from './teaching'
+import { type Teaching, teachingStore, type VotedAction } from './teaching'
 
 type Asked = NonNullable<Teaching['asked']>
 
@@ -108,7 +108,7 @@ function publish(page: Page, asked: Asked | undefined): void {
 export function askOwn(
   page: Page,
   text: Pick<Poll, 'question' | 'choices'>,
-  actions?: readonly Action[],
+  actions?: readonly VotedAction[],
 ): void {
   const { asked } = teachingStore(page).getState()
   if (asked) votesStore(page).setState({ [asked.question]: { ...asked.votes, isClosed: true } })

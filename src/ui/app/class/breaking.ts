@@ -17,7 +17,7 @@ import { continueFromRewind, showHistory } from '../../session/runs/rewind'
 import { notify } from '../../session/view/ui-state'
 import { askOwn, updateOwn } from './asking'
 import { teacherOf } from './teacher'
-import { type Action, teachingStore } from './teaching'
+import { teachingStore, type VotedAction } from './teaching'
 
 const VERBS = { powerOff: 'Power off', powerOn: 'Power on', deletePod: 'Delete' }
 
@@ -35,25 +35,28 @@ export const startBreaking = perPage((page) => {
 })
 
 /** In a large cluster, machines and pods each get half of the choices. */
-function actionsIn({ spec, lab, cluster }: Session): readonly Action[] {
+function actionsIn({ spec, lab, cluster }: Session): readonly VotedAction[] {
   const roles = spec.hosted ? ['worker'] : ['master', 'etcd', 'worker']
   const machines = (lab.get()?.machines ?? [])
     .filter(({ role }) => roles.includes(role))
     .map(
-      ({ id, power }): Action => ({ verb: power === 'off' ? 'powerOn' : 'powerOff', target: id }),
+      ({ id, power }): VotedAction => ({
+        verb: power === 'off' ? 'powerOn' : 'powerOff',
+        target: id,
+      }),
     )
   const pods = cluster.pods
     .all()
     .filter(({ metadata }) => !isSystemNamespace(metadata.namespace) && !metadata.deletionTimestamp)
     .map(keyOf)
     .sort()
-    .map((target): Action => ({ verb: 'deletePod', target }))
+    .map((target): VotedAction => ({ verb: 'deletePod', target }))
   const machinesMax = Math.max(CHOICES_MAX / 2, CHOICES_MAX - pods.length)
   return [...machines.slice(0, machinesMax), ...pods].slice(0, CHOICES_MAX)
 }
 
 /** Makes an action an input of the run. Returns a sentence about it, without its subject. */
-async function perform(session: Session, { verb, target }: Action): Promise<string> {
+async function perform(session: Session, { verb, target }: VotedAction): Promise<string> {
   if (verb === 'deletePod') {
     const path = resourcePath(PODS, splitKey(target))
     const response = await session.engine.transport.send({ method: 'DELETE', path })

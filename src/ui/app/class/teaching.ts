@@ -11,7 +11,7 @@ import { pageStore } from '../../session/owners/stores'
 const STORED_DESTINATION_MAX = 1_000_000
 
 /** What the class can do to the teacher's cluster. `target` is a machine's name or a pod's key. */
-export interface Action {
+export interface VotedAction {
   readonly verb: 'powerOff' | 'powerOn' | 'deletePod'
   readonly target: string
 }
@@ -29,7 +29,7 @@ export interface Teaching {
     readonly poll?: Poll | undefined
   }
   /** The teacher's own question, or a round of breaking with an action for each choice. */
-  readonly own?: { readonly poll: Poll; readonly actions?: readonly Action[] } | undefined
+  readonly own?: { readonly poll: Poll; readonly actions?: readonly VotedAction[] } | undefined
   /** Where the run was when the class began to break it. Undefined if there is nothing to undo. */
   readonly breaking?:
     | {
