@@ -7,6 +7,8 @@ export async function openWebKit(executable: string): Promise<Driver> {
   const display = ['xvfb-run', '--auto-servernum', '--server-args=-screen 0 1440x1000x24']
   const { port, stop } = await startBrowserProcess((_home, driverPort) => [
     ...display,
+    // Without a GPU, the GTK port's compositor thread sometimes crashes. Safari has another compositor.
+    ...['env', 'WEBKIT_DISABLE_COMPOSITING_MODE=1'],
     executable,
     `--port=${driverPort}`,
   ])
