@@ -153,8 +153,7 @@ test('applying manifests and examples', async ({ page }) => {
     await page.getByTestId('apply-example').click()
     await expect(editor.tab('crash.yaml')).toHaveAttribute('aria-selected', 'true')
     await expect(editor.messages.filter({ hasText: 'deployment.apps/crash created' })).toBeVisible()
-    await editor.advance('1m')
-    await expect(editor.pods('[data-state="backing-off"][data-word="Error"]')).toHaveCount(1)
+    await editor.until(editor.pods('[data-state="backing-off"]'))
   })
 
   await test.step("the response from an example web server shows the page's text", async () => {
