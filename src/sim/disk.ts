@@ -1,5 +1,5 @@
-import { type Action, Callback } from './action'
 import type { Random } from './random'
+import { Callback, type Runnable } from './runnable'
 import { Future } from './task'
 import { type Micros, micros } from './time'
 
@@ -75,13 +75,13 @@ export class VirtualDisk implements Disk {
   /** A multiplier for the latency of a sync. A healthy disk has 1. */
   slowness = 1
   readonly #random: Random
-  readonly #after: (delay: Micros, action: Action) => void
+  readonly #after: (delay: Micros, action: Runnable) => void
   readonly #now: () => Micros
 
   constructor(env: {
     random: Random
     now: () => Micros
-    after: (delay: Micros, action: Action) => void
+    after: (delay: Micros, action: Runnable) => void
   }) {
     this.#random = env.random
     this.#now = env.now
@@ -197,7 +197,7 @@ export class VirtualDisk implements Disk {
 /**
  * A sync in progress. It is both the caller's future and the action of the event that resolves it.
  */
-class DiskSync extends Future<void> implements Action {
+class DiskSync extends Future<void> implements Runnable {
   readonly #disk: VirtualDisk
   upTo: number
 

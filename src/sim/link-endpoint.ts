@@ -1,8 +1,8 @@
-import type { Action } from './action'
 import type { Transmission } from './link-layer'
 import type { NetworkCard } from './network-card'
 import type { QuiescedHeartbeat } from './quiescence'
 import type { Random } from './random'
+import type { Runnable } from './runnable'
 import type { Owner, SimEvent } from './simulation'
 import type { KernelTime, Micros } from './time'
 
@@ -64,7 +64,7 @@ export interface EventLoop {
     owner: Owner,
     delay: Micros,
     kind: string,
-    action: Action,
+    action: Runnable,
   ): SimEvent
   cancel(event: SimEvent): void
   /** Marks data that leaves a process as immutable. */

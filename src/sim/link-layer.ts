@@ -1,8 +1,8 @@
-import type { Action } from './action'
 import type { LinkEndpoint } from './link-endpoint'
 import type { Machine } from './machine'
 import type { LinkFault } from './network'
 import type { QuiescedHeartbeat } from './quiescence'
+import type { Runnable } from './runnable'
 import type { Owner, Simulation } from './simulation'
 import { type Micros, micros, millis } from './time'
 
@@ -15,7 +15,7 @@ const retransmitDelayMax: Micros = millis(6_400)
  * allocation per send. Subclasses assign the fields, because a constructor that sees more than four
  * hidden classes becomes megamorphic in V8.
  */
-export abstract class Transmission implements Action {
+export abstract class Transmission implements Runnable {
   abstract readonly from: LinkEndpoint
   abstract readonly to: LinkEndpoint
   abstract readonly kind: string

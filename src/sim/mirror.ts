@@ -1,10 +1,10 @@
-import type { Action } from './action'
 import { CauseRecord, unknownCause } from './causes'
 import { EventQueue } from './event-queue'
 import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import type { Transmission } from './link-layer'
 import type { MirrorMachine } from './mirror-machine'
 import type { QuiescedHeartbeat } from './quiescence'
+import type { Runnable } from './runnable'
 import {
   Continuation,
   drain,
@@ -75,7 +75,7 @@ export class Mirror implements EventLoop {
     owner: Owner,
     delay: Micros,
     kind: string,
-    action: Action,
+    action: Runnable,
   ): SimEvent {
     const time = addDelay(this.kernelTime, delay)
     const { index } = source

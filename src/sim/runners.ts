@@ -1,7 +1,8 @@
 // Runs tasks and future callbacks, for both the main event loop and the one for read-only requests
 // (the mirror).
-import type { Action } from './action'
+
 import type { Cause, CauseRecord } from './causes'
+import type { Runnable } from './runnable'
 import type { Owner } from './simulation'
 import { Future, type Task, type Waiter } from './task'
 
@@ -22,7 +23,7 @@ export function handleUncaught(owner: Owner, error: unknown): void {
   owner.onUncaught(error)
 }
 
-export function runAction(owner: Owner, action: Action): void {
+export function runAction(owner: Owner, action: Runnable): void {
   try {
     action.run()
   } catch (error) {

@@ -1,4 +1,3 @@
-import type { Action } from './action'
 import type { Cause } from './causes'
 import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import type { Machine } from './machine'
@@ -17,6 +16,7 @@ import type {
   Timer,
 } from './process'
 import type { Random } from './random'
+import type { Runnable } from './runnable'
 import { runAction } from './runners'
 import type { Owner, SimEvent, Simulation } from './simulation'
 import { Future } from './task'
@@ -270,7 +270,7 @@ class Environment<N extends Network> implements ProcessEnv {
   }
 }
 
-class ProcessTimer implements Timer, Action {
+class ProcessTimer implements Timer, Runnable {
   readonly #sim: EventLoop
   readonly #action: () => void
   event: SimEvent | undefined
@@ -290,7 +290,7 @@ class ProcessTimer implements Timer, Action {
 }
 
 /** The future that `sleep` returns. It is also the action of the event that resolves it. */
-class Sleep extends Future<void> implements Action {
+class Sleep extends Future<void> implements Runnable {
   run(): void {
     this.resolve(undefined)
   }

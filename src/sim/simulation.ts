@@ -1,6 +1,5 @@
 import { assert } from '../std/assert'
 import { deepFreeze } from '../std/freeze'
-import { type Action, Callback } from './action'
 import { type Cause, CauseRecord, unknownCause } from './causes'
 import { EventQueue, type QueuedEvent } from './event-queue'
 import { LinkLayer } from './link-layer'
@@ -8,6 +7,7 @@ import { Machine, type MachineSpec } from './machine'
 import { Mirror } from './mirror'
 import { ModuleLoader } from './module-loader'
 import { type Random, randomStream, SharedStreams } from './random'
+import { Callback, type Runnable } from './runnable'
 import {
   Continuation,
   drain,
@@ -45,7 +45,7 @@ export interface SimEvent extends QueuedEvent {
   readonly cause: number
   /** The cause of the code that scheduled this event, which its action inherits. */
   readonly inherited: Cause
-  action: Action | undefined
+  action: Runnable | undefined
 }
 
 export interface SimulationOptions {
@@ -180,7 +180,7 @@ export class Simulation {
     owner: Owner,
     delay: Micros,
     kind: string,
-    action: Action,
+    action: Runnable,
   ): SimEvent {
     if (!(delay >= 0 && Number.isInteger(delay))) assert(false, `delay of ${kind} is ${delay} µs`)
     const event: SimEvent = {
@@ -376,7 +376,7 @@ export class Simulation {
     sequence: number,
     kind: string,
     cause: number,
-    action: Action,
+    action: Runnable,
   ): void {
     this.#eventsHandled++
     const { now } = this

@@ -1,8 +1,8 @@
-import { Callback } from './action'
 import type { LinkEndpoint } from './link-endpoint'
 import { Segment } from './link-layer'
 import type { CallFailure, Peer, StreamEnd } from './network'
 import type { PortSet } from './network-card'
+import { Callback } from './runnable'
 import type { SimEvent } from './simulation'
 import { type Micros, seconds } from './time'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Action } from './action'
 import type { EventLoop, LinkEndpoint } from './link-endpoint'
+import type { Runnable } from './runnable'
 import type { KernelTime } from './time'
 import { type PendingOperation, TimeoutQueue } from './timeout-queue'
 
@@ -8,10 +8,10 @@ const timeout = 10
 
 /** Creates a timeout queue on a fake event loop, whose time jumps from one event to the next. */
 function setUp() {
-  const events: { readonly at: number; readonly action: Action }[] = []
+  const events: { readonly at: number; readonly action: Runnable }[] = []
   const loop = {
     kernelTime: 0,
-    schedule: (_source: unknown, _owner: unknown, delay: number, _kind: string, action: Action) =>
+    schedule: (_source: unknown, _owner: unknown, delay: number, _kind: string, action: Runnable) =>
       events.push({ at: loop.kernelTime + delay, action }),
   }
   const owner = { machine: 'm', process: 'p', index: 1, alive: true }

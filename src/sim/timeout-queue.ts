@@ -1,5 +1,5 @@
-import type { Action } from './action'
 import type { EventLoop, LinkEndpoint } from './link-endpoint'
+import type { Runnable } from './runnable'
 import type { Owner } from './simulation'
 import type { KernelTime, Micros } from './time'
 
@@ -20,7 +20,7 @@ const compactThresholdMin = 256
  * One process's operations that have the same timeout, in the order they started. Only the oldest
  * has a timeout event, because an event for each operation would almost never fire.
  */
-export class TimeoutQueue implements Action {
+export class TimeoutQueue implements Runnable {
   readonly timeout: Micros
   readonly #loop: EventLoop
   readonly #endpoint: LinkEndpoint

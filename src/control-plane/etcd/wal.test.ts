@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Action } from '../../sim/action'
 import { VirtualDisk } from '../../sim/disk'
 import { randomStream } from '../../sim/random'
+import type { Runnable } from '../../sim/runnable'
 import { EMPTY_CONF_STATE, type Entry, type HardState, type Snapshot } from '../raft'
 import { Wal } from './wal'
 
@@ -48,7 +48,7 @@ class WalFixture {
   current: WalState
   /** The states that a power cut may leave: the last durable state and all later ones. */
   possibleStates: WalState[]
-  readonly #pending: Action[] = []
+  readonly #pending: Runnable[] = []
 
   constructor(seed: number) {
     this.disk = new VirtualDisk({

@@ -1,10 +1,10 @@
 /** The work that an event performs when it fires. */
-export interface Action {
+export interface Runnable {
   run(): void
 }
 
-/** Wraps a plain function as an `Action`. */
-export class Callback implements Action {
+/** Wraps a plain function as a `Runnable`. */
+export class Callback implements Runnable {
   readonly run: () => void
 
   constructor(run: () => void) {
