@@ -1,4 +1,5 @@
 import type { Status } from '../api/generated/meta-v1'
+import type { ActionId, ActionMark } from '../sim/actions'
 
 /** One HTTP request to a Kubernetes API server, as plain data. */
 export interface ApiRequest {
@@ -41,6 +42,8 @@ export interface ApiRequest {
   readonly impersonate?: Impersonation
   /** Makes a read or a dry run from outside part of the run, because it calls a webhook. */
   readonly isInput?: true
+  /** Set for a write of the page's own controls. */
+  readonly action?: ActionMark
 }
 
 /** The `userAgent` of what the page does by itself. The cause record then names Kubarium, and not the user. */
@@ -59,6 +62,8 @@ export interface ApiResponse<T = unknown> {
   readonly status: number
   readonly body: T | Status
   readonly headers?: { readonly [name: string]: string }
+  /** The action of a request with a mark, or of a program that has exited. */
+  readonly action?: ActionId | undefined
 }
 
 /**

@@ -36,6 +36,7 @@ import { RouteTable } from '../node/network/route-table'
 import { parseImageName } from '../node/runtime/images/image-name'
 import { resolveImage } from '../node/runtime/images/registry'
 import { UserImages } from '../node/runtime/images/user-images'
+import type { ActionMark } from '../sim/actions'
 import type { Machine } from '../sim/machine'
 import { Simulation, type SimulationOptions } from '../sim/simulation'
 import type { Future } from '../sim/task'
@@ -46,9 +47,10 @@ import { etcdHosts, outsideIp, outsideKeyword } from './addresses'
 import type { BuildCommand, BuildReport } from './build-image'
 import { Cloud } from './cloud'
 import { perform } from './commands'
+import { createResults } from './create-results'
 import { newestMember } from './etcd-members'
 import type { Extras } from './extras'
-import { commandStep } from './input-steps'
+import { attemptCommand, commandStep } from './input-steps'
 import { checksModule } from './lesson-checks/checks-module'
 import type { LessonSteps } from './lesson-checks/lesson-steps'
 import { addMachines, type MachineDeps, outsideBootMicros } from './machines/machines'
@@ -384,18 +386,11 @@ export class Cluster {
 
   /** The results of the user's actions since its first use, which needs the extras. It only observes. */
   get results(): Results {
-    if (this.#results) return this.#results
-    const { sim } = this
-    const results = new (this.#machineDeps.extras().Results)({
-      now: () => sim.now,
+    this.#results ??= createResults(this.#machineDeps.extras().Results, this, {
       facts: () => this.#createDiagnoser().facts({ api: undefined }),
-      observeAt: (time, observe) => sim.observeAt(time, observe),
       oldestVisit: () => this.#traffic.oldestVisit,
     })
-    sim.causes.subscribe((step) => results.read(step))
-    this.visitListeners.add((visit) => results.onVisit({ ...visit, endedAt: sim.now }))
-    this.#results = results
-    return results
+    return this.#results
   }
 
   #createDiagnoser(): Diagnoser {
@@ -466,7 +461,7 @@ export class Cluster {
    * Applies a lab command to the machines, the network or the provider. Returns an error message on
    * failure.
    */
-  perform(command: LabCommand): string | undefined {
+  perform(command: LabCommand, mark?: ActionMark): string | undefined {
     // A step's start is not an action of the user, so it has no cause and no outcome.
     if (command.type === 'beginStep') return void this.lessonSteps.begin(command)
     if (command.type === 'finishExam') {
@@ -480,7 +475,7 @@ export class Cluster {
     const error =
       command.type === 'writeFile' || command.type === 'writeDirectory'
         ? perform()
-        : this.sim.causes.attempt(commandStep(command), perform)
+        : attemptCommand(this.sim.causes, { command, mark }, perform)
     this.actions.recordResult(labelOf(command), error)
     // A lesson's `ran()` counts a click, such as on a power button, like the typed command.
     const words = ['lab', command.type, ...('machine' in command ? [command.machine ?? ''] : [])]

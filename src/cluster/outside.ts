@@ -3,7 +3,7 @@ import type { Connection, ConnectionFrame } from '../client/connection'
 import { type ApiRequest, type ApiResponse, type Identity, ownUserAgent } from '../client/request'
 import type { WatchHandle, WatchSink } from '../client/transport'
 import type { Process, ProcessEnv } from '../sim/process'
-import type { Future } from '../sim/task'
+import type { Future, Task } from '../sim/task'
 import { seconds } from '../sim/time'
 import { isReadOnly } from './read-only'
 
@@ -60,7 +60,14 @@ export class Outside implements Process {
     const client = isOwn
       ? new ApiClient(this.env, { ...this.#options, actor: 'kubarium' })
       : this.#inputClient
-    return this.env.spawn(client.send<T>(request))
+    const { causes } = this.env
+    const action = causes.actions.of(request.action, isOwn ? 'kubarium' : 'requests')
+    function* send(): Task<ApiResponse<T>> {
+      const response = yield* client.send<T>(request)
+      action.end()
+      return request.action ? { ...response, action: action.id } : response
+    }
+    return causes.within({ steps: [], action }, () => this.env.spawn(send()))
   }
 
   /**

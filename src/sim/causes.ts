@@ -1,5 +1,6 @@
 // Records who did what and why. Nothing here influences a run: components read the record only to
 // find the causes of their own steps (K26).
+import { type Action, Actions } from './actions'
 import { FaultCauses } from './fault-causes'
 import type { Micros } from './time'
 
@@ -47,6 +48,8 @@ export interface Cause {
   /** The steps that led here, the decisive one first. Empty if the cause is unknown. */
   readonly steps: readonly StepId[]
   readonly decision?: Decision | undefined
+  /** The action of an input that has no step yet, such as a request on its way. */
+  readonly action?: Action | undefined
 }
 
 export const unknownCause: Cause = { steps: [] }
@@ -80,6 +83,8 @@ export interface CauseStep extends StepAction {
   /** The steps that led to this one, the decisive one first. */
   readonly because: readonly StepId[]
   readonly decision: Decision | undefined
+  /** The latest action among the step's causes. Undefined if it follows from none. */
+  readonly action?: Action | undefined
 }
 
 /** The name under which a component can find a step again, such as the revision that it wrote. */
@@ -106,6 +111,7 @@ export class CauseRecord {
   /** The cause of the running code. An assignment lasts until the task or event ends. */
   current: Cause = unknownCause
   readonly faults = new FaultCauses()
+  readonly actions: Actions
   readonly #now: () => Micros
   readonly #capacity: number
   /** A ring buffer: the step with a given id is at `(id - 1) % capacity`. */
@@ -118,9 +124,10 @@ export class CauseRecord {
   readonly #listeners = new Set<(step: CauseStep) => void>()
   #lastId: StepId = 0
   /** The step of a running `attempt`, until it is certain that the attempt has an effect. */
-  #attempted: StepAction | undefined
+  #attempted: readonly [StepAction, Cause] | undefined
 
   constructor(now: () => Micros, capacity = stepsMax) {
+    this.actions = new Actions(now)
     this.#now = now
     this.#capacity = capacity
   }
@@ -138,6 +145,16 @@ export class CauseRecord {
   /** The number of keys that `find` knows. */
   get keyCount(): number {
     return this.#byKey.size
+  }
+
+  /** The latest action among the causes of the running code. Undefined if there is none. */
+  get currentAction(): Action | undefined {
+    let latest = this.current.action
+    for (const id of this.current.steps) {
+      const action = this.step(id)?.action
+      if (action && action.id > (latest?.id ?? 0)) latest = action
+    }
+    return latest
   }
 
   /** Returns a step. Undefined if it has been forgotten, or hasn't happened yet. */
@@ -172,7 +189,9 @@ export class CauseRecord {
       detail,
       because,
       decision,
+      action: this.currentAction,
     }
+    if (actor === 'user') step.action?.noteInput(time)
     this.#steps[position] = step
     this.#keys[position] = keys
     this.#earlier[position] = keys && this.#takeKeys(keys, id)
@@ -228,7 +247,7 @@ export class CauseRecord {
    * no other step, the input is not recorded.
    */
   attempt(action: StepAction, perform: () => string | undefined): string | undefined {
-    this.#attempted = action
+    this.#attempted = [action, { steps: [], action: this.currentAction }]
     const error = this.within({ steps: [this.#lastId + 1] }, perform)
     if (error === undefined) this.#confirmAttempt()
     this.#attempted = undefined
@@ -236,9 +255,9 @@ export class CauseRecord {
   }
 
   #confirmAttempt(): void {
-    const action = this.#attempted
+    const [action, cause = unknownCause] = this.#attempted ?? []
     this.#attempted = undefined
-    if (action) this.within(unknownCause, () => this.add(action))
+    if (action) this.within(cause, () => this.add(action))
   }
 
   /** Returns the latest step with this key as a cause, or the unknown cause if there is none. */

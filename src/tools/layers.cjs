@@ -22,6 +22,7 @@ const table = {
     'lab',
     'client',
     'api',
+    'sim/actions',
   ],
 
   'hosts/server': [

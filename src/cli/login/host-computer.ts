@@ -1,7 +1,6 @@
 import { programs } from '../../node/runtime/programs'
 import { createUserCgroup } from '../../node/runtime/resources/machine-cpu'
 import { memoryAndDisk } from '../../node/runtime/resources/machine-usage'
-import { unknownCause } from '../../sim/causes'
 import type { LazyModule } from '../../sim/lazy-module'
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
@@ -117,11 +116,11 @@ export class HostComputer implements Computer {
     return Object.hasOwn(this.#programs, name) ? this.#programs[name] : undefined
   }
 
-  /** Records the line as an input, and makes it the cause of everything that it starts. */
+  /** Begins the line's action, and makes the line the cause of everything that it starts. */
   onCommandLine(line: string): void {
     if (line === '') return
     const { causes, self } = this.#env
-    causes.current = unknownCause
+    causes.current = { steps: [], action: causes.actions.begin() }
     causes.enter({
       actor: 'user',
       verb: 'typeLine',
@@ -135,7 +134,15 @@ export class HostComputer implements Computer {
   }
 
   recordLine(line: string): CommandRecording {
-    return this.#commands.recordLine(line)
+    const recording = this.#commands.recordLine(line)
+    const action = this.#env.causes.currentAction
+    return {
+      write: (bytes) => recording.write(bytes),
+      finish(code) {
+        action?.end()
+        recording.finish(code)
+      },
+    }
   }
 
   chargeMemory(): void {}

@@ -18,7 +18,7 @@ test('a single program runs on the laptop, and its output and exit code are sent
   }
   const done = (code: number) => ({
     type: 'done',
-    response: { status: 200, body: { kind: 'Status', code } },
+    response: { status: 200, body: { kind: 'Status', code }, action: expect.any(Number) },
   })
   expect(framesOf(['kubectl', 'create', 'deployment', 'web', '--image=nginx'])).toEqual([
     { type: 'open' },

@@ -6,6 +6,7 @@ import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { TypedLineResult } from '../../lab/commands/commands'
 import type { CompletionInspection, TerminalCommand } from '../../lab/inspections/inspection'
 import { OutputBatcher } from '../../node/kubelet/server/output-batcher'
+import type { ActionId } from '../../sim/actions'
 import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import type { User } from '../../userland/files/user'
@@ -34,9 +35,9 @@ export interface TerminalRequest {
   readonly commands: TerminalCommand[]
 }
 
-export const exitFrame = (code: number): ConnectionFrame => ({
+export const exitFrame = (code: number, action?: ActionId): ConnectionFrame => ({
   type: 'done',
-  response: { status: 200, body: { kind: 'Status', code } },
+  response: { status: 200, body: { kind: 'Status', code }, ...(action && { action }) },
 })
 
 function* asInspection(completed: ReturnType<TerminalShell['complete']>) {
@@ -140,11 +141,13 @@ export class Shells {
    */
   run(command: readonly string[], onFrame: OnFrame): Connection {
     const outputs = new OutputBatcher(this.#env, onFrame)
-    const onEnd = (code: number) => {
-      outputs.flush()
-      onFrame(exitFrame(code))
-    }
     this.#login.computer.onCommandLine?.(command.join(' ').replace(/^bash -c /, ''))
+    const action = this.#env.causes.currentAction
+    const onEnd = (code: number) => {
+      action?.end()
+      outputs.flush()
+      onFrame(exitFrame(code, action?.id))
+    }
     const program = startProgram(this.#options('dumb'), command, {
       write: (channel, bytes) => outputs.write(channel, bytes),
       onOutcome: (outcome) => onFrame({ type: 'outcome', outcome }),

@@ -182,7 +182,7 @@ export class RequestServer implements Service {
     if (!sender) return
     const { request, info, resource, trace } = routed
     const { causes } = this.#backend.env
-    const { steps, decision } = causes.current
+    const { steps, decision, action } = causes.current
     const { actor, machine, pod } = sender
     const { subresource } = info
     const caller = {
@@ -194,7 +194,7 @@ export class RequestServer implements Service {
       subresource,
       trace,
     }
-    const cause: RequestCause = { steps, decision, caller }
+    const cause: RequestCause = { steps, decision, action, caller }
     causes.current = cause
   }
 

@@ -1,6 +1,6 @@
 // Explains why a workload lacks pods: its spec asked for more, or it lost some.
 import type { Pod } from '../../api/generated/core-v1'
-import type { KubeObject } from '../../api/object'
+import { controllerOf, type KubeObject } from '../../api/object'
 import { lossKey, type Write, writeOf } from '../../client/causes'
 import { causeOf, specChanges } from '../../client/decisions'
 import type { Reflector } from '../../client/reflector'
@@ -22,7 +22,9 @@ export function* podLosses(
   const received = Number(pods.resourceVersion)
   for (const step of record.history(lossKey(owner.metadata.uid ?? ''))) {
     const { before, after, revision } = writeOf(step) as Write
-    if (step.object?.kind !== 'Pod' || revision > received) continue
+    // A controller knows of a pod that it has released before its cache does.
+    const isRelease = after !== undefined && !controllerOf(after)
+    if (step.object?.kind !== 'Pod' || (revision > received && !isRelease)) continue
     yield { step, pod: (after ?? before) as Pod }
   }
 }

@@ -1,6 +1,6 @@
 // Auto's state between two plans. The host supplies the wall time, and runs the clock.
 
-import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
+import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
 import type { AutoOptions, AutoRequest, AutoState } from '../../lab/explanations/auto'
 import { type ActionReport, wordingOf } from '../../lab/explanations/result'
 import type { StepStatus } from '../../lab/lessons/lesson-step'
@@ -10,7 +10,7 @@ import { BeatQueue, type BeatSources, burstWindow, changedPodsMax } from './beat
 import { nextStop, type Pace, planPace, type Wait, waitMin } from './plan'
 import { goalSkipEnd } from './step-goal'
 import { blockingWaits, componentTimers, diagnosedWaits, type Timer, type Timers } from './timers'
-import { type Action, UserActions } from './user-actions'
+import { type PacedAction, UserActions } from './user-actions'
 
 /** A goal without a timer is skipped toward slowly at first. The lessons' bot allows ten minutes. */
 const slowSkip = seconds(30)
@@ -40,7 +40,7 @@ export interface AutoSources extends Omit<BeatSources, 'actions'> {
   commandCount(): number
 }
 
-type TimedWait = Wait & { readonly action: Action }
+type TimedWait = Wait & { readonly action: PacedAction }
 
 /** What the clock does until `untilMs` of wall time, or until a beat or the end of a skip. */
 export interface Tempo {
@@ -56,9 +56,9 @@ type Phase = Readonly<
   /** The clock follows another speed or a command. The beats are kept while it stays at `heldAt`. */
   | { type: 'standBy'; heldAt?: Micros | undefined; requested?: Requested }
   /** Real time. `action` is the user's latest, and `sinceMs` the start of the next skip's lead. */
-  | { type: 'play'; action: Action; sinceMs: number; requested: Requested }
+  | { type: 'play'; action: PacedAction; sinceMs: number; requested: Requested }
   | { type: 'hold'; heldAt: Micros; untilMs: number; sinceMs: number; requested: Requested }
-  | { type: 'skip'; action: Action; wait: Wait; speed: number; commandCount: number }
+  | { type: 'skip'; action: PacedAction; wait: Wait; speed: number; commandCount: number }
 >
 type PhaseOf<T> = Extract<Phase, { type: T }>
 
@@ -283,7 +283,7 @@ export class Auto {
   }
 
   /** Returns the limits of the skips toward the open step's goals. A first, short one is slower. */
-  #goalEnds(): readonly Micros[] {
+  #goalEnds(isQuiet: boolean): readonly Micros[] {
     const [step, goal] = [this.#step(), this.#goal]
     if (goal) return goalLimits.map((limit) => goal.since + limit)
     if (!step) return []
@@ -293,6 +293,7 @@ export class Auto {
       actedAt,
       changedAt: Math.max(this.#sources.report()?.actedAt ?? 0, this.#actions.commandedAt),
       isCommandRunning: this.#sources.commandCount() > 0,
+      isQuiet,
       awaitsLearner: this.#options.awaitsLearner === true,
     })
     return end === undefined ? [] : [actedAt + slowSkip, end]
@@ -303,16 +304,23 @@ export class Auto {
     const action = this.#actions.latest
     const { masters } = this.#sources.topology
     const diagnosis = this.#sources.diagnose()
-    const goals = this.#goalEnds().map((until) => ({ type: 'goal', until }) as const)
-    const blocking = blockingWaits(this.#sources.report(), action, this.#sources.now())
+    const report = this.#sources.report()
+    const blocking = blockingWaits(report, action, this.#sources.now())
     const timers = [
       ...diagnosedWaits(diagnosis),
       ...componentTimers(this.#timers, diagnosis, masters),
     ]
+    const podWaits = [...this.#actions.podWaits]
+    const isQuiet =
+      timers.length + podWaits.length === 0 &&
+      report?.isOpen === false &&
+      report.actedAt > (this.#step()?.beganAt ?? 0) &&
+      !diagnosis.entries.some(actsByItself)
+    const goals = this.#goalEnds(isQuiet).map((until) => ({ type: 'goal', until }) as const)
     return [
       ...blocking.map((timer) => timedWait(timer, action, true)),
       ...[...timers, ...goals].map((timer) => timedWait(timer, action, false)),
-      ...[...this.#actions.podWaits].map((timer) => timedWait(timer, timer.action, false)),
+      ...podWaits.map((timer) => timedWait(timer, timer.action, false)),
     ]
   }
 
@@ -321,17 +329,20 @@ export class Auto {
   }
 }
 
+const actsByItself = ({ type, object }: Entry) =>
+  type === 'autoscaler' || object?.kind.endsWith('Job')
+
 /** Ignores the deadlines, because one can move while its wait goes on. */
 const isAlike = (a: Wait, b: Wait) =>
   a.type === b.type && a.isBlocking === b.isBlocking && a.isOpenEnded === b.isOpenEnded
 
-function timedWait(timer: Timer, action: Action, isBlocking: boolean): TimedWait {
+function timedWait(timer: Timer, action: PacedAction, isBlocking: boolean): TimedWait {
   const { time: actionTime, isWatched } = action
   const skipCount = otherSkips(action, timer.type, timer.until).length
   return { ...timer, isBlocking, action, actionTime, skipCount, isWatched }
 }
 
 /** A skip that was interrupted doesn't count against its own wait. */
-function otherSkips(action: Action, type: Wait['type'], until: Micros): readonly Micros[] {
+function otherSkips(action: PacedAction, type: Wait['type'], until: Micros): readonly Micros[] {
   return action.skips.get(type)?.filter((end) => end !== until) ?? []
 }

@@ -11,7 +11,7 @@ import { shorten, shortenVolumeNames } from '../stories/names'
 import { etcdOf, momentOf, objectPlace } from '../stories/rows'
 import type { Topology } from '../stories/topology'
 import { type Decision, decisionOf, userDecisionsOf } from './decisions'
-import { type Action, isApplying, podKey, type UserActions } from './user-actions'
+import { type PacedAction, podKey, type UserActions } from './user-actions'
 
 /** An action that changes more pods than this gets no beats. */
 export const changedPodsMax = 30
@@ -41,7 +41,7 @@ export interface PendingBeat {
 
 interface Entry extends PendingBeat {
   readonly key: string
-  readonly action: Action
+  readonly action: PacedAction
   readonly first: CauseStep
   readonly decision: Decision
   readonly count: number
@@ -83,9 +83,9 @@ export class BeatQueue {
   }
 
   /** Reads the newest step, which follows from `action`. */
-  read(step: CauseStep, action: Action): void {
+  read(step: CauseStep, action: PacedAction): void {
     // The rest of an Apply often removes the reason for a refusal. If not, a retry gets the beat.
-    if (action.isSilent || (refusalOf(step) && isApplying(action, step.time))) return
+    if (action.isSilent || (refusalOf(step) && step.action?.isWriting(step.time))) return
     if (action.size > changedPodsMax) {
       this.#entries = this.#entries.filter((entry) => entry.action !== action)
     } else if (step.actor === 'user') {
@@ -98,7 +98,7 @@ export class BeatQueue {
     }
   }
 
-  #add(step: CauseStep, action: Action, decision: Decision): void {
+  #add(step: CauseStep, action: PacedAction, decision: Decision): void {
     const key = `${step.actor} ${decision.topic}`
     const index = this.#entries.findIndex((entry) => entry.key === key && entry.action === action)
     const old = this.#entries[index]

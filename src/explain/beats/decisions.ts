@@ -1,4 +1,5 @@
 // Which steps of the cause record are worth a beat, and what its label says in a few words.
+
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { hasCondition, isReady, readyCondition } from '../../api/machinery/conditions'
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
@@ -14,6 +15,8 @@ import type { BeatSource } from '../../lab/explanations/auto'
 import { formatCount } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep, StepObject } from '../../sim/causes'
+import { endLabel } from '../effects/effect-text'
+import { type PodWrite, podEndOf } from '../effects/pod-ends'
 import type { Clause } from '../stories/clause'
 import { writtenRevision } from '../stories/helm-steps'
 import { countOf, labelOf } from '../stories/names'
@@ -90,7 +93,8 @@ function electionOf({ verb, detail }: CauseStep): Decision | undefined {
 function podActionOf(step: CauseStep, object: StepObject): Decision | undefined {
   const { verb } = step
   if (object.kind !== 'Pod') return undefined
-  if (verb === 'evictPod') return { topic: verb, text: (count) => `evicted ${pods(count)}` }
+  if (verb === 'evictPod')
+    return { topic: verb, text: (count) => endLabel({ reason: 'evicted' }, pods(count)) }
   const detail = (step.detail ?? {}) as Partial<ContainerDetail>
   const { image = '', reason = '', exitCode, isRestart } = detail
   const source = { object, field: 'image', image } as const
@@ -123,6 +127,9 @@ function podActionOf(step: CauseStep, object: StepObject): Decision | undefined 
 
 const pods = (count: number) => countOf(count, 'Pod')
 
+/** A label has no room for what only earlier steps or the Node would add to a reason. */
+const noSteps = { step: () => undefined }
+
 type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
 
 function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decision | undefined {
@@ -151,13 +158,17 @@ function writeDecisionOf(step: CauseStep, write: Write, clause: Clause): Decisio
     return { topic: 'created', text, source: { object: owner, field: 'template' } }
   }
   if (!before || isRemoval) {
-    const isEviction = step.verb === 'evict' || step.actor === 'taint-eviction-controller'
-    const did = isEviction ? 'evicted' : before ? 'deleted' : 'created'
-    const from = isEviction && owner?.kind === 'Node' ? ` from ${owner.name}` : ''
+    const isPod = object.kind === 'Pod'
+    const end = isPod
+      ? podEndOf({ before, after, step } as PodWrite, noSteps, undefined)
+      : undefined
+    const did = (what: string) =>
+      end ? endLabel(end, what) : `${before ? 'deleted' : 'created'} ${what}`
+    const from = end?.reason === 'evicted' && owner?.kind === 'Node' ? ` from ${owner.name}` : ''
     const isForOwner = object.kind === 'Pod' && owner !== undefined && owner.kind !== 'Node'
     return {
-      topic: `${did} ${object.kind}${from}`,
-      text: (count) => withReason(step, `${did} ${countOf(count, object.kind)}${from}`, count),
+      topic: did(object.kind) + from,
+      text: (count) => withReason(step, did(countOf(count, object.kind)) + from, count),
       // A new pod has no place of its own until it is scheduled.
       target: !before && object.kind === 'Pod' ? owner : object,
       source: isForOwner ? { object: owner, field: 'replicas' } : undefined,

@@ -14,13 +14,18 @@ interface Facts {
   readonly changedAt: Micros
   readonly isCommandRunning: boolean
   readonly awaitsLearner: boolean
+  /** Whether the change has its result, and no timer, Job or autoscaler is going to add to it. */
+  readonly isQuiet: boolean
 }
 
 /** Returns the end of an unasked skip toward a step's goals. Undefined if it is the learner's turn. */
 export function goalSkipEnd(facts: Facts): Micros | undefined {
-  const { step, actedAt, changedAt, isCommandRunning, awaitsLearner } = facts
+  const { step, actedAt, changedAt, isCommandRunning, awaitsLearner, isQuiet } = facts
   if (actedAt <= step.beganAt) return undefined
   if (isCommandRunning) return actedAt + afterChangeMax
   if (awaitsLearner || changedAt <= step.beganAt) return undefined
-  return Math.max(changedAt + afterChangeMax, actedAt + afterCommandMax)
+  return Math.max(
+    changedAt + (isQuiet ? afterCommandMax : afterChangeMax),
+    actedAt + afterCommandMax,
+  )
 }

@@ -7,7 +7,7 @@ import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { LabState } from '../../lab/state'
 import { type Micros, minutes } from '../../sim/time'
 import { type Wait, waitMin } from './plan'
-import type { Action } from './user-actions'
+import type { PacedAction } from './user-actions'
 
 export type Timers = Pick<LabState, 'deadlines' | 'rescales' | 'detachWaits'>
 export type Timer = Pick<Wait, 'type' | 'until' | 'isOpenEnded'>
@@ -21,7 +21,7 @@ const openEndedMax = minutes(10)
  */
 export function blockingWaits(
   report: ActionReport | undefined,
-  action: Action,
+  action: PacedAction,
   now: Micros,
 ): readonly Timer[] {
   // The rest of an Apply comes from the client, which a faster clock doesn't speed up.

@@ -1,4 +1,4 @@
-// Attributes each step of the cause record to the user's action that it follows from.
+// What Auto has spent on each of the user's actions.
 
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
@@ -6,25 +6,21 @@ import { controllerOf } from '../../api/object'
 import { type ContainerDetail, type Write, writeOf } from '../../client/causes'
 import type { WaitType } from '../../lab/explanations/auto'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
-import { type CauseStep, stepsMax } from '../../sim/causes'
+import type { Action } from '../../sim/actions'
+import type { CauseStep } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
 import { fieldOf } from '../../std/plain-object'
 import { changedFields } from '../stories/write-clauses'
 import type { PodStage } from './decisions'
 
-/** Writes without a typed line, as from a real kubectl, are one action if they are this close. */
-const writeGapMax = seconds(1)
-
 /** One thing that the user did, and what Auto has spent on it. */
-export interface Action {
+export interface PacedAction {
   /** Undefined for the action that stands for all that happened before the first step was read. */
   readonly time: Micros | undefined
   /** True for Kubarium's own writes, such as the demo's removal, which get no beat and no wait. */
   readonly isSilent?: true
   /** The number of pods that the action changes, as far as it is known. */
   size: number
-  /** The time of the user's latest write in it. Undefined if it has none. */
-  writtenAt?: Micros
   beatCount: number
   /** The number of the narrator's lines for which the clock was held. */
   lineCount: number
@@ -44,16 +40,16 @@ export interface Action {
 interface PodWait {
   readonly type: WaitType
   readonly until: Micros
-  readonly action: Action
+  readonly action: PacedAction
 }
 
 interface PodProgress {
-  readonly action: Action
+  readonly action: PacedAction
   pod: Pod
   stage: PodStage | 'stopping'
 }
 
-const newAction = (time: Micros | undefined): Action => ({
+const newAction = (time: Micros | undefined): PacedAction => ({
   time,
   size: 0,
   beatCount: 0,
@@ -64,25 +60,19 @@ const newAction = (time: Micros | undefined): Action => ({
   isWatched: false,
 })
 
-/** Whether more writes of the same Apply may follow. */
-export const isApplying = ({ writtenAt }: Action, now: Micros): boolean =>
-  writtenAt !== undefined && now - writtenAt <= writeGapMax
-
 export const podKey = ({ object }: CauseStep): string => `${object?.namespace}/${object?.name}`
 
 /** Follows the user's actions, and the pods that are still starting or stopping because of them. */
 export class UserActions {
   readonly #earlier = newAction(undefined)
-  /** A ring buffer like that of the record: the action of each step. */
-  readonly #actions: (Action | undefined)[] = []
+  readonly #actions = new WeakMap<Action, PacedAction>()
   readonly #pods = new Map<string, PodProgress>()
   readonly #waits = new Map<string, PodWait>()
   /** The time of the user's latest lab command, such as a change of the visitors. */
   commandedAt: Micros = 0
   #latest = this.#earlier
-  #lastWriteTime = Number.NEGATIVE_INFINITY
 
-  get latest(): Action {
+  get latest(): PacedAction {
     return this.#latest
   }
 
@@ -90,17 +80,13 @@ export class UserActions {
     return this.#waits.values()
   }
 
-  /** Reads the newest step, and returns the latest action among its causes. */
-  read(step: CauseStep): Action {
+  /** Reads the newest step, and returns its action. */
+  read(step: CauseStep): PacedAction {
     const action = this.#actionOf(step)
-    this.#actions[step.id % stepsMax] = action
     const write = writeOf(step)
     const isLabCommand = step.actor === 'user' && fieldOf(step.detail, 'type') === step.verb
     if (isLabCommand) this.commandedAt = step.time
-    if (write && step.actor === 'user') {
-      action.size += declaredSize(write)
-      action.writtenAt = step.time
-    }
+    if (write && step.actor === 'user') action.size += declaredSize(write)
     if (step.object?.kind !== 'Pod' || isSystemNamespace(step.object.namespace)) return action
     if (write && isLoss(step, write)) action.pods.lost++
     if (write) this.#readPodWrite(podKey(step), write, action)
@@ -109,7 +95,7 @@ export class UserActions {
   }
 
   /** Whether an action has pods that have yet to get past a stage. */
-  hasPods(action: Action, stage: PodStage): boolean {
+  hasPods(action: PacedAction, stage: PodStage): boolean {
     const stages = stageOrder.slice(0, stageOrder.indexOf(stage) + 1)
     for (const progress of this.#pods.values()) {
       if (progress.action === action && stages.includes(progress.stage)) return true
@@ -122,23 +108,18 @@ export class UserActions {
     return this.#pods.get(podKey(step))?.stage === 'stopping'
   }
 
-  #actionOf(step: CauseStep): Action {
-    if (step.actor === 'kubarium') return { ...newAction(step.time), isSilent: true }
-    let found = this.#earlier
-    for (const id of step.because) {
-      const action = step.id - id < stepsMax ? this.#actions[id % stepsMax] : undefined
-      if (action && (action.time ?? -1) > (found.time ?? -1)) found = action
+  #actionOf({ actor, action, time }: CauseStep): PacedAction {
+    if (action && !this.#actions.has(action)) {
+      if (actor === 'kubarium') this.#actions.set(action, { ...newAction(time), isSilent: true })
+      if (actor === 'user') {
+        this.#latest = newAction(time)
+        this.#actions.set(action, this.#latest)
+      }
     }
-    if (step.actor !== 'user' || found !== this.#earlier) return found
-    const isWrite = writeOf(step) !== undefined
-    if (!isWrite || step.time - this.#lastWriteTime > writeGapMax) {
-      this.#latest = newAction(step.time)
-    }
-    this.#lastWriteTime = isWrite ? step.time : Number.NEGATIVE_INFINITY
-    return this.#latest
+    return (action && this.#actions.get(action)) ?? this.#earlier
   }
 
-  #readPodWrite(key: string, write: Write, action: Action): void {
+  #readPodWrite(key: string, write: Write, action: PacedAction): void {
     const [before, pod] = [write.before, write.after] as readonly (Pod | undefined)[]
     const isDeleted = pod?.metadata.deletionTimestamp && !before?.metadata.deletionTimestamp
     if (pod && (!before || isDeleted)) {
@@ -157,7 +138,7 @@ export class UserActions {
     }
   }
 
-  #readPodAction(step: CauseStep, action: Action): void {
+  #readPodAction(step: CauseStep, action: PacedAction): void {
     const key = podKey(step)
     const progress = this.#pods.get(key)
     const { container, backOffMicros } = (step.detail ?? {}) as Partial<ContainerDetail>

@@ -3,9 +3,11 @@ import { isReady } from '../../api/machinery/conditions'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { controllerOf, keyOf } from '../../api/object'
 import { imagesOf, shortImage } from '../../lab/explanations/pod-names'
-import type { CauseStep } from '../../sim/causes'
+import { effectOn } from '../effects/effect-reader'
+import { effectText } from '../effects/effect-text'
+import { podEndOf } from '../effects/pod-ends'
 import type { Context } from './context'
-import { beginsDeletion, type Change, type Narrator, reportAction, subjectOf } from './narrator'
+import { beginsDeletion, type Change, type Narrator, subjectOf } from './narrator'
 import {
   cantStartText,
   runsBadlyText,
@@ -36,7 +38,8 @@ export class BarePodNarrator implements Narrator {
     const { object: pod, before, after, step } = change as Change<Pod>
     if (!after || pod.metadata.deletionTimestamp || isPodTerminal(pod)) {
       this.#close(pod)
-      if (beginsDeletion(change) && !isPodTerminal(pod)) this.#narrateDeletion(pod, step)
+      if (beginsDeletion(change) && !isPodTerminal(pod))
+        this.#narrateDeletion(change as Change<Pod>)
       else if (before && !isPodTerminal(before) && step.verb !== 'delete') this.#narrateEnd(pod)
       return
     }
@@ -103,22 +106,26 @@ export class BarePodNarrator implements Narrator {
     this.#context.add({ ...outcome, subjects: [subjectOf(pod)], namespace: pod.metadata.namespace })
   }
 
-  #narrateDeletion({ metadata, spec }: Pod, { id, actor, verb, pod }: CauseStep): void {
+  #narrateDeletion(change: Change<Pod>): void {
     const context = this.#context
-    if (context.captionedStep === id || pod) return
-    const { name, namespace } = metadata
-    const node = context.index.node(spec.nodeName ?? '')
-    const isNodeLost = actor === 'taint-eviction-controller' && node && !isReady(node)
-    const subject = isNodeLost ? `${spec.nodeName} is NotReady, so pod` : 'Pod'
-    const what = verb === 'evict' ? `evicted from ${spec.nodeName}` : 'deleted'
-    const effect = '. It has no controller, so nothing replaces it'
-    const report = reportAction(`${subject} ${name}`, `was ${what}`, effect)
+    const { object: pod, step } = change
+    const end = podEndOf(change, context.record, context.index.node(pod.spec.nodeName ?? ''))
+    if (context.captionedStep === step.id || step.pod || !end) return
+    const { name, namespace } = pod.metadata
+    const text = effectText(effectOn(pod, end), {
+      rest: '. It has no controller, so nothing replaces it',
+    })
+    const action = {
+      verb: step.verb === 'evict' ? 'was evicted' : 'was deleted',
+      objects: [`Pod ${name}`],
+    }
     context.add({
       tone: 'plain',
       reason: 'Deleted',
-      ...report,
+      text,
+      action,
       namespace,
-      isInput: actor === 'user',
+      isInput: step.actor === 'user',
     })
   }
 }

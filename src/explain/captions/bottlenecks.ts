@@ -2,6 +2,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
 import { isReady } from '../../api/machinery/conditions'
 import { keyOf, splitKey } from '../../api/object'
+import { queueReason } from '../../lab/diagnosis/slowness'
 import type { Phase } from '../../lab/inspections/history'
 import type { Bottleneck } from '../../lab/state'
 import type { CauseStep, StepId } from '../../sim/causes'
@@ -9,7 +10,7 @@ import { type Micros, millis, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
-import { about, type Change, type Narrator, namesOrCount } from './narrator'
+import { about, type Change, type Narrator } from './narrator'
 import { idOf } from './object-index'
 
 /** A pod is behind once its queue has taken this long in two samples, and until it is short again. */
@@ -130,7 +131,8 @@ export class Bottlenecks implements Narrator {
     const lead = isFirst
       ? `${name} is the bottleneck. Its requests wait`
       : `Requests to ${name} also wait`
-    const text = `${lead} ${reasonOf(pods)}.`
+    const held = pods.map(({ pod, heldBy }) => ({ machine: pod.spec.nodeName ?? '', heldBy }))
+    const text = `${lead} ${queueReason(held)}.`
     const open = this.#episodes.get(workload)
     if (!open) this.#add({ tone: 'warn', reason: 'Bottleneck', text }, pod, now)
     let phase = open?.phase
@@ -165,13 +167,3 @@ export class Bottlenecks implements Narrator {
 }
 
 const nameOf = (id: string): string => splitKey(id.split(' ')[1] ?? '').name
-
-/** Continues “Its requests wait” with what holds all of the pods back, if that is the same. */
-function reasonOf(pods: readonly Behind[]): string {
-  if (pods.every(({ heldBy }) => heldBy === 'limit')) {
-    return `because ${pods.length === 1 ? '1 pod is at its' : `${pods.length} pods are at their`} CPU limit`
-  }
-  if (pods.some(({ heldBy }) => heldBy !== 'node')) return 'for CPU time'
-  const nodes = new Set(pods.map(({ pod }) => pod.spec.nodeName ?? ''))
-  return `because the CPU of ${namesOrCount([...nodes].sort(), 'node')} is full`
-}

@@ -1,5 +1,6 @@
 import { type Caption, isNews } from '../../lab/explanations/caption'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import type { ActionId } from '../../sim/actions'
 import { type Micros, seconds } from '../../sim/time'
 
 /** The number of captions that a run keeps. Older captions are dropped. */
@@ -56,9 +57,10 @@ export class CaptionList {
   }
 
   /** Whether a happening at `now` can join a caption without appearing before its own cause. */
-  canExtend(id: number, now: Micros): boolean {
+  canExtend(id: number, now: Micros, action?: ActionId): boolean {
     const caption = this.#byId.get(id)
     if (!caption || this.#lastInputId > id) return false
+    if (caption.actionId && caption.actionId !== action) return false
     return id >= this.#lastVisibleId || now - caption.time < simultaneous
   }
 }

@@ -18,8 +18,8 @@ export interface Group {
   readonly names: readonly string[]
 }
 
-/** A happening joins a group only this soon after the group's previous one. */
-const groupWindow: Micros = seconds(20)
+/** A caption has one time, so it takes in no happening that is later than this. */
+export const captionSpanMax: Micros = seconds(20)
 /** The most names in a group. A further name starts a new caption. */
 const groupSizeMax = 1000
 
@@ -80,17 +80,30 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
     const isInput = draft.isInput === true
     const mark = draft.mark ?? (isInput ? 'you' : undefined)
     this.captionedStep = step
-    return this.captions.add({ subjects: [], ...draft, mark, time, step })
+    const actionId = isInput ? this.record.step(step)?.action?.id : undefined
+    return this.captions.add({
+      subjects: [],
+      ...draft,
+      mark,
+      time,
+      step,
+      ...(actionId && { actionId }),
+    })
+  }
+
+  /** Whether the current step can join a caption. Two actions never share one. */
+  canExtend(id: number): boolean {
+    return this.captions.canExtend(id, this.now, this.record.step(this.step)?.action?.id)
   }
 
   /** Adds `name` to the recent caption with the same `key`, or else adds a caption for it. */
   group(key: string, name: string, draftOf: (names: readonly string[]) => Draft): Group {
     for (const [old, { time }] of this.#groups) {
-      if (this.now - time >= groupWindow) this.#groups.delete(old)
+      if (this.now - time >= captionSpanMax) this.#groups.delete(old)
     }
     const open = this.#groups.get(key)
     const hasRoom = open && open.names.length < groupSizeMax && !open.names.includes(name)
-    const joins = hasRoom && !this.isMuted && this.captions.canExtend(open.id, this.now)
+    const joins = hasRoom && !this.isMuted && this.canExtend(open.id)
     const names = joins ? [...open.names, name].sort() : [name]
     const draft = draftOf(names)
     if (joins) this.captions.revise(open.id, draft)

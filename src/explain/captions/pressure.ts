@@ -61,16 +61,3 @@ export class PressureNarrator implements Narrator {
     this.#context.add({ ...about, tone: 'warn', reason: `Resize ${reason.toLowerCase()}`, text })
   }
 }
-
-/**
- * Returns why a kubelet evicted a pod in this write: the resource that its node was low on, or ''
- * if the pod exceeded its own storage limit. Undefined if the write is no such eviction.
- */
-export function evictionShortage(before: Pod, after: Pod): string | undefined {
-  const { reason, message = '' } = after.status
-  if (reason !== 'Evicted' || before.status.reason === 'Evicted') return undefined
-  // A pod that the kubelet doesn't admit has the same reason.
-  if (message.startsWith('Pod was rejected')) return undefined
-  const [, resource] = /^The node was low on resource: ([\w-]+)/.exec(message) ?? []
-  return resource === 'ephemeral-storage' ? 'disk space' : (resource ?? '')
-}

@@ -2,10 +2,12 @@ import type { ContainerStatus, Pod } from '../../api/generated/core-v1'
 import { crashLoopExit } from '../../api/machinery/container-restart'
 import { keyOf } from '../../api/object'
 import type { ContainerDetail } from '../../client/causes'
-import { formatCount } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { crashReasonOf } from '../diagnosis/crash-reasons'
+import { effectOn } from '../effects/effect-reader'
+import { effectText } from '../effects/effect-text'
+import { containerEndOf } from '../effects/pod-ends'
 import type { Context } from './context'
 import { type Change, machineSubjects, type Narrator, subjectOf } from './narrator'
 import { failedProbeOf } from './pod-trouble'
@@ -80,31 +82,18 @@ export class RestartNarrator implements Narrator {
     const restarted = before && pod && findRestartedContainer(before, pod)
     if (!restarted || this.#followsReboot(pod, restarted)) return
     const { name, namespace } = pod.metadata
-    const cause = this.#causeText(pod, restarted)
-    context.group(`restart ${namespace} ${cause}`, name, ({ length }) => ({
+    const run = restarted.lastState?.terminated
+    const oom = context.oomScopes.get(keyOf(pod))
+    const effect = effectOn(pod, containerEndOf({ ...run, oom }, failedProbeOf(pod, run, context)))
+    const which = pod.spec.containers.length > 1 ? `${name} (${restarted.name})` : name
+    context.group(`restart ${namespace} ${effect.reason} ${effect.detail}`, name, (pods) => ({
       tone: 'warn',
       reason: 'Restarted',
       mark: 'failure',
-      text:
-        length === 1
-          ? `${containerText(pod, restarted)} ${cause}, so the kubelet restarted it.`
-          : `Containers of ${formatCount(length, 'pod')} ${cause}, so the kubelet restarted them.`,
+      text: effectText({ ...effect, pods }, { pods: pods[1] ? `${pods.length} pods` : which }),
       subjects: [subjectOf(pod)],
       namespace,
     }))
-  }
-
-  #causeText(pod: Pod, { lastState }: ContainerStatus): string {
-    const { reason, exitCode } = lastState?.terminated ?? {}
-    if (reason === 'OOMKilled') {
-      const { facts, oomScopes } = this.#context
-      const scope = oomScopes.get(keyOf(pod))
-      if (scope === 'pod') return "got OOMKilled at the whole pod's memory limit"
-      const isAtLimit = facts && scope !== 'node'
-      return isAtLimit ? 'used more memory than the limit allows' : 'got OOMKilled'
-    }
-    const probe = failedProbeOf(pod, lastState?.terminated, this.#context)
-    return probe ? `failed the ${probe}` : `ended with exit code ${exitCode}`
   }
 
   /** Whether the container's last run began before its machine booted. The machine's caption covers it. */
@@ -124,9 +113,4 @@ function findRestartedContainer(before: Pod, after: Pod): ContainerStatus | unde
     const isLooping = old && crashLoopExit(before, old)
     return isNew && status.state?.running && status.lastState?.terminated && !isLooping
   })
-}
-
-function containerText(pod: Pod, { name }: ContainerStatus): string {
-  const isOnlyContainer = pod.spec.containers.length === 1
-  return `${isOnlyContainer ? 'The container' : `Container ${name}`} of ${pod.metadata.name}`
 }

@@ -146,6 +146,17 @@ function mismatchVerdict(
   const near =
     free.find((one) => classNameOf(one) === classNameOf(claim)) ??
     (volumeName ? free[0] : undefined)
+  const released = context.objects
+    .list<PersistentVolume>('PersistentVolume')
+    .find((one) => one.status?.phase === 'Released' && classNameOf(one) === classNameOf(claim))
+  if (!near && released && !volumeName) {
+    const difference = 'is Released, and its claimRef still reserves it for a deleted claim'
+    const names = { claim: claim.metadata.name, volume: released.metadata.name }
+    return stuck(
+      { type: 'volumeMismatch', ...names, difference },
+      fieldSource(released, ['spec', 'claimRef']),
+    )
+  }
   if (!near) return stuck(causeOf(wait), at(volumeName ? 'volumeName' : 'storageClassName'))
   const [field, difference] =
     capacityBytes(near) < requestedBytes(claim)

@@ -4,13 +4,12 @@ import type { KubeObject } from '../../api/object'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import { followsClosely } from '../../sim/actions'
 import { type Micros, seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { diagnosedKinds } from './object-store'
 import { waiting } from './verdict'
 
-/** The timestamps of one Apply's objects are at most this far apart. */
-const writeGapMax = seconds(3)
 /** An Apply that seems to last longer is a series of them, or a controller's writes. */
 const applyTimeMax = seconds(60)
 
@@ -38,7 +37,10 @@ const mendable: readonly Cause['type'][] = [
 
 const generatedKinds = /^(Event|Node|EndpointSlice|VolumeAttachment)$/
 
-/** Returns the time of the first write of the Apply in progress. Undefined if there is none. */
+/**
+ * Returns the time of the first write of the Apply in progress. Undefined if there is none. It reads
+ * timestamps, because a real cluster has no actions, and a pasted script is several.
+ */
 function applyStart(context: DiagnosisContext): Micros | undefined {
   const isWritten = ({ metadata }: KubeObject) =>
     !metadata.ownerReferences && !isSystemNamespace(metadata.namespace)
@@ -49,7 +51,7 @@ function applyStart(context: DiagnosisContext): Micros | undefined {
     .filter((time) => time > context.now - applyTimeMax)
     .sort((a, b) => b - a)
   let start: Micros | undefined
-  for (const time of times) if ((start ?? context.now) - time <= writeGapMax) start = time
+  for (const time of times) if (followsClosely(time, start ?? context.now)) start = time
   return start
 }
 

@@ -73,7 +73,7 @@ function deleterOf(object: KubeObject, time: number, index: ObservationIndex): D
     const evidence = [{ source: 'Condition DisruptionTarget', text: `${reason}, ${message}` }]
     const verbs: { readonly [actor: string]: string } = {
       'kube-scheduler': 'preempted',
-      'pod-garbage-collector': 'deleted',
+      'pod-garbage-collector-controller': 'deleted',
     }
     return { actor: disruptor.actor, verb: verbs[disruptor.actor] ?? 'evicted', evidence }
   }

@@ -128,7 +128,7 @@ export class StepGraph {
               canPrecede(other, step) && (other.type === 'taint' || other.variant === 'NoExecute'),
           ) ?? this.#latest(node, ['notReady'], step)
         )
-      case 'pod-garbage-collector':
+      case 'pod-garbage-collector-controller':
         return this.#latest(node, ['delete'], step)
       case garbageCollector:
         return this.#latest(owner, ['delete'], step)

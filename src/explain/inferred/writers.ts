@@ -28,7 +28,7 @@ const disruptors: ReadonlyMap<string, Writer> = new Map<string, Writer>([
   ['EvictionByEvictionAPI', { actor: unknownActor, verb: 'evict' }],
   ['PreemptionByScheduler', { actor: 'kube-scheduler', verb: 'delete' }],
   ['DeletionByTaintManager', { actor: 'taint-eviction-controller', verb: 'delete' }],
-  ['DeletionByPodGC', { actor: 'pod-garbage-collector', verb: 'delete' }],
+  ['DeletionByPodGC', { actor: 'pod-garbage-collector-controller', verb: 'delete' }],
 ])
 
 /** Returns the deleter that a pod's DisruptionTarget condition names. Undefined if it names none. */

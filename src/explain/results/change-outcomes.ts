@@ -11,63 +11,53 @@ import { writeOf } from '../../client/causes'
 import { wordsOf } from '../../lab/diagnosis/causes'
 import { type Diagnosis, entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
-import { durationText, formatCount, pluralize } from '../../lab/explanations/words'
+import { formatCount, pluralize } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
-import { type Micros, seconds } from '../../sim/time'
+import { seconds } from '../../sim/time'
 import { autoscalingText } from '../captions/autoscalers'
 import { namesOrCount } from '../captions/narrator'
 import { type Workload, workloadProgress } from '../captions/workload-progress'
 import { updatedText } from '../captions/workload-text'
 import type { Facts } from '../diagnosis/facts'
 import { typeOf } from '../references/object-type'
-import { describeCommand } from '../stories/command-clauses'
-import { helmAction, writtenRevision } from '../stories/helm-steps'
-import type { Action, Outcome } from './action'
+import type { ActionGroup } from './action-group'
 import { type Change, entryId, replicasOf, type Verb } from './changes'
+import { titleOf, titles } from './inputs-text'
+import { after, type Outcome } from './outcome'
+import { remarksOf } from './remarks'
 
 /** Longer than a drain's pause before it retries a refused eviction. */
 const evictionRetryTime = seconds(6)
 
-export const after = (micros: Micros): string =>
-  `after ${micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)}`
+/** The namespace controller has begun to delete a namespace's contents by then. */
+const namespaceDelay = seconds(7)
 
-const titleOf = ({ object: { kind, metadata }, verb }: Change) =>
-  kind === 'Node' && verb === 'uncordoned' ? metadata.name : `${kind} ${metadata.name}`
 const idOf = ({ object }: Change) => entryId(object)
-const titles = (changes: readonly Change[]) => namesOrCount(changes.map(titleOf), 'object')
-
-/** Says what the user did, for an action that has nothing else to report. */
-export function changesText({ changes, command, step }: Action): string {
-  const release = writtenRevision(step)
-  const all = [...changes.values()]
-  if (!all[0] && release) return `Helm ${helmAction(release)}.`
-  if (!all[0]) return command ? `You ${describeCommand(command)}.` : 'No workload has changed.'
-  const verb = all.every((one) => one.verb === all[0]?.verb) ? all[0].verb : 'changed'
-  return `${titles(all)} ${pluralize(all.length, 'was')} ${verb.replace('-', ' ')}.`
-}
 
 /** Undefined if the action asked for no other pods, and deleted nothing. */
 export function changeOutcome(
-  action: Action,
+  group: ActionGroup,
   diagnosis: Diagnosis,
   facts: Facts,
 ): Outcome | undefined {
   const workloads = (...verbs: readonly Verb[]) =>
-    action.changesBy(...verbs).filter((one) => entryOf(diagnosis, idOf(one))?.counts)
+    group.changesBy(...verbs).filter((one) => entryOf(diagnosis, idOf(one))?.counts)
   const [created, scaled] = [workloads('created'), workloads('scaled')]
   const rollouts = workloads('updated', 'restarted', 'rolled-back')
-  const drain = drainOutcome(action, diagnosis, facts)
+  const drain = drainOutcome(group, diagnosis, facts)
   if (drain) return drain
   // An upgrade often comes with a new Job, which isn't its point.
   if (rollouts[0] && created.every(({ object }) => isBatch(object)))
-    return rolloutOutcome(action, rollouts)
-  if (created[0]) return creationOutcome(action, created, { diagnosis, facts })
-  if (scaled[0]) return scalingOutcome(action, scaled)
-  const deletion = deletionOutcome(action, facts)
-  const repairs = repairOutcome(action, diagnosis)?.details ?? []
+    return rolloutOutcome(group, rollouts)
+  // The count of ready pods already says that pods were added.
+  if (created[0]) return { ...creationOutcome(group, created, { diagnosis, facts }), asides: [] }
+  if (scaled[0]) return scalingOutcome(group, scaled)
+  const deletion = deletionOutcome(group, facts)
+  const repairs = repairOutcome(group, diagnosis)?.details ?? []
   return deletion && { ...deletion, details: [...deletion.details, ...repairs] }
 }
 
+const isHelmRollback = ({ release }: ActionGroup) => release?.status === 'pending-rollback'
 const isBatch = ({ kind }: KubeObject) => kind === 'Job' || kind === 'CronJob'
 
 export function jobText({ metadata, spec, status }: Job): string {
@@ -82,33 +72,8 @@ function completionOf(object: KubeObject): string | null | undefined {
   return phase === 'Succeeded' ? containerStatuses?.[0]?.state?.terminated?.finishedAt : undefined
 }
 
-/** Returns what the action's objects lack although they are `ok`, such as an external address. */
-function remarksOf({ changes }: Action, { entries }: Diagnosis): readonly string[] {
-  return entries
-    .filter(({ id, cause }) => cause && changes.has(id))
-    .map((one) =>
-      longText(one, 0).replace(/\b[Ii]t\b/, () => `${one.object?.kind} ${one.object?.name}`),
-    )
-}
-
-/** For any other action. A taint or a label can make a controller replace pods. */
-export function plainOutcome(action: Action, diagnosis: Diagnosis): Outcome {
-  const remarks = remarksOf(action, diagnosis)
-  const names = action
-    .restoredIn(diagnosis)
-    .flatMap(
-      ({ id, counts, object }) => (counts?.wanted && !action.changes.has(id) && object?.name) || [],
-    )
-  const restored = names[0] && `After that, ${wholeAgainText(names)}`
-  const details = [...remarks, restored]
-  return { headline: changesText(action), details, tone: 'plain', hasRemark: remarks.length > 0 }
-}
-
-export const wholeAgainText = (names: readonly string[]): string =>
-  `${namesOrCount(names, 'workload')} ${names[1] ? 'have all their' : 'has all its'} pods again.`
-
 function creationOutcome(
-  action: Action,
+  group: ActionGroup,
   created: readonly Change[],
   { diagnosis, facts }: { readonly diagnosis: Diagnosis; readonly facts: Facts },
 ): Outcome {
@@ -120,11 +85,16 @@ function creationOutcome(
   const { spec } = object as Job
   const job = created.length === 1 && object.kind === 'Job' && jobText(object as Job)
   if (ends.every((end) => end !== undefined)) {
-    const end = Math.max(action.to, Math.max(...ends) - facts.epochMs * 1000)
+    const end = Math.max(group.to, Math.max(...ends) - facts.epochMs * 1000)
     const details = [job || `${subject} ${has} succeeded.`]
-    return { headline: `Completed ${after(end - action.from)}.`, details, tone: 'good' }
+    return {
+      type: 'completed',
+      headline: `Completed ${after(end - group.from)}.`,
+      details,
+      tone: 'good',
+    }
   }
-  const remarks = remarksOf(action, diagnosis)
+  const remarks = remarksOf(group, diagnosis)
   const isCron = created.every((one) => one.object.kind === 'CronJob')
   if (isCron || entries.every(({ counts }) => counts?.wanted === 0)) {
     const jobs = facts.objects.controlledBy('Job', object)
@@ -132,15 +102,16 @@ function creationOutcome(
     const details = remarks[0] ? remarks : [created.length === 1 && state]
     const verb = isCron && !spec.suspend ? 'scheduled' : 'created'
     const headline = `${titles(created)} ${pluralize(created.length, 'was')} ${verb}.`
-    return { headline, details, tone: 'plain' }
+    return { type: jobs[0] ? 'effect' : 'noEffect', headline, details, tone: 'plain' }
   }
   const pods = entries.reduce((sum, { counts }) => sum + (counts?.ready ?? 0), 0)
   const isPod = created.length === 1 && typeOf(object) === 'Pod'
   const ready = isPod
     ? `Pod ${subject} is ready.`
     : `${subject} ${has} ${formatCount(pods, 'pod')} ready.`
-  const headline = `Running ${after(action.to - action.from)}.`
+  const headline = `Running ${after(group.to - group.from)}.`
   return {
+    type: 'running',
     headline,
     details: [job || ready, ...remarks],
     tone: 'good',
@@ -148,7 +119,7 @@ function creationOutcome(
   }
 }
 
-function rolloutOutcome(action: Action, rollouts: readonly Change[]): Outcome {
+function rolloutOutcome(group: ActionGroup, rollouts: readonly Change[]): Outcome {
   const all = rollouts.map(({ object }) => workloadProgress(object as Workload))
   const specs = rollouts.map(({ object }) => (object as Deployment).spec)
   const details = all.map((progress, index) => {
@@ -159,14 +130,15 @@ function rolloutOutcome(action: Action, rollouts: readonly Change[]): Outcome {
     return all.length > 1 ? '' : `${name} runs ${images} in ${formatCount(desired, 'pod')}.`
   })
   if (all.every(({ desired, updated }) => desired > 0 && updated === 0))
-    return { headline: details[0] ?? '', details, tone: 'plain' }
-  const isRollback = action.isRollback || rollouts.every(({ verb }) => verb === 'rolled-back')
+    return { type: 'noEffect', headline: details[0] ?? '', details, tone: 'plain' }
+  const isRollback = isHelmRollback(group) || rollouts.every(({ verb }) => verb === 'rolled-back')
   const names = namesOrCount(
     all.map(({ name }) => name),
     'workload',
   )
   return {
-    headline: `${isRollback ? 'Rolled back' : 'Updated'} ${after(action.to - action.from)}.`,
+    type: 'updated',
+    headline: `${isRollback ? 'Rolled back' : 'Updated'} ${after(group.to - group.from)}.`,
     details: details.some(Boolean) ? details : [`${names} run their latest templates.`],
     tone: 'good',
     gapRemedy: specs.some(({ strategy }) => strategy?.type === 'Recreate')
@@ -177,7 +149,7 @@ function rolloutOutcome(action: Action, rollouts: readonly Change[]): Outcome {
   }
 }
 
-function scalingOutcome(action: Action, scaled: readonly Change[]): Outcome {
+function scalingOutcome(group: ActionGroup, scaled: readonly Change[]): Outcome {
   const details = scaled.map(({ object, before, step }) => {
     // An autoscaler's figures explain only its latest step.
     const [from, to = 0] = [
@@ -189,20 +161,25 @@ function scalingOutcome(action: Action, scaled: readonly Change[]): Outcome {
       ? `${object.metadata.name} went ${range}.`
       : autoscalingText(`scaled ${object.metadata.name} ${range}`, step)
   })
-  const verb = action.isRollback ? 'Rolled back' : 'Scaled'
-  return { headline: `${verb} ${after(action.to - action.from)}.`, details, tone: 'good' }
+  const verb = isHelmRollback(group) ? 'Rolled back' : 'Scaled'
+  return {
+    type: 'scaled',
+    headline: `${verb} ${after(group.to - group.from)}.`,
+    details,
+    tone: 'good',
+  }
 }
 
 /** Undefined unless the action has cordoned a node, or has evicted pods from one that is cordoned. */
-function drainOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outcome | undefined {
+function drainOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): Outcome | undefined {
   const { objects, now } = facts
   const nodeOf = ({ object }: Change) => (object as Pod).spec?.nodeName
   const node =
-    action.changesBy('cordoned').at(-1)?.object.metadata.name ??
-    action.changesBy('evicted').map(nodeOf).at(-1) ??
+    group.changesBy('cordoned').at(-1)?.object.metadata.name ??
+    group.changesBy('evicted').map(nodeOf).at(-1) ??
     ''
   if (!objects.get<Node>('Node', node)?.spec?.unschedulable) return undefined
-  const evicted = action.changesBy('evicted', 'deleted').filter((one) => nodeOf(one) === node)
+  const evicted = group.changesBy('evicted', 'deleted').filter((one) => nodeOf(one) === node)
   const left = objects
     .podsOn(node)
     .filter(
@@ -211,19 +188,27 @@ function drainOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outco
   const entry = entryOf(diagnosis, machineId(node))
   const rule = `No new pods start on ${node} until you uncordon it.`
   if (entry?.cause?.type === 'drainBlocked')
-    return { headline: longText(entry, now), details: [], tone: 'warn' }
+    return { type: 'cause', headline: longText(entry, now), details: [], tone: 'warn' }
   if (!evicted[0]) {
     const details = [left[0] && 'Its pods stay.', rule]
-    return { headline: `${node} is cordoned.`, details, tone: 'plain' }
+    return { type: 'noEffect', headline: `${node} is cordoned.`, details, tone: 'plain' }
   }
   if (left[0]) {
     const isStopping =
       entry?.state === 'ok' && left.some((one) => one.metadata.deletionGracePeriodSeconds)
-    const isPending = isStopping || now < Math.max(action.step.time, action.to) + evictionRetryTime
+    const { time, action } = group.step
+    const mayRetry = !action?.hasEnded && now < Math.max(time, group.to) + evictionRetryTime
+    const isPending = isStopping || mayRetry
     const details = [
       `${formatCount(left.length, 'pod')} ${pluralize(left.length, 'is')} still there.`,
     ]
-    return { headline: `${node} isn't drained yet.`, details, tone: 'warn', isPending }
+    return {
+      type: 'cause',
+      headline: `${node} isn't drained yet.`,
+      details,
+      tone: 'warn',
+      isPending,
+    }
   }
   const own = evicted.filter(({ object }) => !isSystemNamespace(object.metadata.namespace))
   const bare = own.filter(({ object }) => !controllerOf(object))
@@ -231,10 +216,11 @@ function drainOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outco
     ? `Nothing replaces ${titles(bare)}, which had no controller.`
     : own[0] && `${own.length} of your pods ${pluralize(own.length, 'was')} evicted.`
   // A drain that a budget held up began before this action.
-  const wasBlocked = entryOf(action.earlier, machineId(node))?.cause?.type === 'drainBlocked'
-  const end = Math.max(action.to, ...evicted.map(({ writtenAt }) => writtenAt))
-  const headline = `Drained ${node}${wasBlocked ? '' : ` ${after(end - action.from)}`}.`
+  const wasBlocked = entryOf(group.earlier, machineId(node))?.cause?.type === 'drainBlocked'
+  const end = Math.max(group.to, ...evicted.map(({ writtenAt }) => writtenAt))
+  const headline = `Drained ${node}${wasBlocked ? '' : ` ${after(end - group.from)}`}.`
   return {
+    type: 'drained',
     headline,
     details: [moved, rule],
     tone: 'good',
@@ -242,8 +228,8 @@ function drainOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outco
   }
 }
 
-function deletionOutcome(action: Action, { objects }: Facts): Outcome | undefined {
-  const deleted = action.changesBy('deleted', 'evicted')
+function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Outcome | undefined {
+  const deleted = group.changesBy('deleted', 'evicted')
   if (!deleted[0]) return undefined
   const held = deleted.find(
     ({ isGone, object }) =>
@@ -252,10 +238,17 @@ function deletionOutcome(action: Action, { objects }: Facts): Outcome | undefine
   if (held) {
     const { name, finalizers: [finalizer] = [] } = held.object.metadata
     const details = [finalizer && wordsOf({ type: 'held', name, finalizer })[1]]
-    return { headline: `${titleOf(held)} is Terminating.`, details, tone: 'plain' }
+    const isPending = held.object.kind === 'Namespace' && now < held.step.time + namespaceDelay
+    return {
+      type: 'cause',
+      headline: `${titleOf(held)} is Terminating.`,
+      details,
+      tone: 'plain',
+      isPending,
+    }
   }
-  const pods = [...action.pods.keys()].flatMap((key) => objects.get<Pod>('Pod', key) ?? [])
-  const { length } = pods.filter(({ metadata }) => metadata.deletionTimestamp)
+  const pods = [...group.pods.keys()].flatMap((key) => objects.get<Pod>('Pod', key) ?? [])
+  const { length } = pods.filter((pod) => pod.metadata.deletionTimestamp && !isPodTerminal(pod))
   const isBare = ({ object }: Change) => typeOf(object) === 'Pod' && !controllerOf(object)
   const claims = deleted
     .filter(({ object }) => typeOf(object) === 'StatefulSet')
@@ -278,15 +271,20 @@ function deletionOutcome(action: Action, { objects }: Facts): Outcome | undefine
     claims.some((key) => objects.get('PersistentVolumeClaim', key)) &&
       "A StatefulSet's claims stay, with their data.",
   ]
-  return { headline: `Deleted ${titles(deleted)}.`, details, tone: 'plain' }
+  return { type: 'deleted', headline: `Deleted ${titles(deleted)}.`, details, tone: 'plain' }
 }
 
 /** For what works again, although the action didn't ask for other pods. Undefined if nothing does. */
-export function repairOutcome(action: Action, diagnosis: Diagnosis): Outcome | undefined {
-  const hasInput = action.changes.size > 0 || action.command
-  const repaired = action
+export function repairOutcome(group: ActionGroup, diagnosis: Diagnosis): Outcome | undefined {
+  const hasInput = group.changes.size > 0 || group.command
+  const isDisrupted = group.effects.all.some(
+    (one) => one.type === 'ended' || one.type === 'restarted',
+  )
+  const repaired = group
     .restoredIn(diagnosis)
-    .filter(({ id }) => !hasInput || entryOf(action.earlier, id)?.state === 'stuck')
+    .filter(
+      ({ id }) => (!hasInput && !isDisrupted) || entryOf(group.earlier, id)?.state === 'stuck',
+    )
   const workloads = repaired.filter(({ counts }) => counts)
   const names = (workloads[0] ? workloads : repaired).map(({ object }) =>
     object ? `${object.kind} ${object.name}` : 'DNS',
@@ -294,6 +292,6 @@ export function repairOutcome(action: Action, diagnosis: Diagnosis): Outcome | u
   if (!names[0]) return undefined
   const text = `${namesOrCount(names, 'object')} ${names.length > 1 ? 'work' : 'works'} now.`
   const verb = workloads[0] ? 'Running' : 'Updated'
-  const headline = hasInput ? `${verb} ${after(action.to - action.from)}.` : text
-  return { headline, details: [text], tone: 'good' }
+  const headline = hasInput ? `${verb} ${after(group.to - group.from)}.` : text
+  return { type: 'running', headline, details: [text], tone: 'good' }
 }

@@ -30,6 +30,8 @@ export interface Change {
   verb: Verb
   /** The latest version that was stored. */
   object: KubeObject
+  /** The version that the action itself stored last. */
+  readonly written: KubeObject
   /** The time of the latest write, by any actor. */
   writtenAt: Micros
   isGone: boolean
@@ -67,7 +69,7 @@ export class ChangeReader {
     const object = (after ?? before) as KubeObject
     if (!after) this.#templatesByUid.delete(object.metadata.uid)
     const verb = this.#verbOf(step, write)
-    return { verb, object, writtenAt: step.time, isGone: !after, before, step }
+    return { verb, object, written: object, writtenAt: step.time, isGone: !after, before, step }
   }
 
   #verbOf({ verb }: CauseStep, { before, after }: Write): Verb {

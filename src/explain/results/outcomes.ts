@@ -1,6 +1,5 @@
-// What came of an action that has no problem left: an incident's end, or a machine's new state.
+// What came of a group that has no obstacle left. Its inputs choose the headline, and its effects follow.
 
-import { isPodActive } from '../../api/machinery/pod-phase'
 import type { LabCommand } from '../../lab/commands/commands'
 import { alarmTexts, machineNames, machineOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
@@ -8,53 +7,97 @@ import { longText } from '../../lab/diagnosis/text'
 import { capitalize, formatList, pluralize } from '../../lab/explanations/words'
 import { quorumOf } from '../../lab/quorum'
 import type { Facts } from '../diagnosis/facts'
-import type { Action, Incident, Outcome } from './action'
-import { after, changeOutcome, changesText, plainOutcome, repairOutcome } from './change-outcomes'
+import { isDisplacement } from '../effects/effect-list'
+import { effectText } from '../effects/effect-text'
+import type { ActionGroup } from './action-group'
+import { changeOutcome, repairOutcome } from './change-outcomes'
+import { type EffectTexts, effectTexts } from './effect-statements'
+import type { Incident } from './incident'
+import { inputsText } from './inputs-text'
+import { noEffectText } from './no-effect'
+import { after, type Outcome } from './outcome'
+import { remarksOf, standInText, warningsOf } from './remarks'
 import { outcomeSurprises } from './surprises'
 
-export const outcomeOf = (action: Action, diagnosis: Diagnosis, facts: Facts): Outcome => ({
-  ...chooseOutcome(action, diagnosis, facts),
-  notes: outcomeSurprises(action, diagnosis, facts),
-})
+export function outcomeOf(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): Outcome {
+  const texts = effectTexts(group, facts.objects)
+  const notes = outcomeSurprises(group, diagnosis, facts)
+  const outcome = askedOutcome(group, diagnosis, facts) ?? effectOutcome(group, diagnosis, texts)
+  const details = [
+    ...outcome.details,
+    ...(outcome.tone === 'good' ? [releaseText(group), standInText(group, diagnosis)] : []),
+  ]
+  // After a fault, the visits and the surprises come first.
+  if (outcome.type === 'healed')
+    return { ...outcome, notes, details: [...details, texts.major[0] ?? texts.minor[0]] }
+  const isSilent = outcome.type === 'deleted' || outcome.isUnexplained
+  if (!isSilent || group.effects.all.some(({ type }) => type !== 'left'))
+    return { effects: texts.major, asides: texts.minor, ...outcome, notes, details }
+  const noEffect = notes.length > 0 ? undefined : noEffectText(group, facts)
+  return { ...outcome, type: 'noEffect', notes, details, noEffect }
+}
 
-function chooseOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outcome {
-  const incident = incidentOutcome(action, diagnosis, facts)
-  const change = changeOutcome(action, diagnosis, facts)
+/** Undefined unless the group has one of the usual headlines. */
+function askedOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): Outcome | undefined {
+  const incident = incidentOutcome(group, diagnosis, facts)
+  const change = changeOutcome(group, diagnosis, facts)
+  if (change?.isPending) return change
   if (incident && change?.tone === 'good')
-    return { ...incident, details: [...incident.details, changesText(action)] }
+    return { ...incident, details: [...incident.details, inputsText(group)] }
   return (
-    (change?.isPending ? change : (incident ?? change)) ??
-    machineOutcome(action, diagnosis, facts) ??
-    repairOutcome(action, diagnosis) ??
-    plainOutcome(action, diagnosis)
+    incident ?? change ?? machineOutcome(group, diagnosis, facts) ?? repairOutcome(group, diagnosis)
   )
 }
 
+/** For any other group: what Kubernetes did, or that it did nothing. */
+function effectOutcome(group: ActionGroup, diagnosis: Diagnosis, texts: EffectTexts): Outcome {
+  const { effects, changes, command } = group
+  const details = remarksOf(group, diagnosis)
+  const base = { type: 'effect', details, tone: 'plain', hasRemark: details.length > 0 } as const
+  const [first] = effects.all
+  if (!first) return { ...base, type: 'noEffect', headline: inputsText(group), isUnexplained: true }
+  const statements = texts.major[0] ? texts.major : [texts.minor[0] ?? effectText(first)]
+  const time = after(group.to - group.from)
+  if (effects.of('added', 'replacement').length > 0)
+    return { ...base, headline: `Replaced ${time}.`, effects: statements, tone: 'good' }
+  const isNamed = texts.major[0] || (changes.size === 0 && !command)
+  const headline = (isNamed && statements[0]) || inputsText(group)
+  return details[0]
+    ? { ...base, headline, effects: texts.major }
+    : { ...base, headline, effects: statements }
+}
+
+/** Undefined unless Helm has written a later revision of a release. */
+function releaseText({ release }: ActionGroup): string | undefined {
+  const { name, revision = 1 } = release ?? {}
+  return revision > 1 ? `That is revision ${revision} of release ${name}.` : undefined
+}
+
 /** Undefined while there is harm, and if the user has removed all that the fault hit. */
-function incidentOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outcome | undefined {
-  const { incident, changes } = action
-  if (!incident || incident.harm[0]) return undefined
+function incidentOutcome(
+  group: ActionGroup,
+  diagnosis: Diagnosis,
+  facts: Facts,
+): Outcome | undefined {
+  const { incident, changes } = group
+  if (!incident?.isOver) return undefined
   const { from, to, hit, isHelped, visits } = incident
   const lost = [...incident.barePods].find((id) => !entryOf(diagnosis, id) && !changes.has(id))
   if (lost) {
     const headline = `Pod ${lost.split('/').at(-1)} is gone for good, because it had no controller.`
-    return { headline, details: [], tone: 'warn' }
+    return { type: 'effect', headline, details: [], tone: 'warn' }
   }
   const isRemoved = (id: string) => changes.has(id) && !entryOf(diagnosis, id)?.counts?.wanted
   const workloads = [...hit].filter((id) => !/^(service\/|dns$)/.test(id))
   if (workloads[0] && workloads.every(isRemoved)) return undefined
   // Visits can go on failing for a moment after the pods are back.
   const time = after(Math.max(to, visits.last?.startedAt ?? 0) - from)
-  const isReplaced = action.hasDeletedReplica
   return {
+    type: 'healed',
     headline: isHelped ? `Recovered ${time}, with your help.` : `Healed ${time}.`,
-    details: [
-      ...leaderTexts(incident, facts),
-      restartText(action),
-      isReplaced && !isHelped && 'A controller replaces each of its pods that is deleted.',
-    ],
+    details: [...leaderTexts(incident, facts), restartText(group)],
     tone: 'good',
-    gapRemedy: action.changesBy('deleted').length === 1 ? 'Another replica avoids that.' : '',
+    gapRemedy: group.changesBy('deleted').length === 1 ? 'Another replica avoids that.' : '',
   }
 }
 
@@ -68,36 +111,42 @@ function leaderTexts({ hadElection, inactiveRoles }: Incident, { machinery }: Fa
   return clauses[0] ? [`${clauses.join(', and ').replace(/^the/, capitalize)}.`] : []
 }
 
-/** Undefined unless the action's latest command killed a process or a container that runs again. */
-function restartText({ command, pods }: Action): string | undefined {
+/** Undefined unless the action's latest command killed a process that runs again. */
+function restartText({ command }: ActionGroup): string | undefined {
   const detail = command?.detail as LabCommand | undefined
-  const pod = pods.get(`${command?.object?.namespace}/${command?.object?.name}`)
-  if (detail?.type === 'crashContainer' && pod && isPodActive(pod))
-    return 'The kubelet restarted the container in the same pod.'
   return detail?.type === 'crashProcess'
     ? `${detail.machine} runs ${detail.process} again.`
     : undefined
 }
 
 /** For a fault that harmed nothing, and for a machine that has returned or joined. */
-function machineOutcome(action: Action, diagnosis: Diagnosis, facts: Facts): Outcome | undefined {
-  const down = action.problemsIn(diagnosis)
+function machineOutcome(
+  group: ActionGroup,
+  diagnosis: Diagnosis,
+  facts: Facts,
+): Outcome | undefined {
+  if (group.effects.all.some(isDisplacement)) return undefined
+  const down = group.problemsIn(diagnosis)
   const [headline] = alarmTexts(
     diagnosis.entries.filter(({ cause }) => cause && cause.type === down[0]?.cause?.type),
     facts.now,
   )
   const plane = entryOf(diagnosis, 'control-plane')
   const quorum = plane && longText(plane, facts.now)
-  if (headline) return { headline, details: ['Nothing had to heal.', quorum], tone: 'warn' }
-  const back = action.restoredIn(diagnosis).filter(({ type }) => type === 'machine')
+  if (headline)
+    return { type: 'cause', headline, details: ['Nothing had to heal.', quorum], tone: 'warn' }
+  const slow = warningsOf(group, diagnosis).find(({ type }) => type === 'machine')
+  if (slow) return { type: 'cause', headline: longText(slow, facts.now), details: [], tone: 'warn' }
+  const back = group.restoredIn(diagnosis).filter(({ type }) => type === 'machine')
   if (!back[0]) return undefined
   const names = back.map(machineOf)
-  const isNew = action.command?.verb === 'addWorker'
+  const isNew = group.command?.verb === 'addWorker'
   const state = isNew
     ? `${pluralize(names.length, 'has')} joined`
     : `${pluralize(names.length, 'is')} back`
   return {
-    headline: restartText(action) ?? `${machineNames(names)} ${state}.`,
+    type: 'back',
+    headline: restartText(group) ?? `${machineNames(names)} ${state}.`,
     details: [],
     tone: 'good',
   }

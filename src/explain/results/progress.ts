@@ -1,13 +1,16 @@
 // Words how far an open action has come.
+
 import type { Job } from '../../api/generated/batch-v1'
 import { isAlarm } from '../../lab/diagnosis/alarms'
 import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
 import { leadText, longText, problemsOf } from '../../lab/diagnosis/text'
 import { formatCount, pluralize } from '../../lab/explanations/words'
 import { type Micros, seconds } from '../../sim/time'
-import type { Action } from './action'
+import { helmAction } from '../stories/helm-steps'
+import type { ActionGroup } from './action-group'
 import { jobText } from './change-outcomes'
 import { isRolloutVerb } from './changes'
+import { titles } from './inputs-text'
 
 /** The causes that pass too quickly, or change too often, for the line to name them. */
 const briefCauses = /^(reconciling|starting|scheduling|applying|binding|pulling)$/
@@ -15,23 +18,37 @@ const briefCauses = /^(reconciling|starting|scheduling|applying|binding|pulling)
 const pullTimeMin = seconds(5)
 
 /** Returns the workloads whose pods the action has changed. */
-export function workloadsOf(action: Action, diagnosis: Diagnosis): readonly Entry[] {
-  const problems = new Set(action.problemsIn(diagnosis))
-  const isAsked = (id: string) => /^(created|scaled)$/.test(action.changes.get(id)?.verb ?? '')
+export function workloadsOf(group: ActionGroup, diagnosis: Diagnosis): readonly Entry[] {
+  const problems = new Set(group.problemsIn(diagnosis))
+  const isAsked = (id: string) => /^(created|scaled)$/.test(group.changes.get(id)?.verb ?? '')
   return diagnosis.entries.filter(
-    (one) => one.counts && (action.touched.has(one.id) || problems.has(one) || isAsked(one.id)),
+    (one) => one.counts && (group.touched.has(one.id) || problems.has(one) || isAsked(one.id)),
   )
 }
 
+/** Keeps naming a namespace's deletion and Helm's work, whose pods alone would read as a start. */
+export function progressOf(
+  group: ActionGroup,
+  diagnosis: Diagnosis,
+  now: Micros,
+): readonly string[] {
+  const ending = group
+    .changesBy('deleted')
+    .filter(({ object, isGone }) => object.kind === 'Namespace' && !isGone)
+  if (ending.length > 0) return [`${titles(ending)} ${pluralize(ending.length, 'is')} Terminating.`]
+  const progress = podProgress(group, diagnosis, now)
+  return group.release ? [`Helm ${helmAction(group.release)}.`, ...progress] : progress
+}
+
 /** Counts what is ready, and names the wait that holds up the rest. */
-export function progressOf(action: Action, diagnosis: Diagnosis, now: Micros): readonly string[] {
-  const problems = problemsOf({ entries: action.problemsIn(diagnosis) })
-  const workloads = workloadsOf(action, diagnosis)
+function podProgress(group: ActionGroup, diagnosis: Diagnosis, now: Micros): readonly string[] {
+  const problems = problemsOf({ entries: group.problemsIn(diagnosis) })
+  const workloads = workloadsOf(group, diagnosis)
   const isSlow = ({ type, cause }: Entry) => {
     if (type === 'autoscaler') return workloads.every(({ state }) => state === 'ok')
     // Rules lag for a moment after every change, and for much longer after an outage of the API.
     if (type === 'service' || type === 'dns')
-      return cause?.type === 'lateRules' && action.incident?.hit.has('control-plane')
+      return cause?.type === 'lateRules' && group.incident?.hit.has('control-plane')
     return !briefCauses.test(cause?.type ?? '')
   }
   // The wait that ends last holds up the action, and keeps the line the same for longest.
@@ -42,16 +59,20 @@ export function progressOf(action: Action, diagnosis: Diagnosis, now: Micros): r
   const isAhead =
     problems.some(({ cause }) => cause?.type === 'joining') &&
     workloads.every(({ state }) => state === 'ok')
-  const count = workloads[0] && !isAhead ? [countText(action, workloads)] : []
+  const count = workloads[0] && !isAhead ? [countText(group, workloads)] : []
   const isPulling = problems.some(({ wait }) => wait?.type === 'pull')
-  if (isPulling && now > action.from + pullTimeMin)
+  if (isPulling && now > group.from + pullTimeMin)
     return [...count, 'The kubelets are pulling images.']
   if (!last) return count
   const isNamed = last.type === 'service' || (workloads.length === 1 && workloads[0] === last)
-  return [...count, `${isNamed ? '' : leadText(last)} ${longText(last, now)}`.trim()]
+  // Beside ready pods, the container's name alone would read as one of theirs.
+  const text = longText(last, now).replace(/^Container/, (word) =>
+    last.counts?.ready ? 'In an unready pod, container' : word,
+  )
+  return [...count, `${isNamed ? '' : leadText(last)} ${text}`.trim()]
 }
 
-function countText({ changes, incident }: Action, workloads: readonly Entry[]): string {
+function countText({ changes, incident }: ActionGroup, workloads: readonly Entry[]): string {
   const isRollout = ({ id }: Entry) => isRolloutVerb(changes.get(id)?.verb)
   const [entry] = workloads as [Entry]
   if (workloads.length > 1) {
@@ -73,6 +94,7 @@ function countText({ changes, incident }: Action, workloads: readonly Entry[]): 
     return `${name} is replacing its pods. ${fresh} of ${formatCount(wanted, 'new pod')} ${pluralize(wanted === 1 ? 1 : fresh, 'is')} ready.`
   }
   if (wanted === 0 && changes.get(entry.id)?.verb === 'created') return `${name} has no pods yet.`
+  if (ready > wanted && !changes.has(entry.id)) return `${name} has more pods than it asks for.`
   if (ready > wanted || wanted === 0) return `${name} now asks for ${formatCount(wanted, 'pod')}.`
   const belief = reportedReady === undefined ? '' : `, and the API still reports ${reportedReady}`
   return `${name} has ${ready} of ${formatCount(wanted, 'pod')} ready${belief}.`

@@ -1,103 +1,116 @@
-// Follows each action of the user through its phases to a result.
+// Sorts the steps of a run into groups of actions, and follows each group to its result.
 import type { Pod } from '../../api/generated/core-v1'
-import { isPodActive } from '../../api/machinery/pod-phase'
-import { controllerOf, type KubeObject, keyOf } from '../../api/object'
+import { controllerOf, type KubeObject } from '../../api/object'
 import { type Write, writeOf } from '../../client/causes'
-import { type Diagnosis, type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
+import type { LabCommand } from '../../lab/commands/commands'
+import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
+import type { Effect } from '../../lab/explanations/effect'
 import type { ActionReport } from '../../lab/explanations/result'
+import type { ActionId } from '../../sim/actions'
 import type { CauseStep } from '../../sim/causes'
-import { type Micros, millis, seconds } from '../../sim/time'
+import type { Micros } from '../../sim/time'
 import type { Visit } from '../captions/cluster-facts'
 import { diagnose } from '../diagnosis/diagnose'
 import type { Facts } from '../diagnosis/facts'
-import { typeOf } from '../references/object-type'
+import type { Steps } from '../effects/cause-search'
+import { isDisplacement } from '../effects/effect-list'
+import { EffectReader } from '../effects/effect-reader'
 import { WORKLOAD_TYPES } from '../references/pod-template'
 import { writtenRevision } from '../stories/helm-steps'
-import { Action, Incident, isHarm, isObstacle } from './action'
-import { ChangeReader, entryId, mergeChanges } from './changes'
+import { ActionGroup, isRoutine } from './action-group'
+import { AssessmentTimer, type Clock } from './assessment-timer'
+import { ChangeReader } from './changes'
+import { isHarm } from './incident'
 import { outcomeOf } from './outcomes'
 import { Phases } from './phases'
+import { type ProblemNotes, problemNotes } from './problem-line'
 import { reportOf } from './report'
-import { faultSurprises } from './surprises'
-import { VisitTally } from './visit-tally'
 
-/** The lab commands that only send requests, or prepare a copy of a cluster. They aren't actions. */
-const neutralCommands = /^((start|stop)Traffic|request|typeLine|addStandIns|addDisks)$/
-/** A burst of steps is assessed once, this long after its first. */
-const assessDelay = millis(100)
-/** An open action is also assessed at this interval, because not every change is a step. */
-const assessInterval = seconds(1)
-/** The interval during a long wait, which only a step can end. */
-const waitInterval = seconds(30)
-/** A diagnosis reads every pod. Each pod beyond the first hundred lengthens the pause between two. */
-const pausePerPod = millis(20)
-const freePodCount = 100
-/** A result needs this long without a problem, because a crashing container is briefly ready. */
-const settleTime = seconds(1.5)
-/** Helm goes on within this time after a hook. */
-const commandPauseMax = seconds(6)
-/** A later problem, or a later failed visit, is no longer part of the action. */
-const aftermathMax = seconds(30)
+/** The lab commands that only send requests, or prepare a copy of a cluster. They get no result. */
+const neutralCommands: ReadonlySet<string> = new Set<LabCommand['type']>([
+  'startTraffic',
+  'stopTraffic',
+  'request',
+  'typeLine',
+  'addStandIns',
+  'addDisks',
+])
+/** The steps with which a typed line changes something through `exec` or `ssh`. */
+const shellChanges: ReadonlySet<string> = new Set([
+  'exit',
+  'processExit',
+  'processStart',
+  'shutDown',
+])
 
-export interface ResultSources {
-  now(): Micros
+export interface ResultSources extends Clock, Steps {
   /** The cluster at this instant, without what differs between replays. Not called during a write. */
   facts(): Facts
-  /** Calls `observe` at exactly `time`. */
-  observeAt(time: Micros, observe: () => void): void
   /** When the oldest unfinished visit began. Infinite if there is none. */
   oldestVisit(): Micros
 }
 
-/** It only reads, and at times that depend only on the run, so every replay has the same results. */
+type State =
+  /** The boot and the demo have no result. */
+  | { readonly type: 'beforeInput' }
+  | { readonly type: 'following'; readonly latestStep: CauseStep }
+  | { readonly type: 'stopped' }
+
+/** It only reads, so it never changes a run. */
 export class Results {
   readonly phases = new Phases()
   readonly #sources: ResultSources
   readonly #changes = new ChangeReader()
-  #action: Action | undefined
-  /** As of the latest assessment. */
-  #diagnosis: Diagnosis | undefined
-  #problems: readonly Entry[] = []
-  #podCount = 0
-  /** Undefined until the user's first input, because the boot and the demo have no result. */
-  #latestStep: CauseStep | undefined
+  readonly #effects: EffectReader
+  readonly #timer: AssessmentTimer
+  /** The effects since the latest assessment for which no group was open. */
+  readonly #unclaimed: { readonly effect: Effect; readonly step: CauseStep }[] = []
+  #state: State = { type: 'beforeInput' }
+  #group: ActionGroup | undefined
+  /** The latest action that has changed something. */
+  #action: ActionId = 0
   /** The lab command that the cluster is performing. */
   #command: CauseStep | undefined
-  /** The pods that the user has deleted or killed since the latest assessment. */
-  readonly #hitPods: Pod[] = []
-  /** Whether the user's command is going to write more, once its pause is over. */
-  #isCommandPaused = false
-  #isStopped = false
-  #assessedAt = Number.NEGATIVE_INFINITY
-  #nextAssessment = Number.POSITIVE_INFINITY
+  /** Undefined before the first assessment. */
+  #assessed:
+    | { readonly at: Micros; readonly diagnosis: Diagnosis; readonly notes?: ProblemNotes }
+    | undefined
 
   constructor(sources: ResultSources) {
     this.#sources = sources
+    this.#effects = new EffectReader(sources)
+    this.#timer = new AssessmentTimer(sources, () => this.#assess())
   }
 
-  /** Words the latest action with a diagnosis of the present. Undefined before the first action. */
+  /** Words the latest group with a diagnosis of the present. Undefined before the first action. */
   report(diagnosis: Diagnosis): ActionReport | undefined {
-    return this.#action && reportOf(this.#action, diagnosis, this.#sources)
+    const group = this.#group
+    if (!group) return undefined
+    const { now, facts } = this.#sources
+    const report = reportOf(group, { diagnosis, now: now(), facts, notes: this.#assessed?.notes })
+    return { ...report, action: this.#action }
   }
 
   /** Follows no further action. */
   stop(): void {
-    this.#isStopped = true
-    this.#action = this.#latestStep = undefined
+    this.#enter({ type: 'stopped' })
   }
 
   read(step: CauseStep): void {
-    if (this.#isStopped) return
-    const { actor, verb, detail, time } = step
-    if (actor === 'kubarium' && verb === 'create') this.#action = this.#latestStep = undefined
-    if (!this.#latestStep && (actor !== 'user' || verb === 'boot')) return
-    this.#latestStep = step
+    if (this.#state.type === 'stopped') return
+    const { actor, verb, detail } = step
+    const effects = this.#effects.read(step)
+    if (actor === 'kubarium' && verb === 'create') this.#enter({ type: 'beforeInput' })
+    const isInput = actor === 'user' && verb !== 'boot'
+    if (this.#state.type === 'beforeInput' && !isInput) return
+    this.#state = { type: 'following', latestStep: step }
     const write = writeOf(step)
     if (write) this.#readWrite(step, write)
-    else if (actor === 'user' && (detail as { type?: string } | undefined)?.type === verb) {
-      if (!neutralCommands.test(verb)) this.#command = step
-    }
-    this.#assessIn(this.#action?.isOpen ? assessDelay : assessInterval, time)
+    else if (isInput && (detail as LabCommand | undefined)?.type === verb) {
+      if (!neutralCommands.has(verb)) this.#command = step
+    } else if (this.#isFirstShellChange(step)) this.#join(step)
+    for (const effect of effects) this.#readEffect(effect, step)
+    this.#timer.afterStep(this.#group)
   }
 
   /** Call this after each lab command, when it has taken effect. */
@@ -109,175 +122,112 @@ export class Results {
     const machine = machinery?.state.machines.find(({ id }) => id === step.machine)
     // A command that finds the machine in the requested state changes nothing.
     if (step.verb.startsWith('power') && machine?.since !== step.time) return
-    this.#join(step).command = step
     const pod = objects.get<Pod>('Pod', `${step.object?.namespace}/${step.object?.name}`)
-    if (pod) this.#hitPods.push(pod)
-    if (this.#podCount <= freePodCount) this.#assess()
-    else this.#assessIn(assessDelay, step.time)
+    this.#join(step).addCommand(step, pod)
+    this.#timer.afterCommand()
   }
 
   onVisit(visit: Visit): void {
-    const action = this.#action
-    if (!action) return
-    const { isOpen, incident, visits, laterVisits, pods } = action
-    const isHarmed = isOpen || incident?.harm[0]
-    const tallies = new Set([isOpen ? visits : laterVisits, isHarmed && incident?.visits])
-    for (const tally of tallies) if (tally) tally.add(visit, pods)
+    this.#group?.addVisit(visit)
+  }
+
+  #enter(state: State): void {
+    this.#state = state
+    this.#group = undefined
+  }
+
+  #isFirstShellChange({ verb, action, because }: CauseStep): boolean {
+    if (!shellChanges.has(verb) || action?.origin !== 'user') return false
+    const cause = this.#sources.step(because[0] ?? 0)
+    const isFromLabCommand = cause?.actor === 'user' && cause.verb !== 'typeLine'
+    return action.id > this.#action && !isFromLabCommand
   }
 
   #readWrite(step: CauseStep, write: Write): void {
-    const object = (write.after ?? write.before) as Pod
+    const object = (write.after ?? write.before) as KubeObject
     const isAutoscaling =
       step.actor === 'horizontal-pod-autoscaler' && write.subresource === 'scale'
-    const isOwn = step.actor === 'user' || isAutoscaling
-    const action = isOwn ? this.#join(step) : this.#action
-    if (!action || !step.object) return
-    if (typeOf(object) === 'Pod' && action.isOpen) action.pods.set(keyOf(object), object)
-    const id = entryId(object)
-    const known = action.changes.get(id)
-    if (!isOwn) {
-      if (known && known.object.metadata.uid === object.metadata.uid)
-        Object.assign(known, { object, writtenAt: step.time, isGone: !write.after })
-      // An operator creates workloads for the user's custom resource.
-      else if (!write.before && action.isOpen && isOperated(object))
-        action.changes.set(id, this.#changes.read(step, write))
-      return
+    if (step.actor === 'user' || isAutoscaling) {
+      const group = this.#join(step)
+      const revision = writtenRevision(step)
+      if (revision) group.addRevision(revision)
+      if (object.metadata.labels?.owner !== 'helm') group.addChange(this.#changes.read(step, write))
+    } else if (!write.before && this.#group?.isOpen && isOperated(object)) {
+      this.#group.addChange(this.#changes.read(step, write))
     }
-    const release = writtenRevision(step)
-    if (release) this.#isCommandPaused = release.status.startsWith('pending-')
-    if (release?.status === 'pending-rollback') action.isRollback = true
-    if (object.metadata.labels?.owner === 'helm') return
-    const change = this.#changes.read(step, write)
-    action.changes.set(id, mergeChanges(known, change))
-    const isOnCordoned = action.changes.get(`node/${object.spec?.nodeName}`)?.verb === 'cordoned'
-    if (
-      typeOf(object) === 'Pod' &&
-      change.verb === 'deleted' &&
-      controllerOf(object) &&
-      !isOnCordoned
-    )
-      this.#hitPods.push(write.before as Pod)
-    action.incident?.noteChange(change)
+    this.#group?.noteVersion(object, step.time, !write.after)
   }
 
-  /** Returns the action that an input belongs to: the open one, or else a new one. */
-  #join(step: CauseStep): Action {
-    const last = this.#action
-    // The waits of an autoscaler and a CronJob come after their app runs, and can take minutes.
-    const isIdle =
-      last &&
-      step.time > last.step.time + commandPauseMax &&
-      this.#problems.some(isScheduled) &&
-      this.#problems.every((one) => isScheduled(one) || one.state !== 'waiting')
-    // An incident that has ended isn't the result of a later input.
-    const isHealed = last?.incident?.harm.length === 0 && !last.command && !this.#hitPods[0]
-    const action = last?.isOpen && !isIdle && !isHealed ? last : this.#begin(step)
-    action.step = step
-    action.outcome = undefined
-    return action
+  #readEffect(effect: Effect, step: CauseStep): void {
+    // The demo leaves without a result.
+    if (step.action?.origin === 'kubarium' && /^(ownerGone|service|ended)$/.test(effect.reason))
+      return
+    if (this.#group?.isOpen) this.#group.addEffect(effect, step.action)
+    else this.#unclaimed.push({ effect, step })
   }
 
-  #begin(step: CauseStep): Action {
-    const { incident, visits, laterVisits } = this.#action ?? {}
-    this.#action = new Action(step, this.#diagnosis)
-    this.#action.earlierFailures = [laterVisits, visits].find((one) =>
-      one?.hasRecentFailure(step.time),
-    )
-    if (incident?.harm[0]) this.#action.incident = incident
-    this.#problems = []
-    this.#isCommandPaused = false
-    return this.#action
+  /** Returns the group that an input belongs to: the open one, or else a new one. */
+  #join(step: CauseStep): ActionGroup {
+    const group = this.#group?.accepts(step) ? this.#group : this.#begin(step)
+    group.addInput(step)
+    this.#unclaimed.length = 0
+    this.#action = Math.max(this.#action, step.action?.id ?? 0)
+    return group
   }
 
-  #assessIn(delay: Micros, now: Micros): void {
-    const time = now + Math.max(delay, pausePerPod * (this.#podCount - freePodCount))
-    if (this.#nextAssessment <= time) return
-    this.#nextAssessment = time
-    this.#sources.observeAt(time, () => {
-      if (this.#nextAssessment !== time) return
-      this.#nextAssessment = Number.POSITIVE_INFINITY
-      this.#assess()
-    })
+  #begin(step: CauseStep): ActionGroup {
+    this.#group = new ActionGroup(step, this.#assessed?.diagnosis, this.#group)
+    this.#assessed &&= { ...this.#assessed, notes: undefined }
+    return this.#group
   }
 
   #assess(): void {
-    const step = this.#latestStep
-    if (!step) return
+    if (this.#state.type !== 'following') return
+    const { latestStep } = this.#state
     const facts = this.#sources.facts()
     const { now, objects } = facts
     const diagnosis = diagnose(facts)
-    const time = step.time >= this.#assessedAt ? step.time : now
-    const action = this.#actionFor(diagnosis, { ...step, time })
-    const previous = this.#diagnosis
-    this.#diagnosis = diagnosis
-    this.#assessedAt = now
-    this.#podCount = objects.list('Pod').length
-    if (!action) return
-    if (this.#problems.some((one) => isObstacle(one) && one.type !== 'autoscaler')) action.to = time
-    const problems = action.problemsIn(diagnosis)
-    this.#problems = problems
-    action.note(problems)
-    this.#openIncident(action, facts, diagnosis)
-    if (action.isOpen || action.incident?.harm[0])
-      action.incident?.update(diagnosis, previous, time)
-    const obstacles = problems.filter(isObstacle)
-    action.outcome = obstacles[0] ? undefined : outcomeOf(action, diagnosis, facts)
-    action.notes = faultSurprises(diagnosis, facts)
-    this.phases.update([...obstacles, ...(action.incident?.harm ?? [])], objects, time)
-    const waits = problems.flatMap(({ wait }) => wait ?? [])
-    action.isOpen &&= waits.length > 0 || !this.#isSettled(action, now)
-    const isLong = waits.length > 0 && waits.every(({ until }) => until)
-    const interval = isLong ? waitInterval : assessInterval / (waits[0] ? 1 : 2)
-    if (action.isOpen) this.#assessIn(interval, now)
+    const changedAt = latestStep.time >= (this.#assessed?.at ?? 0) ? latestStep.time : now
+    if (!this.#group?.isOpen) this.#openUnasked(diagnosis, { ...latestStep, time: changedAt })
+    const group = this.#group
+    for (const { effect, step } of this.#unclaimed.splice(0)) {
+      if (group?.isOpen || group?.has(step.action)) group.addEffect(effect, step.action)
+    }
+    if (group) {
+      group.update({ diagnosis, previous: this.#assessed?.diagnosis, objects, changedAt })
+      const obstacles = group.obstaclesAmong(group.problems)
+      const outcome = obstacles.length > 0 ? undefined : outcomeOf(group, diagnosis, facts)
+      group.conclude(outcome, now, this.#sources.oldestVisit())
+      this.phases.update([...obstacles, ...(group.incident?.harm ?? [])], objects, changedAt)
+    }
+    this.#assessed = { at: now, diagnosis, notes: group && problemNotes(group, diagnosis, facts) }
+    this.#timer.afterAssessment(group, objects.list('Pod').length)
   }
 
-  /** Opens an action for a change that follows from no write or lab command, as in a machine's shell. */
-  #actionFor(diagnosis: Diagnosis, step: CauseStep): Action | undefined {
-    const action = this.#action
-    if (action?.isOpen) return action
-    const stateBefore = (id: string) => entryOf(this.#diagnosis, id)?.state ?? 'ok'
+  /** Begins or reopens a group for what has happened without an input. */
+  #openUnasked(diagnosis: Diagnosis, latestStep: CauseStep): void {
+    const [group, previous] = [this.#group, this.#assessed?.diagnosis]
+    const stateBefore = (id: string) => entryOf(previous, id)?.state ?? 'ok'
     const changed = diagnosis.entries.filter(({ id, state }) => state !== stateBefore(id))
-    if (changed.some(({ type }) => type === 'machine')) return this.#begin(step)
-    if (!action) return changed.some(isHarm) ? this.#begin(step) : undefined
+    const disruption = this.#unclaimed.find(({ effect, step }) => {
+      const isNews =
+        effect.type === 'restarted' || (effect.type === 'ended' && !group?.has(step.action))
+      return isDisplacement(effect) || (isNews && !isRoutine(effect, previous))
+    })
+    const step = disruption?.step ?? latestStep
+    // The end of a Node's pressure is no news beside the eviction that it follows.
+    const hasMachineChanged = changed.some(
+      ({ id, type }) => type === 'machine' && entryOf(previous, id)?.cause?.type !== 'pressure',
+    )
+    if (hasMachineChanged || !group) {
+      if (hasMachineChanged || disruption || changed.some(isHarm)) this.#begin(step)
+      return
+    }
+    const problems = group.problemsIn({ entries: changed })
     const isRepaired = changed.some(({ id }) => stateBefore(id) === 'stuck')
-    const problems = action.problemsIn({ entries: changed })
-    if (!isRepaired && !problems[0]) return action
-    // Once a deleted pod has been replaced, its workload's next problem has another cause.
-    const isReplaced =
-      action.incident?.harm.length === 0 && !action.command && action.hasDeletedReplica
-    const isAftermath =
-      !isReplaced && step.time < action.to + aftermathMax && !problems.some(isScheduled)
-    const next = isAftermath || this.#problems.some(isObstacle) ? action : this.#begin(step)
-    next.isOpen = true
-    next.laterVisits = new VisitTally()
-    next.note(problems)
-    return next
-  }
-
-  /** A deleted or killed pod is a fault too, although its workload then waits as after any change. */
-  #openIncident(action: Action, { objects }: Facts, diagnosis: Diagnosis): void {
-    const hit = this.#hitPods
-      .splice(0)
-      .filter(isPodActive)
-      .map((pod) => {
-        const owner = objects.controllerOf(pod) ?? pod
-        return entryId(objects.controllerOf(owner) ?? owner)
-      })
-      .filter((id) => entryOf(diagnosis, id))
-    if (!hit[0] && !this.#problems.some(isHarm)) return
-    action.incident ??= new Incident((action.command ?? action.step).time, action.visits)
-    for (const id of hit) action.incident.hit.add(id)
-  }
-
-  /** Whether an action for which nothing waits can have its result. */
-  #isSettled({ step, to, outcome, incident }: Action, now: Micros): boolean {
-    const pause = this.#isCommandPaused ? commandPauseMax : settleTime
-    if (!outcome) return now >= step.time + pause
-    const end = Math.max(step.time, to)
-    if (outcome.isPending || now < end + pause) return false
-    // "Healed" comes only when the picture is green.
-    const isRed = incident && !incident.harm[0] && incident.visits.hasRecentFailure(now)
-    return now > end + aftermathMax || (!isRed && this.#sources.oldestVisit() > end + settleTime)
+    if (!isRepaired && !disruption && problems.length === 0) return
+    const next = group.isAftermath(problems, step.time) ? group : this.#begin(step)
+    next.reopen(problems)
   }
 }
 
@@ -286,6 +236,3 @@ function isOperated(object: KubeObject): boolean {
   const owner = controllerOf(object)?.kind ?? 'Node'
   return WORKLOAD_TYPES.includes(object.kind ?? '') && ![...WORKLOAD_TYPES, 'Node'].includes(owner)
 }
-
-const isScheduled = ({ type, wait }: Entry) =>
-  wait !== undefined && (type === 'autoscaler' || wait.type === 'schedule')

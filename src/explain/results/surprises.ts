@@ -1,26 +1,25 @@
 // What Kubernetes doesn't do, although a newcomer expects it after an action.
-import type { ConfigMap, Node, Pod } from '../../api/generated/core-v1'
+import type { Node, Pod } from '../../api/generated/core-v1'
 import { isPodActive } from '../../api/machinery/pod-phase'
-import { controllerOf, keyOf } from '../../api/object'
+import { controllerOf } from '../../api/object'
 import { machineNames, machineOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
 import { formatCount } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
-import { jsonEqual } from '../../std/json-equal'
 import type { Facts } from '../diagnosis/facts'
-import { podSpecReferences } from '../references/pod-spec-references'
-import type { Action } from './action'
+import type { ActionGroup } from './action-group'
+import { oldConfiguration } from './no-effect'
 
 export const faultSurprises = (diagnosis: Diagnosis, facts: Facts): readonly string[] =>
   [withoutApi(diagnosis), stillRunning(diagnosis, facts)].flatMap((text) => text ?? [])
 
 export function outcomeSurprises(
-  action: Action,
+  group: ActionGroup,
   diagnosis: Diagnosis,
   facts: Facts,
 ): readonly string[] {
-  const own = [emptyWorkers(action, diagnosis, facts), oldConfiguration(action, facts)]
-  return [...own, action.incident && stillRunning(diagnosis, facts)].flatMap((text) => text ?? [])
+  const own = [emptyWorkers(group, diagnosis, facts), oldConfiguration(group, facts.objects)]
+  return [...own, group.incident && stillRunning(diagnosis, facts)].flatMap((text) => text ?? [])
 }
 
 /** Whether a pod is the user's, and could run on any worker. */
@@ -55,15 +54,14 @@ function stillRunning({ entries }: Diagnosis, { objects, machinery }: Facts): st
   return `${machineNames(nodes)} still ${nodes[1] ? 'run' : 'runs'} ${formatCount(pods.length, 'pod')} that Kubernetes has evicted.`
 }
 
-function emptyWorkers(action: Action, diagnosis: Diagnosis, facts: Facts): string | undefined {
+function emptyWorkers(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): string | undefined {
   const { objects, machinery } = facts
-  if (action.command?.verb === 'crashProcess') return undefined
+  if (group.command?.verb === 'crashProcess' || group.effects.of('ended', 'pressure')[0])
+    return undefined
   const isServing = (pod: Pod) => isMovable(pod) && isPodActive(pod) && pod.spec.nodeName
   const returned = new Set([
-    ...action
-      .restoredIn(diagnosis)
-      .flatMap((one) => (one.type === 'machine' ? machineOf(one) : [])),
-    ...action.changesBy('uncordoned').map(({ object }) => object.metadata.name),
+    ...group.restoredIn(diagnosis).flatMap((one) => (one.type === 'machine' ? machineOf(one) : [])),
+    ...group.changesBy('uncordoned').map(({ object }) => object.metadata.name),
   ])
   const empty = (machinery?.state.machines ?? [])
     .filter(({ id, role }) => role === 'worker' && returned.has(id))
@@ -71,24 +69,5 @@ function emptyWorkers(action: Action, diagnosis: Diagnosis, facts: Facts): strin
     .filter((id) => !objects.podsOn(id).some(isServing))
     .filter((id) => !objects.get<Node>('Node', id)?.spec?.unschedulable)
   if (!empty[0] || !objects.list<Pod>('Pod').some(isServing)) return undefined
-  return `Running pods never move, so none of them ${action.command?.verb === 'addWorker' ? 'goes' : 'goes back'} to ${machineNames(empty)}. The scheduler places only new pods.`
-}
-
-function oldConfiguration(action: Action, { objects }: Facts): string | undefined {
-  for (const { object, before } of action.changesBy('changed')) {
-    const { kind, metadata, data } = object as ConfigMap
-    if (jsonEqual(data, (before as ConfigMap).data)) continue
-    const uses = objects
-      .listIn<Pod>('Pod', metadata.namespace)
-      .filter((pod) => isPodActive(pod) && !action.pods.has(keyOf(pod)))
-      .flatMap((pod) => [...podSpecReferences(pod.spec, [])])
-      .filter(({ type, name }) => type === kind && name === metadata.name)
-      .map(({ path }) => path[0])
-    const effect = uses.includes('containers')
-      ? 'Variables keep their old values until the containers start again.'
-      : uses.includes('volumes') &&
-        'Mounted files follow after a while, unless they have a subPath.'
-    if (effect) return `A changed ${kind} restarts no pod. ${effect}`
-  }
-  return undefined
+  return `Running pods never move, so none of them ${group.command?.verb === 'addWorker' ? 'goes' : 'goes back'} to ${machineNames(empty)}. The scheduler places only new pods.`
 }

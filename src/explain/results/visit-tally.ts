@@ -2,7 +2,6 @@
 
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
-import { controllerOf } from '../../api/object'
 import { slowVisitSeconds, type TrafficResponse } from '../../lab/commands/commands'
 import { capitalize, durationText, formatCount } from '../../lab/explanations/words'
 import { recentSeconds } from '../../lab/state'
@@ -10,6 +9,7 @@ import { hopText } from '../../lab/traffic/hop-text'
 import { failedHopsOf, type Hop, hopsOfCall } from '../../lab/traffic/hops'
 import { type Micros, seconds } from '../../sim/time'
 import type { Visit } from '../captions/cluster-facts'
+import { workloadOf } from '../effects/cause-search'
 
 const fractions = [
   ['A quarter', 1 / 4],
@@ -38,9 +38,6 @@ type Reason = keyof typeof reasons
 
 const hasPreStop = ({ spec }: Pod) => spec.containers.some(({ lifecycle }) => lifecycle?.preStop)
 
-const workloadOf = (pod: Pod) =>
-  controllerOf(pod)?.name.replace(`-${pod.metadata.labels?.['pod-template-hash']}`, '')
-
 /** `pods` are those that were written during the action, by their keys. */
 function reasonOf({ hops = [] }: TrafficResponse, pods: ReadonlyMap<string, Pod>): Reason {
   const failed = failedHopsOf(hops).find(({ type }) => type !== 'certificate')
@@ -51,7 +48,7 @@ function reasonOf({ hops = [] }: TrafficResponse, pods: ReadonlyMap<string, Pod>
   if (!pod || failed.type === 'policy' || failed.type === 'wire') return 'other'
   const { containers } = pod.spec
   const serves = (one: Pod | undefined) => !one || (isReady(one) && !one.metadata.deletionTimestamp)
-  const siblings = [...pods.values()].filter((one) => workloadOf(one) === workloadOf(pod))
+  const siblings = [...pods.values()].filter((one) => workloadOf(one).name === workloadOf(pod).name)
   // A node's rules lag, so they still name the old pods when none is left.
   if (![...siblings, ...(choice?.endpoints ?? []).map((key) => pods.get(key))].some(serves))
     return 'noPod'
@@ -73,20 +70,20 @@ export class VisitTally {
   /** The first failure of the latest kind. The latest would name another pod several times a second. */
   #example: Hop | undefined
   #hasVisits = false
-  #hasSlowVisits = false
-  #failedCount = 0
+  #longestVisit: Micros = 0
+  failedCount = 0
   readonly #countByReason = new Map<Reason, number>()
 
   add(visit: Visit, pods: ReadonlyMap<string, Pod>): void {
     this.#hasVisits = true
-    this.#hasSlowVisits ||= visit.endedAt - visit.startedAt > seconds(slowVisitSeconds)
+    this.#longestVisit = Math.max(this.#longestVisit, visit.endedAt - visit.startedAt)
     if (!visit.failure) return
     const reason = reasonOf(visit.failure, pods)
     this.#countByReason.set(reason, (this.#countByReason.get(reason) ?? 0) + 1)
     const [hop] = failedHopsOf(visit.failure.hops ?? [])
     if (hop?.type !== this.#example?.type || !this.hasRecentFailure(visit.endedAt))
       this.#example = hop
-    this.#failedCount++
+    this.failedCount++
     this.#failedAt = visit.endedAt
     if (!this.first || visit.number < this.first.number) this.first = visit
     if (!this.last || visit.number > this.last.number) this.last = visit
@@ -97,17 +94,23 @@ export class VisitTally {
     return now < this.#failedAt + seconds(recentSeconds)
   }
 
-  /** Names where a recent visit failed, for failures that the diagnosis doesn't explain. */
-  recentText(): string {
-    const hop = this.#example
-    return `Visits have failed in the last ${recentSeconds} s. ${hop ? hopText(hop) : ''}`.trim()
+  /** `namesHop` adds where a recent visit failed, for failures that the diagnosis doesn't explain. */
+  recentText(namesHop = true): string {
+    const more = namesHop ? this.#example && hopText(this.#example) : this.slownessText()
+    return `Visits have failed in the last ${recentSeconds} s. ${more ?? ''}`.trim()
+  }
+
+  /** Undefined if no visit was slow. */
+  slownessText(): string | undefined {
+    const isSlow = this.#longestVisit > seconds(slowVisitSeconds)
+    return isSlow ? `The slowest visit took ${durationText(this.#longestVisit)}.` : undefined
   }
 
   /** Gives the share of the visits that failed since `from`. Empty without visits. */
   shareText(from: Micros): string {
     const { first, last } = this
-    if (!first || !last || this.#failedCount < shareCountMin) return this.#countText()
-    const share = this.#failedCount / (last.number - first.number + 1)
+    if (!first || !last || this.failedCount < shareCountMin) return this.#countText()
+    const share = this.failedCount / (last.number - first.number + 1)
     const [name] = fractions.find(([, one]) => Math.abs(one - share) <= fractionTolerance) ?? []
     const percent = `${Math.max(1, Math.floor(share * 100))}%`
     const which = share === 1 ? 'All' : `${name ?? percent} of the`
@@ -128,8 +131,8 @@ export class VisitTally {
   }
 
   #countText(cause = ''): string {
-    if (this.#failedCount > 0) return `${formatCount(this.#failedCount, 'visit')} failed${cause}.`
+    if (this.failedCount > 0) return `${formatCount(this.failedCount, 'visit')} failed${cause}.`
     if (!this.#hasVisits) return ''
-    return `No visit failed${this.#hasSlowVisits ? ', but some were slow' : ''}.`
+    return `No visit failed${this.slownessText() ? ', but some were slow' : ''}.`
   }
 }

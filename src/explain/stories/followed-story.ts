@@ -1,5 +1,6 @@
 import { writeOf } from '../../client/causes'
 import type { StoryRow } from '../../lab/explanations/story'
+import { followsClosely } from '../../sim/actions'
 import { type CauseRecord, type CauseStep, type StepId, stepsMax } from '../../sim/causes'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Clause } from './clause'
@@ -16,8 +17,6 @@ import { UserWriteRow, userTopicOf } from './user-write-rows'
 export const rowsMax = 200
 /** A step folds into an earlier row only this soon after that row's latest step. */
 const foldWindow = seconds(15)
-/** The same for the user's writes, so that a drain's retried evictions get rows of their own. */
-const userFoldWindow = seconds(1)
 /** A loop, such as a crash loop, gets rows for this many rounds. Its last rows count the others. */
 const roundsMax = 3
 /** A fault shows only as silence at first, until a Lease or a health check expires. */
@@ -111,6 +110,10 @@ export class FollowedStory {
 
   /** Sums up a step's causes within the story. Undefined if the step doesn't belong to it. */
   #causesOf(step: CauseStep): Member | undefined {
+    // One click can be several inputs, such as the power cuts of a zone.
+    const { action, because } = this.root
+    const isSibling = because.length + step.because.length === 0 && step.action === action
+    if (isSibling && action?.origin === 'user') return { row: -1, isShown: true, isRepeat: false }
     let sum: Member | undefined
     for (const id of step.because) {
       const member = this.#members.get(id)
@@ -221,7 +224,8 @@ export class FollowedStory {
     const rows = this.#rows.slice(Math.max(0, index - 1), index + 1)
     // The rules for a new Service follow from its EndpointSlice, if that gets a row.
     const isShown = step.verb !== 'create' || step.object?.kind !== 'Service'
-    if (rows[0] && step.time - rows[0].lastTime <= userFoldWindow) {
+    // A drain's retried evictions get rows of their own.
+    if (rows[0] && followsClosely(rows[0].lastTime, step.time)) {
       for (const row of rows) row.add(step, describeStep(step))
       return { row: index, isShown, isRepeat: false }
     }

@@ -7,13 +7,14 @@ import type { ApiRequest } from '../../client/request'
 import { ownUserAgent } from '../../client/request'
 import { topologyOf } from '../../cluster/create-stories'
 import { BeatQueue, changedPodsMax } from '../../explain/beats/beat-queue'
-import { type Action, UserActions } from '../../explain/beats/user-actions'
+import { type PacedAction, UserActions } from '../../explain/beats/user-actions'
 import type { LabCommand } from '../../lab/commands/commands'
 import type { Beat } from '../../lab/explanations/auto'
 import { wordingOf } from '../../lab/explanations/result'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
 import { randomStream } from '../../sim/random'
 import { seconds } from '../../sim/time'
+import { idleSkipTicksMax } from '../../testing/checkers/diagnosis-exemptions'
 import { randomFault, randomWrite } from '../../testing/fixtures/random-inputs'
 import { refOf } from '../../testing/scenario/scenario'
 import { app, cloudFaults, edits, faults, repairs } from '../../testing/swarm/diagnosis/actions'
@@ -385,8 +386,7 @@ it.each(Array.from({ length: seedCount + 1 }, (_, index) => index + 7))(
       const isIdle =
         isSkipping && cluster.diagnose().entries.every(({ state }) => state !== 'waiting')
       idleTicks = isIdle ? idleTicks + 1 : 0
-      // Auto reads the page's cached diagnosis, which may be a tick behind.
-      expect(idleTicks, `skips ${wait?.type} at ${run.now}`).toBeLessThan(2)
+      expect(idleTicks, `skips ${wait?.type} at ${run.now}`).toBeLessThanOrEqual(idleSkipTicksMax)
     }
     for (let count = 0; count < 20; count++) {
       const action = pick(random, pick(random, groups))
@@ -403,10 +403,10 @@ it.each(Array.from({ length: seedCount + 1 }, (_, index) => index + 7))(
 )
 
 /** Collects the steps that deserve a beat, whatever the clock does, each with its action. */
-function recordDecisions({ cluster }: Engine): ReadonlyMap<number, Action> {
+function recordDecisions({ cluster }: Engine): ReadonlyMap<number, PacedAction> {
   const actions = new UserActions()
   const queue = new BeatQueue({ actions, topology: topologyOf(cluster.spec), votersOf: () => [] })
-  const decisions = new Map<number, Action>()
+  const decisions = new Map<number, PacedAction>()
   cluster.sim.causes.subscribe((step) => {
     const action = actions.read(step)
     queue.read(step, action)

@@ -11,6 +11,7 @@ import { durationMax, parseDuration } from '../../lab/commands/duration'
 import { parseCommand } from '../../lab/commands/parse-command'
 import type { NextRowRequest, NextRowResult } from '../../lab/explanations/story'
 import type { Attempt } from '../../lab/runs/run'
+import type { ActionId, ActionMark } from '../../sim/actions'
 import type { CauseStep } from '../../sim/causes'
 import type { Future } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'
@@ -61,7 +62,8 @@ export class CommandRunner {
     return this.#enqueue(async () => {
       const results: CommandResult[] = []
       for (const command of commands) {
-        results.push(await this.#perform(command))
+        const previous = results.at(-1)
+        results.push(await this.#perform(command, previous?.ok && previous.action ? 'same' : 'new'))
         driver.messages.publish(this.#cluster.tap.take())
         driver.wake()
       }
@@ -122,7 +124,7 @@ export class CommandRunner {
     return result
   }
 
-  async #perform(command: LabCommand): Promise<CommandResult> {
+  async #perform(command: LabCommand, mark: ActionMark): Promise<CommandResult> {
     if (command.type === 'beginStep') await this.#driver.load(checksModule)
     await new Promise<void>((resolve) => this.#driver.admit(resolve))
     if (this.#driver.isStopped) return this.#failure(stoppedResponse.body.message)
@@ -155,11 +157,21 @@ export class CommandRunner {
         return this.#awaitLine(command)
       case 'buildImage':
         return this.#build(command)
-      default: {
-        const error = this.#driver.enter({ command }, () => this.#cluster.perform(command))
-        return error ? this.#failure(error) : this.#success()
-      }
+      default:
+        return this.#change(command, mark)
     }
+  }
+
+  #change(command: LabCommand, mark: ActionMark): CommandResult {
+    const { causes } = this.#cluster.sim
+    let action: ActionId | undefined
+    const error = this.#driver.enter({ command, action: mark }, () => {
+      const stepId = causes.lastId + 1
+      const failure = this.#cluster.perform(command, mark)
+      action = causes.step(stepId)?.action?.id
+      return failure
+    })
+    return error ? this.#failure(error) : { ...this.#success(), ...(action && { action }) }
   }
 
   #settle(within = ''): Promise<CommandResult> {

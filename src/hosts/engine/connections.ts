@@ -2,10 +2,10 @@ import type { Connection, ConnectionFrame, ConnectionInput } from '../../client/
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Cluster } from '../../cluster/cluster'
 import type { ProgramBody } from '../../lab/lab'
-import type { Action } from '../../lab/runs/run'
+import type { UntimedInput } from '../../lab/runs/run'
 
 type OnFrame = (frame: ConnectionFrame) => void
-type ConnectionAction = Extract<Action, { readonly connection: number }>
+type ConnectionAction = Extract<UntimedInput, { readonly connection: number }>
 
 interface OpenConnection {
   readonly connection: Connection

@@ -4,7 +4,7 @@ import { ApiProbe } from '../../cluster/observe/api-probe'
 import type { Auto, AutoSources } from '../../explain/beats/auto'
 import type { Stories } from '../../explain/stories/stories'
 import type { AutoRequest } from '../../lab/explanations/auto'
-import type { Action } from '../../lab/runs/run'
+import type { UntimedInput } from '../../lab/runs/run'
 import type { LabState } from '../../lab/state'
 import type { LazyModule } from '../../sim/lazy-module'
 import type { Micros } from '../../sim/time'
@@ -279,7 +279,7 @@ export class Driver {
    * Records an input in the journal, then runs `action` in the simulation and returns its result.
    * Recording comes first, so that a crash can be replayed. Undefined if the driver has stopped.
    */
-  enter<T>(input: Action, action: () => T): T | undefined {
+  enter<T>(input: UntimedInput, action: () => T): T | undefined {
     let result: T | undefined
     this.guard(() => {
       this.#clock.pacer.isResting = false

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../cluster/cluster'
 import type { Pending } from '../../lab/runs/outcome'
-import { type Action, type Input, isSpeed } from '../../lab/runs/run'
+import { type Input, isSpeed, type UntimedInput } from '../../lab/runs/run'
 import type { Future } from '../../sim/task'
 import type { Connections } from './connections'
 import { drawnValuesIn } from './restore/drawn-values'
@@ -24,7 +24,7 @@ export class Journal {
    * Appends an input to the journal just before it is performed. A replayed input keeps its
    * recorded time and `pending` counts.
    */
-  record(input: Action | Input): void {
+  record(input: UntimedInput | Input): void {
     const { now } = this.#cluster.sim
     if ('at' in input) this.#inputs.push(input)
     else if (isSpeed(input)) this.#inputs.push({ at: now, ...input })
@@ -45,14 +45,14 @@ export class Journal {
    * Performs a stored input; call it inside `sim.enter`. Returns the future result of an API
    * request, build or typed line, and undefined for any other input.
    */
-  perform(action: Action): Future<unknown> | undefined {
+  perform(input: UntimedInput): Future<unknown> | undefined {
     const cluster = this.#cluster
-    if ('connection' in action) return void this.#connections.replay(action)
-    if ('request' in action) return cluster.send(action.request)
-    const { command } = action
+    if ('connection' in input) return void this.#connections.replay(input)
+    if ('request' in input) return cluster.send(input.request)
+    const { command, action } = input
     if (command.type === 'buildImage') return cluster.build(command)
     if (command.type === 'request') return void cluster.request(command.from, command.url)
-    if (command.type !== 'typeLine') return void cluster.perform(command)
+    if (command.type !== 'typeLine') return void cluster.perform(command, action)
     const result = cluster.type(command)
     return typeof result === 'string' ? undefined : result
   }

@@ -1,5 +1,5 @@
 import type { Cluster } from '../../cluster/cluster'
-import { type Action, isSpeed, type RunHistory } from '../../lab/runs/run'
+import { isSpeed, type RunHistory, type UntimedInput } from '../../lab/runs/run'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Driver } from './driver'
@@ -12,7 +12,7 @@ export interface Player {
    * Records an input in the journal and performs it. Returns the `Future` of its result, or
    * undefined if it has no result.
    */
-  play(action: Action): Future<unknown> | undefined
+  play(action: UntimedInput): Future<unknown> | undefined
   /** Runs the clock for a duration, or until a condition holds. */
   runFor(duration: Micros, until?: () => boolean): Promise<unknown>
   /**

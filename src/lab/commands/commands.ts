@@ -1,3 +1,4 @@
+import type { ActionId } from '../../sim/actions'
 import type { DownloadResult } from '../host/download'
 import type { DirectoryFile } from '../inspections/charts'
 import type { StepChecks } from '../lessons/lesson-step'
@@ -205,6 +206,8 @@ export type CommandResult =
   | {
       readonly ok: true
       readonly time: number
+      /** The action of a command that changed the cluster. Those of one call share it. */
+      readonly action?: ActionId | undefined
       /** The HTTP response, for a `request` command. */
       readonly response?: TrafficResponse
       /** The shell's output, for a `typeLine` or `awaitLine` command. */

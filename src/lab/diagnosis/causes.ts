@@ -188,7 +188,7 @@ function lostText(figures: LostFigures, first: string): string {
   const which = wanted === 1 && count === 1 ? 'The pod' : some
   const state = figures.lacksKubelet ? 'running without a kubelet' : 'out of reach'
   const lost = `${which} ${pluralize(count, 'is')} ${isRunning ? state : 'lost'} on ${where}`
-  const [it, them] = count === 1 ? ['Its pod is', 'it'] : ['Its pods are', 'them']
+  const them = count === 1 ? 'it' : 'them'
   const texts: { readonly [key in Fate]: string } = {
     unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
     untainted: `${lost}. The countdown to eviction begins${first || " with the Node's taint"}.`,
@@ -204,7 +204,7 @@ function lostText(figures: LostFigures, first: string): string {
     notEvicted: `${lost}. So many Nodes are NotReady that Kubernetes evicts nothing.`,
     stillHeard: `${lost}. Heartbeats still arrive from there, so nothing replaces ${them}.`,
     tolerated: `${lost}. Its toleration has no time limit, so nothing evicts ${them}.`,
-    unconfirmed: `${lost}. ${it} replaced only once the Node is back, deleted or marked out of service.`,
+    unconfirmed: `${lost}. To avoid two copies, Kubernetes waits until the Node is back, deleted or marked out of service.`,
     tied: `${lost}. A DaemonSet's pod belongs to its node, so nothing replaces ${them}.`,
     noController: `${lost}. It has no controller, so nothing replaces it.`,
   }

@@ -56,7 +56,8 @@ type Overload = {
   readonly hasTimeouts: boolean
 }
 
-function queueReason({ pods }: Overload): string {
+/** Continues “Requests wait” with what holds all of the pods back, if that is the same. */
+export function queueReason(pods: Overload['pods']): string {
   if (pods.every(({ heldBy }) => heldBy === 'limit')) {
     return `because ${pods.length === 1 ? '1 pod is at its' : `${pods.length} pods are at their`} CPU limit`
   }
@@ -92,6 +93,6 @@ export const slownessCauses = {
   /** A remark until requests time out. */
   overloaded: (load: Overload) => [
     'overloaded',
-    `Requests to ${load.workload} wait ${queueReason(load)}${load.hasTimeouts ? ', and some time out' : ''}.`,
+    `Requests to ${load.workload} wait ${queueReason(load.pods)}${load.hasTimeouts ? ', and some time out' : ''}.`,
   ],
 } as const satisfies Table

@@ -29,6 +29,7 @@ export function leadText({ type, object, state, counts, cause, isPartial }: Entr
   if (type === 'dns') return cause?.type === 'noDns' ? '' : "DNS doesn't fully work."
   if (!object) return ''
   const { kind, name } = object
+  if (kind === 'Job' && cause?.type === 'jobFailed') return `Job ${name} is over.`
   if (!counts || state === 'unknown') {
     const verb = { waiting: 'is waiting', stuck: 'is stuck', unknown: "can't be checked" }[state]
     const isFailing = state === 'stuck' && (type === 'service' || type === 'route')

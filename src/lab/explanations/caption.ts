@@ -1,4 +1,5 @@
 // The captions that explain a run in plain sentences. `captions/narration.ts` writes them.
+import type { ActionId } from '../../sim/actions'
 import type { StepId, StepObject } from '../../sim/causes'
 import { isSystemNamespace } from '../spec/system-namespaces'
 import { durationText } from './words'
@@ -61,6 +62,8 @@ export interface Caption {
   readonly mark?: MarkKind | undefined
   /** Whether the caption reports an action of the user. */
   readonly isInput?: boolean
+  /** The action of an input. Undefined for other captions, and on a real cluster. */
+  readonly actionId?: ActionId
   /** Every input has one, unless the API server refused it. */
   readonly action?: UserAction | undefined
   /** Whether the caption appears only in the transcript, and never as the latest news. */

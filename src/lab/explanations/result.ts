@@ -1,7 +1,9 @@
 // The progress and the result of the user's latest action. `explain/results` computes them.
+import type { ActionId } from '../../sim/actions'
 import type { StepId } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import type { Source, Wait } from '../diagnosis/diagnosis'
+import type { Effect, Happening } from './effect'
 
 /** What the narrator shows: a headline, and at most two more sentences. */
 export interface Line {
@@ -11,8 +13,36 @@ export interface Line {
   readonly more: readonly string[]
 }
 
+/** What the headline of a result says. */
+export type OutcomeType =
+  | 'running'
+  | 'completed'
+  | 'updated'
+  | 'scaled'
+  | 'drained'
+  | 'deleted'
+  | 'healed'
+  /** Machines have returned or joined. */
+  | 'back'
+  /** The headline is an effect, or only introduces one. */
+  | 'effect'
+  /** The headline names what holds something up, or what is down without harm. */
+  | 'cause'
+  /** The line says that no pod was affected, or why none was. */
+  | 'noEffect'
+
 /** Actions that overlap share one report. It is worded from one diagnosis. */
 export interface ActionReport extends Line {
+  /** The latest action that has changed something. 0 if none has. */
+  readonly action: ActionId
+  /** Undefined while the line is about progress or problems. */
+  readonly outcome?: OutcomeType | undefined
+  /** The ids of the entries of the diagnosis that the line is about. */
+  readonly entries: readonly string[]
+  /** All effects so far, of which the line names the most important. */
+  readonly effects: readonly (Happening & Pick<Effect, 'count'>)[]
+  /** The number of failed visits that the line counts or gives as a share. Undefined if it has none. */
+  readonly failedVisits?: number | undefined
   /** The step of the user's latest input that belongs to it. */
   readonly step: StepId
   /** The time of that step. */

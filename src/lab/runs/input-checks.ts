@@ -37,6 +37,8 @@ const impersonation: Check = (value) => {
   return 'must have a text as its uid, and lists of texts as its groups and extra values'
 }
 
+const actionMark = optional(oneOf('new', 'same'))
+
 const requestChecks: Checks & { readonly [field in keyof ApiRequest]-?: Check } = {
   method: oneOf('GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'),
   path: (value) =>
@@ -52,6 +54,7 @@ const requestChecks: Checks & { readonly [field in keyof ApiRequest]-?: Check } 
   clientCertificate: optionalString,
   impersonate: optional(impersonation),
   isInput: optional((value) => (value === true ? undefined : 'must be true')),
+  action: actionMark,
 }
 
 const channel = count
@@ -102,10 +105,12 @@ export function validateInput(input: object, name: string): string | undefined {
     at: _,
     pending: unfinished,
     drawn = {},
+    action: mark,
     ...action
   } = input as { readonly [field: string]: unknown }
   const error = optional(pending)(unfinished)
   if (error) return `${name}.pending ${error}`
+  if (actionMark(mark)) return `${name}.action ${actionMark(mark)}`
   if (!isPlainObject(drawn) || !Object.values(drawn).every(isStringList)) {
     return `${name}.drawn must be lists of texts by name`
   }

@@ -1,5 +1,6 @@
 import type { ConnectionInput } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
+import type { ActionMark } from '../../sim/actions'
 import type { Micros } from '../../sim/time'
 import type { LabCommand } from '../commands/commands'
 import type { StepChecks } from '../lessons/lesson-step'
@@ -10,9 +11,9 @@ import type { Outcome, Pending } from './outcome'
  * An external input to a cluster: an API request, a lab command or terminal input. Read-only
  * requests are not inputs, and a `speed` command only affects how fast the clock runs.
  */
-export type Action =
+export type UntimedInput =
   | { readonly request: ApiRequest }
-  | { readonly command: LabCommand }
+  | { readonly command: LabCommand; readonly action?: ActionMark | undefined }
   /**
    * Opens a shell, exec, attach or port-forward connection. Later inputs refer to it by its
    * `connection` number.
@@ -20,8 +21,8 @@ export type Action =
   | { readonly connection: number; readonly open: ApiRequest }
   | { readonly connection: number; readonly said: ConnectionInput }
 
-/** An entry of a run's journal: an action and the virtual time at which it happened. */
-export type Input = Action & {
+/** An entry of a run's journal: an input and the virtual time at which it happened. */
+export type Input = UntimedInput & {
   readonly at: Micros
   /**
    * Counts of the cluster's unfinished work at the time of the input. Undefined if there was none,
@@ -87,12 +88,12 @@ export function hasBooted({ inputs }: Pick<RunHistory, 'inputs'>): boolean {
   return inputs.some(isSpeed)
 }
 
-export function isSpeed(input: Action): boolean {
+export function isSpeed(input: UntimedInput): boolean {
   return 'command' in input && input.command.type === 'speed'
 }
 
 /** The checks of the step that an input begins. Undefined for any other input. */
-export function stepBegunBy(input: Action): StepChecks | undefined {
+export function stepBegunBy(input: UntimedInput): StepChecks | undefined {
   return 'command' in input && input.command?.type === 'beginStep' ? input.command : undefined
 }
 

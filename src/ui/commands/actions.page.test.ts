@@ -201,7 +201,9 @@ describe('a drain', () => {
     await page.apply(`${web(3, 'nginx:1.27')}---\n${budget}`)
     await page.settle()
     await page.act(page.machine('worker-2'), 'Drain')
-    await page.until(() => expect(page.text('drain')).toMatch(/^worker-2 is being.*Retrying/))
+    await page.until(() =>
+      expect(page.text('drain')).toMatch(/^worker-2 is being.*disruption budget/),
+    )
   }
 
   it('moves the pods elsewhere', async () => {
@@ -216,7 +218,7 @@ describe('a drain', () => {
   it('waits for a PodDisruptionBudget, and can be canceled', async () => {
     await startBlockedDrain()
     const drain = page.get('drain')
-    expect(textOf(drain)).toContain("would violate the pod's disruption budget")
+    expect(textOf(drain).split(' ').length).toBeLessThanOrEqual(35)
     expect(textOf(drain)).toContain('needs 3 healthy pods and has 3 currently')
 
     await page.click(page.within('narrator').role('button', 'Cancel drain'))
@@ -230,8 +232,10 @@ describe('a drain', () => {
     expect(page.texts('drain').join()).not.toContain('worker-2')
   })
 
-  it('ends with a reset, which needs confirmation and keeps the manifest', async () => {
+  it('forgets a deleted budget, and ends with a confirmed reset that keeps the manifest', async () => {
     await startBlockedDrain()
+    await page.command({ type: 'typeLine', session: 'test', line: 'kubectl delete pdb web' })
+    expect(page.text('drain')).not.toContain('disruption budget')
     await page.press('r', page.machine('worker-1'))
     expect(textOf(page.role('alertdialog'))).toContain('Your manifests are kept')
     await page.press('{Escape}')

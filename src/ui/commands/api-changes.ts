@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object'
+import type { ActionMark } from '../../sim/actions'
 import { pathOf } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
@@ -36,7 +37,7 @@ export function notifyApiWrite(session: Session, write: ApiWrite): void {
 async function revertChanges(session: Session, changes: readonly ApiChange[]): Promise<void> {
   const done: string[] = []
   for (const change of [...changes].reverse()) {
-    const failure = await revertChange(session, change)
+    const failure = await revertChange(session, change, done.length === 0 ? 'new' : 'same')
     if (failure === undefined) done.push(`${change.name} ${verbOf(change)}`)
     else {
       notifyDone(session, { text: `Couldn't restore ${change.name}. ${failure}`, tone: 'bad' })
@@ -52,12 +53,16 @@ function verbOf({ before, after }: ApiChange): string {
 }
 
 /** Reverts one change. Returns the error message, or undefined on success. */
-async function revertChange(session: Session, change: ApiChange): Promise<string | undefined> {
+async function revertChange(
+  session: Session,
+  change: ApiChange,
+  action: ActionMark,
+): Promise<string | undefined> {
   const { before, after } = change
   const path = pathOf((after ?? before)!)
   if (!before) {
     const body = { propagationPolicy: 'Background' }
-    const response = await sendAsUser(session, { method: 'DELETE', path, body })
+    const response = await sendAsUser(session, { method: 'DELETE', path, body, action })
     return isSuccess(response) || response.status === 404 ? undefined : describeApiError(response)
   }
   if (!after) return recreateObject(session, path, before)
@@ -66,6 +71,6 @@ async function revertChange(session: Session, change: ApiChange): Promise<string
   if (!isSuccess(current)) return describeApiError(current)
   const { resourceVersion, uid } = (current.body as KubeObject).metadata
   const body = { ...before, metadata: { ...before.metadata, resourceVersion, uid } }
-  const response = await sendAsUser(session, { method: 'PUT', path, body })
+  const response = await sendAsUser(session, { method: 'PUT', path, body, action })
   return isSuccess(response) ? undefined : describeApiError(response)
 }

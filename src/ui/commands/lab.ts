@@ -1,6 +1,7 @@
 import type { CommandResult, LabCommand } from '../../lab/commands/commands'
 import type { Session } from '../session/owners/session'
 import { notify } from '../session/view/ui-state'
+import { noteAction } from '../session/work/latest-action'
 
 /**
  * Runs lab commands, and shows a notice if one is rejected. Returns no results if the engine has
@@ -12,7 +13,8 @@ export async function runLab(
 ): Promise<readonly CommandResult[]> {
   const results = await session.engine.lab.command(commands).catch(() => [])
   for (const result of results) {
-    if (!result.ok) notify(session.page, result.error, 'bad')
+    if (result.ok) noteAction(session, result.action)
+    else notify(session.page, result.error, 'bad')
   }
   return results
 }

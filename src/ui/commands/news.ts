@@ -14,8 +14,8 @@ import { undoHistoryStore } from './undo-history'
 
 /** A notice that reports no action keeps its place for this long, even if a caption arrives. */
 const READING_TIME_MS = 3000
-/** An action's caption can arrive this long before its notice. */
-const CAPTION_LEAD_MS = 1000
+/** A real cluster's watch event can arrive this long before the command's notice. */
+const WATCH_LEAD_MS = 1000
 
 interface News {
   /** Undefined until there is a caption. */
@@ -48,7 +48,10 @@ function isSuperseded(
   const { done } = undoHistoryStore(session).getState()
   if (done?.notice !== notice.id)
     return isLater && performance.now() - notice.atMs > READING_TIME_MS
-  const isAboutAction =
-    done.subject === undefined || latest.subjects.some((other) => sameSubject(done.subject, other))
-  return isLater || (isAboutAction && newsAtMs > notice.atMs - CAPTION_LEAD_MS)
+  // A real cluster's captions have no actions.
+  const isAboutAction = session.attachment
+    ? latest.subjects.some((other) => sameSubject(done.subject, other)) &&
+      newsAtMs > notice.atMs - WATCH_LEAD_MS
+    : !done.isEdit && latest.actionId === done.action
+  return isLater || isAboutAction
 }

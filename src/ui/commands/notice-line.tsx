@@ -1,15 +1,13 @@
 import { CircleCheck, CircleX, History, Info, Undo2 } from 'lucide-react'
-import { useEffect, useSyncExternalStore } from 'react'
+import { useEffect } from 'react'
 import { Button } from '../base/controls/button'
-import { activityOf } from '../kinds/activity/activity-of'
 import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
-import { sameSubject } from '../session/subject'
 import { type Notice, noticeStore } from '../session/view/ui-state'
+import { useHasLaterAction } from '../session/work/latest-action'
 import { isAccessDenied } from './access/forbidden-help'
 import { goBackBefore } from './go-back'
-import { undoAction, undoableOf, undoHistoryStore } from './undo-history'
-import { useEndTime } from './use-end-time'
+import { offeredUndo, undoAction, undoHistoryStore } from './undo-history'
 
 const SHOWN_MS = 8000
 /** How long a notice stays visible if it has a button. */
@@ -73,18 +71,9 @@ export function NoticeText({ isHidden, isPlain }: NoticeProps) {
 export function UndoButton() {
   const session = useSession()
   const { past, done } = undoHistoryStore.use()
-  const undoable = undoHistoryStore.use(undoableOf(done?.notice))
-  const endTime = useEndTime(done)
-  const log = activityOf(session)
-  const input = useSyncExternalStore(log.subscribe, () =>
-    log.captions().findLast(({ source }) => source === 'you'),
-  )
-  // An Apply or a typed command has no place in the history, but its caption shows that it came later.
-  const isOutdated =
-    done &&
-    input &&
-    input.time > endTime &&
-    !input.subjects.some((subject) => sameSubject(done.subject, subject))
+  const undoable = undoHistoryStore.use(offeredUndo)
+  // An Apply or a typed command has no place in the history.
+  const isOutdated = useHasLaterAction(done?.action)
   if (isOutdated) return null
   if (past && !session.page.isPlayer && supports(session, 'runs')) {
     return (

@@ -1,9 +1,11 @@
 // The connection to a program on the user's computer. Only `kubectl.ts` and the review may open one.
+
 import type { Status } from '../../api/generated/meta-v1'
 import type { ObjectOutcome } from '../../client/connection'
 import type { AttachedProgramBody } from '../../lab/host/attached-program'
 import { type ProgramBody, shellPath } from '../../lab/lab'
 import type { Session } from '../session/owners/session'
+import { noteAction } from '../session/work/latest-action'
 
 export interface ProgramExit {
   readonly code: number
@@ -50,7 +52,7 @@ export function parseStderr(stderr: string): { warnings: readonly string[]; erro
 }
 
 export function connectProgram(
-  { engine }: Session,
+  session: Session,
   program: ProgramRequest,
   { onLine = () => {}, onOutcome }: ProgramCallbacks,
 ): RunningProgram {
@@ -59,7 +61,7 @@ export function connectProgram(
   let stderr = ''
   let stop = () => {}
   const ended = new Promise<ProgramExit>((resolve) => {
-    const connection = engine.transport.connect(request, (frame) => {
+    const connection = session.engine.transport.connect(request, (frame) => {
       if (frame.type === 'bytes' && (frame.channel === 1 || frame.channel === 2)) {
         if (frame.channel === 2) stderr += frame.bytes
         const lines = (partialLines[frame.channel] + frame.bytes).split('\n')
@@ -69,6 +71,7 @@ export function connectProgram(
       if (frame.type === 'outcome') onOutcome?.(frame.outcome)
       if (frame.type !== 'done') return
       const { code = 0, message = '' } = frame.response.body as Status
+      noteAction(session, frame.response.action)
       const hasExited = frame.response.status === 200
       resolve(hasExited ? { code, stderr } : { code: 1, stderr: message })
     })

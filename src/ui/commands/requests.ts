@@ -5,6 +5,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Session } from '../session/owners/session'
 import { notify } from '../session/view/ui-state'
 import { actingUserStore } from '../session/work/acting-user'
+import { noteAction } from '../session/work/latest-action'
 import { notifyFailure, startReviewed } from './kubectl'
 import { stripErrorPrefix } from './program'
 
@@ -29,7 +30,7 @@ export const declinedResponse: ApiResponse<never> = { status: 0, body: { message
  * Sends a request for one of the user's actions, as the acting user. A write to a real cluster goes
  * through the review instead, as a kubectl command. For a PUT, `base` is the version that was edited.
  */
-export function sendAsUser<T = unknown>(
+export async function sendAsUser<T = unknown>(
   session: Session,
   request: ApiRequest,
   base?: KubeObject,
@@ -38,7 +39,13 @@ export function sendAsUser<T = unknown>(
     return sendReviewed(session, request, base) as Promise<ApiResponse<T>>
   }
   const { actingAs: impersonate } = actingUserStore(session).getState()
-  return session.engine.transport.send<T>(impersonate ? { ...request, impersonate } : request)
+  const response = await session.engine.transport.send<T>({
+    ...(request.method !== 'GET' && { action: 'new' }),
+    ...request,
+    ...(impersonate && { impersonate }),
+  })
+  noteAction(session, response.action)
+  return response
 }
 
 /** kubectl doesn't return the stored object, so a success has the request's body. */

@@ -1,8 +1,10 @@
+import type { ActionId } from '../../sim/actions'
 import { supports } from '../session/capabilities'
-import { type Session, timeOf } from '../session/owners/session'
+import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import type { Subject } from '../session/subject'
 import { type Notice, noticeStore, notify } from '../session/view/ui-state'
+import { latestAction } from '../session/work/latest-action'
 
 /** A completed user action that can be undone. */
 export interface UndoableAction {
@@ -36,8 +38,16 @@ interface UndoState {
   readonly actions: readonly DoneAction[]
   /** Set if the latest action is irreversible, so that the page offers to go back to before it. */
   readonly past?: Irreversibility
-  /** The latest action: its notice, its virtual time, and its subject if it has one. */
-  readonly done?: { readonly notice: number; readonly time: number; readonly subject?: Subject }
+  readonly done?: Done
+  /** Whether the latest action was an Undo, so that the one before can be undone next. */
+  readonly hasUndone?: boolean
+}
+
+/** What the user did last. */
+interface Done extends Pick<DoneNotice, 'subject' | 'isEdit'> {
+  readonly notice: number
+  /** The engine's action. For an edit, the latest one before it. */
+  readonly action: ActionId
 }
 
 const ACTIONS_MAX = 50
@@ -49,6 +59,8 @@ interface DoneNotice {
   readonly text: string
   readonly subject?: Subject
   readonly tone?: Notice['tone']
+  /** True if only the editor's files have changed, so that no result follows. */
+  readonly isEdit?: true
   readonly undo?: Pick<UndoableAction, 'undoes' | 'undo'>
   /** Set if the action can't be undone. */
   readonly final?: Irreversibility | undefined
@@ -60,13 +72,13 @@ interface DoneNotice {
  */
 export function notifyDone(session: Session, done: DoneNotice): void {
   if (session.ended.aborted) return
-  const { text, subject, tone = 'plain', undo, final } = done
+  const { text, subject, tone = 'plain', undo, final, isEdit } = done
   notify(session.page, final ? `${text} ${final.why}` : text, tone)
   const posted = { ...noticeStore(session.page).getState().notice!, sessionId: session.id }
   noticeStore(session.page).setState({ notice: posted })
   const notice = posted.id
-  const time = timeOf(session)
-  undoHistoryStore(session).setState({ past: undefined, done: { notice, time, subject } })
+  const action = latestAction(session)
+  undoHistoryStore(session).setState({ past: undefined, done: { notice, action, subject, isEdit } })
   if (!supports(session, 'directWrites')) return
   if (final) {
     pushAction(session, { notice, final })
@@ -77,6 +89,7 @@ export function notifyDone(session: Session, done: DoneNotice): void {
 function pushAction(session: Session, action: DoneAction): void {
   undoHistoryStore(session).setState(({ actions }) => ({
     actions: [...actions, action].slice(-ACTIONS_MAX),
+    hasUndone: false,
   }))
 }
 
@@ -93,6 +106,7 @@ const isUndoable = (action: DoneAction | undefined): action is UndoableAction =>
 export function undoAction(session: Session, action: UndoableAction): void {
   if (!undoHistoryStore(session).getState().actions.includes(action)) return
   removeAction(session, action)
+  undoHistoryStore(session).setState({ hasUndone: true })
   void action.undo()
 }
 
@@ -117,11 +131,10 @@ export function undoLatest(session: Session): void {
   undoHistoryStore(session).setState({ past: latest.final, done: undefined })
 }
 
-/** A store selector for the undoable action that the given notice reported, if any. */
-export function undoableOf(
-  notice: number | undefined,
-): (state: UndoState) => UndoableAction | undefined {
-  return ({ actions }) => actions.filter(isUndoable).find((action) => action.notice === notice)
+/** Selects the action that the Undo button reverses. Undefined if it has none. */
+export function offeredUndo({ actions, done, hasUndone }: UndoState): UndoableAction | undefined {
+  const latest = actions.at(-1)
+  return isUndoable(latest) && (hasUndone || latest.notice === done?.notice) ? latest : undefined
 }
 
 /**

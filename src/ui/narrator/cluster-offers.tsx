@@ -3,6 +3,7 @@
 import { Suspense, useEffect, useRef, useState } from 'react'
 import { textAt } from '../../lab/explanations/caption'
 import { type ActionReport, endOfLine, fitLine, wordingOf } from '../../lab/explanations/result'
+import type { LabState } from '../../lab/state'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { SECOND } from '../base/time'
 import { useNews } from '../commands/news'
@@ -18,7 +19,7 @@ import { pathOfReference, subjectOfPath } from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { useLab, useValue } from '../session/sources/hooks'
-import { hiddenReason, spoilersStore } from '../session/teaching/spoilers'
+import { hiddenReason, spoilersOf, spoilersStore } from '../session/teaching/spoilers'
 import { announce } from '../session/view/announce'
 import { inspectorTabStore } from '../session/view/inspector-tab'
 import { type Message, Offer } from '../session/view/offer'
@@ -40,7 +41,7 @@ export function ClusterOffers() {
   const isPaused = useLab((lab) => lab?.speed === 0, [])
   const done = undoHistoryStore.use((state) => state.done)
   const isReported =
-    report && done && done.notice === notice?.id && report.actedAt > done.time - SECOND
+    report && done && done.notice === notice?.id && !done.isEdit && report.action >= done.action
   const isWaiting = isPaused && !spoilers.isRestoring
   const reason = isWaiting ? 'The clock waits for your prediction.' : hiddenReason(spoilers)!
   useAnnouncement(report)
@@ -68,6 +69,7 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
   const isFine = report?.tone === 'good' || report?.tone === 'plain'
   const isRead = useIsRead(`${report?.step} ${isFine}`)
   const source = report?.source
+  const isHeld = useLab(isHeldByPause, [])
   const offer = (message: Message, key = message.id) => <Offer key={key} {...message} isSilent />
   const list = (texts: readonly string[]) =>
     texts
@@ -78,6 +80,7 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
     const stale = status.tone === 'silent' && 'The cards show the last known state.'
     const { text, detail, more } = fitLine([
       report.text,
+      isHeld && 'The clock is paused.',
       // During a recovery, the line is ahead of the cards.
       ...(tone === 'bad' ? [report.detail, stale] : [stale, report.detail]),
       endOfLine,
@@ -127,12 +130,16 @@ async function showLine(session: Session, { object, field }: NonNullable<ActionR
   )
 }
 
+/** Whether the clock is paused, and has hardly run since an action that needs it to. */
+const isHeldByPause = (lab: LabState | undefined): boolean =>
+  lab?.activity === 'paused' && !!lab.report?.isOpen && lab.time < lab.report.actedAt + SECOND / 2
+
 const isInput = ({ source }: ActivityItem) => source === 'you'
 
 /** Whether the status has something more urgent than the report, which has no entry in the diagnosis. */
-function leads({ tone, hasBottleneck }: CurrentStatus, report: ActionReport): boolean {
+function leads({ tone }: CurrentStatus, report: ActionReport): boolean {
   if (tone === 'starting') return true
-  return report.tone !== 'bad' && (!!hasBottleneck || (tone === 'silent' && !report.isOpen))
+  return report.tone !== 'bad' && tone === 'silent' && !report.isOpen
 }
 
 /**
@@ -180,10 +187,10 @@ function useAnnouncement(report: ActionReport | undefined): void {
   }, [page, report])
 }
 
-/** What led to the first picture is no news. */
+/** What led to the first picture, or to a lesson's start, is no news. */
 const isBoot = (session: Session, caption?: ActivityItem) =>
   (caption?.reason === 'Ready' && !caption.subjects[0]) ||
-  (caption?.time ?? 0) <= firstPictureTime(session)
+  (caption?.time ?? 0) <= Math.max(firstPictureTime(session), spoilersOf(session.page).startEndedAt)
 
 /** The step that Explain starts from. While the status leads, that is the latest caption of its fault. */
 export function useExplainedStep(): number | undefined {

@@ -1,3 +1,4 @@
+import { entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import { formatCount, pluralize } from '../base/words'
 import {
   cancelDrain,
@@ -7,7 +8,7 @@ import {
   systemPodsText,
 } from '../commands/machines/drain'
 import { useSession } from '../session/owners/contexts'
-import { useObject } from '../session/sources/hooks'
+import { useLab, useObject } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'
 
 const PHASES = {
@@ -38,6 +39,14 @@ function DrainOffer({ drain }: { readonly drain: Drain }) {
   const session = useSession()
   const { id, node, phase, total, evicted } = drain
   const isRunning = phase === 'running'
+  // kubectl learns only at its next try that a budget has stopped blocking.
+  const isFree = useLab(
+    (lab) => {
+      const entry = entryOf(lab?.diagnosis, machineId(node))
+      return entry?.state === 'ok' && entry.cause?.type !== 'drainBlocked'
+    },
+    [node],
+  )
   // kubectl lists the pods itself, and can find more than the page has.
   const hasCount = !isRunning || evicted + drain.terminating.length + drain.blocked.length > 0
   const count = `: ${evicted} of ${formatCount(total, 'pod')} gone.${systemPodsText(drain)}`
@@ -46,7 +55,7 @@ function DrainOffer({ drain }: { readonly drain: Drain }) {
       id="drain"
       {...PHASES[phase]}
       text={`${node} ${PHASES[phase].text}${hasCount ? count : '.'}`}
-      detail={detailOf(drain)}
+      detail={detailOf(drain, isFree)}
       action={
         isRunning ? { label: 'Cancel drain', run: () => cancelDrain(session, id) } : undefined
       }
@@ -55,7 +64,7 @@ function DrainOffer({ drain }: { readonly drain: Drain }) {
   )
 }
 
-function detailOf({ phase, blocked, terminating, skipped, error }: Drain): string {
+function detailOf({ phase, blocked, terminating, skipped, error }: Drain, isFree: boolean): string {
   if (error) return error
   const daemonSetNote =
     skipped === 0
@@ -64,10 +73,7 @@ function detailOf({ phase, blocked, terminating, skipped, error }: Drain): strin
   if (phase === 'cancelled') return `The node is still cordoned.${daemonSetNote}`
   if (phase === 'done') return `No new pods start there until you uncordon it.${daemonSetNote}`
   const [first] = blocked
-  if (first) {
-    const more = blocked.length > 1 ? ` ${blocked.length - 1} more can't be evicted yet.` : ''
-    return `${first.pod}: ${first.why} Retrying every 5 s.${more}`
-  }
+  if (first) return isFree ? 'kubectl retries its refused evictions every 5 s.' : first.why
   if (terminating.length > 0) return `Stopping: ${terminating.join(', ')}.${daemonSetNote}`
   return daemonSetNote.trim()
 }

@@ -1,15 +1,14 @@
 import { useState } from 'react'
 import type { Deployment } from '../../api/generated/apps-v1'
 import { notifyDone, undoHistoryStore } from '../commands/undo-history'
-import { useEndTime } from '../commands/use-end-time'
 import { lastCountStore } from '../commands/workloads/scale'
 import { idOf } from '../kinds/graph/node-id'
 import type { Count } from '../kinds/workloads/counts'
 import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
-import { useLab } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'
 import { noticeStore, notify } from '../session/view/ui-state'
+import { useHasLaterAction } from '../session/work/latest-action'
 import { useFoundField } from './use-found-field'
 
 /** After the user has scaled a workload, offers to write the number into its manifest. */
@@ -17,8 +16,7 @@ export default function ManifestOffer() {
   const { count, notice } = lastCountStore.use()
   const isLatest = undoHistoryStore.use(({ done }) => done?.notice === notice)
   const hasOtherNotice = noticeStore.use((state) => (state.notice?.id ?? notice) !== notice)
-  const scaledAt = useEndTime(undoHistoryStore.use(({ done }) => done))
-  const hasOtherAction = useLab((lab) => (lab?.report?.actedAt ?? 0) > scaledAt, [scaledAt])
+  const hasOtherAction = useHasLaterAction(undoHistoryStore.use(({ done }) => done?.action))
   if (!count || !isLatest) return null
   const key = `${idOf(count.object)} ${count.value}`
   return <CountOffer key={key} count={count} lendsAction={!hasOtherNotice && !hasOtherAction} />
@@ -58,5 +56,9 @@ async function writeCount(session: Session, { object, field, value }: Count): Pr
   const result = await session.page.editor.editObjects([{ id: idOf(object), live: object, edit }])
   if ('advice' in result) return notify(session.page, `${result.advice} ${field}: ${value}`, 'bad')
   const undo = { undoes: `restore ${result.files[0]}`, undo: result.undo }
-  notifyDone(session, { text: `Wrote ${field}: ${value} in ${result.files[0]}.`, undo })
+  notifyDone(session, {
+    text: `Wrote ${field}: ${value} in ${result.files[0]}.`,
+    undo,
+    isEdit: true,
+  })
 }

@@ -5,12 +5,11 @@ import { currentOutage, subscribeToOutage } from '../../site/outage'
 import { hasOutageLine, outageText } from '../base/loading/outage-notice'
 import { isAccessDenied } from '../commands/access/forbidden-help'
 import { setDialog } from '../commands/dialog-state'
-import { useEndTime } from '../commands/use-end-time'
 import { useSession } from '../session/owners/contexts'
-import { useLab } from '../session/sources/hooks'
 import { Offer, offersStore } from '../session/view/offer'
 import type { Notice } from '../session/view/ui-state'
 import { applyFailureStore } from '../session/work/apply-failure'
+import { useHasLaterAction } from '../session/work/latest-action'
 
 /** `NoticeText` shows and announces the notice. This only competes for the line. */
 export function NoticeOffer({ notice }: { readonly notice: Notice }) {
@@ -23,8 +22,7 @@ export function NoticeOffer({ notice }: { readonly notice: Notice }) {
 
 export function ApplyFailureOffer() {
   const failure = applyFailureStore.use((state) => state.failure)
-  const failedAt = useEndTime(failure)
-  const isOld = useLab((lab) => (lab?.report?.actedAt ?? 0) > failedAt, [failedAt])
+  const isOld = useHasLaterAction(failure?.action)
   // A remedy that repeats the Apply comes first, also if it was found before the Apply had ended.
   const hasRemedy = offersStore.use((all) =>
     [...all.values()].some(({ id, tone }) => id === 'remedies' && tone === 'bad'),

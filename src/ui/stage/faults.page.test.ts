@@ -54,7 +54,7 @@ it("marks no pod on a healthy worker for another worker's slow links", async () 
   const healthy = page.pods({ node: /[13]$/ }).map(({ dataset }) => `default/${dataset.name}`)
   const callers = page.session.lab
     .get()!
-    .requests!.filter(({ outcome, route }) => outcome === 'timeout' && healthy.includes(route.pod!))
+    .requests!.filter(({ slowMachine }) => slowMachine === 'worker-2')
     .map(({ route }) => route.caller)
   expect(new Set(callers)).toEqual(new Set(['internet', 'pod/default/client']))
   const edges = page.all('failure-mark').map(({ dataset }) => dataset.edge)

@@ -1,7 +1,7 @@
 // Computes the timeline's visible time range, and the marks in it.
 
 import type { MarkKind } from '../../lab/explanations/caption'
-import { clockText } from '../base/time'
+import { clockText, SECOND } from '../base/time'
 import type { ActivityItem } from '../kinds/activity/item'
 
 /** The range of virtual time that the timeline shows, in microseconds. */
@@ -31,6 +31,8 @@ const GROWTH = 1.004
 export const SPAN_MIN = 10_000_000
 export const SPAN_MAX = 1440 * MINUTE
 const TITLES_MAX = 6
+/** How many marks' widths an action may stand to the right of its time. */
+const SHIFTS_MAX = 5
 
 interface RangeChoice {
   readonly span?: number
@@ -87,8 +89,10 @@ export function marksOf(
     if (!line.mark || line.time < from || line.time > to) continue
     const at = (line.time - from) / (to - from)
     const last = groups.at(-1)
-    if (last && at - last.at < gap) last.lines.push(line)
-    else groups.push({ at, lines: [line] })
+    if (!last || at - last.at >= gap) groups.push({ at, lines: [line] })
+    else if (isSimultaneousAction(line, last.lines) && last.at - at < (SHIFTS_MAX - 0.5) * gap)
+      groups.push({ at: last.at + gap, lines: [line] })
+    else last.lines.push(line)
   }
   return groups.map(({ at, lines }) => ({
     id: lines[0]!.id,
@@ -97,6 +101,12 @@ export function marksOf(
     lines,
     title: titleOf(lines),
   }))
+}
+
+/** No zoom separates the actions on a paused clock, so they stand side by side. */
+function isSimultaneousAction({ actionId, time }: ActivityItem, others: readonly ActivityItem[]) {
+  const other = others.findLast((one) => one.actionId)
+  return !!actionId && !!other && other.actionId !== actionId && time - other.time < SECOND
 }
 
 function topPriorityKind(lines: readonly ActivityItem[]): MarkKind {

@@ -1,4 +1,4 @@
-import { type Action, isSpeed, type RunHistory } from '../../../lab/runs/run'
+import { isSpeed, type RunHistory, type UntimedInput } from '../../../lab/runs/run'
 import { isPlainObject } from '../../../std/plain-object'
 import type { Player } from '../player'
 import { CatchUp, nothingPending } from './catch-up'
@@ -28,7 +28,7 @@ export class AdaptedReplay {
   }
 
   /** `before` is awaited when an input is due, and may run the clock. */
-  async play(history: RunHistory, before?: (action: Action) => unknown): Promise<void> {
+  async play(history: RunHistory, before?: (action: UntimedInput) => unknown): Promise<void> {
     const player = this.#player
     const { sim } = player.cluster
     const inputs = joinTypedNames(history.inputs.filter((input) => !isDownload(input)))
@@ -51,7 +51,7 @@ export class AdaptedReplay {
 }
 
 /** Returns a function that finds the index of the last input that mentions a machine, or -1. */
-function lastMentions(inputs: readonly Action[]): (machine: string) => number {
+function lastMentions(inputs: readonly UntimedInput[]): (machine: string) => number {
   const indexes = new Map<string, number>()
   return (machine) => {
     const index =
@@ -63,10 +63,10 @@ function lastMentions(inputs: readonly Action[]): (machine: string) => number {
 }
 
 function translate(
-  action: Action,
+  action: UntimedInput,
   translator: InputTranslator,
   isMentionedLater: (machine: string) => boolean,
-): Action {
+): UntimedInput {
   if (!('request' in action) || !isPlainObject(action.request.body)) {
     return translator.translate(action, isMentionedLater)
   }

@@ -1,5 +1,5 @@
 import type { Pending } from '../../../lab/runs/outcome'
-import type { Action } from '../../../lab/runs/run'
+import type { UntimedInput } from '../../../lab/runs/run'
 import { type Micros, seconds } from '../../../sim/time'
 import type { Player } from '../player'
 
@@ -43,7 +43,7 @@ export class CatchUp {
    * Advances virtual time until the cluster has no more unfinished work than the counts in
    * `pending`. `next` is the input to play afterwards, or undefined at the end of the run.
    */
-  async wait(pending: Pending, next?: Action): Promise<void> {
+  async wait(pending: Pending, next?: UntimedInput): Promise<void> {
     const { cluster } = this.#player
     const objects = () => cluster.pendingObjects()
     const commands = () => this.#player.runningCommands()
@@ -81,7 +81,7 @@ export class CatchUp {
  * Whether an input, such as a speed change or a terminal resize, has the same effect in any state
  * of the cluster, so that it needn't be delayed.
  */
-function isPassive(action: Action): boolean {
+function isPassive(action: UntimedInput): boolean {
   if ('command' in action) return passiveCommands.has(action.command.type)
   if ('open' in action) return action.open.query?.shell !== undefined
   return 'said' in action && action.said.type === 'resize'
@@ -91,7 +91,7 @@ function isPassive(action: Action): boolean {
  * Whether an input is Ctrl+C or a closed terminal, which means that the user didn't wait for the
  * command to finish.
  */
-function isInterruption(action: Action): boolean {
+function isInterruption(action: UntimedInput): boolean {
   if (!('said' in action)) return false
   const { said } = action
   return said.type === 'hangUp' || (said.type === 'bytes' && said.bytes.startsWith('\x03'))

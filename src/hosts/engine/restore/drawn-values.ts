@@ -5,7 +5,7 @@ import type { Node, PersistentVolume, Pod, Service } from '../../../api/generate
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import type { Cluster } from '../../../cluster/cluster'
 import { memberOn } from '../../../cluster/etcd-members'
-import { type Action, type DrawnValues, type Input, stepBegunBy } from '../../../lab/runs/run'
+import { type DrawnValues, type Input, stepBegunBy, type UntimedInput } from '../../../lab/runs/run'
 import { isSystemNamespace } from '../../../lab/spec/system-namespaces'
 import type { Machine } from '../../../sim/machine'
 import { familyOf, tokensOf } from './counterparts'
@@ -21,7 +21,7 @@ const shortIdLength = 13
 
 /** The drawn values that a new input mentions. Undefined if there are none. */
 export function drawnValuesIn(
-  action: Action,
+  action: UntimedInput,
   earlier: readonly Input[],
   cluster: Cluster,
 ): DrawnValues | undefined {

@@ -1,5 +1,5 @@
 // Reassembles words from keystrokes. Over ssh and `kubectl exec -it`, each key is a separate input.
-import type { Action, Input } from '../../../lab/runs/run'
+import type { Input, UntimedInput } from '../../../lab/runs/run'
 import { familyOf, tokensOf } from './counterparts'
 
 const backspace = '\x7f'
@@ -27,14 +27,14 @@ export function joinTypedNames(inputs: readonly Input[]): readonly Input[] {
 }
 
 /** The word that a keystroke ends, after the `earlier` inputs. Undefined for any other input. */
-export function wordEndedBy(action: Action, earlier: readonly Input[]): string | undefined {
+export function wordEndedBy(action: UntimedInput, earlier: readonly Input[]): string | undefined {
   if (keysOf(action) === undefined) return undefined
   const start = earlier.findLastIndex((input) => !areOneWord(action, input)) + 1
   return spell([...earlier.slice(start), action])
 }
 
 /** Applies Backspace within a word. A Backspace that deletes text before the word stays. */
-function spell(keys: readonly Action[]): string {
+function spell(keys: readonly UntimedInput[]): string {
   const word: string[] = []
   for (const key of keys.map(keysOf).join('')) {
     if (key === backspace && (word.at(-1) ?? backspace) !== backspace) word.pop()
@@ -43,7 +43,7 @@ function spell(keys: readonly Action[]): string {
   return word.join('')
 }
 
-function areOneWord(a: Action, b: Action | undefined): boolean {
+function areOneWord(a: UntimedInput, b: UntimedInput | undefined): boolean {
   if (!b || !('said' in a && 'said' in b) || a.connection !== b.connection) return false
   return keysOf(a) !== undefined && keysOf(b) !== undefined
 }
@@ -52,7 +52,7 @@ function areOneWord(a: Action, b: Action | undefined): boolean {
  * Returns the characters that a terminal input sends to stdin. Undefined unless each is Backspace,
  * or valid in a name or an address.
  */
-function keysOf(input: Action): string | undefined {
+function keysOf(input: UntimedInput): string | undefined {
   if (!('said' in input) || input.said.type !== 'bytes' || input.said.channel !== 0)
     return undefined
   return /^[a-z0-9.\x7f-]+$/.test(input.said.bytes) ? input.said.bytes : undefined

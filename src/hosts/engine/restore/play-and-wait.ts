@@ -1,5 +1,5 @@
 import type { LabCommand } from '../../../lab/commands/commands'
-import type { Action } from '../../../lab/runs/run'
+import type { UntimedInput } from '../../../lab/runs/run'
 import { minutes } from '../../../sim/time'
 import type { Player } from '../player'
 
@@ -13,7 +13,7 @@ const resultTimeout = minutes(2)
  * Performs an API request or lab command, and advances virtual time until its result arrives.
  * Undefined if the action has no result or times out.
  */
-export async function playAndWait<T>(player: Player, action: Action): Promise<T | undefined> {
+export async function playAndWait<T>(player: Player, action: UntimedInput): Promise<T | undefined> {
   const result = player.play(action)
   if (result) await player.runFor(resultTimeout, () => result.done)
   return result?.value as T | undefined

@@ -69,7 +69,7 @@ function validate(all: readonly Input[]) {
     if (error === undefined) {
       inputs.push(input)
     } else {
-      const what = `Action ${index + 1}, after ${Math.round(input.at / seconds(1))} s`
+      const what = `UntimedInput ${index + 1}, after ${Math.round(input.at / seconds(1))} s`
       // Strip the list of known commands from the validation error, because it would clutter the
       // restore report.
       rejected.push({ what, why: error.replace(/^input: |; known: .*/g, '') })

@@ -1,9 +1,9 @@
 import type { DownloadResult } from '../../../lab/host/download'
 import { validateInput } from '../../../lab/runs/input-checks'
-import type { Action, Input } from '../../../lab/runs/run'
+import type { Input, UntimedInput } from '../../../lab/runs/run'
 import { type Downloader, refuseDownload } from '../download/downloader'
 
-export const isDownload = (input: Action): boolean =>
+export const isDownload = (input: UntimedInput): boolean =>
   'command' in input && input.command.type === 'finishDownload'
 
 /**

@@ -61,8 +61,7 @@ it('runs kubectl drain and tracks its progress from the output', async () => {
   print(1, 'node/worker-1 cordoned')
   expect(noticeStore(page).getState().notice?.text).toBe("Draining worker-1. It's cordoned.")
   print(2, blockedLine)
-  const why =
-    'Cannot evict pod. The disruption budget careful needs 1 healthy pods and has 1 currently.'
+  const why = 'The disruption budget careful needs 1 healthy pods and has 1 currently.'
   await expect.poll(() => latest()?.blocked).toEqual([{ pod: 'web-1', why }])
   print(1, 'pod/web-1 evicted')
   exit(0)

@@ -154,7 +154,7 @@ function handleOutputLine(session: Session, id: number, line: string): void {
         : {},
     )
   markBlocked(reason)
-  if (pod) void budgetText(session, pod).then((text) => text && markBlocked(`${reason} ${text}`))
+  if (pod) void budgetText(session, pod).then((text) => text && markBlocked(text))
 }
 
 /**

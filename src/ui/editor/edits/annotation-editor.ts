@@ -92,7 +92,7 @@ async function writeAnnotation(session: Session, edit: Edit): Promise<void> {
   }
   const effect = node?.presence === 'live' ? effectOf(workload) : 'It takes effect at Apply.'
   const text = `${summaryOf(edit, workload)} ${effect}`
-  notifyDone(session, { text, undo: { undoes: `restore ${file}`, undo } })
+  notifyDone(session, { text, isEdit: true, undo: { undoes: `restore ${file}`, undo } })
 }
 
 const ADVICE = {

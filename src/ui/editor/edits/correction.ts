@@ -43,7 +43,7 @@ export function correctionOf(session: Session, tab: Tab, typo: Typo): Correction
   const run = async () => {
     if (!(await replace([before, after]))) return
     const text = `Changed ${typo.wrong} to ${typo.right} in ${name}. It takes effect at Apply.`
-    notifyDone(session, { text, undo: { undoes: `restore ${name}`, undo } })
+    notifyDone(session, { text, isEdit: true, undo: { undoes: `restore ${name}`, undo } })
   }
   return { ...typo, run }
 }

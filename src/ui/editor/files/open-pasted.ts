@@ -42,6 +42,7 @@ export async function openPasted(page: Page, pasted: string): Promise<void> {
     notify(page, `Closed ${name}.`)
   }
   notifyDone(page.shown, {
+    isEdit: true,
     text: `${repairs.length > 0 ? 'Cleaned up and opened' : 'Opened'} ${name}. It isn't applied yet.`,
     undo: { undoes: `close ${name}`, undo },
   })

@@ -166,6 +166,7 @@ function stateText(entry: Entry, { endpoints, completions }: NotedObject): strin
   if (object?.kind === 'Pod' && counts.wanted === 0) return 'done'
   if (state === 'stuck' && cause?.type === 'podsLost' && counts.lost === 0) return shortText(entry)
   const { ready, starting, lost } = counts
-  const rest = starting && `${starting} ${state === 'stuck' ? 'not ready' : 'starting'}`
+  const rest =
+    starting && `${starting} ${state === 'stuck' || counts.crashing ? 'not ready' : 'starting'}`
   return [`${ready} ready`, lost ? `${lost} lost` : rest].filter(Boolean).join(' · ')
 }

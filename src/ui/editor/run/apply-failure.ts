@@ -2,6 +2,7 @@ import { type RefObject, useEffect, useEffectEvent } from 'react'
 import { useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import { applyFailureStore } from '../../session/work/apply-failure'
+import { latestAction } from '../../session/work/latest-action'
 import { editorAt } from '../shown-editor'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import type { TextEditor } from '../text/text-editor'
@@ -52,7 +53,8 @@ export function useApplyFailure(
       // The editor is hidden until the next frame.
       requestAnimationFrame(() => (range ? goTo(range) : shown?.focus()))
     }
-    applyFailureStore(session).setState({ failure: { sentence: latest.failure, show } })
+    const failure = { sentence: latest.failure, action: latestAction(session), show }
+    applyFailureStore(session).setState({ failure })
     return () => applyFailureStore(session).setState({ failure: undefined })
   }, [latest, tab])
 }

@@ -31,8 +31,6 @@ export interface CurrentStatus {
   readonly settings?: readonly string[]
   /** Whether a part of the app is stuck, or visits fail or are slow, whatever the machines do. */
   readonly isAppBroken?: boolean
-  /** Always undefined, because overload is a cause of the diagnosis. */
-  readonly hasBottleneck?: boolean
 }
 
 const STARTING =

@@ -9,6 +9,7 @@ import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import type { Status } from '../kind'
+import { withShortNames } from '../machine/names'
 
 /** Undefined during the boot, and while the page hides explanations. */
 export const diagnosisOf = perSession(({ page, lab }) =>
@@ -20,10 +21,12 @@ export const diagnosisOf = perSession(({ page, lab }) =>
 /** The latest action's progress or result. Undefined while it is hidden, and for a lesson's setup. */
 export const reportOf = perSession(({ page, lab }) =>
   derive([lab, spoilersStore(page)], () => {
-    const [report, spoilers] = [lab.get()?.report, spoilersOf(page)]
+    const [{ report, machines = [] } = {}, spoilers] = [lab.get(), spoilersOf(page)]
     const isShown = report && !hidesExplanations(spoilers) && report.actedAt > spoilers.startEndedAt
     if (!isShown) return undefined
-    return spoilers.isBrief ? { ...report, detail: '', more: [], source: undefined } : report
+    const text = withShortNames(report.text, machines)
+    if (spoilers.isBrief) return { ...report, text, detail: '', more: [], source: undefined }
+    return { ...report, text, detail: withShortNames(report.detail, machines) }
   }),
 )
 

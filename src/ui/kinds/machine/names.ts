@@ -46,3 +46,11 @@ export function machineLabel(id: string, machines: readonly MachineState[]): str
 
 /** Whether a label is longer than any of the simulator's numbered names. */
 export const isLongName = (label: string): boolean => label.length > 'worker-5000'.length
+
+/** Replaces the machines' long names in a text with the labels that their cards have. */
+export const withShortNames = (text: string, machines: readonly MachineState[]): string =>
+  text.replace(/[\w.-]*\w/g, (word) =>
+    word.length > SHORT_MAX && machines.some(({ id }) => id === word)
+      ? machineLabel(word, machines)
+      : word,
+  )

@@ -47,7 +47,7 @@ it('steps through captions without an engine, and continues from a moment that g
   expect(engines).toHaveLength(1)
 
   const time = timeOf(shown())
-  expect(await powerOff('worker-3')).toEqual([{ ok: true, time: time + 1 }])
+  expect(await powerOff('worker-3')).toMatchObject([{ ok: true, time: time + 1 }])
   expect(offMachines()).toEqual(['worker-1', 'worker-3'])
   expect(engines.map(({ driver }) => driver.isStopped)).toEqual([true, false])
   await rewinder.stepCaption(-1)

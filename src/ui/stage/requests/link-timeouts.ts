@@ -2,7 +2,7 @@
 import { recentSeconds } from '../../../lab/state'
 import type { RequestResult } from '../../../lab/traffic/requests'
 import { SECOND } from '../../base/time'
-import { reachOf, slowLinkOf } from '../../kinds/machine/reach'
+import { reachOf } from '../../kinds/machine/reach'
 import { offMachinesOf } from '../../kinds/pod/off'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
@@ -19,8 +19,7 @@ export const legLocatorOf = perSession((session) => {
   const faulty = derive([lab, spoilersStore(page)], () => {
     const { machines = [], time = 0 } = lab.get() ?? {}
     for (const one of machines) {
-      if (slowLinkOf(one, machines) || reachOf(one, machines).kind === 'nobody')
-        lastFaultAt.set(one.id, time)
+      if (reachOf(one, machines).kind === 'nobody') lastFaultAt.set(one.id, time)
     }
     for (const [id, at] of lastFaultAt) if (time - at > AFTERMATH) lastFaultAt.delete(id)
     return hidesMachineFaults(spoilersOf(page)) ? [] : [...lastFaultAt.keys()]
@@ -32,10 +31,14 @@ export const legLocatorOf = perSession((session) => {
     () =>
       <Leg extends RequestResult>(leg: Leg): Leg & LocatedLeg => {
         const { pod, ...route } = leg.route
-        if (leg.outcome !== 'timeout' || !pod) return leg
+        if (leg.outcome !== 'timeout') return leg
         const { entry, caller } = route
         const source =
           entry ?? (caller.startsWith('pod/') ? nodeOf(caller.slice('pod/'.length)) : caller)
+        // The engine names a slow machine, and leaves out a pod that had no part in the timeout.
+        const isSlowCaller =
+          !entry && leg.slowMachine === source && !hidesMachineFaults(spoilersOf(page))
+        if (!pod) return isSlowCaller ? { ...leg, failsAtCaller: true } : leg
         const isTargetFaulty = [...faulty.get(), ...off.get()].includes(nodeOf(pod))
         if (isTargetFaulty || !faulty.get().includes(source)) return leg
         return entry ? { ...leg, route } : { ...leg, failsAtCaller: true }

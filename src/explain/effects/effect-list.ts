@@ -1,0 +1,55 @@
+import { objectId } from '../../lab/diagnosis/diagnosis'
+import type { Effect, EffectType, Reasons } from '../../lab/explanations/effect'
+
+/** The most effects of one result, and the most pods, workloads and nodes that each one names. */
+const effectsMax = 200
+const namesMax = 100
+
+function union<T>(known: readonly T[], added: readonly T[], idOf: (item: T) => string = String) {
+  if (known.length >= namesMax) return known
+  return [...known, ...added.filter((item) => !known.some((one) => idOf(one) === idOf(item)))]
+}
+
+/** Adds up two effects with the same happening. */
+export const mergeEffects = <T extends Effect>(a: T, b: T): T => ({
+  ...a,
+  count: a.count + b.count,
+  pods: union(a.pods, b.pods),
+  workloads: union(a.workloads, b.workloads, objectId),
+  controller: a.controller === b.controller ? a.controller : '',
+  nodes: union(a.nodes, b.nodes),
+})
+
+/** Effects, added up by their happening, in the order of their first occurrence. */
+export class EffectList {
+  readonly #byHappening = new Map<string, Effect>()
+
+  get all(): readonly Effect[] {
+    return [...this.#byHappening.values()]
+  }
+
+  add(effect: Effect): void {
+    const key = `${effect.type} ${effect.reason} ${effect.detail}`
+    const known = this.#byHappening.get(key)
+    if (known) this.#byHappening.set(key, mergeEffects(known, effect))
+    else if (this.#byHappening.size < effectsMax) this.#byHappening.set(key, effect)
+  }
+
+  /** Returns the effects of a type. With `reasons`, only those that have one of them. */
+  of<T extends EffectType>(type: T, ...reasons: readonly Reasons[T][]): readonly Effect[] {
+    const hasReason = ({ reason }: Effect) => !reasons[0] || reasons.includes(reason as Reasons[T])
+    return this.all.filter((effect) => effect.type === type && hasReason(effect))
+  }
+}
+
+const displacements: readonly Reasons['ended'][] = [
+  'preempted',
+  'taint',
+  'tolerationOver',
+  'pressure',
+  'storageLimit',
+]
+
+/** Whether Kubernetes took a pod off a node that works, although its workload needs it. */
+export const isDisplacement = (effect: Effect): boolean =>
+  effect.type === 'ended' && displacements.includes(effect.reason)

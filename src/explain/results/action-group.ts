@@ -1,0 +1,297 @@
+// Actions that overlap and so share a result: what they asked for, touched and caused.
+import type { Pod } from '../../api/generated/core-v1'
+import { isPodActive } from '../../api/machinery/pod-phase'
+import { controllerOf, type KubeObject, keyOf } from '../../api/object'
+import { isAlarm, machineOf, originOf } from '../../lab/diagnosis/alarms'
+import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
+import type { Effect } from '../../lab/explanations/effect'
+import type { HelmRevision } from '../../lab/inspections/helm-release'
+import type { Action } from '../../sim/actions'
+import type { CauseStep } from '../../sim/causes'
+import { type Micros, seconds } from '../../sim/time'
+import type { Visit } from '../captions/cluster-facts'
+import type { ObjectStore } from '../diagnosis/object-store'
+import { EffectList } from '../effects/effect-list'
+import { typeOf } from '../references/object-type'
+import { type Change, entryId, mergeChanges, type Verb } from './changes'
+import { Incident, isHarm } from './incident'
+import type { Outcome } from './outcome'
+import { VisitTally } from './visit-tally'
+
+/** A result needs this long without a problem, because a crashing container is briefly ready. */
+const settleTime = seconds(1.5)
+/** Helm goes on within this time after a hook. */
+const hookPauseMax = seconds(6)
+/** A later problem, or a later failed visit, is no longer part of the result. */
+const aftermathMax = seconds(30)
+
+/**
+ * - `working`: something that it has touched is `waiting`.
+ * - `settling`: nothing waits, but it is too early to be sure.
+ * - `settled`: it has its result. A new problem or a repair can reopen it.
+ */
+export type GroupState = 'working' | 'settling' | 'settled'
+
+/** The cluster at one of the instants at which results look at it. */
+export interface Assessment {
+  readonly diagnosis: Diagnosis
+  /** Undefined for a run's first assessment. */
+  readonly previous: Diagnosis | undefined
+  readonly objects: ObjectStore
+  /** The time of the latest change in the cluster. */
+  readonly changedAt: Micros
+}
+
+/** A group can also have no action, as when a kubelet evicts a pod. Only its own methods change it. */
+export class ActionGroup {
+  readonly from: Micros
+  /** By the id that the object's entry has, or would have. */
+  readonly changes = new Map<string, Change>()
+  readonly effects = new EffectList()
+  /** The ids of the entries that weren't `ok` at some time, and not because of an earlier action. */
+  readonly touched = new Set<string>()
+  /** The machines that have booted. */
+  readonly booted = new Set<string>()
+  /** The pods that were written while it was open, by their keys. */
+  readonly pods = new Map<string, Pod>()
+  /** Those that ended while it was open. */
+  readonly visits = new VisitTally()
+  laterVisits = new VisitTally()
+  /** Whether a visit has failed that neither `visits` nor the incident has counted. */
+  hasUncountedFailure = false
+  /** The diagnosis before it. Undefined for a run's first group. */
+  readonly earlier: Diagnosis | undefined
+  /** The visits of the group before, if they were failing when this one began. */
+  readonly earlierFailures: VisitTally | undefined
+  state: GroupState = 'settling'
+  /** Its latest input. */
+  step: CauseStep
+  /** Its latest lab command. Undefined if it has none. */
+  command: CauseStep | undefined
+  /** The revision that Helm began to write, with its first status. Undefined without Helm. */
+  release: HelmRevision | undefined
+  incident: Incident | undefined
+  /** When the last of its problems ended, unless it has one. */
+  to: Micros
+  /** As of the latest assessment. */
+  problems: readonly Entry[] = []
+  /** Undefined while there is an obstacle, and from an input until the next assessment. */
+  outcome: Outcome | undefined
+  readonly #actions = new Set<Action>()
+  #isHelmRunning = false
+  /** The pods that the user has deleted or killed since the latest assessment. */
+  readonly #hitPods: Pod[] = []
+
+  constructor(step: CauseStep, earlier: Diagnosis | undefined, last: ActionGroup | undefined) {
+    this.from = this.to = step.time
+    this.step = step
+    this.earlier = earlier
+    const tallies = [last?.laterVisits, last?.visits, last?.earlierFailures]
+    this.earlierFailures = tallies.find((one) => one?.hasRecentFailure(step.time))
+    if (last?.incident?.isOver === false) this.incident = last.incident
+  }
+
+  get isOpen(): boolean {
+    return this.state !== 'settled'
+  }
+
+  /** Whether the user has deleted a pod that has a controller. */
+  get hasDeletedReplica(): boolean {
+    return this.changesBy('deleted').some(({ object }) => isReplica(object))
+  }
+
+  has(action: Action | undefined): boolean {
+    return action !== undefined && this.#actions.has(action)
+  }
+
+  changesBy(...verbs: readonly Verb[]): readonly Change[] {
+    return [...this.changes.values()].filter(({ verb }) => verbs.includes(verb))
+  }
+
+  /** Whether an input overlaps with the group. */
+  accepts({ actor, action }: CauseStep): boolean {
+    if (!this.isOpen || this.#hasHealedPods) return false
+    if (actor === 'user' && this.has(action)) return true
+    // The waits of an autoscaler and a CronJob come after their app runs, and can take minutes.
+    const waiting = this.problems.filter(({ wait }) => wait)
+    return waiting.length === 0 || !waiting.every(isScheduled)
+  }
+
+  /** Whether new problems at `time` follow from a settled group. */
+  isAftermath(problems: readonly Entry[], time: Micros): boolean {
+    if (this.obstaclesAmong(this.problems).length > 0) return true
+    // Once a deleted pod has been replaced, its workload's next problem has another cause.
+    if (this.#hasHealedPods && this.hasDeletedReplica) return false
+    return time < this.to + aftermathMax && !problems.some(isScheduled)
+  }
+
+  get #hasHealedPods(): boolean {
+    return this.incident?.isOver === true && !this.command && this.#hitPods.length === 0
+  }
+
+  addInput(step: CauseStep): void {
+    if (step.action) this.#actions.add(step.action)
+    this.step = step
+    this.outcome = undefined
+  }
+
+  /** `pod` is the one that the command has hit, if any. */
+  addCommand(step: CauseStep, pod: Pod | undefined): void {
+    this.command = step
+    if (pod) this.#hitPods.push(pod)
+  }
+
+  addRevision(revision: HelmRevision): void {
+    this.#isHelmRunning = revision.status.startsWith('pending-')
+    if (this.#isHelmRunning) this.release = revision
+  }
+
+  addChange(change: Change): void {
+    const { object, before, verb } = change
+    const id = entryId(object)
+    this.changes.set(id, mergeChanges(this.changes.get(id), change))
+    const isDrained =
+      this.changes.get(`node/${(object as Pod).spec?.nodeName}`)?.verb === 'cordoned'
+    if (verb === 'deleted' && isReplica(object) && !isDrained) this.#hitPods.push(before as Pod)
+    this.incident?.noteChange(change)
+  }
+
+  /** Follows a write of any actor. */
+  noteVersion(object: KubeObject, writtenAt: Micros, isGone: boolean): void {
+    if (typeOf(object) === 'Pod' && this.isOpen) this.pods.set(keyOf(object), object as Pod)
+    const known = this.changes.get(entryId(object))
+    if (known && known.object.metadata.uid === object.metadata.uid)
+      Object.assign(known, { object, writtenAt, isGone })
+  }
+
+  addVisit(visit: Visit): void {
+    const own = this.isOpen ? this.visits : this.laterVisits
+    own.add(visit, this.pods)
+    const { incident } = this
+    if (visit.failure && !this.isOpen && incident?.isOver !== false) this.hasUncountedFailure = true
+    if (incident && incident.visits !== own && (this.isOpen || !incident.isOver))
+      incident.visits.add(visit, this.pods)
+  }
+
+  /** Drops an effect that would also have happened without the group. */
+  addEffect(effect: Effect, action: Action | undefined): void {
+    if (this.has(action) || !isRoutine(effect, this.earlier)) this.effects.add(effect)
+  }
+
+  reopen(problems: readonly Entry[]): void {
+    this.state = 'settling'
+    this.laterVisits = new VisitTally()
+    this.#touch(problems)
+  }
+
+  /** Records what an assessment has found. `conclude` must follow. */
+  update({ diagnosis, previous, objects, changedAt }: Assessment): void {
+    if (this.obstaclesAmong(this.problems).some(({ type }) => type !== 'autoscaler'))
+      this.to = changedAt
+    this.problems = this.problemsIn(diagnosis)
+    this.#touch(this.problems)
+    // A deleted or killed pod is a fault too, although its workload then waits as after any change.
+    const hit = this.#hitPods
+      .splice(0)
+      .filter(isPodActive)
+      .map((pod) => objects.controllerOf(pod) ?? pod)
+      .map((owner) => entryId(objects.controllerOf(owner) ?? owner))
+      .filter((id) => entryOf(diagnosis, id))
+    if (hit.length > 0 || this.problems.some(isHarm)) {
+      this.incident ??= new Incident((this.command ?? this.step).time, this.visits)
+      for (const id of hit) this.incident.hit.add(id)
+    }
+    if (this.isOpen || !this.incident?.isOver) this.incident?.update(diagnosis, previous, changedAt)
+  }
+
+  /** Moves an open group to its next state. `oldestVisit` is when the oldest unfinished one began. */
+  conclude(outcome: Outcome | undefined, now: Micros, oldestVisit: Micros): void {
+    this.outcome = outcome
+    if (this.state === 'settled') return
+    if (this.problems.some(({ wait }) => wait)) this.state = 'working'
+    else this.state = this.#hasSettled(now, oldestVisit) ? 'settled' : 'settling'
+  }
+
+  #hasSettled(now: Micros, oldestVisit: Micros): boolean {
+    const { step, to, outcome, incident } = this
+    const pause = this.#isHelmRunning && !step.action?.hasEnded ? hookPauseMax : settleTime
+    if (!outcome) return now >= step.time + pause
+    const end = Math.max(step.time, to)
+    if (outcome.isPending || now < end + pause) return false
+    if (now > end + aftermathMax) return true
+    // "Healed" comes only when the picture is green.
+    const isRed = incident?.isOver && incident.visits.hasRecentFailure(now)
+    return !isRed && oldestVisit > end + settleTime
+  }
+
+  /** Returns the entries that aren't `ok`, without those that have nothing to do with the group. */
+  problemsIn({ entries }: Diagnosis): readonly Entry[] {
+    return entries.filter((entry) => entry.state !== 'ok' && this.#concerns(entry))
+  }
+
+  #concerns(entry: Entry): boolean {
+    if (isRelieved(entry)) return false
+    const { id, type, state, object, cause } = entry
+    const isOwn = this.changes.has(id) || this.touched.has(id)
+    // Jobs start pods and autoscalers measure all the time, so only their first wait counts.
+    const isPeriodic = type === 'autoscaler' || object?.kind.endsWith('Job')
+    if (isPeriodic && !isAlarm(entry)) return this.isOpen ? isOwn : cause?.type === 'rescaling'
+    if (isOwn || type === 'control-plane' || (this.command && isHarm(entry))) return true
+    const before = entryOf(this.earlier, id)
+    return !(state === 'stuck' && before?.state === 'stuck' && originOf(before) === originOf(entry))
+  }
+
+  /** Returns the problems that keep the group from succeeding. A machine may stay off. */
+  obstaclesAmong(problems: readonly Entry[]): readonly Entry[] {
+    return problems.filter(
+      (one) => one.state === 'waiting' || (one.type !== 'machine' && !this.isPreempted(one)),
+    )
+  }
+
+  /** Whether an entry's workload had to make room for another of the group. */
+  isPreempted({ id, via }: Entry): boolean {
+    const victims = this.effects.of('ended', 'preempted').flatMap(({ workloads }) => workloads)
+    return victims
+      .map(objectId)
+      .some((one) => (one === id || one === via) && !this.changes.has(one))
+  }
+
+  /** Returns the entries that were stuck before the group, or had a problem during it, and are `ok`. */
+  restoredIn({ entries }: Diagnosis): readonly Entry[] {
+    return entries.filter(
+      ({ id, state }) =>
+        state === 'ok' && (this.touched.has(id) || entryOf(this.earlier, id)?.state === 'stuck'),
+    )
+  }
+
+  #touch(problems: readonly Entry[]): void {
+    for (const entry of problems) {
+      this.touched.add(entry.id)
+      if (entry.cause?.type === 'booting' && !entry.object) this.booted.add(machineOf(entry))
+      // Resuming a paused rollout leaves the template as it is.
+      const change = this.changes.get(entry.id)
+      if (change?.verb === 'changed' && entry.counts?.old !== undefined) change.verb = 'updated'
+    }
+  }
+}
+
+/** Whether a kubelet has made room, and its Node only keeps the pressure condition for a while. */
+export const isRelieved = ({ type, wait }: Entry): boolean =>
+  type === 'machine' && wait?.type === 'pressureEnd' && wait.until !== undefined
+
+const isReplica = (object: KubeObject) => typeOf(object) === 'Pod' && !!controllerOf(object)
+
+const isScheduled = ({ type, wait }: Entry) =>
+  wait !== undefined && (type === 'autoscaler' || wait.type === 'schedule')
+
+/** Whether an effect is a Job's ordinary work, or another round of a problem that `earlier` had. */
+export function isRoutine(effect: Effect, earlier: Diagnosis | undefined): boolean {
+  const { type, reason, controller, workloads } = effect
+  if (reason === 'succeeded' || reason === 'failed') return true
+  if (controller === 'Job')
+    return type === 'added' || type === 'restarted' || reason === 'ownerGone'
+  const wasTroubled = workloads.some(
+    (one) => (entryOf(earlier, objectId(one))?.state ?? 'ok') !== 'ok',
+  )
+  return wasTroubled && (type === 'restarted' || reason === 'readiness')
+}

@@ -1,0 +1,57 @@
+// Words what the user did, without its consequences.
+import type { Node, Taint } from '../../api/generated/core-v1'
+import type { KubeObject } from '../../api/object'
+import { formatList, pluralize } from '../../lab/explanations/words'
+import { namesOrCount } from '../captions/narrator'
+import { labelsOnlyIn } from '../effects/effect-reader'
+import { taintText } from '../effects/pod-ends'
+import { describeCommand } from '../stories/command-clauses'
+import { helmAction, writtenRevision } from '../stories/helm-steps'
+import { changedFields, formatFields } from '../stories/write-clauses'
+import type { ActionGroup } from './action-group'
+import type { Change } from './changes'
+
+export const titleOf = ({ object: { kind, metadata }, verb }: Change): string =>
+  kind === 'Node' && verb === 'uncordoned' ? metadata.name : `${kind} ${metadata.name}`
+
+export const titles = (changes: readonly Change[]): string =>
+  namesOrCount(changes.map(titleOf), 'object')
+
+/** Returns the taints of `a` that `b` lacks. Empty unless they are Nodes. */
+export function taintsOnlyIn(
+  a: KubeObject | undefined,
+  b: KubeObject | undefined,
+): readonly Taint[] {
+  const taintsOf = (one?: KubeObject) => (one?.kind === 'Node' && (one as Node).spec.taints) || []
+  const known = taintsOf(b).map(taintText)
+  return taintsOf(a).filter((taint) => !known.includes(taintText(taint)))
+}
+
+export function inputsText({ changes, command, step }: ActionGroup): string {
+  const all = [...changes.values()]
+  const [first] = all
+  if (!first) {
+    const release = writtenRevision(step)
+    if (release) return `Helm ${helmAction(release)}.`
+    return command ? `You ${describeCommand(command)}.` : 'No workload has changed.'
+  }
+  if (all.length === 1 && first.verb === 'changed') return `${titleOf(first)} ${editOf(first)}.`
+  const verb = all.every((one) => one.verb === first.verb) ? first.verb : 'changed'
+  return `${titles(all)} ${pluralize(all.length, 'was')} ${verb.replace('-', ' ')}.`
+}
+
+/** Returns the predicate of a sentence about a changed object. */
+function editOf({ written, before = written }: Change): string {
+  const edits = [
+    ['got', 'taint', taintsOnlyIn(written, before).map(taintText)],
+    ['lost', 'taint', taintsOnlyIn(before, written).map(taintText)],
+    ['got', 'label', labelsOnlyIn(written, before)],
+    ['lost', 'label', labelsOnlyIn(before, written)],
+  ] as const
+  for (const [verb, noun, items] of edits) {
+    if (items.length > 2) return `${verb} ${items.length} ${noun}s`
+    if (items.length > 0) return `${verb} the ${pluralize(items.length, noun)} ${formatList(items)}`
+  }
+  const fields = changedFields(before, written).filter((field) => field.startsWith('spec.'))
+  return fields.length > 0 ? `was changed in ${formatFields(fields)}` : 'was changed'
+}

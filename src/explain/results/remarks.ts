@@ -1,0 +1,55 @@
+// What a result adds about entries that are `ok`.
+import { originOf } from '../../lab/diagnosis/alarms'
+import type { Cause } from '../../lab/diagnosis/causes'
+import { type Diagnosis, type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
+import { longText } from '../../lab/diagnosis/text'
+import { groupBy } from '../../std/group-by'
+import { jsonEqual } from '../../std/json-equal'
+import type { ActionGroup } from './action-group'
+
+/** The remarks about what requests and probes have met. Their words name their subject. */
+const warnings: readonly (Cause['type'] | undefined)[] = [
+  'slowMachine',
+  'slowRequests',
+  'overloaded',
+  'policyDropped',
+  'livenessFails',
+]
+
+/** Returns what the group's objects lack although they are `ok`, such as an external address. */
+export function remarksOf({ changes }: ActionGroup, { entries }: Diagnosis): readonly string[] {
+  return entries
+    .filter(
+      ({ id, state, cause }) =>
+        state === 'ok' && cause && changes.has(id) && !warnings.includes(cause.type),
+    )
+    .map((one) =>
+      longText(one, 0).replace(/\b[Ii]t\b/, () => `${one.object?.kind} ${one.object?.name}`),
+    )
+}
+
+/** Returns an entry for each source of overload, and of the other warnings since the group began. */
+export function warningsOf({ earlier }: ActionGroup, { entries }: Diagnosis): readonly Entry[] {
+  const isNews = ({ id, cause }: Entry) =>
+    cause?.type === 'overloaded' || !jsonEqual(cause, entryOf(earlier, id)?.cause)
+  const found = entries.filter((one) => one.state === 'ok' && warnings.includes(one.cause?.type))
+  return [...groupBy(found, originOf).values()]
+    .map((same) => same.find(({ type }) => type === 'machine') ?? (same[0] as Entry))
+    .filter(isNews)
+}
+
+/** Undefined unless the group has started an image whose program is unknown. */
+export function standInText(
+  { changes, earlier }: ActionGroup,
+  { entries }: Diagnosis,
+): string | undefined {
+  const images = new Set(
+    entries.flatMap(({ id, standIn }) =>
+      standIn && changes.has(id) && standIn !== entryOf(earlier, id)?.standIn ? standIn : [],
+    ),
+  )
+  if (images.size > 1) return `Stand-ins run in place of ${images.size} unknown images.`
+  return images.size > 0
+    ? `A stand-in runs in place of the unknown image ${[...images]}.`
+    : undefined
+}

@@ -1,0 +1,20 @@
+// Relates the page's notices and offers to the engine's actions.
+import type { ActionId } from '../../../sim/actions'
+import type { Session } from '../owners/session'
+import { perSession } from '../owners/stores'
+import { useLab } from '../sources/hooks'
+
+const returnedOf = perSession(() => ({ action: 0 }))
+
+/** Records the action that a command, a request or a program has returned. */
+export function noteAction(session: Session, action: ActionId | undefined): void {
+  if (action) returnedOf(session).action = action
+}
+
+/** The latest action that the page knows of, whether it was clicked or typed. 0 if there is none. */
+export const latestAction = (session: Session): ActionId =>
+  Math.max(returnedOf(session).action, session.lab.get()?.report?.action ?? 0)
+
+/** Whether a later action than this one has changed the cluster. */
+export const useHasLaterAction = (action: ActionId | undefined): boolean =>
+  useLab((lab) => action !== undefined && (lab?.report?.action ?? 0) > action, [action])
