@@ -8,7 +8,8 @@ export async function openWebKit(executable: string): Promise<Driver> {
   const { port, stop } = await startBrowserProcess((_home, driverPort) => [
     ...display,
     // Without a GPU, the GTK port's compositor thread sometimes crashes. Safari has another compositor.
-    ...['env', 'WEBKIT_DISABLE_COMPOSITING_MODE=1'],
+    'env',
+    'WEBKIT_DISABLE_COMPOSITING_MODE=1',
     executable,
     `--port=${driverPort}`,
   ])

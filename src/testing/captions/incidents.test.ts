@@ -120,7 +120,7 @@ it.each([
     'a StatefulSet',
     workload('StatefulSet', 'db', 'image: nginx'),
     {},
-    'Its pod is replaced only once the Node is back, deleted or marked out of service.',
+    'To avoid two copies, Kubernetes waits until the Node is back, deleted or marked out of service.',
   ],
   [
     'a DaemonSet',
@@ -173,7 +173,7 @@ it("doesn't credit Kubernetes with what the user has repaired", () => {
   stayBroken(seconds(20))
   c.machine(node).powerOn()
   c.advance(seconds(30))
-  expect(result()).toMatch(/^Recovered after 2\d s, with your help\.$/)
+  expect(result()).toMatch(/^Recovered after 2\d s, with your help\. .* restarted it\.$/)
   c.machine(node).powerOff()
   stayBroken(minutes(1))
   c.delete(NODES, node)
@@ -227,7 +227,7 @@ it('reports a dead master, a lost quorum, and a deleted pod', () => {
   expect(phases()[1]).toBe('electing')
   c.delete(PODS, `default/${podsOf(c, 'web')[0]!.metadata.name}`)
   c.advance(seconds(10))
-  expect(result()).toMatch(/^Healed after .*\d s\. A controller replaces/)
+  expect(result()).toMatch(/^Healed after .*\d s\. The ReplicaSet of web lacked a pod/)
   c.machine(c.expectLeader()).powerOff()
   stayBroken(seconds(10))
   expect([result(), phases().at(-1)]).toEqual([

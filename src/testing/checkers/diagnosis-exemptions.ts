@@ -24,6 +24,24 @@ export const racesWithEndpoints = (sentAt: Micros, changes: readonly Micros[]): 
  */
 export const deadlineTolerance: Micros = seconds(6)
 
+/** DG11: a drain's pods have stopped this long after the last wait, and the last visits have ended. */
+export const resultDelayMax: Micros = seconds(40)
+
+/** DG11: a Job waits for each next pod, and a Node keeps a pressure condition for five minutes. */
+export const mayOutlastResult = ({ id, type, wait }: Entry): boolean =>
+  id.startsWith('job/') || (type === 'machine' && wait?.type === 'pressureEnd')
+
+/** DG14: Auto reads the page's cached diagnosis, which may be a tick behind. */
+export const idleSkipTicksMax = 1
+
+/** DG15: what happens without an open action is assessed up to a second later. */
+export const effectDelayMax: Micros = seconds(2)
+
+/** DG15: a Job's pods come and go, and a pod's program can end, without a result of their own. */
+export const isRoutineWork = ({ metadata, status }: Pod, evidence = 'none'): boolean =>
+  evidence === 'none' &&
+  (metadata.ownerReferences?.[0]?.kind === 'Job' || /^(Succeeded|Failed)$/.test(status.phase ?? ''))
+
 /** DG6: a try can fail between two samples, so a back-off with a later deadline is another wait. */
 export const isNextBackOff = ({ wait }: Entry, later: Entry): boolean =>
   wait?.type === 'backOff' && (later.wait?.until ?? 0) > (wait.until ?? 0) + deadlineTolerance

@@ -185,6 +185,7 @@ export class HealthCheck {
       const isOver = ['FailureTarget', 'SuccessCriteriaMet'].some((one) => hasCondition(job, one))
       return job.status?.succeeded || isOver ? 0 : 1
     }
+    if ((workload as Pod | undefined)?.status?.phase === 'Succeeded') return 0
     return (workload as Deployment | undefined)?.spec.replicas ?? 1
   }
 

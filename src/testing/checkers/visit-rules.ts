@@ -30,13 +30,15 @@ export class VisitRules {
   }
 
   /** An incident begins with one of the actions, whose times are `actionTimes`. */
-  checkResult({ text, detail }: ActionReport, actionTimes: readonly Micros[]): void {
-    const [claim, number] = /(No|\d+) visits? failed[.,]|visits failed/.exec(detail) ?? []
-    if (claim === undefined) return
+  checkResult({ text, detail, failedVisits }: ActionReport, actionTimes: readonly Micros[]): void {
+    if (failedVisits === undefined) return
     this.#reporter.sometimes('a result counted the failed visits')
     const counts = actionTimes.map((time) => this.#failures.filter((at) => at > time).length)
-    // From ten failures on, the result gives only their share.
-    const isTrue = counts.some((count) => (number ? count === (Number(number) || 0) : count >= 10))
-    this.#reporter.assert(isTrue, 'DG9', `"${text} ${detail}", but the actions left ${counts}`)
+    const isTrue = counts.includes(failedVisits)
+    this.#reporter.assert(
+      isTrue,
+      'DG9',
+      `"${text} ${detail}" counts ${failedVisits}, but the actions left ${counts}`,
+    )
   }
 }

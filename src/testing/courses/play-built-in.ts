@@ -1,6 +1,8 @@
 // Tests built-in lessons with the bot. `npm run lesson -- test FILE` does so with three seeds.
+
 import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
+import type { Cluster } from '../../cluster/cluster'
 import type { Engine } from '../../hosts/engine/engine'
 import { formatProblem } from '../../hosts/server/lesson-files'
 import type { BotEvent } from '../../lessons/bot/plays'
@@ -14,6 +16,7 @@ import { type LoadedLesson, loadedLessons } from './lesson-texts'
 import { playLesson } from './play-lesson'
 import playedTexts from './played-texts.json'
 import { writeEntry } from './record-revision'
+import { watchResults } from './watch-results'
 
 /** The number of `shard-N.test.ts` files. Vitest runs files in parallel, but not their tests. */
 const shardCount = 4
@@ -53,14 +56,22 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
   }
   const [, challenge] = /fix-it\/(\d+)-/.exec(path) ?? []
   let causes: readonly (string | undefined)[] | undefined
+  const unexplained = new Set<string>()
+  const lastChecks = new WeakMap<Cluster, () => void>()
+  const onClose = ({ cluster }: Engine) => lastChecks.get(cluster)?.()
   const onStepBegin = ({ cluster }: Engine) => {
+    if (!lastChecks.has(cluster)) lastChecks.set(cluster, watchResults(cluster, unexplained))
     if (challenge) causes ??= cluster.diagnose().entries.map(({ cause }) => cause?.type)
   }
   const options = { onEvent, seeds: [seed], playsOnlyFirstSolutions }
-  const problems = await playLesson(text, options, onStepBegin)
+  const problems = await playLesson(text, options, { onStepBegin, onClose })
   if (challenge) expect(causes).toContain(challengeCauses[Number(challenge) - 1])
   const lines = problems.map((problem) => formatProblem(path, problem))
   expect(lines, `To reproduce: npx vitest run src/testing/courses -t ${path}`).toEqual([])
+  expect(
+    [...unexplained],
+    'DG15: every write ends in an effect, a cause or neither, and says so',
+  ).toEqual([])
   expect(playCount).toBeGreaterThan(0)
   const id = loadedLessons.find((loaded) => loaded.path === path)?.id
   // The player paces a story by its own speeds.

@@ -4,6 +4,11 @@ import type { ClusterSpec } from '../../lab/spec/spec'
 import { type BotOptions, testLesson } from '../../lessons/bot/test-lesson'
 import type { Problem } from '../../lessons/format/lesson'
 
+interface PlayListeners {
+  onStepBegin?(engine: Engine): void
+  onClose?(engine: Engine): void
+}
+
 /**
  * Plays a lesson as `kubarium lesson test --quick --seed 1` does, and returns its problems. Unlike
  * in that command, an exception in a simulated program stops the simulation, which is a problem.
@@ -11,7 +16,7 @@ import type { Problem } from '../../lessons/format/lesson'
 export async function playLesson(
   text: string,
   options: Partial<BotOptions> = {},
-  onStepBegin?: (engine: Engine) => void,
+  { onStepBegin, onClose }: PlayListeners = {},
 ): Promise<readonly Problem[]> {
   const failures: Problem[] = []
   const onFailure = (message: string) =>
@@ -23,7 +28,11 @@ export async function playLesson(
       if (commands[0]?.type === 'beginStep') onStepBegin?.(session)
       return command(commands)
     }
-    return { lab: session, clock: new FakeWallClock(session.driver), close: () => session.close() }
+    const close = () => {
+      onClose?.(session)
+      return session.close()
+    }
+    return { lab: session, clock: new FakeWallClock(session.driver), close }
   }
   const problems = await testLesson(text, { startCluster, seeds: [1], isQuick: true, ...options })
   return [...failures, ...problems]

@@ -9,7 +9,7 @@ import { renderPage } from '../page/page'
 const broken =
   `crash no-image no-command oom memory-pressure network-policy wrong-selector not-ready
 liveness impatient too-big anti-affinity gate failing-job job-deadline missing-config quota non-root
-dead-webhook validating-policy`.split(/\s/)
+dead-webhook validating-policy exec-probe`.split(/\s/)
 const transcript: string[] = []
 
 it.each(examples)('DG11: $id ends with a result', async (example) => {
@@ -38,7 +38,7 @@ it.each(examples)('DG11: $id ends with a result', async (example) => {
   transcript.push(
     result
       .replace(/ after [^.]*\./, ' after …')
-      .replace(/[\d.]{7,}|\d+(%|Ki)/g, '…')
+      .replace(/[\d.]{7,}|\d+(%|Ki)|worker-\d/g, '…')
       .trim(),
   )
 })

@@ -13,6 +13,9 @@ import { type Scenario, scenario } from '../scenario/scenario'
 const apply = (yaml: string) => `echo '${yaml}' | kubectl apply -f -`
 const patch = (container: string) =>
   `kubectl patch deploy welcome -p 'spec: {template: {spec: {containers: [{name: nginx, ${container}}]}}}'`
+const storage = 'accessModes: [ReadWriteOnce], storageClassName: ""'
+const volume = `---\n{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {${storage}, capacity: {storage: 1Gi}, hostPath: {path: /d}}}`
+const claim = `---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {${storage}, resources: {requests: {storage: 1Gi}}}}`
 const undo = 'kubectl rollout undo deploy/welcome'
 
 /** Each line is typed once the one before has its result. */
@@ -111,6 +114,60 @@ const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[]
     'lab powerOff worker-1',
   ],
   [
+    'Effects',
+    {},
+    'kubectl label $(kubectl get pods -o name | head -1) app=debug --overwrite',
+    'kubectl label pod -l app=debug app=welcome --overwrite',
+    'kubectl taint node worker-1 gpu=true:NoSchedule',
+    'kubectl taint node worker-2 gpu=true:NoExecute',
+    'kubectl taint node worker-1 worker-2 gpu-',
+    'kubectl create deploy green --image=nginx:1.28 --replicas=2',
+    'kubectl set selector svc welcome app=green',
+    `kubectl exec deploy/welcome -- sh -c 'kill 1'`,
+    'kubectl delete rs -l app=welcome',
+    'kubectl exec deploy/welcome -- fallocate -l 90G /tmp/big; sleep 30',
+    'kubectl delete svc welcome',
+    'kubectl create quota few --hard=pods=1',
+    'lab stopTraffic; kubectl delete quota few',
+    'kubectl expose deploy green --port=80',
+    'kubectl delete deploy welcome',
+    'kubectl create ns team; kubectl -n team create deploy app --image=nginx --replicas=2',
+    'kubectl delete ns team',
+  ],
+  [
+    'Room on one worker',
+    { workers: 1 },
+    'lab stopTraffic; kubectl create priorityclass high --value=1000',
+    apply(workload('Deployment', 'batch', 'image: nginx, resources: {requests: {cpu: 3}}')),
+    `kubectl run vip --image=nginx --overrides='{"spec": {"priorityClassName": "high", "containers": [{"name": "vip", "image": "nginx", "resources": {"requests": {"cpu": 3}}}]}}'`,
+    'kubectl delete pod vip',
+    `kubectl run fast --image=nginx --overrides='{"spec": {"nodeSelector": {"disk": "ssd"}}}'`,
+    'kubectl label node worker-1 disk=ssd',
+    'kubectl label node worker-1 disk-',
+    'kubectl set image pod/fast fast=nginx:1.28',
+  ],
+  [
+    'Changes that start no pod',
+    { workers: 1 },
+    `lab stopTraffic; kubectl patch svc welcome -p 'spec: {sessionAffinity: ClientIP}'`,
+    apply(
+      '---\n{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: out}, spec: {podSelector: {}, policyTypes: [Egress]}}',
+    ),
+    'kubectl create job once --image=busybox -- true; kubectl run portal --image=yourname/portal',
+    'kubectl delete job once',
+    'kubectl create job slow --image=busybox -- sleep 600',
+    `kubectl patch job slow -p 'spec: {activeDeadlineSeconds: 1}'`,
+    `kubectl delete job slow; ${apply(volume)}; ${apply(claim)}`,
+    `kubectl delete pvc data; ${apply(claim)}`,
+  ],
+  [
+    'Slow machines',
+    {},
+    'lab slowLinks worker-2 --latency 800ms',
+    'lab slowLinks worker-2 --latency 800ms --loss-permille 300; sleep 20',
+    'lab reconnect worker-2',
+  ],
+  [
     'Hosted masters, and two workers in turn',
     { masters: 3, hosted: true },
     'lab powerOff master-1',
@@ -119,10 +176,9 @@ const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[]
 ]
 
 /** Types a line, and returns each new wording up to the result. */
-function follow(c: Scenario, line: string): readonly string[] {
+function follow(c: Scenario, rules: ResultRules, line: string): readonly string[] {
   const typed = c.inject('test', () => c.cluster.type({ session: 'a', line }))
   const start = c.now
-  const rules = new ResultRules(new InvariantReporter(c.sim), c)
   const lines: string[] = []
   let [wording, openAt, isTyping] = ['', start, true]
   if (typeof typed !== 'string') typed.onDone(() => (isTyping = false))
@@ -134,7 +190,7 @@ function follow(c: Scenario, line: string): readonly string[] {
     if (isTyping || report?.isOpen) openAt = c.now
     c.expect('the action has a result', c.now < start + minutes(10))
     if (!report || report.actedAt < start || wordingOf(report) + report.isOpen === wording) continue
-    rules.sample(report, c.cluster.recentDiagnosis)
+    expect.soft(() => rules.sample(report, c.cluster.recentDiagnosis)).not.toThrow()
     wording = wordingOf(report) + report.isOpen
     lines.push(`  ${report.isOpen ? '…' : '='} ${report.tone}: ${report.text} ${report.detail}`)
   }
@@ -145,11 +201,15 @@ it('reports the progress and the result of each action', async () => {
   const transcript = scripts.flatMap(([title, spec, ...lines]) => {
     const c = scenario({ masters: 1, ...spec }, { freezes: false })
     c.boot()
+    void c.cluster.results
+    const rules = new ResultRules(new InvariantReporter(c.sim), c)
     c.apply(demoManifest.replace('- port: 80', '- {port: 80, nodePort: 30080}'))
     c.advance(seconds(20))
-    void c.cluster.results
     c.perform({ type: 'startTraffic', from: 'internet', url: 'http://any-worker:30080' })
-    const output = lines.flatMap((line) => [`$ ${line.replace(/\s+/g, ' ')}`, ...follow(c, line)])
+    const output = lines.flatMap((line) => [
+      `$ ${line.replace(/\s+/g, ' ')}`,
+      ...follow(c, rules, line),
+    ])
     return [`# ${title}`, ...output, '']
   })
   await expect(transcript.join('\n')).toMatchFileSnapshot('transcripts.txt')

@@ -1,7 +1,9 @@
 // Plays the diagnosis swarm's random actions in the page, and compares the narrator with the cards.
+
 import { expect, it } from 'vitest'
+import type { Entry } from '../../lab/diagnosis/diagnosis'
+import type { LabState } from '../../lab/state'
 import { randomStream } from '../../sim/random'
-import { machinesCalled } from '../checkers/result-rules'
 import { engines } from '../page/lifecycle'
 import { renderPage, type TestPage } from '../page/page'
 import { textOf } from '../page/queries'
@@ -10,41 +12,34 @@ import { pick } from '../swarm/faults'
 
 const seeds = Array.from({ length: Number(process.env.KUBARIUM_WALKS ?? 2) }, (_, at) => at + 1)
 
-/** Returns the number of statements that it could compare. */
-function compare(page: TestPage): number {
-  const element = page.get('narrator').querySelector<HTMLElement>('span[data-tone]')!
-  const line = textOf(element)
+/** Compares the cards with the entries that the narrator's line is about, and returns their number. */
+function compare(
+  page: TestPage,
+  { report, diagnosis }: LabState = page.session.lab.get()!,
+): number {
+  const line = textOf(page.get('narrator').querySelector<HTMLElement>('span[data-tone]')!)
+  if (!report || !line.includes(report.text)) return 0
   const cards = [...page.all('deployment'), ...page.all('workload')]
-  let count = 0
-  const expectCard = (value: unknown) => {
-    count++
-    return expect(value, line)
+  const entries = diagnosis!.entries.filter(({ id }) => report.entries.includes(id))
+  const isAnswering = page.get('api').dataset.state === 'answering'
+  for (const { object, state, cause, counts } of entries) {
+    if (cause?.type === 'off') expect(page.machine(cause.machine).dataset.power, line).toBe('off')
+    // Without the API, the cards show its last known state.
+    const card = isAnswering && counts && cards.find(({ dataset }) => dataset.name === object?.name)
+    if (!card || object?.kind === 'Job') continue
+    expect(page.readyPods(object?.name).length, line).toBeGreaterThanOrEqual(counts.ready)
+    if (object?.kind !== 'DaemonSet') expect(card.dataset.wanted, line).toBe(`${counts.wanted}`)
+    if (state === 'stuck') expect(card.dataset.tone, line).toBe('red')
   }
-  for (const id of machinesCalled(line, 'off'))
-    expectCard(page.machine(id).dataset.power).toBe('off')
-  // Without the API, the cards show its last known state, and the line has to say so.
-  if (page.get('api').dataset.state !== 'answering') {
-    expectCard(element.dataset.tone).not.toBe('good')
-    return count
+  if (report.tone === 'good') {
+    expect(isAnswering, line).toBe(true)
+    expect(
+      cards.map(({ dataset }) => dataset.tone),
+      line,
+    ).not.toContain('red')
+    if (report.outcome === 'healed') expect(page.text('visitors'), line).toContain('All succeed')
   }
-  for (const [, id = ''] of line.matchAll(/(\S+) is [^.]*, but its Node is still Ready/g))
-    expectCard(textOf(page.machine(id))).not.toContain('NotReady')
-  for (const [, name, ready, wanted] of line.matchAll(/(\S+) has (\d+) of (\d+) pods? ready/g)) {
-    expectCard(page.readyPods(name).length).toBeGreaterThanOrEqual(Number(ready))
-    const card = cards.find(({ dataset }) => dataset.name === name)
-    if (card) expectCard(card.dataset.wanted).toBe(wanted)
-  }
-  for (const [, name] of line.matchAll(/(\S+) (?:can't heal yet|is (?:still )?stuck)/g)) {
-    const card = cards.find(({ dataset }) => dataset.name === name)
-    if (card) expectCard(card.dataset.tone).toBe('red')
-  }
-  for (const [, node] of line.matchAll(/(?:lost|out of reach) on (worker-\d)/g))
-    expectCard(page.pods({ node })).not.toEqual([])
-  if (element.dataset.tone === 'good') {
-    expectCard(cards.map(({ dataset }) => dataset.tone)).not.toContain('red')
-    if (/^(Healed|Recovered)/.test(line)) expectCard(page.text('visitors')).toContain('All succeed')
-  }
-  return count
+  return entries.length
 }
 
 it.each(seeds)('DG13: the narrator agrees with the cards, seed %i', async (seed) => {
@@ -60,6 +55,13 @@ it.each(seeds)('DG13: the narrator agrees with the cards, seed %i', async (seed)
     perSecond: 1,
   })
   const breaking = () => pick(random, random.chance(700) ? faults : edits)
+  // A planted bug: the line calls a machine off that is on.
+  const lab = page.session.lab.get()!
+  const off = { id: 'machine/worker-1', cause: { type: 'off', machine: 'worker-1' } } as Entry
+  const report = { ...lab.report!, text: '', entries: [off.id] }
+  expect(() => compare(page, { ...lab, report, diagnosis: { entries: [off] } })).toThrow(
+    /to be 'off'/,
+  )
   let count = 0
   for (const actions of [[breaking()], [breaking()], repairs, [breaking(), breaking()], repairs]) {
     const target = { cluster, sim: cluster.sim, spec: cluster.spec }
@@ -72,5 +74,5 @@ it.each(seeds)('DG13: the narrator agrees with the cards, seed %i', async (seed)
       count += compare(page)
     }
   }
-  expect(count).toBeGreaterThan(0)
+  expect(count).toBeGreaterThan(10)
 })

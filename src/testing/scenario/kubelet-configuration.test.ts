@@ -101,7 +101,7 @@ it('ends ordinary pods and then critical ones before a reboot, and rejects new o
   expect(run('kubectl describe node worker-1')).toContain('node is shutting down')
   expect(statusOf('late')?.reason).toBe('NodeShutdown')
   expect(captions()).toContain('systemd on worker-1 began to reboot the machine.')
-  expect(captions()).toContain('worker-1 is shutting down, so the kubelet ended web.')
+  expect(captions()).toContain('The kubelet ended web for the shutdown of worker-1.')
   expect(statusOf('web')?.phase).toBe('Succeeded')
   c.advance(seconds(8))
   expect(statusOf('box')).toMatchObject({ phase: 'Failed', reason: 'Terminated' })

@@ -246,3 +246,20 @@ it('restores a run with calls, in which an app fails without its database', asyn
   expect(visit).toMatchObject({ response: { status: 500 } })
   session.close()
 })
+
+it("keeps a run's actions, and still has a result for a run without marks", async () => {
+  const text = fs.readFileSync(path.join(testdata, 'run-actions.json'), 'utf8')
+  for (const [file, action] of [
+    [text, 3],
+    [text.replace(/,"action":"\w+"/g, ''), 2],
+  ] as const) {
+    const session = await restore(parse(file))
+    expect(await problemsOf(session)).toEqual([])
+    const { cluster } = session
+    expect(cluster.results.report(cluster.diagnose())).toMatchObject({
+      action,
+      text: expect.stringContaining('worker-2'),
+    })
+    session.close()
+  }
+})

@@ -95,7 +95,7 @@ it('names the CPU limit that kept a server from passing its probe', () => {
   const spec = `terminationGracePeriodSeconds: 1, containers: [{ name: c, image: tomcat,
     resources: { limits: { cpu: 10m } }, livenessProbe: { tcpSocket: { port: 8080 } } }]`
   expect(newsOf(() => applyPod('slow', spec), seconds(45))).toContain(
-    'The container of slow failed the liveness probe while CPU-throttled, so the kubelet restarted it.',
+    'A container in slow failed the liveness probe while CPU-throttled, so the kubelet restarted it.',
   )
   expect(why('Pod', 'slow').join()).toContain('3 times in a row while its CPU limit throttled it')
   type('kubectl delete pod slow')

@@ -28,6 +28,14 @@ it.each(incidents)('DG4–DG9: the diagnosis is true after %s', (_, bursts) => {
   }
 })
 
+it('DG15: a result that is stuck still gets the evictions of minutes later', () => {
+  const run = new DiagnosisRun({ masters: 1 })
+  run.send({ type: 'powerOff', machine: 'lb-1' })
+  run.observe(minutes(1))
+  run.send({ type: 'setRegistry', state: 'down' })
+  expect(() => run.observe(minutes(6))).not.toThrow()
+})
+
 it.each<[string, Partial<ClusterSpec>, string, readonly LabCommand[]]>([
   [
     'a quorum that needs a slow member',

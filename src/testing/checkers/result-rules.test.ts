@@ -1,0 +1,48 @@
+// Plants a bug in a true report for each rule about results.
+import { beforeAll, expect, it } from 'vitest'
+import type { ActionReport } from '../../lab/explanations/result'
+import { seconds } from '../../sim/time'
+import { webDeployment } from '../scenario/manifest'
+import { scenario } from '../scenario/scenario'
+import { InvariantReporter } from './reporter'
+import { ResultRules } from './result-rules'
+import { VisitRules } from './visit-rules'
+
+let check: (bug: Partial<ActionReport>) => void
+
+beforeAll(() => {
+  const c = scenario({ masters: 1, workers: 2 })
+  c.boot()
+  const { results } = c.cluster
+  const reporter = new InvariantReporter(c.sim)
+  const [rules, visits] = [new ResultRules(reporter, c), new VisitRules(reporter, c)]
+  c.apply(webDeployment('web', 2))
+  c.advance(seconds(20))
+  const line = 'kubectl taint node worker-1 gpu=true:NoExecute'
+  c.inject('test', () => c.cluster.type({ session: 'a', line }))
+  c.advance(seconds(10))
+  check = (bug) => {
+    const diagnosis = c.cluster.diagnose()
+    const report = { ...results.report(diagnosis)!, ...bug }
+    rules.sample(report, diagnosis)
+    visits.checkResult(report, [0])
+  }
+  check({})
+  c.advance(seconds(45))
+})
+
+it.each<[string, string, Partial<ActionReport>]>([
+  ['DG9', 'counts a visit that never failed', { failedVisits: 1 }],
+  ['DG11', 'never ends', { isOpen: true }],
+  ['DG12', 'raises a false alarm', { tone: 'bad' }],
+  ['DG12', 'counts down to nothing', { waits: [{ type: 'backOff', until: 1 }] }],
+  ['DG15', 'misses an eviction', { effects: [] }],
+  [
+    'DG15',
+    'has the wrong reason',
+    { effects: [{ type: 'ended', reason: 'preempted', detail: '', count: 1 }] },
+  ],
+  ['DG15', 'denies its effect', { outcome: 'noEffect' }],
+])('%s catches a result that %s', (rule, _, bug) => {
+  expect(() => check(bug)).toThrow(rule)
+})
