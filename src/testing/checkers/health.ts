@@ -237,7 +237,9 @@ export class HealthCheck {
     const isUpdated = apiVersion !== 'apps/v1' || (updated >= wanted && total === wanted)
     // A DaemonSet stops wanting a pod on a NotReady Node.
     const nodes = kind === 'DaemonSet' ? this.#nodes() : []
-    const isWhole = isUpdated && lost.length + doubtful.length === 0 && nodes.every(isReady)
+    const isDeleted = this.get(id)?.metadata.deletionTimestamp !== undefined
+    const isWhole =
+      !isDeleted && isUpdated && lost.length + doubtful.length === 0 && nodes.every(isReady)
     return failsIf(running.length < wanted, `${running.length} of ${wanted} pods run`, isWhole)
   }
 
