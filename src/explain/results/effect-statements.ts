@@ -1,7 +1,7 @@
 // Chooses the effects that a result names, the most important first.
 import type { Pod, Service } from '../../api/generated/core-v1'
 import { isPodActive } from '../../api/machinery/pod-phase'
-import { selectorTerms } from '../../api/machinery/service-selector'
+import { selectorTerms, serviceSelects } from '../../api/machinery/service-selector'
 import { controllerOf } from '../../api/object'
 import { objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
@@ -15,7 +15,7 @@ import { effectText, podsText } from '../effects/effect-text'
 import type { ActionGroup } from './action-group'
 
 export interface EffectTexts {
-  /** What the user didn't ask for in so many words. */
+  /** What the action doesn't imply, such as an eviction. */
   readonly major: readonly string[]
   /** What the action implies, such as the pods of a higher count. */
   readonly minor: readonly string[]
@@ -63,8 +63,11 @@ export function effectTexts(group: ActionGroup, objects: ObjectStore): EffectTex
     ...effects.of('added', 'template', 'node', 'count', 'schedule'),
     ...effects.of('ended', 'count', 'node', 'jobStopped', 'failed'),
   ]
-  const rest = replacements.length > 0 ? ' and replaced' : ''
-  const lost = effects.of('ended', 'nodeLost').map((effect) => effectText(effect, { rest }))
+  const replaced = replacements.flatMap(({ workloads }) => workloads.map(objectId))
+  const lost = effects.of('ended', 'nodeLost').map((effect) => {
+    const isReplaced = effect.workloads.every((one) => replaced.includes(objectId(one)))
+    return effectText(effect, { rest: isReplaced ? ' and replaced' : '' })
+  })
   return { major, minor: [...lost, ...texts(minor), ...routes.minor] }
 }
 
@@ -114,7 +117,9 @@ export function routeTexts({ effects }: ActionGroup, objects: ObjectStore): Effe
     const left = [...new Set(departures.flatMap((one) => podsOf(one, objects)))].filter(
       (pod) => !ready.includes(pod),
     )
-    const isSelection = changes.some(({ reason }) => reason === 'selector' || reason === 'labels')
+    const isSelection =
+      left.some((pod) => !serviceSelects(service, pod.metadata)) ||
+      changes.some(({ reason }) => reason === 'selector' || reason === 'labels')
     const isMixed = new Set(ready.map((pod) => objectId(workloadOf(pod)))).size > 1
     const [change] = changes as [Effect<'joined'>]
     if (left.length > 0 && !isSelection) {

@@ -114,8 +114,10 @@ const template: Rule = ({ before, object }) =>
   !jsonEqual((before as ReplicaSet).spec.template, (object as ReplicaSet).spec.template) &&
   forNewPods(`A ${object.kind}'s template`)
 
-const binding: Rule = ({ object, isGone }) => {
-  const { subjects = [], roleRef } = object as RoleBinding
+const binding: Rule = ({ object, isGone }, { objects }) => {
+  const { subjects = [], roleRef, metadata } = object as RoleBinding
+  if (roleRef.kind === 'Role' && !objects.get('Role', `${metadata.namespace}/${roleRef.name}`))
+    return !isGone && `It gives no rights, because Role ${roleRef.name} doesn't exist.`
   const names = namesOrCount(
     subjects.map(({ name }) => name),
     'subject',

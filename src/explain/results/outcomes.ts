@@ -25,7 +25,7 @@ export function outcomeOf(group: ActionGroup, diagnosis: Diagnosis, facts: Facts
   const outcome = askedOutcome(group, diagnosis, facts) ?? effectOutcome(group, diagnosis, texts)
   const details = [
     ...outcome.details,
-    ...(outcome.tone === 'good' ? [releaseText(group), standInText(group, diagnosis)] : []),
+    ...(outcome.tone === 'good' ? [revisionText(group), standInText(group, diagnosis)] : []),
   ]
   // After a fault, the visits and the surprises come first.
   if (outcome.type === 'healed')
@@ -68,7 +68,7 @@ function effectOutcome(group: ActionGroup, diagnosis: Diagnosis, texts: EffectTe
 }
 
 /** Undefined unless Helm has written a later revision of a release. */
-function releaseText({ release }: ActionGroup): string | undefined {
+function revisionText({ release }: ActionGroup): string | undefined {
   const { name, revision = 1 } = release ?? {}
   return revision > 1 ? `That is revision ${revision} of release ${name}.` : undefined
 }

@@ -270,3 +270,18 @@ it('says that pods keep running without their kubelet', () => {
   c.advance(minutes(6))
   expect(result()).toContain('that Kubernetes has evicted')
 })
+
+it('claims no rights, unready pods or replacements that there are not', () => {
+  const { c, result, type } = start(webDeployment('web', 3))
+  type('kubectl create rolebinding read --role=typo --user=ann', 4)
+  expect(result()).toContain("no rights, because Role typo doesn't exist")
+  type(`kubectl run solo --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'`, 8)
+  type('kubectl delete svc web; kubectl expose pod solo --name=web --port=80', 6)
+  expect(result()).toContain('now leads to pod solo, and no longer to 3 pods of web')
+  type('kubectl delete svc web', 4)
+  c.machine('worker-1').powerOff()
+  c.advance(minutes(6.5))
+  const report = c.cluster.results.report(c.cluster.diagnose())
+  expect(report?.effects).toContainEqual(expect.objectContaining({ reason: 'nodeLost', count: 2 }))
+  expect(result()).not.toContain('and replaced')
+})

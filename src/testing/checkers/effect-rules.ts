@@ -60,8 +60,8 @@ export class EffectRules {
       const pods = due
         .filter((one) => one.evidence === evidence)
         .map((one) => one.step.object?.name)
-      const told = effects.filter((one) => one.type === 'ended' && reasons.includes(one.reason))
-      const count = told.reduce((sum, one) => sum + one.count, 0)
+      const matching = effects.filter((one) => one.type === 'ended' && reasons.includes(one.reason))
+      const count = matching.reduce((sum, one) => sum + one.count, 0)
       check(
         count >= pods.length,
         `has no effect for each of ${pods}, with the evidence ${evidence}`,
