@@ -308,6 +308,7 @@ export class ApiClient {
         impersonate,
         clientCertificate: request.clientCertificate,
         token: request.token,
+        proxied: request.proxied,
       },
       identity: this.#options.identity,
       certificate: this.#options.certificate,

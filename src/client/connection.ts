@@ -25,8 +25,13 @@ export type ConnectionInput =
   /** The client has no more input for this channel. */
   | { readonly type: 'end'; readonly channel: number }
   | { readonly type: 'resize'; readonly columns: number; readonly rows: number }
-  /** Opens a new forwarded connection of a port-forward. */
-  | { readonly type: 'dial'; readonly channel: number; readonly port: number }
+  /** Opens a new connection of a port-forward. The simulated kubectl adds a `RequestSideband`. */
+  | {
+      readonly type: 'dial'
+      readonly channel: number
+      readonly port: number
+      readonly sideband?: object
+    }
   /**
    * The reply to an `edit` frame. `text` is the saved content, or undefined if the user cancelled.
    */
@@ -107,7 +112,13 @@ export type ConnectionFrame =
    */
   | { readonly type: 'editOver'; readonly id: number }
   /** One forwarded connection of a port-forward has ended. `error` is the reason if it failed. */
-  | { readonly type: 'end'; readonly channel: number; readonly error?: string }
+  | {
+      readonly type: 'end'
+      readonly channel: number
+      readonly error?: string
+      /** The `ResponseSideband`, if the connection was opened with TLS. */
+      readonly sideband?: object
+    }
   /**
    * The last frame. Before `open` it holds the server's rejection; afterwards its body is the
    * Status with the program's result. `status` is 0 if the connection broke.

@@ -32,7 +32,11 @@ export function refuseWatch({ query, path, accept }: ApiRequest): HttpResponse |
   return toHttpResponse({ status: 501, body: watchRefusal }, { path, accept })
 }
 
-export function toApiRequest({ method, path, headers, body }: HttpRequest): ApiRequest {
+/** `trace` records the way from the API server's proxy to a pod. */
+export function toApiRequest(
+  { method, path, headers, body }: HttpRequest,
+  trace?: object,
+): ApiRequest {
   const [address = '/', ...search] = path.split('?')
   // Without `follow`, the response has the log so far.
   const { follow: _, ...query } = parseUrlQuery(search.join('?'))
@@ -52,11 +56,12 @@ export function toApiRequest({ method, path, headers, body }: HttpRequest): ApiR
     ...(body === '' ? {} : isProxied(address) ? { body } : decodeBody(textOf(body), contentType)),
     ...(token === undefined ? {} : { token }),
     ...(impersonate ? { impersonate } : {}),
+    ...(isProxied(address) && { proxied: { headers, search: path.slice(address.length), trace } }),
   }
 }
 
 /** Whether the API server relays the bodies to and from a pod, as bytes. */
-const isProxied = (path: string) => /\/(pods|services)\/[^/]+\/proxy(\/|$)/.test(path)
+export const isProxied = (path: string) => /\/(pods|services)\/[^/]+\/proxy(\/|$)/.test(path)
 
 /** JSON stays a string, which the API server parses. */
 function decodeBody(text: string, contentType: string): Pick<ApiRequest, 'body' | 'bodyFault'> {
@@ -94,12 +99,13 @@ export function toHttpResponse(
 ): HttpResponse {
   const respond = (type: string, bytes: string) => ({
     status,
-    headers: { 'Content-Type': type },
+    headers: { 'Content-Type': type, ...(headers?.Location && { Location: headers.Location }) },
     body: bytes,
   })
   if (typeof body === 'string') {
     const type = headers?.['Content-Type'] ?? 'text/plain; charset=utf-8'
-    return respond(type, isProxied(path) ? body : bytesOf(body))
+    if (isProxied(path)) return { status, headers: { 'Content-Type': type, ...headers }, body }
+    return respond(type, bytesOf(body))
   }
   return negotiate(accept)?.format === 'yaml'
     ? respond(mediaTypes.yaml, bytesOf(toYaml(body)))

@@ -42,7 +42,7 @@ export interface MachineHttp {
   send(
     from: 'node',
     target: Target,
-    payload: { readonly http: MachineHttpRequest },
+    payload: { readonly http: MachineHttpRequest; readonly trace?: object | undefined },
     timeout: Micros,
   ): Future<MachineHttpResponse>
   readonly mirror: {

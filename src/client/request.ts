@@ -40,6 +40,15 @@ export interface ApiRequest {
    */
   readonly clientCertificate?: string
   readonly impersonate?: Impersonation
+  /** Set if a simulated program's HTTP request is for the proxy to a pod. Never stored. */
+  readonly proxied?: {
+    /** All of the request's headers, with names in lower case. */
+    readonly headers: { readonly [name: string]: string }
+    /** The query as it was sent, with its `?`. Empty if there is none. */
+    readonly search: string
+    /** The lab's `HopSink`, which the API server only passes on. */
+    readonly trace?: object | undefined
+  }
   /** Makes a read or a dry run from outside part of the run, because it calls a webhook. */
   readonly isInput?: true
   /** Set for a write of the page's own controls. */

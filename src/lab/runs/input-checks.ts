@@ -39,23 +39,24 @@ const impersonation: Check = (value) => {
 
 const actionMark = optional(oneOf('new', 'same'))
 
-const requestChecks: Checks & { readonly [field in keyof ApiRequest]-?: Check } = {
-  method: oneOf('GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'),
-  path: (value) =>
-    typeof value === 'string' && value.startsWith('/') ? undefined : 'must begin with "/"',
-  query: optional(stringMap),
-  command: optional((value) => (isStringList(value) ? undefined : 'must be a list of words')),
-  contentType: optionalString,
-  accept: optionalString,
-  body: anything,
-  bodyFault: optionalString,
-  userAgent: optionalString,
-  token: optionalString,
-  clientCertificate: optionalString,
-  impersonate: optional(impersonation),
-  isInput: optional((value) => (value === true ? undefined : 'must be true')),
-  action: actionMark,
-}
+const requestChecks: Checks & { readonly [field in Exclude<keyof ApiRequest, 'proxied'>]: Check } =
+  {
+    method: oneOf('GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'),
+    path: (value) =>
+      typeof value === 'string' && value.startsWith('/') ? undefined : 'must begin with "/"',
+    query: optional(stringMap),
+    command: optional((value) => (isStringList(value) ? undefined : 'must be a list of words')),
+    contentType: optionalString,
+    accept: optionalString,
+    body: anything,
+    bodyFault: optionalString,
+    userAgent: optionalString,
+    token: optionalString,
+    clientCertificate: optionalString,
+    impersonate: optional(impersonation),
+    isInput: optional((value) => (value === true ? undefined : 'must be true')),
+    action: actionMark,
+  }
 
 const channel = count
 

@@ -88,6 +88,8 @@ export interface HopSink {
   recordLookupFailure(fault: 'unknown' | 'silent'): void
   /** Records that the server's error is due to a call, which it may have sent for another leg. */
   recordFailedCall(): void
+  recordReceived(server: ServerHop): void
+  recordResponse(status: number | undefined): void
   /** Records that the sender has stopped waiting. */
   recordTimeout(): void
   /** Removes a connection attempt that has just succeeded from the counts. */

@@ -196,6 +196,20 @@ export function withTrace(
   return protocolMessage ? { protocolMessage: { ...protocolMessage, trace } } : {}
 }
 
+/**
+ * Returns the trace for a request that kubectl relays through the API server. As a leg to
+ * `localhost`, it names its pod, but isn't counted or drawn as traffic between the two.
+ */
+export const relayedTrace = ({ trace }: HttpRequest): HopSink | undefined =>
+  trace?.next().open('localhost', 'forward')
+
+/** The parts of a request that its bytes don't hold: the TLS handshake and the trace. */
+export type RequestSideband = Pick<
+  HttpRequest,
+  'tls' | 'clientCertificate' | 'acceptsServer' | 'trace'
+>
+export type ResponseSideband = Pick<HttpResponse, 'certificate' | 'tlsAlert'>
+
 export interface DialOptions {
   /** Set if no request will follow, so that the lab doesn't count a failure as a failed request. */
   readonly isCheck?: true

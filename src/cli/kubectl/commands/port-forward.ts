@@ -7,7 +7,12 @@ import type { Connection, ConnectionFrame } from '../../../client/connection'
 import { Channel, Future, type Task, wait } from '../../../sim/task'
 import type { Bytes } from '../../../std/bytes'
 import { goQuote } from '../../../std/go-text'
-import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
+import {
+  type HttpRequest,
+  type HttpResponse,
+  type RequestSideband,
+  relayedTrace,
+} from '../../../userland/net/network'
 import { formatHttpRequest, parseHttpResponse } from '../../../userland/net/raw-http'
 import { CliFailure } from '../../cobra/failure'
 import type { Call, Command } from '../call'
@@ -168,7 +173,10 @@ class Tunnel {
       connection: 'close',
       ...(request.body ? { 'content-length': String(request.body.length) } : {}),
     }
-    this.#connection.send({ type: 'dial', channel, port: port.remote })
+    const { tls, clientCertificate, acceptsServer } = request
+    const trace = relayedTrace(request)
+    const sideband: RequestSideband = { tls, clientCertificate, acceptsServer, trace }
+    this.#connection.send({ type: 'dial', channel, port: port.remote, sideband })
     this.#connection.send({
       type: 'bytes',
       channel,
@@ -193,7 +201,9 @@ class Tunnel {
         this.#onLost(`an error occurred forwarding ${local} -> ${remote}: ${frame.error}`)
       else
         pending.response.resolve(
-          pending.bytes === '' ? { status: 502, body: '' } : parseHttpResponse(pending.bytes),
+          pending.bytes === ''
+            ? { status: 502, body: '' }
+            : { ...parseHttpResponse(pending.bytes), ...frame.sideband },
         )
     }
   }

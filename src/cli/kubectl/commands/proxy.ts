@@ -1,10 +1,15 @@
 // `kubectl proxy`. Mirrors `ProxyOptions.RunProxy` and `FilterServer` in k8s.io/kubectl.
 
-import { refuseWatch, toApiRequest, toHttpResponse } from '../../../client/http-conversion'
+import {
+  isProxied,
+  refuseWatch,
+  toApiRequest,
+  toHttpResponse,
+} from '../../../client/http-conversion'
 import { Future, wait } from '../../../sim/task'
 import type { Flags } from '../../../std/pflag/flags'
 import { compileGoRegexp } from '../../../std/regex/go-regexp'
-import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
+import { type HttpRequest, type HttpResponse, relayedTrace } from '../../../userland/net/network'
 import { CliFailure } from '../../cobra/failure'
 import type { Command } from '../call'
 import type { Server } from '../environment'
@@ -62,7 +67,8 @@ function matcherOf(flags: Flags, name: string): (text: string) => boolean {
  * becomes a 502 response.
  */
 function forwardRequest(server: Server, request: HttpRequest): Future<HttpResponse> | HttpResponse {
-  const { token: _, ...apiRequest } = toApiRequest(request)
+  const trace = isProxied(request.path) ? relayedTrace(request) : undefined
+  const { token: _, ...apiRequest } = toApiRequest(request, trace)
   const refusal = refuseWatch(apiRequest)
   if (refusal) return refusal
   const response = new Future<HttpResponse>()

@@ -9,7 +9,8 @@ it.each([
   ['<a href="//other/b">', '<a href="//other/b">'],
   ['<a href="https://other/b">', '<a href="https://other/b">'],
   ['<a href="/p/b">', '<a href="/p/b">'],
+  ['<a href="http://10.0.0.1/b">', '<a href="/p/b">'],
   ['<p title="/a">', '<p title="/a">'],
 ])('%s', (html, expected) => {
-  expect(rewriteHtmlLinks(html, '/p')).toBe(expected)
+  expect(rewriteHtmlLinks(html, { prefix: '/p', host: '10.0.0.1:80' })).toBe(expected)
 })

@@ -23,14 +23,21 @@ const urlAttributes: { readonly [elementPattern: string]: string } = {
   video: 'poster src',
 }
 
+export interface ProxiedSite {
+  /** The request path up to and including `proxy`. */
+  readonly prefix: string
+  /** The Host header that the pod received. */
+  readonly host: string
+}
+
 const elementPattern = /<([a-z]+)(\s[^>]*)>/gi
 const attributePattern = /(\s)([a-z]+)(\s*=\s*)("[^"]*"|'[^']*'|[^\s"'>]+)/gi
 
 /**
- * Rewrites the absolute paths in a proxied HTML page so that they go through the proxy at `prefix`,
+ * Rewrites the absolute paths in a proxied HTML page so that they go through the proxy,
  * like `rewriteHTML` in apimachinery's proxy transport.
  */
-export function rewriteHtmlLinks(html: string, prefix: string): string {
+export function rewriteHtmlLinks(html: string, site: ProxiedSite): string {
   return html.replace(elementPattern, (tag, name: string, attributes: string) => {
     const names = urlAttributes[name.toLowerCase()]?.split(' ')
     if (!names) return tag
@@ -40,7 +47,7 @@ export function rewriteHtmlLinks(html: string, prefix: string): string {
         if (!names.includes(key.toLowerCase())) return original
         const quote = /^["']/.test(value) ? value.charAt(0) : ''
         const link = quote === '' ? value : value.slice(1, -1)
-        return `${space}${key}${equals}${quote}${rewriteLink(link, prefix)}${quote}`
+        return `${space}${key}${equals}${quote}${rewriteLink(link, site)}${quote}`
       },
     )
     return `<${name}${changed}>`
@@ -48,10 +55,12 @@ export function rewriteHtmlLinks(html: string, prefix: string): string {
 }
 
 /**
- * Prepends the proxy's prefix to an absolute path. Relative URLs and URLs of other hosts are
- * unchanged.
+ * Prepends the proxy's prefix to an absolute path, or to the path of a URL of the pod itself.
+ * Relative URLs and URLs of other hosts are unchanged.
  */
-export function rewriteLink(link: string, prefix: string): string {
+export function rewriteLink(url: string, { prefix, host }: ProxiedSite): string {
+  const [, authority, path = ''] = /^(?:https?:)?\/\/([^/]+)(\/.*)$/.exec(url) ?? []
+  const link = authority === host || authority === host.replace(/:(80|443)$/, '') ? path : url
   const isAbsolutePath = link.startsWith('/') && !link.startsWith('//')
   return isAbsolutePath && !link.startsWith(prefix) ? prefix + link : link
 }

@@ -20,7 +20,7 @@ import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { formatGetError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'
 import type { Parsed } from './parsed'
-import { rewriteHtmlLinks, rewriteLink } from './proxied-links'
+import { type ProxiedSite, rewriteHtmlLinks, rewriteLink } from './proxied-links'
 import { findObject } from './read'
 
 const timeout: Micros = seconds(30)
@@ -66,7 +66,10 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
     errorResponse(unreachable(`dial tcp ${host}:${port}: ${reason}`))
   const http = backend.env.host.find<MachineHttp>(machineHttpName)
   if (!http) return dialFailure('connect: network is unreachable')
-  const payload = { http: buildPodRequest(request, target, address) }
+  const payload = {
+    http: buildPodRequest(request, target, address),
+    trace: request.request.proxied?.trace,
+  }
   const result = http.send('node', { host, port: Number(port) }, payload, timeout)
   const { status, headers, body, error } = yield* wait(result)
   if (status === 0) {
@@ -74,7 +77,7 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
       error === 'Connection timed out' ? 'i/o timeout' : `connect: ${error?.toLowerCase()}`
     return dialFailure(reason)
   }
-  return toProxyResponse({ status, body, headers }, proxyPrefix(request))
+  return toProxyResponse({ status, body, headers }, { prefix: proxyPrefix(request), host: address })
 }
 
 /** Returns the request path up to and including `proxy`: the prefix for rewritten links. */
@@ -84,13 +87,20 @@ function proxyPrefix({ info }: ResourceRequest): string {
   return path.endsWith(rest) ? path.slice(0, path.length - rest.length) : path
 }
 
+/** The request headers that are for the API server itself, so a pod never sees credentials. */
+const consumedHeaders = /^(host|connection|authorization|impersonate-.*)$/
+
 /** Builds the HTTP request to send to the pod from the client's request. */
 function buildPodRequest(request: ResourceRequest, { scheme }: ProxyTarget, address: string) {
-  const { method, body, accept, contentType, userAgent } = request.request
-  const forwarded = { accept, 'content-type': contentType, 'user-agent': userAgent }
+  const { method, body, accept, contentType, userAgent, proxied } = request.request
+  const forwarded = proxied?.headers ?? {
+    accept,
+    'content-type': contentType,
+    'user-agent': userAgent,
+  }
   const headers: { [name: string]: string } = { host: address }
   for (const [name, value] of Object.entries(forwarded))
-    if (value !== undefined) headers[name] = value
+    if (value !== undefined && !consumedHeaders.test(name)) headers[name] = value
   return {
     method,
     path: pathOf(request) + queryOf(request),
@@ -113,18 +123,18 @@ const hopByHopHeaders: ReadonlySet<string> = new Set([
  */
 function toProxyResponse(
   { body, headers = {}, status }: MachineHttpResponse,
-  prefix: string,
+  site: ProxiedSite,
 ): ApiResponse {
   const type = body.trimStart().startsWith('<') ? 'text/html' : 'text/plain'
   const responseHeaders: { [name: string]: string } = { 'Content-Type': `${type}; charset=utf-8` }
   for (const [name, value] of Object.entries(headers)) {
     const lowerName = name.toLowerCase()
     if (lowerName === 'content-type') responseHeaders['Content-Type'] = value
-    else if (lowerName === 'location') responseHeaders.Location = rewriteLink(value, prefix)
+    else if (lowerName === 'location') responseHeaders.Location = rewriteLink(value, site)
     else if (!hopByHopHeaders.has(lowerName)) responseHeaders[name] = value
   }
   const isHtml = responseHeaders['Content-Type']?.startsWith('text/html')
-  return { status, body: isHtml ? rewriteHtmlLinks(body, prefix) : body, headers: responseHeaders }
+  return { status, body: isHtml ? rewriteHtmlLinks(body, site) : body, headers: responseHeaders }
 }
 
 const unreachable = (reason: string) => unavailable(`error trying to reach service: ${reason}`)
@@ -146,7 +156,8 @@ function pathOf({ info }: ResourceRequest): string {
   return `/${encodeUrlPath(info.rest)}${end}`
 }
 
-function queryOf({ query }: ResourceRequest): string {
+function queryOf({ query, request }: ResourceRequest): string {
+  if (request.proxied) return request.proxied.search
   const pairs = Object.entries(query).map(
     ([name, value]) => `${encodeUrlPart(name)}=${encodeUrlPart(value ?? '')}`,
   )

@@ -40,7 +40,13 @@ export function serveStreamingRequest(
   if (handler === 'portForward') {
     const sandbox = sandboxes.find(({ ready }) => ready)
     if (!sandbox) reject(500, `pod not found ("${name}_${namespace}")`)
-    else new PortForward(env, cri, sandbox.id, client).start()
+    else
+      new PortForward(
+        env,
+        cri,
+        { id: sandbox.id, uid, pod: `${namespace}/${name}` },
+        client,
+      ).start()
     return
   }
   const id = containers.find(
