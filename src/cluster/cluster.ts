@@ -118,10 +118,10 @@ export class Cluster {
   /** Whether the API responds to the user's computer. Undefined unless a host probes it. */
   apiHealth: (() => ApiHealth) | undefined
   readonly visitListeners = new Set<VisitListener>()
+  readonly trafficDeps: TrafficDeps
   readonly #machineDeps: MachineDeps
   readonly #readiness: Readiness
   readonly #machineStateCache: MachineStateCache
-  readonly #trafficDeps: TrafficDeps
   readonly #machineHistory: MachineHistory
   readonly #traffic: TrafficGenerator
   readonly #split: NetworkSplit
@@ -148,7 +148,7 @@ export class Cluster {
     this.#machineDeps = {
       actions: this.actions,
       lab: this,
-      laptop: () => this.#laptop,
+      laptop: () => this.laptop,
       spec,
       extras,
       podsMax,
@@ -176,7 +176,7 @@ export class Cluster {
     else storage?.addArray()
     this.tap = new MessageTap(this.sim)
     this.#machineStateCache = new MachineStateCache(this.sim)
-    this.#trafficDeps = {
+    this.trafficDeps = {
       sim: this.sim,
       requests: this.#machineDeps.requests,
       ingressHosts: new IngressHostResolver(this.sim, spec, publicAddresses),
@@ -184,7 +184,7 @@ export class Cluster {
       findBrokenLink: (hops) =>
         spec.calls ? findBrokenLink(hops, this.sim, storedObjects(this)) : undefined,
     }
-    this.#traffic = new TrafficGenerator(this.#trafficDeps, (visit) => {
+    this.#traffic = new TrafficGenerator(this.trafficDeps, (visit) => {
       for (const listener of this.visitListeners) listener(visit)
     })
     this.#split = new NetworkSplit(this.sim)
@@ -206,10 +206,6 @@ export class Cluster {
   /** The registry in which processes publish addresses that the simulated internet can reach. */
   get publicAddresses(): PublicAddresses {
     return this.#machineDeps.publicAddresses
-  }
-
-  get ingressHosts(): IngressHostResolver {
-    return this.#trafficDeps.ingressHosts
   }
 
   /** The storage backend. Undefined unless the cluster has the CSI driver. */
@@ -259,7 +255,7 @@ export class Cluster {
     if (machine !== laptopName) return `there is no shell on "${machine}"`
     // Lessons type their scripts this way, and may use `lab eval` in them.
     this.sim.modules.preload(checksModule)
-    return this.actions.trackRunning(this.#laptop.type(session, line))
+    return this.actions.trackRunning(this.laptop.type(session, line))
   }
 
   /** Sends an API request as an input of the run, and records it as a user action. */
@@ -280,8 +276,8 @@ export class Cluster {
   connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
     if (request.path === shellPath) {
       return request.command
-        ? this.#laptop.run(request, onFrame)
-        : this.#laptop.open(request, onFrame)
+        ? this.laptop.run(request, onFrame)
+        : this.laptop.open(request, onFrame)
     }
     let isOpen = false
     return this.outside.connect(request, (frame) => {
@@ -320,12 +316,12 @@ export class Cluster {
 
   /** The user's home directory. Undefined until the user's computer is first used. */
   get homeDirectory(): UserFiles | undefined {
-    return this.#laptop.homeDirectory
+    return this.laptop.homeDirectory
   }
 
   /** The bytes of a file in the user's home directory. Undefined if there is no such file. */
   readHomeFile(path: string): string | undefined {
-    return this.#laptop.read(path)
+    return this.laptop.read(path)
   }
 
   /**
@@ -344,7 +340,7 @@ export class Cluster {
     return this.sim.machine(outsideIp)?.process(laptopName)?.program as LaptopProcess
   }
 
-  get #laptop(): Laptop {
+  get laptop(): Laptop {
     return this.#laptopProcess.laptop
   }
 
@@ -467,9 +463,11 @@ export class Cluster {
     if (command.type === 'finishExam') {
       return this.#lessonSteps ? this.#lessonSteps.finishExam() : 'no exam has begun'
     }
-    if (command.type === 'closeShell') return void this.#laptop.closeShell(command.session)
+    if (command.type === 'closeShell') return void this.laptop.closeShell(command.session)
+    if (command.type === 'openPage' || command.type === 'pressBrowser')
+      return this.laptop.browser.perform(command)
     if (command.type === 'finishDownload') {
-      return this.#laptop.downloads.finish(command.url, command.result)
+      return this.laptop.downloads.finish(command.url, command.result)
     }
     const perform = () => this.#perform(command)
     const error =
@@ -492,9 +490,9 @@ export class Cluster {
   #perform(command: LabCommand): string | undefined {
     if (command.type === 'startTraffic') return this.#traffic.start(command)
     if (command.type === 'stopTraffic') return this.#traffic.stop(command.name)
-    if (command.type === 'writeFile') return this.#laptop.write(command.path, command.text)
+    if (command.type === 'writeFile') return this.laptop.write(command.path, command.text)
     if (command.type === 'writeDirectory') {
-      return this.#laptop.writeDirectory(command.path, command.files)
+      return this.laptop.writeDirectory(command.path, command.files)
     }
     const context = { machineDeps: this.#machineDeps, cloud: this.#cloud, split: this.#split }
     return perform({ sim: this.sim, ...context }, command)
@@ -515,7 +513,7 @@ export class Cluster {
    * Sends a test HTTP request. Returns an error message if `from` names no machine or running pod.
    */
   request(from: string, url: string): Future<TrafficResponse> | string {
-    return sendTraffic(this.#trafficDeps, from, url)
+    return sendTraffic(this.trafficDeps, from, url)
   }
 
   /**
@@ -523,7 +521,7 @@ export class Cluster {
    * such shell is open.
    */
   complete(request: CompletionRequest): Future<CompletionInspection> | undefined {
-    return this.#laptop.complete(request.shell, request.line)
+    return this.laptop.complete(request.shell, request.line)
   }
 
   /**
@@ -542,7 +540,7 @@ export class Cluster {
     >,
   ): Inspection | undefined {
     if (request.kind === 'scripts') return this.scripts.inspect()
-    if (request.kind === 'files') return this.#laptop.homeFiles()
+    if (request.kind === 'files') return this.laptop.homeFiles()
     if (
       request.kind === 'charts' ||
       request.kind === 'fileText' ||
@@ -568,6 +566,7 @@ export class Cluster {
     const requests = this.#machineDeps.requests.counts.list(this.sim.now)
     return {
       ...state,
+      ...this.#laptopProcess.browserState,
       ...(requests && { requests }),
       ...(steps && { steps }),
       ...(deadlines.length > 0 && { deadlines }),

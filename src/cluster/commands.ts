@@ -102,6 +102,8 @@ type TimedCommandType =
   | 'request'
   | 'startTraffic'
   | 'stopTraffic'
+  | 'openPage'
+  | 'pressBrowser'
   | 'typeLine'
   | 'awaitLine'
   | 'closeShell'

@@ -6,7 +6,9 @@ import type { Diagnosis } from './diagnosis/diagnosis'
 import type { AutoState } from './explanations/auto'
 import type { ActionReport } from './explanations/result'
 import type { StepStatus } from './lessons/lesson-step'
+import type { BrowserState } from './traffic/browser'
 import type { RequestCount } from './traffic/requests'
+import type { WebPage } from './traffic/web-page'
 
 /**
  * The actual state of the simulated cluster at one instant, regardless of what the API reports. All
@@ -64,6 +66,10 @@ export interface LabState {
   readonly activity: 'booting' | 'replaying' | 'advancing' | 'settling' | 'playing' | 'paused'
   /** The running traffic streams. Undefined if there are none. */
   readonly traffic?: readonly TrafficState[]
+  /** Undefined while the user's web browser is closed. */
+  readonly browser?: BrowserState
+  /** The page that the browser shows. Undefined if it shows an error, or nothing yet. */
+  readonly webPage?: WebPage | undefined
   /** The failed requests of all streams, including stopped ones. Undefined if there are none. */
   readonly failedRequests?: number
   /** The requests of the last minute, by route and outcome. Undefined if there were none. */

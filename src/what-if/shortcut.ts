@@ -40,8 +40,10 @@ export function findShortcut(
   return { past, pods: userPodIds(objects) }
 }
 
-/** Whether an input can change more than the clock and the visitors. */
+/** Whether an input can change more than the clock, the visitors and the browser. */
 export function changesCluster(input: Input): boolean {
   const type = 'command' in input ? input.command.type : ''
-  return !['speed', 'startTraffic', 'stopTraffic', 'request'].includes(type)
+  return !['speed', 'startTraffic', 'stopTraffic', 'request', 'openPage', 'pressBrowser'].includes(
+    type,
+  )
 }

@@ -48,7 +48,7 @@ const alternatives: readonly (readonly [names: string, advice: string])[] = [
     'mongosh mongo redis-cli mysql psql',
     'run it in the database\'s pod, with "kubectl exec -it POD -- NAME"',
   ],
-  ['open xdg-open firefox', 'request the page with "curl URL"'],
+  ['firefox chromium google-chrome lynx w3m', 'open the page with "xdg-open URL"'],
   ['emacs gedit', 'use vi, or open the file in the editor with nano'],
   ['tmux screen', 'choose "New shell" above the terminal'],
   ['man', 'use "COMMAND --help" or "kubectl explain"'],

@@ -12,11 +12,12 @@ import { ssh } from './ssh'
 interface UserToolsOptions extends KubectlHost, Pick<UserTools, 'download' | 'adviceForHost'> {
   readonly lab: Program
   readonly help: Program
+  readonly open: Program
 }
 
 /** Creates the tools that the workstation shares with the machines of an exam cluster. */
 export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools {
-  const { dial, onExit, lab, help, download, adviceForHost } = options
+  const { dial, onExit, lab, help, open, download, adviceForHost } = options
   const programs = {
     code: pageEditor,
     helm: helmProgram(dial),
@@ -25,8 +26,10 @@ export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools
     kubectl: kubectlProgram({ dial, onExit }),
     lab,
     nano: pageEditor,
+    open,
     scp,
     ssh: ssh(env),
+    'xdg-open': open,
   }
   return { programs, download, adviceForHost, adviceForMissing }
 }

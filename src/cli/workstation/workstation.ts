@@ -54,7 +54,7 @@ function installedFiles(kubeconfig: FileContent): FileList {
     ...programsIn('usr/bin', editorNames.join(' ')),
     'usr/local/bin/kubectl': newProgram('kubectl'),
     'usr/local/bin/lab': newProgram('lab'),
-    ...programsIn('usr/local/bin', 'helm help k minikube', 'gnu/'),
+    ...programsIn('usr/local/bin', 'helm help k minikube open xdg-open', 'gnu/'),
     'usr/bin/scp': newProgram('scp'),
     'usr/bin/ssh': newProgram('ssh'),
     'home/user': newDirectory(owner),

@@ -12,6 +12,8 @@ export const refusals: { readonly [type in CommandType]?: string } = {
   awaitStep: useClock,
   beginStep: 'only a lesson can begin a step',
   finishExam: 'use the Finish button instead',
+  openPage: 'use "xdg-open URL" instead',
+  pressBrowser: "use the browser's buttons instead",
   typeLine: 'type the line here instead',
   awaitLine: 'use "wait" instead',
   closeShell: 'use "exit" instead',

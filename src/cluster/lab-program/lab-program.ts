@@ -20,7 +20,7 @@ import type { BuildCommand, BuildReport } from '../build-image'
 import { commandStep } from '../input-steps'
 import { checksModule } from '../lesson-checks/checks-module'
 import type { LessonSteps } from '../lesson-checks/lesson-steps'
-import type { IngressHostResolver } from '../traffic/ingress-hosts'
+import type { TrafficDeps } from '../traffic/traffic'
 import type { UserActions } from '../user-actions/user-actions'
 import { parseArguments } from './arguments'
 import { helpFor, overview, refusals, typeNamed, usageOf } from './help'
@@ -30,7 +30,7 @@ export interface LabHost {
   readonly sim: Simulation
   readonly spec: ClusterSpec
   readonly actions: UserActions
-  readonly ingressHosts: IngressHostResolver
+  readonly trafficDeps: TrafficDeps
   readonly lessonSteps: LessonSteps
   readonly commandLog: CommandLog
   readonly results: Results

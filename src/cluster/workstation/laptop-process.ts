@@ -1,5 +1,6 @@
 import type { DownloadResponse } from '../../lab/host/download'
 import type { HomeFile } from '../../lab/runs/outcome'
+import type { LabState } from '../../lab/state'
 import type { Process } from '../../sim/process'
 import type { Laptop } from './laptop'
 
@@ -23,6 +24,11 @@ export class LaptopProcess implements Process {
   get laptop(): Laptop {
     this.#laptop ??= this.#create()
     return this.#laptop
+  }
+
+  /** Undefined while the browser is closed. */
+  get browserState(): Pick<LabState, 'browser' | 'webPage'> | undefined {
+    return this.#laptop?.browser.state
   }
 
   get pendingDownloads(): readonly string[] {

@@ -23,6 +23,7 @@ import type { UserFiles } from '../../userland/files/file-system'
 import { makePath } from '../../userland/files/make-path'
 import type { Program } from '../../userland/shell/process'
 import { masterName } from '../addresses'
+import { BrowserLauncher } from '../browser/launcher'
 import { type LabHost, labProgram } from '../lab-program/lab-program'
 import { machineNetwork } from '../machine-network'
 import { listFiles } from '../user-actions/home-files'
@@ -47,6 +48,7 @@ interface LaptopOptions {
  */
 export class Laptop {
   readonly downloads = new Downloads()
+  readonly browser: BrowserLauncher
   readonly #env: ProcessEnv
   readonly #kubeconfig: FileContent
   /** Undefined unless this is an exam cluster. */
@@ -65,6 +67,9 @@ export class Laptop {
     this.#lab = lab
     this.#env = env
     this.#kubeconfig = kubeconfig
+    const network = () => this.#startWorkstation().computer.network
+    const localNetwork = () => (this.#console ? this.#console.network : network())
+    this.browser = new BrowserLauncher({ env, lab, network, localNetwork })
     if (!isExam(lab.spec)) return
     // Like an uploaded file, the installed one needs saving only after a change.
     this.#uploaded.set('.bashrc', examBashrc)
@@ -204,13 +209,15 @@ export class Laptop {
   }
 
   #tools(env: ProcessEnv, help: Program) {
-    const { actions, ingressHosts, commandLog } = this.#lab
+    const { actions, trafficDeps, commandLog } = this.#lab
     const tools = userTools(env, {
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
       lab: labProgram(this.#lab, () => this.#hiddenReason),
       help,
-      adviceForHost: (url, program) => hostAdvice(url, program, ingressHosts.find(url.host)),
+      open: (process) => this.browser.open(process, process.args.slice(1)),
+      adviceForHost: (url, program) =>
+        hostAdvice(url, program, trafficDeps.ingressHosts.find(url.host)),
       download: (url, exited) => this.downloads.request(url, exited),
     })
     return { ...tools, commands: commandLog }
@@ -224,7 +231,10 @@ export class Laptop {
       ...this.#tools(env, workstationHelp),
       kubeconfig: this.#kubeconfig,
       network: machineNetwork(env, workstationPlugin(env)),
-      minikube: minikubeHost(sim, spec, kubectlDial(env, actions)),
+      minikube: {
+        ...minikubeHost(sim, spec, kubectlDial(env, actions)),
+        openPage: (process, url) => this.browser.open(process, [url]),
+      },
     })
     const variables = { HOME: home, USER: 'user', ...(!this.#console && { PS1: '\\w $ ' }) }
     const shells = new Shells(env, { env, computer, user: owner, variables })

@@ -6,6 +6,7 @@ import { Future, type Task, wait } from '../../sim/task'
 import { FileSystem, type UserFiles } from '../../userland/files/file-system'
 import { storedTree } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
+import type { Network } from '../../userland/net/network'
 import { type ConsoleTarget, ConsoleTerminal, pollInterval } from './console-terminal'
 import type { RootSession } from './root-session'
 import { exitFrame, type OnFrame, Shells, type TerminalRequest } from './shells'
@@ -40,6 +41,12 @@ export class MachineConsole {
   home(): UserFiles | undefined {
     const tree = storedTree(this.#options.machine.disk)
     return tree && new FileSystem([{ at: '', tree }], () => this.#env.clock.wall()).for(root, home)
+  }
+
+  /** The network of root's programs. Undefined unless the machine is running. */
+  get network(): Network | undefined {
+    const { machine, logIn } = this.#options
+    return machine.power === 'on' ? logIn().computer.network : undefined
   }
 
   /** Returns the result of `change`. Before the first boot, it is deferred until a login. */

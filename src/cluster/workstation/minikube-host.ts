@@ -16,7 +16,11 @@ import { balancerName } from '../addresses'
 const noStorage =
   'This cluster has no storage backend. Choose one with a storage driver under "New cluster".'
 
-export function minikubeHost(sim: Simulation, spec: ClusterSpec, dial: Dial): MinikubeHost {
+export function minikubeHost(
+  sim: Simulation,
+  spec: ClusterSpec,
+  dial: Dial,
+): Omit<MinikubeHost, 'openPage'> {
   return {
     server: dial({ url: `https://${balancerName(spec)}:6443`, isAdministrator: true }),
     hasLoadBalancers: spec.provider !== 'none',

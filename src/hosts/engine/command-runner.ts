@@ -157,6 +157,9 @@ export class CommandRunner {
         return this.#awaitLine(command)
       case 'buildImage':
         return this.#build(command)
+      case 'openPage':
+      case 'pressBrowser':
+        return this.#browse(command, mark)
       default:
         return this.#change(command, mark)
     }
@@ -172,6 +175,15 @@ export class CommandRunner {
       return failure
     })
     return error ? this.#failure(error) : { ...this.#success(), ...(action && { action }) }
+  }
+
+  /** While the clock is paused, a page gets as much time to load as a shell gets for a line. */
+  async #browse(command: LabCommand, mark: ActionMark): Promise<CommandResult> {
+    const result = this.#change(command, mark)
+    const reached = () => !this.#cluster.laptop.browser.isLoading
+    if (result.ok && this.#driver.speed === 0 && !reached())
+      await this.#driver.runFor(pausedShellTimeout, { reached, every: resultPollInterval })
+    return result
   }
 
   #settle(within = ''): Promise<CommandResult> {

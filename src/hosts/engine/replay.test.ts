@@ -48,6 +48,23 @@ const faultCommands: readonly LabCommand[] = [
 ]
 
 describe('a replayed run', () => {
+  it('has one input for minutes of reloading a page, and gets the same answers', async () => {
+    const first = await startSession()
+    const line =
+      'kubectl create deploy web --image=nginx --replicas=2; kubectl expose deploy web --port=80 --type=NodePort; kubectl rollout status deploy/web; minikube service web'
+    await first.command([
+      { type: 'typeLine', session: 'test', line },
+      { type: 'pressBrowser', button: 'keepReloading' },
+      { type: 'advance', by: '3m' },
+    ])
+    const run = await first.run()
+    const { browser } = await first.state()
+    expect(JSON.stringify(run.inputs).length).toBeLessThan(1_000)
+    expect(browser?.loads.at(-1)).toMatchObject({ id: 182, status: 200 })
+    const second = await startSession(JSON.parse(JSON.stringify(run)))
+    expect((await second.state()).browser).toEqual(browser)
+  })
+
   it('K20 reaches the same state', async () => {
     const first = await startSession()
     const sent = first.transport.send({ method: 'POST', path, body: web })

@@ -39,6 +39,8 @@ export const commandRoles = {
   request: 'neither',
   startTraffic: 'neither',
   stopTraffic: 'neither',
+  openPage: 'neither',
+  pressBrowser: 'neither',
   typeLine: 'neither',
   awaitLine: 'neither',
   closeShell: 'neither',

@@ -4,6 +4,7 @@ import type { DirectoryFile } from '../inspections/charts'
 import type { StepChecks } from '../lessons/lesson-step'
 import type { RuntimeName } from '../spec/spec'
 import type { ProviderApiState, QuotaName } from '../state'
+import type { BrowserCommand } from '../traffic/browser'
 import type { Hop } from '../traffic/hops'
 import type { RequestRoute } from '../traffic/requests'
 import type { RegistrySetting } from './registries'
@@ -117,6 +118,7 @@ export type LabCommand =
        */
       readonly timeoutSeconds?: number | undefined
     }
+  | BrowserCommand
   /** Stops the named traffic stream, or all streams if `name` is undefined. */
   | { readonly type: 'stopTraffic'; readonly name?: string }
   /**

@@ -79,6 +79,8 @@ const validCommands: { readonly [type in LabCommand['type']]: readonly object[] 
     { from: 'internet', url: 'http://192.168.1.1:30080' },
     { name: 'shop', from: 'pod/a/b', url: 'http://web', perSecond: 1_000 },
   ],
+  openPage: [{ url: 'localhost:8080' }, { url: 'http://shop.test/', form: 'a=1' }],
+  pressBrowser: [{ button: 'reload' }],
   stopTraffic: [{}, { name: 'shop' }],
   awaitLine: [{ session: 'a', within: '1m' }],
   closeShell: [{ session: 'a' }],

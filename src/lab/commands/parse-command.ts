@@ -4,6 +4,7 @@ import { isPlainObject } from '../../std/plain-object'
 import { downloadFailureReasons } from '../host/download'
 import { runtimeNames } from '../spec/spec'
 import { providerApiStates, quotaNames } from '../state'
+import { browserButtons } from '../traffic/browser'
 import {
   boolean,
   bytes,
@@ -178,6 +179,8 @@ export const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
     timeoutSeconds: optional(integerBetween(1, requestTimeoutSecondsMax)),
   },
   stopTraffic: { name: optional(label) },
+  openPage: { url: typedLine, form: optional(fileText) },
+  pressBrowser: { button: oneOf(...browserButtons) },
   typeLine: {
     session: nonEmptyString,
     line: typedLine,

@@ -92,7 +92,7 @@ export function serviceUrl(service: Service, host: string, field: 'port' | 'node
 }
 
 /** A Service's entrance: its external address, a node port on `nodeHost`, or else its name. */
-function serviceEntrance(service: Service, nodeHost: string | undefined): Entrance {
+export function serviceEntrance(service: Service, nodeHost: string | undefined): Entrance {
   const [address] = [...balancerAddresses(service), ...(service.spec?.externalIPs ?? [])]
   const exposed = address
     ? serviceUrl(service, address)

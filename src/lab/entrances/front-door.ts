@@ -38,7 +38,7 @@ const speaksHttp = ({ name = '', port, targetPort }: ServicePort): boolean =>
   !isOtherPort(port) && !isOtherPort(targetPort) && !/^grpc/.test(name)
 
 /** Returns a Service's TCP port that is most likely to serve HTTP. Undefined if it has none. */
-export function webPortOf({ spec }: Service): ServicePort | undefined {
+export function webPortOf({ spec }: Pick<Service, 'spec'>): ServicePort | undefined {
   const ports = (spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP')
   const others = ports.filter((port) => !isGrpcPort(port))
   return (

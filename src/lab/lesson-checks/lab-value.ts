@@ -11,6 +11,8 @@ export type ReplayableState = Omit<
   LabState,
   | 'api'
   | 'auto'
+  | 'browser'
+  | 'webPage'
   | 'speed'
   | 'reachedSpeed'
   | 'activity'

@@ -1,6 +1,7 @@
 // What the `minikube` program needs from the cluster.
 
 import type { ResourceRef } from '../../../api/object'
+import type { Task } from '../../../sim/task'
 import type { Flags } from '../../../std/pflag/flags'
 import type { Process } from '../../../userland/shell/process'
 import type { Server } from '../../kubectl/environment'
@@ -30,6 +31,8 @@ export interface MinikubeHost {
   readonly server: Server
   /** Whether a cloud provider or MetalLB gives addresses to Services of type LoadBalancer. */
   readonly hasLoadBalancers: boolean
+  /** Does what `xdg-open URL` does. */
+  openPage(process: Process, url: string): Task<number>
   /** Returns the masters that are Nodes, and then the workers. */
   nodes(): readonly NodeMachine[]
   /** Returns each add-on by minikube's name, or the reason why this cluster can't have it. */

@@ -25,7 +25,7 @@ const startupTime = seconds(1)
 const usage = `This is Kubarium's stand-in for minikube. It acts on the simulated cluster.
 
   minikube ip                      Print the address of a node
-  minikube service NAME [--url]    Print the URLs of a Service's node ports
+  minikube service NAME [--url]    Open a Service in the browser, or print its URLs
   minikube service list            List all Services with their URLs
   minikube ssh [-n NODE]           Log in to a node
   minikube addons list             List the addons, to enable or disable

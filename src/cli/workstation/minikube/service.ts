@@ -30,11 +30,12 @@ export function* service({ host, process, flags }: MinikubeCall): Task<number> {
   if (urls.length === 0) throw noNodePort(services[0])
   if (flags.is('url')) {
     yield* process.print(`${urls.join('\n')}\n`)
-  } else {
-    yield* process.print(serviceTable(services, origin))
-    yield* process.print(`This computer has no browser, so run: curl ${urls[0]}\n`)
+    return 0
   }
-  return 0
+  const first = services.find((one) => nodePortsOf(one, origin).length > 0) as Service
+  yield* process.print(serviceTable(services, origin))
+  yield* process.print(`* Opening service ${keyOf(first)} in default browser...\n`)
+  return yield* host.openPage(process, urls[0] as string)
 }
 
 function find(services: readonly Service[], name: string, namespace?: string): Service {
