@@ -312,6 +312,7 @@ const uiLayers = [
     'runs',
     'transfer',
     'terminal',
+    'browser',
   ],
   ['marks'],
   ['commands'],

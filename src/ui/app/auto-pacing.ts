@@ -39,7 +39,8 @@ function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): Aut
   const openLesson = lesson.getState().open
   const isInLesson = openLesson !== undefined
   const hasClient = bridge.getState().isActive === true
-  const open = panels.get()
+  // The user watches the browser like the stage, so it stops no skip.
+  const open = panels.get().filter((panel) => panel !== 'browser')
   if (document.hidden && !hasClient && !open.includes('terminal') && isOnlyDemo(session)) {
     return { holdsBeats: false, skipsWaits: 'never', isAsleep: true }
   }

@@ -1,5 +1,7 @@
 // Escape closes whatever the user opened last. Menus and dialogs handle the key themselves.
+
 import { cancelFastForward } from '../clock/fast-forward'
+import { closeBrowser } from '../commands/browser/browser-commands'
 import { fastForwardStore } from '../commands/clock'
 import { closeConnectionTest } from '../commands/connection-test'
 import { shellStore } from '../commands/shell/shell-state'
@@ -8,6 +10,7 @@ import type { Session } from '../session/owners/session'
 import type { Source } from '../session/sources/derive'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
+import { isBrowserOpenOf } from '../session/view/browser-state'
 import { chartStore, showChart } from '../session/view/chart-state'
 import { directionStore, openCloseUp } from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
@@ -29,6 +32,7 @@ function layersOf(session: Session): readonly Layer[] {
   return [
     [presenter, () => presenter.getState().on, presenter.getState().toggle],
     [shell, hasTerminal, shell.getState().hide],
+    [isBrowserOpenOf(session), isBrowserOpenOf(session).get, () => closeBrowser(session)],
     [chartStore(page), () => chartStore(page).getState().isOpen, () => showChart(page, false)],
     [view, () => view.getState().feedOpen, () => view.setState({ feedOpen: false })],
     [story, () => story.getState().request, story.getState().close],

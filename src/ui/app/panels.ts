@@ -11,7 +11,9 @@ import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
+import { isBrowserOpenOf } from '../session/view/browser-state'
 import {
+  isDrawer,
   type Panel,
   panelOrderStore,
   raisePanel,
@@ -35,6 +37,7 @@ export const openPanelsOf = perSession((session) => {
     ui: uiStore(page.run),
     shell: shellStore(session),
     connection: connectionTestStore(session),
+    browser: isBrowserOpenOf(session),
   }
   return derive([...Object.values(stores), small], (): readonly Panel[] => {
     const { order } = stores.order.getState()
@@ -55,6 +58,9 @@ export const openPanelsOf = perSession((session) => {
       ...tabs,
       inspector: selection !== undefined && (wantsDetails === true || hasRoom),
       terminal: stores.shell.getState().isOpen,
+      // A phone's lesson sheet needs the browser's place.
+      browser:
+        stores.browser.get() && !(small.matches() && lesson.isOpen && order.at(-1) === 'lesson'),
     }
     return (Object.keys(isOpen) as Panel[])
       .filter((panel) => isOpen[panel])
@@ -76,21 +82,26 @@ export const hasDetailsBelow = (page: Page, open: readonly Panel[]): boolean =>
 
 /** The tab in front of the side panel. Undefined if none is open. */
 export function frontTab(page: Page, open: readonly Panel[]): Panel | undefined {
-  const front = open.findLast((panel) => panel !== 'terminal')
+  const front = open.findLast((panel) => !isDrawer(panel))
   return front === 'inspector' && hasDetailsBelow(page, open) ? workTab(open) : front
 }
 
-/** Whether a panel is open and in front. In presenter mode, all panels share one place. */
+/** Whether a panel is open and in front. In presenter mode, the tabs and the drawers share one place. */
 export function isPanelShown(
   page: Page,
   panel: Panel,
   open = openPanelsOf(page.shown).get(),
 ): boolean {
-  if (presenterStore(page).getState().on) return open.at(-1) === panel
-  return panel === 'terminal' ? open.includes(panel) : frontTab(page, open) === panel
+  const front = open.at(-1)
+  // A phone has room for one drawer.
+  if (small.matches() && panel === 'browser') return front === panel
+  if (small.matches() && panel === 'terminal' && front === 'browser') return false
+  const isPresenting = presenterStore(page).getState().on
+  if (isDrawer(panel)) return open.includes(panel) && (!isPresenting || isDrawer(front))
+  return (isPresenting ? front : frontTab(page, open)) === panel
 }
 
-/** Gives the stage its full width back in presenter mode. An open story stays. */
+/** Gives the stage its full width back in presenter mode. An open story and the browser stay. */
 function closePresenterPanels(page: Page): void {
   removePanel(page, 'manifest')
   shellStore(page.shown).getState().hide()
@@ -106,9 +117,9 @@ export function toggleManifest(page: Page): void {
 
 export function toggleTerminal(page: Page): void {
   const { isOpen, toggle } = shellStore(page.shown).getState()
-  if (!isOpen || !presenterStore(page).getState().on) toggle()
-  else if (isPanelShown(page, 'terminal')) closePresenterPanels(page)
-  else raisePanel(page, 'terminal')
+  if (isOpen && !isPanelShown(page, 'terminal')) raisePanel(page, 'terminal')
+  else if (isOpen && presenterStore(page).getState().on) closePresenterPanels(page)
+  else toggle()
 }
 
 /** A lower window leaves the stage too little height between the terminal and the transcript. */

@@ -1,3 +1,5 @@
+import { useValue } from '../session/sources/hooks'
+import { browserSizeStore, isBrowserOpenOf } from '../session/view/browser-state'
 import './workspace.css'
 import { type CSSProperties, type ReactNode, Suspense, useEffect } from 'react'
 import { type SidePanel, Split } from '../base/controls/split'
@@ -11,7 +13,7 @@ import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
 import { directionStore, useStageView } from '../session/view/direction-state'
-import { type Panel, scriptTabStore } from '../session/view/panel-order'
+import { isDrawer, type Panel, scriptTabStore } from '../session/view/panel-order'
 import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
@@ -35,6 +37,8 @@ const LessonPanel = lazyComponent(() => import('../lessons/lesson-panel'))
 const Inspector = lazyComponent(() => import('../inspector/inspector'))
 const ConnectionPanel = lazyComponent(() => import('../inspector/connection/connection-panel'))
 const TerminalPanel = lazyComponent(() => import('../terminal/terminal-panel'))
+const HeightSeparator = lazyComponent(() => import('../terminal/height-separator'))
+const BrowserPanel = lazyComponent(() => import('../browser/browser-panel'))
 
 /** The delay before Details is preloaded, which lets the editor load first. */
 const preloadAfterMs = 1_000
@@ -64,7 +68,7 @@ export function Workspace() {
   }, [isEngineLoaded])
 
   const tab = frontTab(page, open)
-  const isTerminalFront = open.at(-1) === 'terminal'
+  const isDrawerFront = isDrawer(open.at(-1))
   const work = useLeftWork(workTab(open), open.includes('lesson'), room >= THREE_COLUMNS_WIDTH_MIN)
   const isLessonBeside = work === 'writing' || work === 'scripting'
   const column = tab && (
@@ -72,14 +76,14 @@ export function Workspace() {
       <Tabs open={open} front={tab} isLessonBeside={isLessonBeside} />
     </div>
   )
-  const presenterWidth = open.includes('terminal') ? presenterTerminalWidth : presenterPanelWidth
+  const presenterWidth = open.some(isDrawer) ? presenterTerminalWidth : presenterPanelWidth
   const left: SidePanel = isPresenting
     ? {
         id: 'presenter-panel',
         label: 'Panel width',
         width: presenterWidth(room),
         min: PANEL_WIDTH_MIN,
-        hidden: isTerminalFront,
+        hidden: isDrawerFront,
         content: column,
       }
     : { ...leftPanel(work, room), content: column }
@@ -87,7 +91,7 @@ export function Workspace() {
     (story) => story.ownsMoment || story.request?.question === 'follow',
   )
   const needsStage = hasLesson || (tab === 'follow' && isStepping)
-  const isStageCovered = isSmall && !!tab && !needsStage && !isTerminalFront
+  const isStageCovered = isSmall && !!tab && !needsStage && !isDrawerFront
   // A lesson needs the height, so the terminal is then below the stage only.
   const isFullHeight = open.includes('lesson')
   const isTerminalShown = isPanelShown(page, 'terminal', open)
@@ -108,16 +112,13 @@ export function Workspace() {
                     ? 'absolute inset-0 z-20'
                     : `border-t border-line ${hasLesson ? 'h-[55%]' : 'h-[45%]'}`
                 }
-                hidden={isTerminalFront}
+                hidden={isDrawerFront}
               >
                 {column}
               </div>
             )}
           </div>
-          <Terminal
-            isShown={isTerminalShown}
-            width={isPresenting ? presenterWidth(room) : undefined}
-          />
+          <Drawers open={open} width={isPresenting ? presenterWidth(room) : undefined} />
         </div>
       </Split>
     </Main>
@@ -135,6 +136,8 @@ function Main({ room, hasWideTerminal, children }: MainProps) {
   const needsTyping = lessonTabStore.use((state) => state.isOpen && state.needsTyping)
   const hasCloseUp = directionStore.use(({ shown }) => shown.open !== undefined)
   const height = terminalHeightStore.use((state) => state.terminalHeight)
+  const isBrowserEnlarged = browserSizeStore.use((state) => state.isEnlarged)
+  const hasBrowser = isPanelShown(usePage(), 'browser', useOpenPanels())
   const sizes = {
     '--lesson-width': `${lessonWidthBesideEditor(room)}px`,
     '--own-terminal-height': height && `min(${height}px, 100vh - ${STAGE_HEIGHT_MIN}px)`,
@@ -144,6 +147,7 @@ function Main({ room, hasWideTerminal, children }: MainProps) {
       className="workspace min-h-0 flex-1"
       style={sizes as CSSProperties}
       data-needs-typing={needsTyping && !hasCloseUp}
+      data-browser={hasBrowser ? (isBrowserEnlarged ? 'large' : 'small') : undefined}
       data-wide-terminal={hasWideTerminal}
     >
       {children}
@@ -205,7 +209,7 @@ function Tabs({ open, front, isLessonBeside }: TabsProps) {
     <Lazy what="The editor" fallback={<EditorSkeleton />}>
       <EditorTabs
         hasEditor={open.includes('manifest')}
-        isCovered={isPresenting && open.at(-1) === 'terminal'}
+        isCovered={isPresenting && isDrawer(open.at(-1))}
         lesson={content('lesson', 'The lesson', <LessonPanel showsGoalsOnly={showsGoalsOnly} />)}
         isLessonBeside={isLessonBeside}
         hasDetailsBelow={hasDetailsBelow(page, open)}
@@ -220,29 +224,44 @@ function Tabs({ open, front, isLessonBeside }: TabsProps) {
   )
 }
 
-interface TerminalProps {
-  readonly isShown: boolean
-  /** The terminal's width beside the stage. Undefined if it is below the stage. */
+interface DrawersProps {
+  readonly open: readonly Panel[]
+  /** Their width beside the stage. Undefined if they are below the stage. */
   readonly width: number | undefined
 }
 
-/** The terminal is hidden rather than unmounted, so that its shells keep running. */
-function Terminal({ isShown, width }: TerminalProps) {
+/** The terminal and the browser. A hidden terminal stays mounted, so that its shells keep running. */
+function Drawers({ open, width }: DrawersProps) {
+  const session = useSession()
   const hasShell = shellStore.use((state) => state.tabs.length > 0)
-  if (!hasShell) return null
-  const placeholder = <div className="h-(--terminal-height) bg-surface" />
+  const hasBrowser = useValue(isBrowserOpenOf(session))
+  if (!hasShell && !hasBrowser) return null
+  const isTerminalShown = isPanelShown(session.page, 'terminal', open)
+  const isBrowserShown = isPanelShown(session.page, 'browser', open)
+  const isBesideStage = width !== undefined
   return (
     <div
-      className={`workspace-terminal shrink-0 border-line ${width === undefined ? 'border-t' : 'border-r'}`}
+      className={`workspace-terminal relative flex shrink-0 border-line ${isBesideStage ? 'flex-col-reverse border-r' : 'border-t'}`}
       style={{ width }}
-      hidden={!isShown}
+      data-beside-stage={isBesideStage}
+      hidden={!isTerminalShown && !isBrowserShown}
     >
-      <ErrorBoundary what="The shell">
-        {isShown && <TypeAhead />}
-        <Suspense fallback={placeholder}>
-          <TerminalPanel isShown={isShown} isBesideStage={width !== undefined} />
+      {!isBesideStage && (
+        <Suspense>
+          <HeightSeparator />
         </Suspense>
-      </ErrorBoundary>
+      )}
+      {hasShell && (
+        <div className="min-h-0 min-w-0 flex-1" hidden={!isTerminalShown}>
+          {isTerminalShown && <TypeAhead />}
+          <Lazy what="The shell" fallback={<div className="h-(--terminal-height) bg-surface" />}>
+            <TerminalPanel isShown={isTerminalShown} isBesideStage={isBesideStage} />
+          </Lazy>
+        </div>
+      )}
+      <Lazy what="The browser" fallback={null}>
+        {hasBrowser && <BrowserPanel isShown={isBrowserShown} />}
+      </Lazy>
     </div>
   )
 }

@@ -25,6 +25,7 @@ import type { Subject } from '../session/subject'
 import { showDetails } from '../session/view/ui-state'
 import { serviceAccountActions } from './access/access-actions'
 import { type ObjectAction, submenu } from './action'
+import { browserAction } from './browser/browser-action'
 import { closeUpActions } from './close-up-actions'
 import { openConnectionTest } from './connection-test'
 import { componentActions } from './machines/component-actions'
@@ -114,6 +115,7 @@ function podActions(session: Session, subject: Subject): readonly ObjectAction[]
   const running = isRunning(pod)
   const actions: ObjectAction[] = [
     ...describeActions(session, pod),
+    browserAction(session, subject, running ? undefined : 'Not running'),
     shellAction(session, key, pod),
     crashAction(session, key),
     connectionTestAction(session, { from: `pod/${key}` }, running ? undefined : 'Not running'),
@@ -237,6 +239,7 @@ function serviceActions(session: Session, key: string): readonly ObjectAction[] 
   const service = session.cluster.services.get(key)
   const port = service?.spec?.ports?.[0]?.port
   return [
+    browserAction(session, { kind: 'service', key }, port === undefined ? 'No port' : undefined),
     {
       id: 'request',
       needs: 'traffic',
@@ -262,6 +265,7 @@ function entryPointActions(session: Session, path: string): readonly ObjectActio
   if (!entryPoint) return []
   const [to] = entryPoint.urls
   return [
+    browserAction(session, { kind: 'object', key: path }, to ? undefined : 'No address'),
     {
       ...connectionTestAction(
         session,

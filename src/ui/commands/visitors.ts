@@ -1,4 +1,5 @@
 // Starts, changes and stops the traffic stream that the Visitors card shows.
+
 import { Users } from 'lucide-react'
 import { splitKey } from '../../api/object'
 import { anyWorker } from '../../lab/commands/commands'
@@ -19,6 +20,7 @@ import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import { isLessonRun } from '../session/teaching/lesson-run'
 import type { ObjectAction, PageAction } from './action'
+import { browserAction } from './browser/browser-action'
 import { openConnectionTest, stopTraffic, visitTimeoutOf } from './connection-test'
 import { runLab } from './lab'
 import { notifyDone } from './undo-history'
@@ -262,6 +264,7 @@ export function visitorsMenu(session: Session): MenuGroups {
     isEmbedded
       ? []
       : [
+          browserAction(session, visit.url),
           {
             id: 'details',
             label: 'Test a connection…',

@@ -2,6 +2,7 @@
 import './lesson-text.css'
 import type { ReactNode } from 'react'
 import type { Block, Inline, Move, Text } from '../../lessons/format/lesson'
+import { BrowserLink } from './browser-link'
 
 interface Props {
   readonly text: Text
@@ -25,7 +26,9 @@ function BlockView({ block, renderMove }: Pick<Props, 'renderMove'> & { readonly
   if (block.type === 'paragraph') {
     return (
       <p>
-        <InlineText inlines={block.children} />
+        {block.children.map((inline, index) => (
+          <InlineView key={index} inline={inline} isProse />
+        ))}
       </p>
     )
   }
@@ -114,18 +117,31 @@ function InlineCode({ text }: { readonly text: string }) {
   )
 }
 
-function InlineView({ inline }: { readonly inline: Inline }): ReactNode {
+interface InlineProps {
+  readonly inline: Inline
+  /** Whether it stands directly in a paragraph. Elsewhere, it may be part of a button or a link. */
+  readonly isProse?: boolean
+}
+
+function InlineView({ inline, isProse }: InlineProps): ReactNode {
   if ('text' in inline) {
-    return inline.type === 'code' ? <InlineCode text={inline.text} /> : inline.text
+    if (inline.type !== 'code') return inline.text
+    const code = <InlineCode text={inline.text} />
+    return isProse ? <BrowserLink url={inline.text}>{code}</BrowserLink> : code
   }
   const children = <InlineText inlines={inline.children} />
   if (inline.type !== 'link') {
     return inline.type === 'strong' ? <strong>{children}</strong> : <em>{children}</em>
   }
   const target = inline.url.startsWith('#') ? undefined : '_blank'
-  return (
+  const link = (
     <a className="text-accent underline" href={inline.url} target={target} rel="noreferrer">
       {children}
     </a>
+  )
+  return (
+    <BrowserLink url={inline.url} fallback={link}>
+      {children}
+    </BrowserLink>
   )
 }

@@ -1,5 +1,7 @@
+import './terminal.css'
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import { usePage } from '../session/owners/contexts'
+import { browserSizeStore } from '../session/view/browser-state'
 import { STAGE_HEIGHT_MIN, terminalHeightStore } from './terminal-height'
 
 /** The terminal's minimum height in pixels, enough for a line or two. */
@@ -8,12 +10,14 @@ const STEP = 16
 
 const heightMax = () => Math.max(HEIGHT_MIN, window.innerHeight - STAGE_HEIGHT_MIN)
 
-/** The terminal's top edge, which resizes it by dragging or with the arrow keys. */
-export function HeightSeparator() {
+/** The top edge of the terminal and the browser, which resizes them by dragging or with the arrow keys. */
+export default function HeightSeparator() {
   const page = usePage()
   const height = terminalHeightStore.use((state) => state.terminalHeight)
-  const onResize = (terminalHeight: number) =>
+  const onResize = (terminalHeight: number) => {
     terminalHeightStore(page).setState({ terminalHeight })
+    browserSizeStore(page).setState({ isEnlarged: false })
+  }
   const drag = useRef<{ readonly y: number; readonly height: number }>(undefined)
   const renderedHeight = (element: Element) =>
     element.parentElement?.getBoundingClientRect().height ?? 0

@@ -9,8 +9,8 @@ import type { ShellContainer } from '../commands/shell/shell-state'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
 import { LineEditor } from './line-editor'
+import { outputLinks } from './output-links'
 import { OutputQueue } from './output-queue'
-import { podLinks } from './pod-links'
 import { openScreen, terminalTheme } from './screen'
 import { ScriptStart } from './script-start'
 import { SharedFiles } from './shared-files'
@@ -109,7 +109,7 @@ export class ShellView implements ShellKeyboard {
     terminal.buffer.onBufferChange(({ type }) =>
       container.toggleAttribute('data-full-screen', type === 'alternate'),
     )
-    terminal.registerLinkProvider(podLinks(terminal, session))
+    terminal.registerLinkProvider(outputLinks(terminal, session))
     let wasHidden = container.clientWidth === 0
     const resizeObserver = new ResizeObserver(() => {
       terminal.options.fontSize = fontSize()

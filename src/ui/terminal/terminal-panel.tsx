@@ -14,7 +14,6 @@ import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'
 import { spoilersStore } from '../session/teaching/spoilers'
 import { notify } from '../session/view/ui-state'
-import { HeightSeparator } from './height-separator'
 import { ShellView } from './shell-view'
 import { typedAheadOf } from './type-ahead'
 import './terminal.css'
@@ -46,7 +45,6 @@ export default function TerminalPanel({ isShown, isBesideStage, canHide = true }
       aria-label="Terminal"
       data-testid="terminal"
     >
-      {!isBesideStage && <HeightSeparator />}
       <div className="flex h-8 shrink-0 items-center gap-1 px-2 text-[13px]">
         <div role="tablist" aria-label="Shells" className="flex min-w-0 gap-1 overflow-x-auto">
           {tabs.map((tab) => (

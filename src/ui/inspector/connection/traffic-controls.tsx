@@ -1,6 +1,8 @@
 import { Minus, Plus } from 'lucide-react'
 import type { TrafficState } from '../../../lab/state'
 import { Button } from '../../base/controls/button'
+import { IconButton } from '../../base/controls/icon-button'
+import { browserAction } from '../../commands/browser/browser-action'
 import { setTrafficRate, stopTraffic } from '../../commands/connection-test'
 import { latencyText, TRAFFIC_RATES } from '../../kinds/traffic/traffic'
 import { useSession } from '../../session/owners/contexts'
@@ -17,6 +19,7 @@ export function useTraffic(): readonly TrafficState[] {
 export function TrafficControls({ traffic }: { readonly traffic: TrafficState }) {
   const session = useSession()
   const { name, perSecond, recent } = traffic
+  const browse = browserAction(session, traffic.url)
   const step = (label: string, Icon: typeof Plus, rate: number | undefined) => (
     <Button
       className="w-7 px-0 aria-disabled:opacity-50"
@@ -45,11 +48,13 @@ export function TrafficControls({ traffic }: { readonly traffic: TrafficState })
           Plus,
           TRAFFIC_RATES.find((rate) => rate > perSecond),
         )}
-        <Button
+        <IconButton
           className="ml-auto"
-          onClick={() => void stopTraffic(session, name)}
-          data-testid="traffic-stop"
-        >
+          icon={browse.icon}
+          label={browse.label}
+          onClick={browse.run}
+        />
+        <Button onClick={() => void stopTraffic(session, name)} data-testid="traffic-stop">
           Stop
         </Button>
       </div>

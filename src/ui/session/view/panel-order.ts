@@ -3,8 +3,19 @@ import { pageStore } from '../owners/stores'
 import { presenterStore } from './presenter-mode'
 import { viewStore } from './view-settings'
 
-/** The terminal, or a tab of the side panel. The page calls `follow` Explain, and `inspector` Details. */
-export type Panel = 'lesson' | 'manifest' | 'follow' | 'inspector' | 'connection' | 'terminal'
+/** A drawer, or a tab of the side panel. The page calls `follow` Explain, and `inspector` Details. */
+export type Panel =
+  | 'lesson'
+  | 'manifest'
+  | 'follow'
+  | 'inspector'
+  | 'connection'
+  | 'terminal'
+  | 'browser'
+
+/** Whether a panel is one of the two that stand together below the stage. */
+export const isDrawer = (panel: Panel | undefined): boolean =>
+  panel === 'terminal' || panel === 'browser'
 
 /**
  * The panels in the order in which the user opened them, the latest last. Where several open panels

@@ -1,0 +1,127 @@
+import { useEffect, useState } from 'react'
+import { splitKey } from '../../api/object'
+import type { BrowserState, PageLoad, Responder } from '../../lab/traffic/browser'
+import { pageResourcesMax } from '../../lab/traffic/web-page'
+import { goTo } from '../commands/go-to'
+import { Spotlight } from '../marks/spotlight'
+import { useSession } from '../session/owners/contexts'
+import { useLab, useObject } from '../session/sources/hooks'
+import { PAGE_SIZE_TEXT } from './error-page'
+import { countMarks, hasFailed, loadMarks } from './load-marks'
+
+/** A shorter load shows no “Loading…”, which would flicker once a second. */
+const SLOW_LOAD_MS = 400
+
+interface Props {
+  readonly browser: BrowserState
+  /** False while a lesson hides what a real browser wouldn't show. */
+  readonly isExplained: boolean
+}
+
+/** The status of the latest load, the pod that responded, and a strip of the last loads. */
+export function BrowserFoot({ browser: { loads, isLoading, keepsReloading }, isExplained }: Props) {
+  const load = loads.at(-1)
+  const isPaused = useLab((state) => state?.activity === 'paused', [])
+  const isSlow = useIsSlow(isLoading, load?.id)
+  const cause = isExplained && typeof load?.status === 'number' && load.cause
+  return (
+    <div className="shrink-0 px-2.5" data-testid="browser-foot">
+      {cause && <p className="pt-1 text-xs wrap-anywhere">{cause}</p>}
+      {load?.isIncomplete && (
+        <p className="pt-1 text-xs text-muted">
+          This browser loads at most {pageResourcesMax} pictures and styles, and {PAGE_SIZE_TEXT} in
+          all.
+        </p>
+      )}
+      <div className="flex h-7 items-center gap-3">
+        <p className="min-w-0 truncate" role="status" aria-live={keepsReloading ? 'off' : 'polite'}>
+          {!load || isSlow ? (
+            isPaused ? (
+              'Loading, but the clock is paused'
+            ) : (
+              'Loading…'
+            )
+          ) : (
+            <>
+              <b translate="no" className={hasFailed(load) ? 'text-red' : ''}>
+                {load.status}
+              </b>
+              {isExplained && load.responder && <FromPod {...load.responder} />}
+            </>
+          )}
+        </p>
+        {isExplained && loads.length > 1 && <LoadStrip loads={loads} />}
+      </div>
+      {isExplained && <StripLegend loads={loads} />}
+    </div>
+  )
+}
+
+function useIsSlow(isLoading: boolean, lastId = 0): boolean {
+  const [slowAfterId, setSlowAfterId] = useState<number>()
+  useEffect(() => {
+    if (!isLoading) return undefined
+    const timer = setTimeout(() => setSlowAfterId(lastId), SLOW_LOAD_MS)
+    return () => clearTimeout(timer)
+  }, [isLoading, lastId])
+  return isLoading && slowAfterId === lastId
+}
+
+function FromPod({ pod: key, node, workload }: Responder) {
+  const { page, cluster } = useSession()
+  const exists = useObject(cluster.pods, key) !== undefined
+  const { name } = splitKey(key)
+  const subject = { kind: 'pod', key } as const
+  // The stage shows a generated name in the same way.
+  const shortName = name.slice(workload.length).replace(/^-\w{6,}-/, ' ')
+  return (
+    <>
+      {' from '}
+      <button
+        type="button"
+        translate="no"
+        className="enabled:text-accent enabled:underline"
+        title={exists ? name : `${name} no longer exists`}
+        disabled={!exists}
+        onClick={() => goTo(page, subject)}
+      >
+        {name.startsWith(workload) ? workload + shortName : name}
+      </button>
+      {node && ` on ${node}`}
+      <Spotlight subjects={[subject]} width={3} />
+    </>
+  )
+}
+
+/** The latest load is on the right. Those that don't fit wrap out of sight. */
+function LoadStrip({ loads }: { readonly loads: readonly PageLoad[] }) {
+  const marks = loadMarks(loads)
+  const summary = countMarks(marks).map(({ count, label }) => `${count} × ${label}`)
+  return (
+    <div
+      role="img"
+      aria-label={`The last ${marks.length} loads: ${summary.join('; ')}`}
+      className="flex h-[18px] min-w-28 flex-1 flex-row-reverse flex-wrap gap-0.5 overflow-hidden"
+      data-testid="browser-strip"
+    >
+      {marks.toReversed().map(({ id, text, tone, label }) => (
+        <span key={id} className="load-mark" data-tone={tone} title={label}>
+          {text}
+        </span>
+      ))}
+    </div>
+  )
+}
+
+/** Names the workloads that the strip's letters stand for. */
+function StripLegend({ loads }: { readonly loads: readonly PageLoad[] }) {
+  const workloads = countMarks(loadMarks(loads)).filter(({ text }) => /[A-Z]/.test(text))
+  if (workloads.length === 0) return null
+  return (
+    <p className="truncate pb-1 text-right text-xs text-muted">
+      {workloads
+        .map(({ text, label, count }) => `${text} is ${label} (${count} of ${loads.length})`)
+        .join(', ')}
+    </p>
+  )
+}

@@ -1,0 +1,103 @@
+// Finds the URL at which the user's computer reaches an object, with a port-forward if it needs one.
+import type { Service } from '../../../api/generated/core-v1'
+import { splitKey } from '../../../api/object'
+import { anyWorker } from '../../../lab/commands/commands'
+import { serviceEntrance } from '../../../lab/entrances/entrances'
+import { webPortOf } from '../../../lab/entrances/front-door'
+import type { PodInspection } from '../../../lab/inspections/inspection'
+import { viewsOf } from '../../kinds/cluster/views'
+import { visitorsOf } from '../../kinds/traffic/visitors'
+import type { Session } from '../../session/owners/session'
+import { perSession } from '../../session/owners/stores'
+import type { Subject } from '../../session/subject'
+import { notify } from '../../session/view/ui-state'
+import { inNamespace } from '../kubectl'
+import { typeLines } from '../shell/shell-keyboard'
+import { shellStore } from '../shell/shell-state'
+import { openPage } from './browser-commands'
+
+/** The local port of each running port-forward that was started here, by its command line. */
+const forwardsOf = perSession(() => new Map<string, Promise<string | undefined>>())
+
+export async function openTarget(session: Session, target: Subject | string): Promise<void> {
+  const url = await (typeof target === 'string'
+    ? visitUrl(session, target)
+    : subjectUrl(session, target))
+  if (url) openPage(session, { url })
+}
+
+/** Visitors may come from inside the cluster, where they use a Service's name or cluster IP. */
+async function visitUrl(session: Session, url: string): Promise<string | undefined> {
+  const { hostname, pathname, search } = new URL(url.includes('://') ? url : `http://${url}`)
+  const [name, namespace = 'default'] = hostname.split('.')
+  const { services } = session.cluster
+  const service =
+    services.get(`${namespace}/${name}`) ??
+    services.all().find(({ spec }) => spec?.clusterIP === hostname)
+  if (!service) return url
+  const home = await serviceUrl(session, service)
+  return home && home + pathname.slice(1) + search
+}
+
+async function subjectUrl(session: Session, { kind, key }: Subject): Promise<string | undefined> {
+  if (kind === 'pod') return forward(session, { kind, key }, await podPort(session, key))
+  const service = session.cluster.services.get(key)
+  if (service) return serviceUrl(session, service)
+  const entrance = visitorsOf(session)
+    .get()
+    ?.entrances.find((one) => one.key === key)
+  return (entrance ?? viewsOf(session).entryPoints.get().get(key))?.urls[0]
+}
+
+async function serviceUrl(session: Session, service: Service): Promise<string | undefined> {
+  const { from, urls, key } = serviceEntrance(service, anyWorker)
+  if (from === 'internet') return urls[0]
+  return forward(session, { kind: 'service', key }, webPortOf(service)?.port)
+}
+
+/** Prefers the ports that the pod declares. Many declare none, because the field is optional. */
+async function podPort(session: Session, key: string): Promise<number | undefined> {
+  const declared = (session.cluster.pods.get(key)?.spec?.containers ?? [])
+    .flatMap(({ ports = [] }) => ports)
+    .map((port) => ({ ...port, port: port.containerPort }))
+  const inspected = await session.engine.lab.inspect({ kind: 'pod', ...splitKey(key) })
+  const listening = ((inspected as PodInspection | undefined)?.containers ?? [])
+    .flatMap(({ contents }) => contents?.ports ?? [])
+    .flatMap((port) => (Number(port) ? { port: Number(port) } : []))
+  return webPortOf({ spec: { ports: declared.length > 0 ? declared : listening } })?.port
+}
+
+/** kubectl chooses the local port, so 8080 stays free for the user's own commands. */
+async function forward(session: Session, { kind, key }: Subject, port: number | undefined) {
+  const { namespace, name } = splitKey(key)
+  if (port === undefined) return void notify(session.page, `${name} has no TCP port to open.`)
+  const line = [
+    'kubectl port-forward',
+    `${kind}/${name}`,
+    `:${port}`,
+    ...inNamespace(namespace),
+  ].join(' ')
+  const forwards = forwardsOf(session)
+  if (!forwards.has(line)) forwards.set(line, startForward(session, line))
+  const local = await forwards.get(line)
+  return local && `${[443, 8443].includes(port) ? 'https' : 'http'}://localhost:${local}/`
+}
+
+/** Resolves to the local port. Undefined if the command failed, which its shell then shows. */
+function startForward(session: Session, line: string): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    const tab = shellStore(session).getState().showWithoutFocus()
+    let output = ''
+    let port: string | undefined
+    const listenTo = () => (bytes: Uint8Array) => {
+      if (port) return
+      output += new TextDecoder().decode(bytes)
+      port = /Forwarding from 127\.0\.0\.1:(\d+) /.exec(output)?.[1]
+      if (port) resolve(port)
+    }
+    void typeLines(session, [line], { tab, listenTo }).then(() => {
+      forwardsOf(session).delete(line)
+      resolve(undefined)
+    })
+  })
+}

@@ -1,0 +1,29 @@
+import { type ReactNode, useContext } from 'react'
+import { openBrowser } from '../commands/browser/browser-commands'
+import { isSimulatedUrl } from '../commands/browser/simulated-url'
+import { SessionContext } from '../session/owners/contexts'
+import { lessonTabStore } from '../session/teaching/lesson-tab'
+
+interface Props {
+  readonly url: string
+  readonly children: ReactNode
+  /** What to render if the URL isn't the simulation's, or the page has no browser. */
+  readonly fallback?: ReactNode
+}
+
+/** Opens a URL of the simulation in its browser. It is no `a`, whose address a real browser could open. */
+export function BrowserLink({ url, children, fallback = children }: Props) {
+  const session = useContext(SessionContext)
+  if (!session || !isSimulatedUrl(session, url)) return fallback
+  if (lessonTabStore(session.page).getState().examView === 'screen') return fallback
+  return (
+    <button
+      type="button"
+      className="max-w-full text-left wrap-anywhere text-accent underline"
+      title="Open in browser"
+      onClick={() => openBrowser(session, url)}
+    >
+      {children}
+    </button>
+  )
+}
