@@ -62,8 +62,9 @@ function serveFile(exchange: Exchange, path: string, found: FileResult<FileNode>
   }
 }
 
-/** Returns the request's origin, such as `http://host:8080`, for use in redirects. */
+/** Returns the request's origin, such as `http://host:8080`, for redirects. Empty if they are relative. */
 export function origin(exchange: Exchange): string {
+  if (exchange.setting('absolute_redirect')?.[0] === 'off') return ''
   const isDefaultPort = exchange.port === (exchange.request.tls === undefined ? 80 : 443)
   const port =
     isDefaultPort || exchange.setting('port_in_redirect')?.[0] === 'off' ? '' : `:${exchange.port}`
