@@ -34,7 +34,6 @@ test('a page follows its ConfigMap, a rollout and a dead worker', async ({ page 
   const playground = new Playground(page)
   const { panel, content, marks, expectStatus } = browserOf(page)
   await playground.open('/', minimal)
-  await playground.pause()
   await playground.run(`kubectl create configmap site --from-literal=index.html='<h1>Hello</h1>'`)
   await playground.run(`echo '${site}' | kubectl apply -f -`)
   await playground.run('kubectl expose deploy web --port=80 --type=NodePort')
