@@ -104,9 +104,11 @@ export class ContainerComputer implements Computer {
     const { image, ports, isTask = false, isBatch = false, servicePorts = [] } = this.#config
     // For an image that the user built, its EXPOSE ports are more reliable than the pod's `ports`.
     const { ports: exposed = [], built } = this.#options.image
-    if (built && exposed.length > 0) return { image, ports: exposed, isTask, isBatch }
+    const pod = this.#options.sandbox.config.name
+    if (built && exposed.length > 0) return { image, pod, ports: exposed, isTask, isBatch }
     return {
       image,
+      pod,
       ports: ports.map(({ containerPort }) => containerPort),
       isTask,
       isBatch,

@@ -153,6 +153,8 @@ export interface CommandRecording {
 
 /** The parts of a container's spec from which the behavior of an unknown program is guessed. */
 export interface ContainerDeclaration {
+  /** The pod's name, from which the host name may differ. */
+  readonly pod?: string
   /** The image name as written in the pod spec. */
   readonly image: string
   readonly ports: readonly number[]

@@ -8,19 +8,16 @@ import type { Process } from '../../shell/process'
 import { queryMysql } from '../mysql/connector'
 import { changeOwnerRecursively, makeDirectories } from '../servers/data-files'
 import { replaceProcess } from '../servers/execute'
-import { queryOf } from '../servers/http'
+import { escapeHtml, queryOf } from '../servers/http'
 import { readEnvOrFile } from '../servers/secret'
 import { findEndpoint } from '../servers/unix-socket'
 import type { SqlRequest, SqlResponse } from '../sql/server'
-import type { Value } from '../sql/values'
 import { type PhpScript, phpPage } from './script'
 
 const webUser = { uid: 33, gid: 33 }
 const documentRoot = '/var/www/html'
 export const wordpressSourceDirectory = '/usr/src/wordpress'
 
-const escapeHtml = (value: Value | undefined) =>
-  `${value ?? ''}`.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
 const quoteSql = (text = '') => `'${text.replaceAll("'", "''")}'`
 
 const page = (title: string, body: string, status = 200) =>

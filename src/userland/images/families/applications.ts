@@ -7,7 +7,8 @@ import { type ImageContents, image, images } from '../define'
 import { mongoExpress } from '../mongo/express'
 import { entrypointOf } from '../servers/entrypoint'
 import { textResponse } from '../servers/http'
-import { plainServer } from '../servers/plain'
+import { type PlainServerOptions, plainServer } from '../servers/plain'
+import { noInterfaceNote, standInResponse } from '../servers/stand-in-page'
 
 interface ApplicationOptions {
   readonly port: number
@@ -21,19 +22,17 @@ interface ApplicationOptions {
 
 /**
  * Defines a placeholder for a web application: a server that responds with an empty page that has
- * the application's title.
+ * the application's title. A browser gets the stand-in's page.
  */
 function application(
   name: string,
   { port, title, on = debian(), user, ...rest }: ApplicationOptions,
 ): ImageContents {
-  const service = () => ({
-    http: () =>
-      textResponse(
-        `<!DOCTYPE html>\n<html>\n<head>\n<title>${title}</title>\n</head>\n</html>\n`,
-        200,
-        { 'Content-Type': 'text/html; charset=utf-8' },
-      ),
+  const plain = textResponse(
+    `<!DOCTYPE html>\n<html>\n<head>\n<title>${title}</title>\n</head>\n</html>\n`,
+  )
+  const service: PlainServerOptions['service'] = ({ computer }) => ({
+    http: (request) => standInResponse(computer, request, { plain, note: noInterfaceNote }),
   })
   return {
     on,

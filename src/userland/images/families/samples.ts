@@ -15,6 +15,7 @@ import { goStress } from '../servers/go-stress'
 import { jsonResponse, pathOf, queryOf, textResponse } from '../servers/http'
 import { resourceConsumer } from '../servers/resource-consumer'
 import { remoteAddress, type TextServerContext, textServer } from '../servers/small'
+import { noInterfaceNote, standInResponse } from '../servers/stand-in-page'
 import { stress } from '../servers/stress'
 import { stressNg } from '../servers/stress-ng'
 import { redisContents } from './databases'
@@ -106,7 +107,9 @@ const helloApp = (tag: ImageTag) =>
       `Hello, world!\nVersion: ${tag.text === '2.0' ? '2.0.0' : '1.0.0'}\nHostname: ${hostname}\n`,
   })
 
-const httpbinResponse = ({ request, from }: TextServerContext) => {
+const httpbinHome = textResponse('<title>httpbin.org</title>\n')
+
+const httpbinResponse = ({ computer, request, from }: TextServerContext) => {
   const path = pathOf(request)
   const headers = Object.fromEntries(Object.entries(request.headers))
   const status = /^\/status\/(\d{3})/.exec(path)?.[1]
@@ -118,7 +121,7 @@ const httpbinResponse = ({ request, from }: TextServerContext) => {
   const isEcho = /^\/(get|post|put|delete|patch|anything|delay\/[\d.]+([mun]?s|m)?$)/.test(path)
   if (!isEcho)
     return path === '/'
-      ? textResponse('<title>httpbin.org</title>\n')
+      ? standInResponse(computer, request, { plain: httpbinHome, note: noInterfaceNote })
       : textResponse('404 Not Found\n', 404)
   return jsonResponse({
     args: Object.fromEntries(queryOf(request)),
@@ -185,7 +188,8 @@ const nodeJsonServer = (
  * variables such as `$hostname`.
  */
 function nginxDemo(tag: ImageTag, page: string): ImageContents {
-  return nginxWithLocation(tag, `default_type text/plain;\n        return 200 "${page}";`)
+  const type = page.startsWith('<') ? 'text/html' : 'text/plain'
+  return nginxWithLocation(tag, `default_type ${type};\n        return 200 "${page}";`)
 }
 
 /** Defines an nginx image that handles every request with these directives. */
@@ -401,7 +405,9 @@ export const sampleImages = [
       { on: debian('stretch') },
     ),
   ),
-  image('docker/getting-started', 18, (tag) => nginxDemo(tag, '<title>Getting Started</title>\\n')),
+  image('docker/getting-started', 18, (tag) =>
+    nginxDemo(tag, `<title>Getting Started</title>\\n<p>${noInterfaceNote}</p>\\n`),
+  ),
   image('docker.io/tutum/hello-world', 7, (tag) =>
     nginxDemo(tag, '<h1>Hello world!</h1>\\n<h3>My hostname is $hostname</h3>\\n'),
   ),

@@ -17,6 +17,7 @@ import { runUnknownProgram } from '../servers/guess'
 import { goNotFound, jsonResponse, pathOf, textResponse } from '../servers/http'
 import { memcached } from '../servers/memcached'
 import { type PlainServerOptions, plainServer } from '../servers/plain'
+import { noInterfaceNote, standInResponse } from '../servers/stand-in-page'
 import { versionOnlyTool } from '../servers/version-only-tool'
 
 interface StoreOptions extends PlainServerOptions {
@@ -263,9 +264,13 @@ export const storeImages = [
       memoryMiB: 90,
       started:
         'MinIO Object Storage Server\nAPI: http://0.0.0.0:9000\nWebUI: http://0.0.0.0:9001\n',
-      service: () => ({
+      service: ({ computer }) => ({
         http: serveMux({
-          '/': () => textResponse('<Error><Code>AccessDenied</Code></Error>', 403),
+          '/': ({ request }) => {
+            const type = { 'Content-Type': 'application/xml' }
+            const plain = textResponse('<Error><Code>AccessDenied</Code></Error>', 403, type)
+            return standInResponse(computer, request, { plain, note: noInterfaceNote })
+          },
           '/minio/health/': () => textResponse(''),
         }),
       }),

@@ -4,7 +4,7 @@ import type { Process } from '../../shell/process'
 import { bindsLoopback } from '../servers/bind-options'
 import { guess } from '../servers/guess'
 import { describedProgramName } from '../servers/guessed-service'
-import { textResponse } from '../servers/http'
+import { sniffTextType, textResponse } from '../servers/http'
 import { Server, simulateStartup } from '../servers/server'
 
 const portPatterns = [
@@ -48,7 +48,8 @@ export function* serveScript(process: Process, code: string, explicitPort = 0): 
   const isLoopbackOnly = explicitPort
     ? bindsLoopback(process, port)
     : isLoopbackList([...code.matchAll(addressPattern)].map(([, address]) => address).join())
-  const http = () => textResponse(body)
+  const headers = { 'Content-Type': contentTypeOf(code, body) }
+  const http = () => textResponse(body, 200, headers)
   if (!server.listenWithCalls(port, { name: 'script', isLoopbackOnly, http })) {
     yield* process.errors.write(`Error: listen EADDRINUSE: address already in use :::${port}\n`)
     return 1
@@ -56,6 +57,15 @@ export function* serveScript(process: Process, code: string, explicitPort = 0): 
   yield* process.print(`simulated from its text: a server on port ${port}\n`)
   server.exitOnSignal(['INT'], 130)
   return yield* server.run()
+}
+
+/** Returns the type that a script sets, or else its framework's default. */
+function contentTypeOf(code: string, body: string): string {
+  const stated = /content-type['"]\s*[:,]\s*['"]([^'"\n]+)/i.exec(code)?.[1]
+  if (stated) return stated
+  if (body.startsWith('{') && jsonResponsePattern.test(code)) return 'application/json'
+  const isHtml = /\bFlask\(|\bres(ponse)?\.send\(/.test(code)
+  return isHtml ? 'text/html; charset=utf-8' : sniffTextType(body)
 }
 
 /** Extracts a response body from a script's source code. Undefined if no pattern matches. */

@@ -89,6 +89,11 @@ export function* mongoExpress(process: Process): Task<number> {
       if (path === '/status') return jsonResponse({ status: 'ok' })
       if (credentials !== undefined && request.headers.authorization !== `Basic ${credentials}`)
         return textResponse('Unauthorized', 401, { 'WWW-Authenticate': 'Basic' })
+      if (path.startsWith('/db/'))
+        return textResponse(
+          "Kubarium doesn't simulate mongo-express's pages for a database.\n",
+          501,
+        )
       return path === '/'
         ? serveHomePage()
         : textResponse(`Cannot ${request.method} ${path}\n`, 404)

@@ -70,6 +70,10 @@ types {
     application/pdf                                  pdf;
     image/png                                        png;
     image/svg+xml                                    svg svgz;
+    image/avif                                       avif;
+    image/webp                                       webp;
+    image/x-icon                                     ico;
+    application/zip                                  zip;
     text/plain                                       txt;
 }
 `

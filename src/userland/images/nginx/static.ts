@@ -6,7 +6,6 @@ import { fileSize } from '../../files/extents'
 import type { FileNode } from '../../files/node'
 import { readAccess } from '../../files/user'
 import type { HttpResponse } from '../../net/network'
-import { mimeType } from '../servers/mime'
 import { accessTime, httpTime } from '../servers/times'
 import type { Exchange } from './exchange'
 import { statusPage } from './pages'
@@ -73,8 +72,25 @@ export function origin(exchange: Exchange): string {
 
 export function contentTypeOf(exchange: Exchange, uri: string): string {
   const charset = exchange.setting('charset')?.[0]
-  const type = mimeType(uri) ?? exchange.setting('default_type')?.[0] ?? 'text/plain'
+  const type =
+    configuredType(exchange, uri) ?? exchange.setting('default_type')?.[0] ?? 'text/plain'
   return charset && type.startsWith('text/') ? `${type}; charset=${charset}` : type
+}
+
+/** The types that nginx knows if its configuration doesn't include `mime.types`. */
+const builtInTypes = [
+  { name: 'text/html', args: ['html'] },
+  { name: 'image/gif', args: ['gif'] },
+  { name: 'image/jpeg', args: ['jpg'] },
+]
+
+/** Undefined if no `types` block has the URI's extension. */
+function configuredType(exchange: Exchange, uri: string): string | undefined {
+  const extension = /\.(\w+)$/.exec(uri)?.[1]?.toLowerCase()
+  if (!extension) return undefined
+  const blocks = exchange.settings('types')
+  const types = blocks.length > 0 ? blocks.flatMap(({ block = [] }) => block) : builtInTypes
+  return types.findLast(({ args }) => args.includes(extension))?.name
 }
 
 function serveDirectory(exchange: Exchange): HttpResponse {

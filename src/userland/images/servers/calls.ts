@@ -21,8 +21,7 @@ import type { Computer, StandIn } from '../../shell/process'
 import { AddressCache } from './address-cache'
 import { checkKindOf } from './checks'
 import { ConnectionPool } from './connection-pool'
-import { withGuessedTls } from './guessed-service'
-import { textResponse } from './http'
+import { failureResponse } from './guessed-service'
 import { chargeStatedMemory, mainPid, respondAsStated } from './stated-behavior'
 import { slashTime } from './times'
 
@@ -189,7 +188,7 @@ class StandInCalls {
 
   #fail(request: HttpRequest, reason: string): HttpResponse {
     request.trace?.recordFailedCall()
-    return withGuessedTls(this.#computer, request, textResponse(`kubarium: ${reason}\n`, 500))
+    return failureResponse(this.#computer, request, reason)
   }
 
   /** Returns the result of the calls for a request. Undefined if the response needs none. */

@@ -5,6 +5,7 @@ import type { Process, Program } from '../../shell/process'
 import { startCalls } from './calls'
 import { pathOf, textResponse } from './http'
 import { Server } from './server'
+import { standInResponse } from './stand-in-page'
 
 /** The user's description of how an unknown image behaves, from the `describeImage` lab command. */
 export interface ProgramDescription {
@@ -77,9 +78,10 @@ function respond(
     .sort((a, b) => b.length - a.length)
   if (path === undefined && paths.length > 0) return textResponse('404 page not found\n', 404)
   const { status, text } = answers[path ?? ''] ?? {}
+  if (text !== undefined) return textResponse(expandVariables(text, process), status)
   const { hostname, declared } = process.computer
-  const defaultBody = `${declared?.image ?? ''}\n${hostname}, port ${port}\n`
-  return textResponse(text === undefined ? defaultBody : expandVariables(text, process), status)
+  const plain = textResponse(`${declared?.image ?? ''}\n${hostname}, port ${port}\n`, status)
+  return standInResponse(process.computer, request, { plain })
 }
 
 function isWithin(requestPath: string, path: string): boolean {

@@ -2,7 +2,7 @@ import { bytesOf } from '../../../std/bytes'
 import { encodeUrlPath } from '../../../std/url-query'
 import type { UserFiles } from '../../files/file-system'
 import type { HttpRequest, HttpResponse } from '../../net/network'
-import { goNotFound, pathOf, textResponse } from './http'
+import { goNotFound, pathOf, sniffTextType, textResponse } from './http'
 import { mimeType } from './mime'
 import { httpTime } from './times'
 
@@ -45,11 +45,11 @@ export function fileServer(files: UserFiles, root: string) {
 
 function fileResponse(name: string, body: string, modified: number): HttpResponse {
   const type = mimeType(name)
-  const charset = type === undefined || type.startsWith('text/') ? '; charset=utf-8' : ''
+  const charset = type?.startsWith('text/') ? '; charset=utf-8' : ''
   const headers = {
     'Accept-Ranges': 'bytes',
     'Content-Length': String(body.length),
-    'Content-Type': `${type ?? 'text/plain'}${charset}`,
+    'Content-Type': type ? type + charset : sniffTextType(body),
     'Last-Modified': httpTime(modified),
   }
   return { status: 200, headers, body }

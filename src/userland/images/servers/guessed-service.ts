@@ -6,6 +6,7 @@ import type { Computer } from '../../shell/process'
 import { serverCertificate } from './certificate'
 import { respondAsExtension } from './guessed-extension'
 import { textResponse } from './http'
+import { standInResponse } from './stand-in-page'
 
 /** Matches an argument that names a local port, such as `--port=8080` or `--listen=:8080`. */
 const portArgument =
@@ -34,13 +35,12 @@ export function guessedResponse(
   const image = declared?.image ?? 'a program'
   // Scripts that wait for a Spring Boot server search this response for `UP`.
   const health = request.path.includes('/actuator/health') ? '{"status":"UP"}\n' : ''
+  const plain = textResponse(
+    `${health}${image}\n${hostname}, port ${port}\nsimulated as a generic server\n`,
+  )
   return (
     respondAsExtension(request, image) ??
-    withGuessedTls(
-      computer,
-      request,
-      textResponse(`${health}${image}\n${hostname}, port ${port}\nsimulated as a generic server\n`),
-    )
+    withGuessedTls(computer, request, standInResponse(computer, request, { plain }))
   )
 }
 
@@ -52,6 +52,17 @@ export function withGuessedTls(
 ): HttpResponse {
   if (tls === undefined || response.certificate) return response
   return { ...response, certificate: serverCertificate('', hostname) }
+}
+
+/** Returns a stand-in's 500. `reason` starts in lower case, and has no full stop. */
+export function failureResponse(
+  computer: Computer,
+  request: HttpRequest,
+  reason: string,
+): HttpResponse {
+  const plain = textResponse(`kubarium: ${reason}\n`, 500)
+  const note = `${reason.charAt(0).toUpperCase()}${reason.slice(1)}.`
+  return withGuessedTls(computer, request, standInResponse(computer, request, { plain, note }))
 }
 
 /** Creates handlers that accept every request and every message. */

@@ -3,6 +3,7 @@ import type { Process, Program } from '../../shell/process'
 import { GoFlags, type Routes, reportBindError } from './go'
 import { pathOf, textResponse } from './http'
 import { Server, simulateStartup } from './server'
+import { standInResponse } from './stand-in-page'
 
 export interface HealthOnlyOptions {
   readonly name: string
@@ -25,11 +26,16 @@ export interface HealthOnlyOptions {
 export function healthOnlyServer(options: HealthOnlyOptions): Program {
   const { name, routes = {}, omits, defaultStatus, memoryMiB = 20, startMillis = 200 } = options
   const notice = `Kubarium doesn't simulate ${name} or its options: it passes health checks, but doesn't ${omits}\n`
-  const http = (request: HttpRequest, from: string) => {
-    const path = pathOf(request)
-    return routes[path]?.({ request, from, path }) ?? textResponse(`# ${notice}`, defaultStatus)
-  }
+  const plain = textResponse(`# ${notice}`, defaultStatus)
+  const note = `This stand-in passes health checks, but doesn't ${omits}.`
   return function* (process) {
+    const http = (request: HttpRequest, from: string) => {
+      const path = pathOf(request)
+      return (
+        routes[path]?.({ request, from, path }) ??
+        standInResponse(process.computer, request, { plain, note })
+      )
+    }
     process.computer.noteGuess?.()
     yield* simulateStartup(process, memoryMiB, startMillis)
     const server = new Server(process)

@@ -7,9 +7,15 @@ type Headers = { readonly [name: string]: string }
 const htmlPrefix =
   /^\s*<(!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[\s>]/i
 
+export const sniffTextType = (body: string): string =>
+  `text/${htmlPrefix.test(body) ? 'html' : 'plain'}; charset=utf-8`
+
+/** Escapes text for an HTML element's content, but not for an attribute. */
+export const escapeHtml = (text: unknown): string =>
+  `${text ?? ''}`.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+
 export function textResponse(body: string, status = 200, headers: Headers = {}): HttpResponse {
-  const kind = htmlPrefix.test(body) ? 'html' : 'plain'
-  const type = { 'Content-Type': `text/${kind}; charset=utf-8` }
+  const type = { 'Content-Type': sniffTextType(body) }
   return { status, headers: { ...type, ...headers }, body: bytesOf(body) }
 }
 

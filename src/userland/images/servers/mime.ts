@@ -1,4 +1,5 @@
 const types: { readonly [extension: string]: string } = {
+  avif: 'image/avif',
   css: 'text/css',
   csv: 'text/csv',
   gif: 'image/gif',
@@ -15,6 +16,7 @@ const types: { readonly [extension: string]: string } = {
   png: 'image/png',
   svg: 'image/svg+xml',
   txt: 'text/plain',
+  webp: 'image/webp',
   xml: 'text/xml',
   zip: 'application/zip',
 }

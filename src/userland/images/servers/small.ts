@@ -2,7 +2,7 @@ import { Future, type Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'
-import type { Process, Program } from '../../shell/process'
+import type { Computer, Process, Program } from '../../shell/process'
 import { bindsLoopback } from './bind-options'
 import { GoFlags, reportBindError, unsimulatedGoFlags } from './go'
 import { clientPort, textResponse } from './http'
@@ -27,6 +27,7 @@ export function* pauseProgram(process: Process): Task<number> {
  * line.
  */
 export interface TextServerContext {
+  readonly computer: Computer
   readonly hostname: string
   readonly address: string
   readonly port: number
@@ -88,7 +89,8 @@ export function textServer(options: TextServerOptions): Program {
     const { hostname, network } = computer
     const time = () => slashTime(computer.now())
     const http = (request: HttpRequest, from: string) => {
-      const context = { hostname, address: network.address, port, from, request, variables, flags }
+      const { address } = network
+      const context = { computer, hostname, address, port, from, request, variables, flags }
       if (options.access) server.printError(`${time()} ${options.access(context)}\n`)
       const text = options.text(context)
       const type: { [name: string]: string } = options.type ? { 'Content-Type': options.type } : {}

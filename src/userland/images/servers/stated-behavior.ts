@@ -3,8 +3,7 @@ import { type Behavior, behaviorAnnotation } from '../../../lab/calls/behavior'
 import { Future } from '../../../sim/task'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Computer } from '../../shell/process'
-import { withGuessedTls } from './guessed-service'
-import { textResponse } from './http'
+import { failureResponse } from './guessed-service'
 
 const shareSteps = 10_000
 
@@ -45,7 +44,7 @@ export function respondAsStated(
 }
 
 function statedError(computer: Computer, request: HttpRequest): HttpResponse {
-  const text = `kubarium: failing on purpose, because of errors in ${behaviorAnnotation}\n`
-  computer.standIn?.log(text.trimEnd())
-  return withGuessedTls(computer, request, textResponse(text, 500))
+  const reason = `failing on purpose, because of errors in ${behaviorAnnotation}`
+  computer.standIn?.log(`kubarium: ${reason}`)
+  return failureResponse(computer, request, reason)
 }

@@ -16,10 +16,15 @@ Listen for incoming HTTP requests`,
 
 const mimeTypes: { readonly [extension: string]: string } = {
   css: 'text/css',
+  gif: 'image/gif',
+  htm: 'text/html',
   html: 'text/html',
+  jpeg: 'image/jpeg',
+  jpg: 'image/jpeg',
   js: 'text/javascript',
   json: 'application/json',
   png: 'image/png',
+  svg: 'image/svg+xml',
   txt: 'text/plain',
 }
 
